@@ -2,14 +2,20 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import vite from './vite.config.ts'
 
-const NOT_UNIT = ['test/browser/', 'test/bench/', 'test/engines/browsers/', 'test/live/', 'test/package/']
+const NOT_UNIT = [
+  'test/browser/',
+  'test/bench/',
+  'test/engines/browsers/',
+  'test/interop/live/',
+  'test/package/',
+]
 
 const unitFiles = readdirSync('test', { recursive: true, encoding: 'utf8' })
   .map((name) => `test/${name.replaceAll('\\', '/')}`)
   .filter((path) => /\.test\.tsx?$/.test(path) && !NOT_UNIT.some((folder) => path.startsWith(folder)))
 
 /** Only these files do more with a larger sample, so the full suite repeats no others. */
-const usesSample = (path: string) => /support\/(cases|law)\.ts/.test(readFileSync(path, 'utf8'))
+const usesSample = (path: string) => /support\/(cases|invariant)\.ts/.test(readFileSync(path, 'utf8'))
 
 const inNode = {
   // Generous, because a busy machine is not a bug.
@@ -51,7 +57,7 @@ const full = (): TestProjectInlineConfiguration[] => [
     },
   },
   serial('package', 'test/package', 2),
-  serial('live', 'test/live', 3),
+  serial('live', 'test/interop/live', 3),
   serial('engines', 'test/engines/browsers', 4),
 ]
 

@@ -9,7 +9,9 @@ const firstOption = args.findIndex((arg) => arg.startsWith('-'))
 const sources = firstOption < 0 ? args : args.slice(0, firstOption)
 const options = args.slice(sources.length)
 if (sources.length === 0)
-  giveUp('Name the files or folders to mutate: npm run mutants -- src/core/digest.ts --tests test/core')
+  giveUp(
+    'Name the files or folders to mutate: npm run mutants -- src/sim/core/digest.ts --tests test/sim/core',
+  )
 
 /**
  * @param {string} path

@@ -8,7 +8,7 @@ import { playwright, vitest } from './runners.mjs'
 const [which, ...rest] = process.argv.slice(2)
 if (which === undefined)
   throw giveUp(
-    'Name a test: npm run test:one -- test/core/dice.test.ts, or: npm run test:one -- "part of its name"',
+    'Name a test: npm run test:one -- test/sim/core/rng.test.ts, or: npm run test:one -- "part of its name"',
   )
 
 const path = which.replaceAll('\\', '/').replace(/^\.\//, '')
@@ -25,7 +25,8 @@ const runByName = () => {
 
 const run = () => {
   if (path.startsWith('test/browser')) return playwright([path, ...rest])
-  if (/^test\/(live|package|engines\/browsers)\b/.test(path)) return vitest(['--mode', 'full', path, ...rest])
+  if (/^test\/(interop\/live|package|engines\/browsers)\b/.test(path))
+    return vitest(['--mode', 'full', path, ...rest])
   return existsSync(inProject(path)) ? vitest([path, ...rest], fullSample) : runByName()
 }
 

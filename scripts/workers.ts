@@ -14,7 +14,7 @@ export const workers: UserConfig['worker'] = {
       // Engines check a `const` for initialisation on every use, but not a `var`.
       topLevelVar: true,
       postBanner: ({ facadeModuleId }) =>
-        facadeModuleId?.includes('/fleet/shard/scripts/') ? ALL_AT_ONCE : '',
+        facadeModuleId?.includes('/sim/engine/workers/shard/scripts/') ? ALL_AT_ONCE : '',
     },
   },
 }

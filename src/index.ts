@@ -1,6 +1,6 @@
 /** The library's public API. Everything exported here is stable: see docs/compatibility.md. */
-export type { Belief } from './core/belief.ts'
-export type { DeathReport, RunReport } from './lab/run-report.ts'
+
+export type { DeathReport, RunReport } from './experiments/run.ts'
 export type { ActionInput, ScenarioInput } from './library/input.ts'
 export type {
   MemberEntry,
@@ -10,3 +10,4 @@ export type {
 } from './library/protocol-definition.ts'
 export { registerProtocol } from './library/registry.ts'
 export { createSimulation, type Simulation, type SimulationFrame, simulate } from './library/simulation.ts'
+export type { Belief } from './sim/core/belief.ts'

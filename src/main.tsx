@@ -1,8 +1,8 @@
 /** The entry point of the page. */
 import { startPage } from './app/start.tsx'
-import { PAGE_REGISTRY } from './fleet/browser-registry.ts'
-import { trustedUrl } from './fleet/thread/script-url.ts'
-import { createWorkerEngine } from './fleet/workers.ts'
+import { PAGE_REGISTRY } from './sim/engine/browser-registry.ts'
+import { trustedUrl } from './sim/engine/workers/start-worker.ts'
+import { createWorkerEngine } from './sim/engine/workers/worker-engine.ts'
 
 // If public/start.js found that the page cannot run here, leave its message in place.
 if (document.documentElement.dataset.stopped === undefined)

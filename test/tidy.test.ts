@@ -66,21 +66,21 @@ describe('the docs', () => {
 })
 
 describe('the two languages', () => {
-  const tables = import.meta.glob<Record<string, Messages>>('../src/locales/{en,zh}{,-later}.ts', {
+  const tables = import.meta.glob<Record<string, Messages>>('../src/locales/{en,zh}{,-lazy}.ts', {
     eager: true,
   })
 
   test('have the same keys', () => {
-    const { enLater: en } = tables['../src/locales/en-later.ts'] ?? {}
-    const { zhLater: zh } = tables['../src/locales/zh-later.ts'] ?? {}
-    expect(Boolean(en), 'en-later.ts exports `enLater`, and zh-later.ts exports `zhLater`').toBe(true)
+    const { enLazy: en } = tables['../src/locales/en-lazy.ts'] ?? {}
+    const { zhLazy: zh } = tables['../src/locales/zh-lazy.ts'] ?? {}
+    expect(Boolean(en), 'en-lazy.ts exports `enLazy`, and zh-lazy.ts exports `zhLazy`').toBe(true)
     expect(differences(en, zh)).toEqual([])
   })
 
   test('do not override an opening message in the lazily loaded set', () => {
     for (const language of ['en', 'zh']) {
       const opening = tables[`../src/locales/${language}.ts`]?.[language] ?? {}
-      const later = tables[`../src/locales/${language}-later.ts`]?.[`${language}Later`] ?? {}
+      const later = tables[`../src/locales/${language}-lazy.ts`]?.[`${language}Lazy`] ?? {}
       expect(Object.keys(opening).length).toBeGreaterThan(0)
       expect(Object.keys(later).length).toBeGreaterThan(Object.keys(opening).length)
       expect(Object.keys(opening).filter((name) => later[name] !== opening[name])).toEqual([])

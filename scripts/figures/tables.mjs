@@ -166,7 +166,7 @@ gets lost, and each counts once, however many believe it. The first column names
 dash the protocol knows no death, only doubt. \`redis\` sends by streams, which lose nothing; memberlist's
 second ping by a stream and its exchange of whole lists are off here. The monitor's own death is noticed by nobody, and left out. \`rumour\`
 notices nothing at all. Lifeguard, of which the four rows switch parts off, shows where members are slow, more than where
-messages get lost: see \`test/protocols/swim/cluster.test.ts\`.`,
+messages get lost: see \`test/sim/protocols/swim/cluster.test.ts\`.`,
 }
 
 const LOSSES = [0, 10, 20, 30]
@@ -182,7 +182,7 @@ const stale = (tFail) => ({
 /** @type {Table} */
 const staleness = {
   title: 'How loss makes healthy members look stale',
-  about: `The share of ordered pairs that are stale when a round begins; a simulation of its own in \`test/lab/stale.test.ts\` agrees
+  about: `The share of ordered pairs that are stale when a round begins; a simulation of its own in \`test/experiments/false-positives.test.ts\` agrees
 within 5 %.
 
     npm run -s lab -- ${sweep('staleness')}`,

@@ -1,25 +1,32 @@
 /** Everything that lies over the page: dialogs, notices, the toast and the file drop target. */
-import { showView } from '../run/looks.ts'
-import type { Run } from '../run/run.ts'
-import { dialogOf } from '../run/share/link.ts'
+
+import type { Run } from '../session/session.ts'
+import { dialogOf } from '../session/share/link.ts'
+import { showView } from '../session/view-state.ts'
 import { Dialog, DialogLoading } from '../ui/dialog.tsx'
-import { lazy } from '../ui/later.tsx'
+import { lazy } from '../ui/lazy.tsx'
+import { useMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
-import { useMessages } from '../ui/words.ts'
-import { experimentRequest } from '../views/measure-wish.ts'
-import { FaultDialog, type FaultDialogTarget } from './break/break-dialog.tsx'
+import { experimentRequest } from '../views/experiment-request.ts'
 import { LiveRegion } from './notices/live-region.tsx'
 import { Notices } from './notices/notices.tsx'
 import { Toast } from './notices/toast.tsx'
-import { FileDrop } from './share/file-drop.tsx'
+import { FaultDialog, type FaultDialogTarget } from './playground/faults/fault-dialog.tsx'
+import { FileDrop } from './playground/share/file-drop.tsx'
 
-const Settings = lazy(async () => (await import('./settings/settings-form.tsx')).SettingsForm, DialogLoading)
-const Share = lazy(async () => (await import('./share/share-panel.tsx')).SharePanel, DialogLoading)
-const Help = lazy(async () => (await import('./keys/help-text.tsx')).HelpText, DialogLoading)
+const Settings = lazy(
+  async () => (await import('./playground/settings/settings-form.tsx')).SettingsForm,
+  DialogLoading,
+)
+const Share = lazy(async () => (await import('./playground/share/share-panel.tsx')).SharePanel, DialogLoading)
+const Help = lazy(async () => (await import('./keyboard/help-text.tsx')).HelpText, DialogLoading)
 const Lessons = lazy(async () => (await import('./lessons/lesson-list.tsx')).LessonList, DialogLoading)
 const Tasks = lazy(async () => (await import('./lessons/task-list.tsx')).TaskList, DialogLoading)
-const Measure = lazy(async () => (await import('./measure/measure-panel.tsx')).ExperimentPanel, DialogLoading)
-const Crowd = lazy(async () => (await import('./crowd/crowd-panel.tsx')).CrowdPanel, DialogLoading)
+const Measure = lazy(
+  async () => (await import('./experiments/experiment-panel.tsx')).ExperimentPanel,
+  DialogLoading,
+)
+const Crowd = lazy(async () => (await import('./playground/crowd/crowd-panel.tsx')).CrowdPanel, DialogLoading)
 
 /** The open dialog: a named one, or the fault dialog with its target. */
 export type OpenDialog =

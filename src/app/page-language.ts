@@ -1,8 +1,8 @@
 /** Loads the page's language: the one a link asks for, or else the user's preference. */
 import { loadAllMessages, loadMessages, type Messages } from '../locales/index.ts'
 import { LANGUAGE_TAGS, LANGUAGES, type Language } from '../locales/language.ts'
-import type { ViewStateStore } from '../run/looks.ts'
-import { createStore, type Store } from '../run/store.ts'
+import { createStore, type Store } from '../session/store.ts'
+import type { ViewStateStore } from '../session/view-state.ts'
 import type { Preferences } from './preferences.ts'
 
 export interface PageLanguage {

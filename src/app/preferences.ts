@@ -2,7 +2,7 @@
 
 import { createContext, useContext } from 'react'
 import { LANGUAGES, type Language, pickLanguage } from '../locales/language.ts'
-import { createStore, type Store } from '../run/store.ts'
+import { createStore, type Store } from '../session/store.ts'
 import { useStore } from '../ui/use-store.ts'
 
 export const THEMES = ['system', 'light', 'dark', 'projector'] as const

@@ -1,6 +1,6 @@
 /** Hides parts of the page, as a link asks or for presentation mode. */
 import './presentation.css'
-import type { Run } from '../run/run.ts'
+import type { Run } from '../session/session.ts'
 
 /** Mirrors the hidden parts (`header`, `tools`, `panel`, `legend`, `playback`) into data attributes for CSS. */
 export function syncHiddenParts({ viewState }: Run): void {

@@ -1,8 +1,8 @@
-import type { Run } from '../run/run.ts'
-import type { Store } from '../run/store.ts'
+import type { Run } from '../session/session.ts'
+import type { Store } from '../session/store.ts'
+import { MessagesContext } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
-import { MessagesContext } from '../ui/words.ts'
-import { App } from './App.tsx'
+import { App } from './app.tsx'
 import type { PageLanguage } from './page-language.ts'
 import { type Preferences, PreferencesContext } from './preferences.ts'
 

@@ -1,19 +1,19 @@
 /** Starts the page: opens the run, renders it, runs the drawing loop, and then loads the lazy parts. */
 import { createRoot } from 'react-dom/client'
 import { loadAllMessages } from '../locales/index.ts'
-import { openRun, type Run, type RunOptions } from '../run/run.ts'
-import { prefetchLazyComponents } from '../ui/later.tsx'
+import { openRun, type Run, type RunOptions } from '../session/session.ts'
+import { prefetchLazyComponents } from '../ui/lazy.tsx'
 import { paintAll } from '../ui/painters.ts'
 import { REDUCED_MOTION } from '../ui/use-media.ts'
 import { DEFAULT_VIEW } from '../views/registry.ts'
-import { readUrlOptions } from './address-options.ts'
-import { createLazyApi } from './door/early-door.ts'
+import { createLazyApi } from './api/lazy-api.ts'
+import { readTabSnapshot } from './browser/session-snapshot.ts'
 import { openPageLanguage } from './page-language.ts'
 import { openPreferences } from './preferences.ts'
 import { syncHiddenParts } from './presentation.ts'
 import { Shell } from './shell.tsx'
-import { readTabSnapshot } from './surroundings/left.ts'
-import '../ui/scale.css'
+import { readUrlOptions } from './url-options.ts'
+import '../ui/tokens.css'
 import './theme.css'
 import './start.css'
 import '../ui/base.css'
@@ -45,10 +45,10 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   startDrawing(run)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
   await firstPaint
-  const { setUpBrowser } = await import('./surroundings/surroundings.ts')
+  const { setUpBrowser } = await import('./browser/setup.ts')
   setUpBrowser(run, { trusted, fetchWords })
   // Prefetch the lazy chunks so that nobody waits for them on first use.
-  await import('../run/later-commands.ts')
+  await import('../session/lazy-commands.ts')
   await prefetchLazyComponents()
 }
 

@@ -1,6 +1,6 @@
 import { getSystemErrorMap } from 'node:util'
-import type { Result } from '../core/problem.ts'
-import { describeProblem } from '../lab/describe-problem.ts'
+import { describeProblem } from '../experiments/describe-problem.ts'
+import type { Result } from '../sim/core/result.ts'
 
 /** The command was valid, but it failed or found a violation. */
 export const EXIT_FAILURE = 1

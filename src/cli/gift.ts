@@ -1,15 +1,15 @@
 /** The questions of all lessons in GIFT, which Moodle and others import; what is right is computed, not copied. */
 
-import { LESSONS } from '../app/lessons/registry.ts'
-import { readScenario } from '../core/scenario.ts'
-import { createLocalEngine } from '../fleet/local.ts'
-import { LOCAL_REGISTRY } from '../fleet/registry.ts'
 import type { Answer, Question, ScenarioTrace } from '../lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../lessons/lesson-text.ts'
+import { LESSONS } from '../lessons/registry.ts'
 import { loadAllMessages } from '../locales/index.ts'
 import type { Language } from '../locales/language.ts'
 import { nodeName } from '../locales/node-name.ts'
-import { createTrace } from '../trace/trace.ts'
+import { readScenario } from '../sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
+import { createTrace } from '../sim/trace/trace.ts'
 
 /** The signs that mean something in GIFT stand for themselves behind a backslash. */
 const plain = (text: string): string => text.replace(/[~=#{}:\\]/g, (sign) => `\\${sign}`)

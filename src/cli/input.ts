@@ -1,9 +1,9 @@
 /** Reads the files that commands are given. */
 import { readFileSync } from 'node:fs'
-import { readScenario, type Scenario } from '../core/scenario.ts'
-import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { describeProblem } from '../lab/describe-problem.ts'
-import { type Results, readResults } from '../lab/sweep/results.ts'
+import { describeProblem } from '../experiments/describe-problem.ts'
+import { type Results, readResults } from '../experiments/sweep/results.ts'
+import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Context } from './context.ts'
 import { CliError, reasonOf, unwrap } from './errors.ts'
 

@@ -8,7 +8,7 @@ import { runCli } from './program.ts'
 import { serveShard } from './threads.ts'
 
 // The task of a sweep's thread pool.
-export { runSweepTask } from '../lab/sweep/task.ts'
+export { runSweepTask } from '../experiments/sweep/task.ts'
 
 async function main(): Promise<void> {
   let interrupt = (): void => process.exit(EXIT_INTERRUPTED)

@@ -1,7 +1,7 @@
 /** Builds command-line options from parameter declarations, so that flags are validated like scenario fields. */
 import { Option } from 'commander'
-import { MAXIMUM_MEMBERS } from '../core/event.ts'
-import { type NumberParameter, number, type Parameter, readValue } from '../core/parameter.ts'
+import { MAXIMUM_MEMBERS } from '../sim/core/event.ts'
+import { type NumberParameter, number, type Parameter, readValue } from '../sim/core/parameter.ts'
 import { unwrap } from './errors.ts'
 
 /** The option for a parameter: `tfailRounds` becomes `--tfail-rounds <n>`. */

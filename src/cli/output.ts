@@ -1,5 +1,5 @@
 /** Formatting that the commands share. */
-import { RULES_EDITION } from '../core/digest.ts'
+import { RULES_EDITION } from '../sim/core/digest.ts'
 import type { Context } from './context.ts'
 
 /** Prints a report as one line of JSON that names the rules edition. */

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { Tinypool } from 'tinypool'
-import type { BlockResult, TrialBlock } from '../lab/sweep/block.ts'
-import { runSweepTask } from '../lab/sweep/task.ts'
+import type { BlockResult, TrialBlock } from '../experiments/sweep/block.ts'
+import { runSweepTask } from '../experiments/sweep/task.ts'
 
 interface PoolOptions {
   /** The plan as JSON text. */

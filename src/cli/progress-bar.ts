@@ -1,4 +1,4 @@
-import type { OnProgress } from '../lab/progress.ts'
+import type { OnProgress } from '../experiments/progress.ts'
 import type { Context } from './context.ts'
 
 /** Quick commands finish before the bar first appears. */

@@ -1,11 +1,11 @@
 /** The page's engine on Node's worker threads, with the same coordinator, shards and channels. */
 import { Worker, workerData } from 'node:worker_threads'
-import type { Scenario } from '../core/scenario.ts'
-import type { Engine } from '../fleet/fleet.ts'
-import { createCoordinatedRun } from '../fleet/mesh/conducted-run.ts'
-import type { ShardWorker } from '../fleet/mesh/shard-workers.ts'
-import { LOCAL_REGISTRY } from '../fleet/registry.ts'
-import { runShard } from '../fleet/shard/shard-thread.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
+import type { Engine } from '../sim/engine/engine.ts'
+import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { createCoordinatedRun } from '../sim/engine/workers/coordinator/coordinated-run.ts'
+import type { ShardWorker } from '../sim/engine/workers/coordinator/shard-workers.ts'
+import { runShard } from '../sim/engine/workers/shard/shard-thread.ts'
 import { CliError, EXIT_FAILURE } from './errors.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** `<gossip-playground>`: the page in a frame, with the calls of `window.playground` as methods. */
-import type { Playground } from '../app/door/playground.ts'
-import { toBase64Url } from '../run/share/link.ts'
+import type { Playground } from '../app/api/types.ts'
+import { toBase64Url } from '../session/share/link.ts'
 import { type Connection, connect } from './connection.ts'
 
 export interface GossipPlaygroundElement extends HTMLElement, Playground {}

@@ -1,8 +1,8 @@
 /**
  * A challenge is a goal that the student reaches with any faults or settings. The goal is checked against the trace.
  */
-import { frameAt } from '../trace/derived.ts'
-import type { Frame } from '../trace/frame.ts'
+import { frameAt } from '../sim/trace/derived.ts'
+import type { Frame } from '../sim/trace/frame.ts'
 import type { Figures, LessonSetup, ScenarioTrace } from './lesson.ts'
 
 export interface Challenge extends LessonSetup {

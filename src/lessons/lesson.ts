@@ -4,8 +4,8 @@
  * (Crouch, Fagen, Callan and Mazur 2004). Each question has a scenario, an answer form, and functions that read the
  * answer from the trace. The texts are in each lesson's folder.
  */
-import type { Scenario } from '../core/scenario.ts'
-import type { Trace } from '../trace/trace.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
+import type { Trace } from '../sim/trace/trace.ts'
 
 export interface Lesson {
   readonly questions: readonly Question[]

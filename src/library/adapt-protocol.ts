@@ -1,10 +1,10 @@
 /** Adapts a public protocol definition to the engine's interface, which is larger and free to change. */
-import { ABSENT, BELIEFS, DEAD, LIVE, type Members, REMOVED, STALE, SUSPECT } from '../core/belief.ts'
-import { CLUSTER_PARAMETERS } from '../core/cluster-parameters.ts'
-import { createRng, type Rng } from '../core/dice.ts'
-import { number, type Parameter, readInteger } from '../core/parameter.ts'
-import { ok } from '../core/problem.ts'
-import type { Env, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
+import { ABSENT, BELIEFS, DEAD, LIVE, type Members, REMOVED, STALE, SUSPECT } from '../sim/core/belief.ts'
+import { CLUSTER_PARAMETERS } from '../sim/core/cluster-parameters.ts'
+import { number, type Parameter, readInteger } from '../sim/core/parameter.ts'
+import type { Env, NodeState, Outgoing, Protocol } from '../sim/core/protocol.ts'
+import { ok } from '../sim/core/result.ts'
+import { createRng, type Rng } from '../sim/core/rng.ts'
 import { orThrow } from './input.ts'
 import type { NodeContext, OutgoingMessage, ProtocolDefinition } from './protocol-definition.ts'
 

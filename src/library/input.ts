@@ -1,6 +1,7 @@
 /** What callers pass in. It is validated at run time, because it often comes from JSON. */
-import type { Result } from '../core/problem.ts'
-import { describeProblem } from '../lab/describe-problem.ts'
+
+import { describeProblem } from '../experiments/describe-problem.ts'
+import type { Result } from '../sim/core/result.ts'
 
 /** A scenario as it is written in a file. Every field has a default. */
 export interface ScenarioInput {

@@ -1,4 +1,4 @@
-import type { Belief } from '../core/belief.ts'
+import type { Belief } from '../sim/core/belief.ts'
 
 /**
  * A membership protocol. Its functions change the node's state in place and return the messages to send. For runs to be

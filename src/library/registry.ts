@@ -1,5 +1,5 @@
-import { CUSTOM_PROTOCOL } from '../core/own-protocol.ts'
-import { type EngineRegistry, LOCAL_REGISTRY } from '../fleet/registry.ts'
+import { CUSTOM_PROTOCOL } from '../sim/core/custom-protocol.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { type AnyDefinition, adaptProtocol } from './adapt-protocol.ts'
 import type { ProtocolDefinition } from './protocol-definition.ts'
 

@@ -1,13 +1,19 @@
-import { readInteger } from '../core/parameter.ts'
-import { absentNodes } from '../core/plan.ts'
-import { readScenario, type Scenario } from '../core/scenario.ts'
-import { createLocalEngine } from '../fleet/local.ts'
-import type { EngineRegistry } from '../fleet/registry.ts'
-import { createReporter, DEFAULT_ROUNDS, MAX_ROUNDS, type RunReport, runScenario } from '../lab/run-report.ts'
-import { divergence } from '../run/divergence.ts'
-import { withEdits } from '../run/edit.ts'
-import { emptyFrame, foldFrame, truthOf } from '../trace/frame.ts'
-import { type PlainFrame, toPlainFrame } from '../trace/plain-frame.ts'
+import {
+  createReporter,
+  DEFAULT_ROUNDS,
+  MAX_ROUNDS,
+  type RunReport,
+  runScenario,
+} from '../experiments/run.ts'
+import { divergence } from '../session/divergence.ts'
+import { withEdits } from '../session/edit-actions.ts'
+import { readInteger } from '../sim/core/parameter.ts'
+import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+import { absentNodes } from '../sim/core/schedule.ts'
+import type { EngineRegistry } from '../sim/engine/registry.ts'
+import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
+import { emptyFrame, foldFrame, truthOf } from '../sim/trace/frame.ts'
+import { type PlainFrame, toPlainFrame } from '../sim/trace/plain-frame.ts'
 import { type ActionInput, orThrow, type ScenarioInput } from './input.ts'
 import { currentRegistry } from './registry.ts'
 

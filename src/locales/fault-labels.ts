@@ -1,10 +1,10 @@
 /** Builds the labels of scheduled faults, such as "Kill n3", from a language's fault table. */
 
-import { clockAt } from '../core/clock.ts'
-import type { Action } from '../core/fault.ts'
-import type { ByName, FaultEntry, FaultText } from './declared-words.ts'
+import { clockAt } from '../sim/core/clock.ts'
+import type { Action } from '../sim/core/fault.ts'
 import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'
+import type { ByName, FaultEntry, FaultText } from './types.ts'
 
 /** Returns the name of the node in an action's field, or "?" if the field holds no node. */
 export function nodeLabel(node: unknown): string {

@@ -1,9 +1,9 @@
 /** Loads the messages of one language on demand, so that nobody downloads a language they do not read. */
 import type { OpeningMessages } from './en.ts'
-import type { Messages } from './en-later.ts'
+import type { Messages } from './en-lazy.ts'
 import type { Language } from './language.ts'
 
-export type { Messages } from './en-later.ts'
+export type { Messages } from './en-lazy.ts'
 
 /**
  * Loads the messages of the opening page; rejects if the download fails. The result has the full type so that all
@@ -20,7 +20,7 @@ const loaded = new Map<Language, Messages>()
 /** Loads all messages, including those of lazily loaded features; rejects if the download fails. */
 export async function loadAllMessages(language: Language): Promise<Messages> {
   const messages =
-    language === 'zh' ? (await import('./zh-later.ts')).zhLazy : (await import('./en-later.ts')).enLazy
+    language === 'zh' ? (await import('./zh-lazy.ts')).zhLazy : (await import('./en-lazy.ts')).enLazy
   loaded.set(language, messages)
   return messages
 }

@@ -1,8 +1,8 @@
 /** Looks up the display names of parameters, protocols, message kinds and faults, with fallbacks for unknown ones. */
-import type { TimeBase } from '../core/clock.ts'
-import type { MessageKind } from '../core/protocol.ts'
-import type { Action } from '../core/scenario.ts'
-import type { FaultText, ParameterText } from './declared-words.ts'
+import type { TimeBase } from '../sim/core/clock.ts'
+import type { MessageKind } from '../sim/core/protocol.ts'
+import type { Action } from '../sim/core/scenario.ts'
+import type { FaultText, ParameterText } from './types.ts'
 
 /** Untrusted names are truncated to this length. */
 const MAX_NAME_LENGTH = 40

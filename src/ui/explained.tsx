@@ -1,8 +1,8 @@
 import './explained.css'
 import { type SyntheticEvent, useId, useRef } from 'react'
-import type { GlossaryEntry } from '../locales/declared-words.ts'
-import { showTooltip } from './tip.ts'
-import { useMessages } from './words.ts'
+import type { GlossaryEntry } from '../locales/types.ts'
+import { useMessages } from './messages.ts'
+import { showTooltip } from './tooltip.ts'
 
 interface Props {
   readonly children: string

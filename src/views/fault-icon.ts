@@ -1,6 +1,6 @@
 /** Maps faults to icons. */
-import type { Fault } from '../core/fault.ts'
-import type { LazyIconName } from '../ui/later-icon.tsx'
+import type { Fault } from '../sim/core/fault.ts'
+import type { LazyIconName } from '../ui/lazy-icon.tsx'
 
 const BY_KIND: Readonly<Record<string, LazyIconName>> = {
   kill: 'cross',

@@ -1,9 +1,9 @@
 /** The registry of views. */
 import type { ComponentType } from 'react'
-import type { ViewState } from '../run/looks.ts'
-import type { Run } from '../run/run.ts'
-import { lazy } from '../ui/later.tsx'
-import { GraphView } from './graph/GraphView.tsx'
+import type { Run } from '../session/session.ts'
+import type { ViewState } from '../session/view-state.ts'
+import { lazy } from '../ui/lazy.tsx'
+import { GraphView } from './graph/graph-view.tsx'
 
 /** Which symbols the legend explains. Null if there are none or the view explains its own. */
 type LegendKind = 'all' | 'beliefs' | null
@@ -20,12 +20,12 @@ export interface View {
   readonly keepMounted: boolean
 }
 
-const Matrix = lazy(async () => (await import('./matrix/MatrixView.tsx')).MatrixView)
-const SpaceTime = lazy(async () => (await import('./space-time/SpaceTimeView.tsx')).SpaceTimeView)
-const Spread = lazy(async () => (await import('./spread/SpreadView.tsx')).SpreadView)
-const Compare = lazy(async () => (await import('./compare/CompareView.tsx')).CompareView)
-const Code = lazy(async () => (await import('./code/CodeView.tsx')).CodeView)
-const Table = lazy(async () => (await import('./table/TableView.tsx')).TableView)
+const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)
+const SpaceTime = lazy(async () => (await import('./space-time/space-time-view.tsx')).SpaceTimeView)
+const Spread = lazy(async () => (await import('./spread/spread-view.tsx')).SpreadView)
+const Compare = lazy(async () => (await import('./compare/compare-view.tsx')).CompareView)
+const Code = lazy(async () => (await import('./code/code-view.tsx')).CodeView)
+const Table = lazy(async () => (await import('./table/table-view.tsx')).TableView)
 
 /** All views. Every one but the first is loaded lazily. */
 export const VIEWS: readonly View[] = [

@@ -1,6 +1,6 @@
 /** Scenarios store times in ticks; people type them in rounds. */
-import { TICKS_PER_ROUND } from '../core/cluster-parameters.ts'
-import type { NumberParameter, Parameter } from '../core/parameter.ts'
+import { TICKS_PER_ROUND } from '../sim/core/cluster-parameters.ts'
+import type { NumberParameter, Parameter } from '../sim/core/parameter.ts'
 
 /** Declared in ticks, but ratios: the resolution of a round, and the slowdown of a slow node. */
 const RATIOS: readonly string[] = [TICKS_PER_ROUND.name, 'every']

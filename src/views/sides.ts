@@ -1,7 +1,7 @@
 /** Partition sides at the cursor. */
-import type { Run } from '../run/run.ts'
-import { cutSides } from '../trace/questions/cut-sides.ts'
-import { believedSidesOf, sideSizes } from '../trace/questions/sides.ts'
+import type { Run } from '../session/session.ts'
+import { cutSides } from '../sim/trace/queries/partitions.ts'
+import { believedSidesOf, sideSizes } from '../sim/trace/queries/sides.ts'
 
 /** Returns the actual partition side of each running node. */
 export function actualSides({ plan, frame }: Pick<Run, 'plan' | 'frame'>): Int32Array {

@@ -2,10 +2,11 @@
  * Progress towards failure detection: how long observers have not heard from a node that they still believe
  * live.
  */
-import { ABSENT, LIVE } from '../core/belief.ts'
-import type { Run } from '../run/run.ts'
-import { isRunning } from '../trace/frame.ts'
-import { isAnyCut } from '../trace/questions/cut-sides.ts'
+
+import type { Run } from '../session/session.ts'
+import { ABSENT, LIVE } from '../sim/core/belief.ts'
+import { isRunning } from '../sim/trace/frame.ts'
+import { isAnyCut } from '../sim/trace/queries/partitions.ts'
 import { actualSides } from './sides.ts'
 import { stampAges } from './stamp.ts'
 

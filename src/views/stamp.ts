@@ -1,8 +1,9 @@
 /** Formats stamps (a protocol's timestamps, heartbeats or incarnation numbers) and computes their age. */
-import type { Declaration } from '../core/protocol.ts'
+
 import type { Messages } from '../locales/index.ts'
-import type { Run } from '../run/run.ts'
-import type { Frame } from '../trace/frame.ts'
+import type { Run } from '../session/session.ts'
+import type { Declaration } from '../sim/core/protocol.ts'
+import type { Frame } from '../sim/trace/frame.ts'
 
 type StampKind = Pick<Declaration, 'stamp'>
 

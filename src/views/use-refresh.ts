@@ -3,7 +3,7 @@
  * a second, and only after a change, so that they do not slow down the animation.
  */
 import { useSyncExternalStore } from 'react'
-import type { Run } from '../run/run.ts'
+import type { Run } from '../session/session.ts'
 import { addPainter, useVisible } from '../ui/painters.ts'
 
 interface Refresh {

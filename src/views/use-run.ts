@@ -1,9 +1,10 @@
 /** Hooks that subscribe to a slice of a run's stores. A component re-renders only when its slice changes. */
-import type { FaultSchedule } from '../core/plan.ts'
-import type { ViewState } from '../run/looks.ts'
-import type { PlayerState } from '../run/player/player-state.ts'
-import type { Run } from '../run/run.ts'
-import type { RunState } from '../run/state.ts'
+
+import type { PlayerState } from '../session/player/player-state.ts'
+import type { Run } from '../session/session.ts'
+import type { RunState } from '../session/state.ts'
+import type { ViewState } from '../session/view-state.ts'
+import type { FaultSchedule } from '../sim/core/schedule.ts'
 import { useStore } from '../ui/use-store.ts'
 
 /** Selects from the run's state. */

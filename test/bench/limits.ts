@@ -1,17 +1,17 @@
 /** Time limits for work that would freeze the page or a node: hostile input, and the theory for the largest clusters. */
 import { readFileSync } from 'node:fs'
-import { createRng } from '../../src/core/dice.ts'
-import { parseMembers } from '../../src/core/members.ts'
-import { falsePositiveBound } from '../../src/core/mistake.ts'
-import { spreadTheory } from '../../src/core/theory.ts'
-import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { readFragment } from '../../src/run/share/link.ts'
-import { readCapture } from '../../src/wire/capture/pcap.ts'
-import { readDatagram } from '../../src/wire/codec/datagram.ts'
+import { readCapture } from '../../src/interop/capture/pcap.ts'
+import { readDatagram } from '../../src/interop/codec/datagram.ts'
+import { readFragment } from '../../src/session/share/link.ts'
+import { falsePositiveBound } from '../../src/sim/core/false-positive.ts'
+import { parseMembers } from '../../src/sim/core/member-set.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import { spreadTheory } from '../../src/sim/core/spread-theory.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import { mutateDatagram } from '../interop/support/mutated-datagrams.ts'
 import { complaintsOf } from '../support/complaints.ts'
 import { HOSTILE_TEXTS } from '../support/hostile-texts.ts'
 import { mutateLink } from '../support/mutated-links.ts'
-import { mutateDatagram } from '../wire/support/mutated-datagrams.ts'
 import { project } from './site.ts'
 import { formatTable, verdict } from './table.ts'
 
@@ -41,7 +41,7 @@ const slowestMs = <Input>(inputs: readonly Input[], work: (input: Input) => unkn
 /** Prints each time beside its limit, and returns the times in milliseconds. */
 export function benchLimits(): Record<string, number> {
   const rng = createRng(1, 0, 0, 'limits')
-  const packets = readCapture(readFileSync(`${project}test/wire/captures/serf-five-agents.pcap`))
+  const packets = readCapture(readFileSync(`${project}test/interop/captures/serf-five-agents.pcap`))
   if (typeof packets === 'string') throw new Error(packets)
   const captured = packets.filter(({ protocol }) => protocol === 'udp').map(({ payload }) => payload)
   const datagrams = Array.from({ length: MUTATIONS }, () => mutateDatagram(captured, rng))

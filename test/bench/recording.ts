@@ -1,8 +1,8 @@
 /** Benchmarks a recording: seeking, acting in the past, and memory use. */
 import type { Page } from '@playwright/test'
-import { createLocalEngine } from '../../src/fleet/local.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { createTrace } from '../../src/trace/trace.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { createTrace } from '../../src/sim/trace/trace.ts'
 import { scenarioOf } from '../support/play.ts'
 import { launchBrowser, openPage } from './browser.ts'
 import { median, quantile } from './statistics.ts'

@@ -1,5 +1,5 @@
 /** The view of the code: the lines of a call as they ran, by mouse, by keys and in words. */
-import { TIMESTAMPS } from '../../src/code/texts/timestamps.ts'
+import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import { violations } from './axe.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'

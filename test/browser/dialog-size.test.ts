@@ -11,7 +11,7 @@ test('a dialog is as large before its part has come as after', async ({ page }) 
   const gate = new Promise<void>((resolve) => {
     letThrough = resolve
   })
-  await page.route(/\/(lesson-list|measure-panel|crowd-panel)-[^/]*\.js$/, async (route) => {
+  await page.route(/\/(lesson-list|experiment-panel|crowd-panel)-[^/]*\.js$/, async (route) => {
     await gate
     await route.continue()
   })

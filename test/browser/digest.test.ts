@@ -1,15 +1,15 @@
-import { createRng } from '../../src/core/dice.ts'
-import type { Action, Scenario } from '../../src/core/scenario.ts'
-import { randomFaults } from '../../src/core/storm.ts'
-import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { generateFuzzCase } from '../../src/lab/storm/trial.ts'
-import { withEdits } from '../../src/run/edit.ts'
+import { generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { withEdits } from '../../src/session/edit-actions.ts'
+import { randomFaults } from '../../src/sim/core/random-faults.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import type { Action, Scenario } from '../../src/sim/core/scenario.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { digestOf, endTick, play } from '../support/play.ts'
 import { drawTold, PROTOCOL_LISTINGS } from '../support/told.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
-// Node runs hundreds of such scenarios through the same worker code (test/laws). These check real workers.
+// Node runs hundreds of such scenarios through the same worker code (test/invariants). These check real workers.
 const SCENARIOS = 20
 const ACTED = 8
 /** Of any protocol, with storms. */

@@ -1,5 +1,5 @@
 import { test as base, type ConsoleMessage, expect, type Page } from '@playwright/test'
-import type { Playground } from '../../src/app/door/door.ts'
+import type { Playground } from '../../src/app/api/api.ts'
 import { some } from '../support/some.ts'
 
 declare global {

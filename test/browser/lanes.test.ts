@@ -178,7 +178,7 @@ test.describe('a bar that was let go before the run could follow', () => {
   async function hurry(page: Page, more: () => Promise<void>): Promise<void> {
     let arrive = (): void => undefined
     const arrived = new Promise<void>((resolve) => (arrive = resolve))
-    await page.route(/assets\/later-commands-.*\.js/, async (route) => {
+    await page.route(/assets\/lazy-commands-.*\.js/, async (route) => {
       const response = await route.fetch()
       if ((await response.text()).includes('createActing')) await arrived
       await route.fulfill({ response })

@@ -1,6 +1,6 @@
 /** A monkey: strikes keys, clicks, drags, scrolls and touches, all by seeded dice, wherever the page lets it. */
 import type { CDPSession, Page } from '@playwright/test'
-import { createRng, type Rng } from '../../src/core/dice.ts'
+import { createRng, type Rng } from '../../src/sim/core/rng.ts'
 
 export interface Monkey {
   /** Does the event of a number; the same number always wants the same. */

@@ -25,7 +25,7 @@ test('the page opens, and twelve nodes come alive @smoke', async ({ page }) => {
 test('what is clicked before the later parts were fetched is done when they are there', async ({ page }) => {
   let isHeld = true
   const held: (() => void)[] = []
-  await page.route(/assets\/(overlays|later-commands|news-fold|strike-menu)-.*\.js/, async (route) => {
+  await page.route(/assets\/(overlays|lazy-commands|event-log|fault-menu)-.*\.js/, async (route) => {
     if (isHeld) await new Promise<void>((letGo) => held.push(letGo))
     await route.continue()
   })
@@ -43,7 +43,7 @@ test('what is clicked before the later parts were fetched is done when they are 
 
 test('a key that is pressed before anybody listens is not lost', async ({ page }) => {
   const held: (() => void)[] = []
-  await page.route(/assets\/keyboard-.*\.js/, async (route) => {
+  await page.route(/assets\/shortcuts-.*\.js/, async (route) => {
     await new Promise<void>((letGo) => held.push(letGo))
     await route.continue()
   })

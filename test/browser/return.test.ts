@@ -1,5 +1,5 @@
 import { test as unwatched } from '@playwright/test'
-import { URL_DEBOUNCE_MS } from '../../src/app/surroundings/address.ts'
+import { URL_DEBOUNCE_MS } from '../../src/app/browser/url-sync.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -12,7 +12,7 @@ const holdSpread = async (page: Page): Promise<() => void> => {
   const isGone = new Promise<void>((resolve) => {
     remove = resolve
   })
-  await page.route('**/assets/SpreadView-*.js', async (route) => {
+  await page.route('**/assets/spread-view-*.js', async (route) => {
     await isGone
     await route.fulfill({ status: 404 })
   })
@@ -75,7 +75,7 @@ test('a reload that takes so long that the address moves on meanwhile loses noth
 test('a link is kept while its moment is not reached, and leads there after a reload', async ({ page }) => {
   await page.clock.install()
   let areWorkersSlow = false
-  await page.route('**/assets/conductor.worker-*.js', async (route) => {
+  await page.route('**/assets/coordinator.worker-*.js', async (route) => {
     if (!areWorkersSlow) await route.continue()
   })
   await openPage(page)
@@ -145,7 +145,7 @@ unwatched(
     await expect.poll(() => call(page, 'digest')).toBe(digest)
     // It is still gone, so that this version has nothing more to hope for; then a person decides.
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
-    await page.route('**/assets/SpreadView-*.js', (route) => route.continue())
+    await page.route('**/assets/spread-view-*.js', (route) => route.continue())
     await page.getByRole('button', { name: 'Try again' }).click()
     await expect(page.getByRole('alert')).toHaveCount(0)
   },

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { strFromU8, unzipSync } from 'fflate'
 import { inProject, root } from '../../scripts/project.mjs'
-import { LESSONS } from '../../src/app/lessons/registry.ts'
+import { LESSONS } from '../../src/lessons/registry.ts'
 import { expect, test } from './fixture.ts'
 
 const PLATFORM = 'http://platform.test'

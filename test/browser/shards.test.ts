@@ -1,9 +1,9 @@
-import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { generateFuzzCase } from '../../src/lab/storm/trial.ts'
+import { generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { digestOf, play } from '../support/play.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-/** Of any protocol, for each number of workers. test/laws/shards.test.ts runs many more in Node. */
+/** Of any protocol, for each number of workers. test/invariants/shards.test.ts runs many more in Node. */
 const STORMS = 6
 
 /** Has every cluster of the page run in so many workers, or in one a node where there are fewer nodes. */

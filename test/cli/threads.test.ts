@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { runScenario } from '../../src/lab/run-report.ts'
+import { runScenario } from '../../src/experiments/run.ts'
 import { measured, PATIENCE_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { scenarioOf } from '../support/play.ts'

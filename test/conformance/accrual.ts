@@ -4,8 +4,8 @@
  * arrivals.
  */
 
-import { exceedsPhiThreshold, normalCdf, phiOf } from '../../src/core/phi.ts'
-import type { PhiForm, PhiRules } from '../../src/core/phi-parameters.ts'
+import { exceedsPhiThreshold, normalCdf, phiOf } from '../../src/sim/core/phi.ts'
+import type { PhiForm, PhiRules } from '../../src/sim/core/phi-parameters.ts'
 import {
   type Arrivals,
   addInterval,
@@ -17,7 +17,7 @@ import {
   phiAt,
   recordArrival,
   variance,
-} from '../../src/protocols/parts/arrivals.ts'
+} from '../../src/sim/protocols/phi/arrivals.ts'
 import { collect, compareCollection, type Dead, deadIn, findDead, forgetCollected } from './collected.ts'
 import { claim, stepsOf } from './compare.ts'
 import { conformEndpoints, speaksOfEndpoints } from './endpoints.ts'

@@ -1,7 +1,7 @@
 /** Adapts the vectors for chitchat's garbage collection of dead members. */
-import { ABSENT, REMOVED, STALE } from '../../src/core/belief.ts'
-import { REQUEST } from '../../src/protocols/phi/wire.ts'
-import { phi } from '../../src/protocols/phi.ts'
+import { ABSENT, REMOVED, STALE } from '../../src/sim/core/belief.ts'
+import { REQUEST } from '../../src/sim/protocols/phi/messages.ts'
+import { phi } from '../../src/sim/protocols/phi.ts'
 import { alone } from '../support/alone.ts'
 import { claim } from './compare.ts'
 import type { Reader } from './vector.ts'

@@ -3,9 +3,9 @@
  * indexes. A counter is a bare number, or `hb` with the time it last grew and whether it has timed out. If a
  * vector names no other member, one is added as a gossip partner.
  */
-import { ABSENT, LIVE, REMOVED, STALE } from '../../src/core/belief.ts'
-import { heartbeats } from '../../src/protocols/heartbeats.ts'
-import type { HeartbeatState } from '../../src/protocols/parts/counters.ts'
+import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/belief.ts'
+import { heartbeats } from '../../src/sim/protocols/heartbeats.ts'
+import type { HeartbeatState } from '../../src/sim/protocols/parts/counters.ts'
 import { type Alone, alone } from '../support/alone.ts'
 import { claim, compareCalled, compareNames, compareSent, milliseconds, stepsOf } from './compare.ts'
 import { indexOf, namesIn } from './names.ts'

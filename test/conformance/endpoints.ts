@@ -3,10 +3,10 @@
  * (its process's start time) and a version within it. Here they are one number, so the generation is taken in
  * ms and only the order of the versions matters.
  */
-import { ABSENT, LIVE, STALE } from '../../src/core/belief.ts'
-import type { PhiState } from '../../src/protocols/phi/state.ts'
-import { ECHO, ECHO_REPLY, REPLY } from '../../src/protocols/phi/wire.ts'
-import { phi } from '../../src/protocols/phi.ts'
+import { ABSENT, LIVE, STALE } from '../../src/sim/core/belief.ts'
+import { ECHO, ECHO_REPLY, REPLY } from '../../src/sim/protocols/phi/messages.ts'
+import type { PhiState } from '../../src/sim/protocols/phi/state.ts'
+import { phi } from '../../src/sim/protocols/phi.ts'
 import { type Alone, alone } from '../support/alone.ts'
 import { claim, stepsOf } from './compare.ts'
 import { isStates, NAMELESS, NAMES, namedIn, removalsIn, statesIn, versionsIn } from './endpoint-names.ts'

@@ -3,8 +3,8 @@
  * The original system had only T_fail and deleted older entries at once, so T_cleanup defaults to T_fail
  * here.
  */
-import { ABSENT, LIVE, REMOVED, STALE } from '../../src/core/belief.ts'
-import { timestamps } from '../../src/protocols/timestamps.ts'
+import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/belief.ts'
+import { timestamps } from '../../src/sim/protocols/timestamps.ts'
 import { letter, type Observer, observer } from '../support/observer.ts'
 import { claim, clockOf, compareCalled, compareNames, compareSent, milliseconds, stepsOf } from './compare.ts'
 import { indexOf, namesIn } from './names.ts'

@@ -3,13 +3,13 @@
  * forbidden ones. The choice is random, so it is repeated with many seeds and every allowed member must be
  * picked at least once.
  */
-import { createRng } from '../../src/core/dice.ts'
-import { pushPull } from '../../src/protocols/swim/exchange.ts'
-import { gossip } from '../../src/protocols/swim/gossip.ts'
-import { enqueue } from '../../src/protocols/swim/queue.ts'
-import type { PlainState } from '../../src/protocols/swim/state.ts'
-import { nextTarget, pickHelpers } from '../../src/protocols/swim/targets.ts'
-import { aliveUpdate } from '../../src/protocols/swim/update.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import { enqueue } from '../../src/sim/protocols/swim/broadcast-queue.ts'
+import { gossip } from '../../src/sim/protocols/swim/gossip.ts'
+import { pushPull } from '../../src/sim/protocols/swim/push-pull.ts'
+import type { PlainState } from '../../src/sim/protocols/swim/state.ts'
+import { nextTarget, pickHelpers } from '../../src/sim/protocols/swim/targets.ts'
+import { aliveUpdate } from '../../src/sim/protocols/swim/update.ts'
 import type { Member } from '../support/member.ts'
 import { indexOf } from './names.ts'
 import { type Called, claim, type SwimCase } from './swim-case.ts'

@@ -1,7 +1,7 @@
 /** Builds a SWIM member from a vector. Seconds become milliseconds, and names indexes. */
 
-import { suspicionBounds } from '../../src/protocols/swim/limits.ts'
-import { setStatus } from '../../src/protocols/swim/roll.ts'
+import { suspicionBounds } from '../../src/sim/protocols/swim/limits.ts'
+import { setStatus } from '../../src/sim/protocols/swim/member-list.ts'
 import {
   ALIVE,
   NOT_LISTED,
@@ -9,8 +9,8 @@ import {
   STATUS_DEAD,
   STATUS_LEFT,
   SUSPECTED,
-} from '../../src/protocols/swim/state.ts'
-import { confirm, createSuspicion, isNewConfirmation } from '../../src/protocols/swim/suspicion.ts'
+} from '../../src/sim/protocols/swim/state.ts'
+import { confirm, createSuspicion, isNewConfirmation } from '../../src/sim/protocols/swim/suspicion.ts'
 import { type Member, memberOf } from '../support/member.ts'
 import { indexOf } from './names.ts'
 import { type Reader, readFields } from './vector.ts'

@@ -1,9 +1,9 @@
 /** Adapts the membership update vectors: both dialects' precedence tables, driven by real messages. */
 
-import { resetProbeOrder } from '../../src/protocols/swim/targets.ts'
-import { accusationUpdate, aliveUpdate, type Update } from '../../src/protocols/swim/update.ts'
-import { ANYWHERE, GOSSIP, PUSH_PULL_REPLY } from '../../src/protocols/swim/wire.ts'
-import { swim } from '../../src/protocols/swim.ts'
+import { ANYWHERE, GOSSIP, PUSH_PULL_REPLY } from '../../src/sim/protocols/swim/messages.ts'
+import { resetProbeOrder } from '../../src/sim/protocols/swim/targets.ts'
+import { accusationUpdate, aliveUpdate, type Update } from '../../src/sim/protocols/swim/update.ts'
+import { swim } from '../../src/sim/protocols/swim.ts'
 import { indexOf } from './names.ts'
 import { calledIn, compareAllowed, isCall } from './swim-allowed.ts'
 import { beginCase, compareCase, happening, milliseconds, numberOf, type SwimCase } from './swim-case.ts'

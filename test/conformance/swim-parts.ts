@@ -1,11 +1,17 @@
 /** Adapts the vectors for SWIM's components: suspicion, limits, the broadcast queue and member selection. */
-import { pushPullScale, retransmitLimit, suspicionBounds } from '../../src/protocols/swim/limits.ts'
-import { emptyQueue, enqueue, takeBroadcasts } from '../../src/protocols/swim/queue.ts'
-import { ALIVE, STATUS_DEAD, STATUS_LEFT, SUSPECTED } from '../../src/protocols/swim/state.ts'
-import { confirm, createSuspicion, isNewConfirmation, timeoutMs } from '../../src/protocols/swim/suspicion.ts'
-import { pickHelpers } from '../../src/protocols/swim/targets.ts'
-import { accusationUpdate } from '../../src/protocols/swim/update.ts'
-import { ACK, ANYWHERE, GOSSIP, PING, type SwimBody } from '../../src/protocols/swim/wire.ts'
+
+import { emptyQueue, enqueue, takeBroadcasts } from '../../src/sim/protocols/swim/broadcast-queue.ts'
+import { pushPullScale, retransmitLimit, suspicionBounds } from '../../src/sim/protocols/swim/limits.ts'
+import { ACK, ANYWHERE, GOSSIP, PING, type SwimBody } from '../../src/sim/protocols/swim/messages.ts'
+import { ALIVE, STATUS_DEAD, STATUS_LEFT, SUSPECTED } from '../../src/sim/protocols/swim/state.ts'
+import {
+  confirm,
+  createSuspicion,
+  isNewConfirmation,
+  timeoutMs,
+} from '../../src/sim/protocols/swim/suspicion.ts'
+import { pickHelpers } from '../../src/sim/protocols/swim/targets.ts'
+import { accusationUpdate } from '../../src/sim/protocols/swim/update.ts'
 import { knows, memberOf } from '../support/member.ts'
 import { claim, dialectOf, milliseconds, paramsOf } from './swim-case.ts'
 import { type Fields, type Reader, readFields, readInitial, type Vector } from './vector.ts'

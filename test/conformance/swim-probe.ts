@@ -1,10 +1,10 @@
 /** Adapts the vectors for probes and local health, using a real member. */
 
-import { NEVER } from '../../src/core/clock.ts'
-import type { Outgoing } from '../../src/core/protocol.ts'
-import { scaleByHealth, scoreAfter } from '../../src/protocols/swim/refutation.ts'
-import { STATUS_DEAD, SUSPECTED } from '../../src/protocols/swim/state.ts'
-import { ACK, ANYWHERE, NACK, PING, PING_REQ, type SwimBody } from '../../src/protocols/swim/wire.ts'
+import { NEVER } from '../../src/sim/core/clock.ts'
+import type { Outgoing } from '../../src/sim/core/protocol.ts'
+import { ACK, ANYWHERE, NACK, PING, PING_REQ, type SwimBody } from '../../src/sim/protocols/swim/messages.ts'
+import { scaleByHealth, scoreAfter } from '../../src/sim/protocols/swim/refutation.ts'
+import { STATUS_DEAD, SUSPECTED } from '../../src/sim/protocols/swim/state.ts'
 import { knows, type Member, memberOf } from '../support/member.ts'
 import { indexOf } from './names.ts'
 import {

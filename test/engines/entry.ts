@@ -1,8 +1,8 @@
 /** The bundle that other JavaScript engines run: the single-thread engine and our logarithms. */
-import { digestHex } from '../../src/core/digest.ts'
-import { readScenario } from '../../src/core/scenario.ts'
-import { createLocalEngine } from '../../src/fleet/local.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { digestHex } from '../../src/sim/core/digest.ts'
+import { readScenario } from '../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { logarithmDigest } from './logarithms.ts'
 
 /** The digest of a scenario after some rounds. */

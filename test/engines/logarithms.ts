@@ -1,6 +1,6 @@
-import { createRng } from '../../src/core/dice.ts'
-import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/core/digest.ts'
-import { exp, ln, log10 } from '../../src/core/logarithm.ts'
+import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/sim/core/digest.ts'
+import { exp, ln, log10 } from '../../src/sim/core/math.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
 
 /** The digest of all bits of so many logarithms and exponentials, of numbers whose own bits are drawn. */
 export function logarithmDigest(seed: number, count: number): string {

@@ -1,10 +1,10 @@
 /** Short digests of what scripts do, which must be equal in every JavaScript engine. */
-import { unpackDiagnostic } from '../../src/core/complaint.ts'
-import { createRng, hashString } from '../../src/core/dice.ts'
-import { digestHex } from '../../src/core/digest.ts'
-import { createLocalEngine } from '../../src/fleet/local.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { mistype } from '../code/mutate.ts'
+import { unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
+import { digestHex } from '../../src/sim/core/digest.ts'
+import { createRng, hashString } from '../../src/sim/core/rng.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { mistype } from '../sim/script/mutate.ts'
 import { HOSTILE_TEXTS } from '../support/hostile-texts.ts'
 import { drawTold, PROTOCOL_LISTINGS } from '../support/told.ts'
 

@@ -1,9 +1,9 @@
 /** Pins the protocol declarations: links omit defaults, and forms, legends and validation derive from the rest. */
 import { test } from 'vitest'
-import { parametersOf } from '../../src/core/cluster-parameters.ts'
-import { type Params, readParams } from '../../src/core/parameter.ts'
-import { type Declaration, kindsInUse } from '../../src/core/protocol.ts'
-import { DECLARATIONS } from '../../src/protocols/registry.ts'
+import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
+import { type Params, readParams } from '../../src/sim/core/parameter.ts'
+import { type Declaration, kindsInUse } from '../../src/sim/core/protocol.ts'
+import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { expectKept } from './kept.ts'
 
 const inWords = (value: unknown): string =>

@@ -1,6 +1,6 @@
 /** Golden output of each export for a short, eventful run. */
 import { test } from 'vitest'
-import { EXPORTS } from '../../src/run/exports/registry.ts'
+import { EXPORTS } from '../../src/session/exports/registry.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import { expectKept } from './kept.ts'

@@ -3,13 +3,13 @@
  * the cursor got there.
  */
 import { describe, expect, test } from 'vitest'
-import { sceneSvg } from '../../src/draw/svg.ts'
 import { nodeName } from '../../src/locales/node-name.ts'
-import { selectPair, setLegendItemHidden } from '../../src/run/looks.ts'
-import type { Run } from '../../src/run/run.ts'
+import type { Run } from '../../src/session/session.ts'
+import { selectPair, setLegendItemHidden } from '../../src/session/view-state.ts'
+import { sceneSvg } from '../../src/ui/draw/svg.ts'
 import { flattenLayers } from '../../src/views/graph/scene.ts'
 import { matrixGeometry } from '../../src/views/matrix/geometry.ts'
-import { readMatrix } from '../../src/views/matrix/read-matrix.ts'
+import { readMatrix } from '../../src/views/matrix/input.ts'
 import { matrixScene } from '../../src/views/matrix/scene.ts'
 import { drawGraph } from '../support/graph.ts'
 import { lightPalette } from '../support/light-palette.ts'

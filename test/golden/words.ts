@@ -1,11 +1,11 @@
 /** Formats a trace as text: one line for each thing a node did, followed by its effects. */
 
-import { BELIEFS } from '../../src/core/belief.ts'
-import { REASONS } from '../../src/core/event.ts'
-import { findProtocol } from '../../src/core/protocol.ts'
-import type { Scenario } from '../../src/core/scenario.ts'
-import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { BELIEFS } from '../../src/sim/core/belief.ts'
+import { REASONS } from '../../src/sim/core/event.ts'
+import { findProtocol } from '../../src/sim/core/protocol.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
 import { digestOf, hear } from '../support/play.ts'
 
 /** The text of a run. */

@@ -1,13 +1,13 @@
 /** The lessons about member lists describe what their tables show in the run that the student sees. */
 import { expect, test } from 'vitest'
-import { SUSPECT } from '../../src/core/belief.ts'
 import { lesson as clock } from '../../src/lessons/clock/lesson.ts'
 import type { Question } from '../../src/lessons/lesson.ts'
 import { lesson as noticing } from '../../src/lessons/noticing/lesson.ts'
 import { lesson as suspicion } from '../../src/lessons/suspicion/lesson.ts'
 import { lesson as zombies } from '../../src/lessons/zombies/lesson.ts'
-import { frameAt } from '../../src/trace/derived.ts'
-import { clusterEventsOf, withTies } from '../../src/trace/questions/news-fold.ts'
+import { SUSPECT } from '../../src/sim/core/belief.ts'
+import { frameAt } from '../../src/sim/trace/derived.ts'
+import { clusterEventsOf, withTies } from '../../src/sim/trace/queries/event-log.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 function traceFor(question: Question | undefined) {

@@ -4,7 +4,7 @@ import { inProject } from '../../scripts/project.mjs'
 import * as library from '../../src/index.ts'
 import { registerProtocol } from '../../src/library/registry.ts'
 import { CASES } from '../support/cases.ts'
-import { invariant } from '../support/law.ts'
+import { invariant } from '../support/invariant.ts'
 
 const { createSimulation, simulate } = library
 

@@ -3,7 +3,7 @@ import * as library from '../../src/index.ts'
 import { createSimulation, simulate } from '../../src/library/simulation.ts'
 import { CASES } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
-import { invariant } from '../support/law.ts'
+import { invariant } from '../support/invariant.ts'
 
 const scenario = { protocol: 'swim', nodes: 5, actions: [{ at: 100, kind: 'kill', node: 3 }] }
 

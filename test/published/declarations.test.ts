@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { FAULTS } from '../../src/faults/registry.ts'
-import { DECLARATIONS } from '../../src/protocols/registry.ts'
+import { FAULTS } from '../../src/sim/faults/registry.ts'
+import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { declaredOf, declaredOfFault } from '../support/declared.ts'
 
 const published = JSON.parse(readFileSync(join(import.meta.dirname, 'declarations.json'), 'utf8')) as {

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { digestHex } from '../../src/core/digest.ts'
-import { readScenario } from '../../src/core/scenario.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { parseRunFile } from '../../src/run/share/file.ts'
-import { readFragment } from '../../src/run/share/link.ts'
+import { parseRunFile } from '../../src/session/share/file.ts'
+import { readFragment } from '../../src/session/share/link.ts'
+import { digestHex } from '../../src/sim/core/digest.ts'
+import { readScenario } from '../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { IS_FULL, someOf } from '../support/cases.ts'
-import { viewStateFrom } from '../support/looks.ts'
 import { digestOf, play, traceOf } from '../support/play.ts'
+import { viewStateFrom } from '../support/view-state.ts'
 
 /** How many of each ten are computed: a quick run has time for one of every other ten. */
 const OF_TEN = IS_FULL ? 10 : 1

@@ -7,20 +7,20 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
-import { createLazyApi } from '../../src/app/door/early-door.ts'
-import { completedLessons } from '../../src/app/lessons/done.ts'
-import { readCustomLesson, readCustomLessonFragment } from '../../src/app/lessons/own/read-own.ts'
-import { readStoredResults } from '../../src/app/measure/kept.ts'
-import { planInUrl } from '../../src/app/measure/plan-link.ts'
+import { createLazyApi } from '../../src/app/api/lazy-api.ts'
+import { readTabSnapshot } from '../../src/app/browser/session-snapshot.ts'
+import { planInUrl } from '../../src/app/experiments/links.ts'
+import { readStoredResults } from '../../src/app/experiments/stored-results.ts'
+import { readCustomLesson, readCustomLessonFragment } from '../../src/app/lessons/custom/custom-lesson.ts'
+import { completedLessons } from '../../src/app/lessons/progress.ts'
 import { openPreferences } from '../../src/app/preferences.ts'
-import { readTabSnapshot } from '../../src/app/surroundings/left.ts'
-import { RULES_EDITION } from '../../src/core/digest.ts'
-import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
 import { simulate } from '../../src/index.ts'
-import { readCrowd } from '../../src/run/crowd/link.ts'
-import { readDraft, readOwnCode } from '../../src/run/drafts.ts'
-import { parseRunFile } from '../../src/run/share/file.ts'
-import { readFragment } from '../../src/run/share/link.ts'
+import { readCrowd } from '../../src/session/crowd/link.ts'
+import { readDraft, readOwnCode } from '../../src/session/drafts.ts'
+import { parseRunFile } from '../../src/session/share/file.ts'
+import { readFragment } from '../../src/session/share/link.ts'
+import { RULES_EDITION } from '../../src/sim/core/digest.ts'
+import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { measured } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
@@ -137,7 +137,7 @@ describe('commands', () => {
   })
 
   test('decode', async () => {
-    const { stdout } = await cli(['decode', inProject('test/wire/captures/serf-five-agents.pcap')])
+    const { stdout } = await cli(['decode', inProject('test/interop/captures/serf-five-agents.pcap')])
     expect(stdout.split('\n')).toHaveLength(release.decode.lines)
     expect(stdout.split('\n').slice(0, 3)).toEqual(release.decode.first)
   })

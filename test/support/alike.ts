@@ -1,11 +1,11 @@
 /** Compares a protocol's compact implementation with the ordinary one. */
 import { expect } from 'vitest'
-import type { Message } from '../../src/core/protocol.ts'
-import type { Scenario } from '../../src/core/scenario.ts'
-import { compactTimestamps } from '../../src/fleet/crowd/crowd-fleet.ts'
-import { createLocalEngine, type LocalEngine } from '../../src/fleet/local.ts'
-import { type EngineRegistry, LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { createCompactSwim } from '../../src/protocols/compact/swim.ts'
+import type { Message } from '../../src/sim/core/protocol.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import { compactTimestamps } from '../../src/sim/engine/fast/large-cluster.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine, type LocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { createCompactSwim } from '../../src/sim/protocols/compact/swim.ts'
 import { ORDEAL_TICKS } from './ordeals.ts'
 
 /** No round is a multiple of it, so that each tick of a round is looked at some time. */

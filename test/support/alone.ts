@@ -1,7 +1,7 @@
-import { parametersOf, type SettingsOf } from '../../src/core/cluster-parameters.ts'
-import { createRng } from '../../src/core/dice.ts'
-import { type Parameter, readParams } from '../../src/core/parameter.ts'
-import type { Env, Message, NodeState, Outgoing, Protocol } from '../../src/core/protocol.ts'
+import { parametersOf, type SettingsOf } from '../../src/sim/core/cluster-parameters.ts'
+import { type Parameter, readParams } from '../../src/sim/core/parameter.ts'
+import type { Env, Message, NodeState, Outgoing, Protocol } from '../../src/sim/core/protocol.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
 
 /** One node by itself, of any protocol, with a clock that is set by hand: a tick is a millisecond. */
 export interface Alone<

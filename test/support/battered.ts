@@ -1,7 +1,7 @@
 /** A trace that goes through every trace operation, with a reference of what it should contain. */
 import fc from 'fast-check'
-import type { Chunk } from '../../src/fleet/conductor/ledger.ts'
-import type { Trace } from '../../src/trace/trace.ts'
+import type { Chunk } from '../../src/sim/engine/traced/trace-writer.ts'
+import type { Trace } from '../../src/sim/trace/trace.ts'
 import { play, scenarioOf, traceOf } from './play.ts'
 
 /** Something that is done to a trace, or that somebody asks about its rounds before one. */

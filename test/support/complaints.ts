@@ -1,10 +1,11 @@
 /** Formats the diagnostics of a script. */
-import { compile } from '../../src/code/program.ts'
-import { scriptProtocol } from '../../src/code/protocol.ts'
-import { type Diagnostic, unpackDiagnostic } from '../../src/core/complaint.ts'
-import { enLazy } from '../../src/locales/en-later.ts'
-import { zhLazy } from '../../src/locales/zh-later.ts'
-import { timestamps } from '../../src/protocols/timestamps.ts'
+
+import { enLazy } from '../../src/locales/en-lazy.ts'
+import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { type Diagnostic, unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
+import { timestamps } from '../../src/sim/protocols/timestamps.ts'
+import { compile } from '../../src/sim/script/program.ts'
+import { scriptProtocol } from '../../src/sim/script/script-protocol.ts'
 import { alone } from './alone.ts'
 
 /** What every text must have. */

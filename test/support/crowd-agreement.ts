@@ -1,6 +1,6 @@
 /** Compares a browser's large cluster, in any number of workers, with a single-thread run in Node. */
 import { deepStrictEqual } from 'node:assert'
-import { joinRoundSamples } from '../../src/fleet/crowd/column.ts'
+import { joinRoundSamples } from '../../src/sim/engine/fast/round-sample.ts'
 import { columnFrom, openCrowdHere } from './crowd.ts'
 import type { CrowdHeard, CrowdWish } from './crowd-in-page.ts'
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../src/core/scenario.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
 
 export interface CrowdWish {
   readonly nodes: number

@@ -1,7 +1,7 @@
 /** The workers of a large cluster, all on this thread, connected by real channels. */
-import type { RoundSample } from '../../src/fleet/crowd/column.ts'
-import { type CrowdRequest, runCrowd, type ToCrowd } from '../../src/fleet/crowd/crowd-thread.ts'
-import { type CrowdWorkers, createCrowdWorkers } from '../../src/fleet/crowd/crowd-workers.ts'
+import type { RoundSample } from '../../src/sim/engine/fast/round-sample.ts'
+import { type CrowdRequest, runCrowd, type ToCrowd } from '../../src/sim/engine/workers/crowd/crowd-thread.ts'
+import { type CrowdWorkers, createCrowdWorkers } from '../../src/sim/engine/workers/crowd/crowd-workers.ts'
 
 export function openCrowdHere(shards: number): CrowdWorkers {
   return createCrowdWorkers(shards, () => {

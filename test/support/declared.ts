@@ -1,7 +1,7 @@
-import { parametersOf } from '../../src/core/cluster-parameters.ts'
-import type { Fault } from '../../src/core/fault.ts'
-import { type Parameter, type Params, readParams } from '../../src/core/parameter.ts'
-import type { Declaration } from '../../src/core/protocol.ts'
+import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
+import type { Fault } from '../../src/sim/core/fault.ts'
+import { type Parameter, type Params, readParams } from '../../src/sim/core/parameter.ts'
+import type { Declaration } from '../../src/sim/core/protocol.ts'
 
 /** What links and files rely on, as plain data: of a number its unit and its bounds, of a choice what can be chosen. */
 function rangeOf(parameter: Parameter): unknown {

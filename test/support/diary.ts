@@ -1,10 +1,10 @@
 /** Scripted nodes that act at given ticks and record every call they receive. */
-import { NEVER } from '../../src/core/clock.ts'
-import { REASONS } from '../../src/core/event.ts'
-import type { Declaration, Env, NodeState, Outgoing, Protocol } from '../../src/core/protocol.ts'
-import { createLocalEngine } from '../../src/fleet/local.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { timestampsDeclaration } from '../../src/protocols/timestamps.ts'
+import { NEVER } from '../../src/sim/core/clock.ts'
+import { REASONS } from '../../src/sim/core/event.ts'
+import type { Declaration, Env, NodeState, Outgoing, Protocol } from '../../src/sim/core/protocol.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { timestampsDeclaration } from '../../src/sim/protocols/timestamps.ts'
 import { hear, scenarioOf } from './play.ts'
 
 export interface Diarist extends NodeState {

@@ -1,7 +1,7 @@
-import { createRng, pickSome, type Rng } from '../../src/core/dice.ts'
-import type { Scenario } from '../../src/core/scenario.ts'
-import { randomFaults } from '../../src/core/storm.ts'
-import { FAULTS } from '../../src/faults/registry.ts'
+import { randomFaults } from '../../src/sim/core/random-faults.ts'
+import { createRng, pickSome, type Rng } from '../../src/sim/core/rng.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import { FAULTS } from '../../src/sim/faults/registry.ts'
 import { scenarioOf } from './play.ts'
 
 /** A scenario drawn by its number, and for how many rounds it is run: the same wherever it is drawn. */

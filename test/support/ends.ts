@@ -1,5 +1,5 @@
-import { QUIT } from '../../src/core/event.ts'
-import type { Scenario } from '../../src/core/scenario.ts'
+import { QUIT } from '../../src/sim/core/event.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { hear, play } from './play.ts'
 
 /** The processes of a run that ended of their own accord, and when. */

@@ -1,5 +1,5 @@
-import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/core/digest.ts'
-import type { Frame } from '../../src/trace/frame.ts'
+import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/sim/core/digest.ts'
+import type { Frame } from '../../src/sim/trace/frame.ts'
 
 /** All of a frame in a few characters: equal for equal frames. */
 export function frameDigest(frame: Frame): string {

@@ -1,5 +1,5 @@
-import { LINK_COPY } from '../../src/core/event.ts'
-import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
+import { LINK_COPY } from '../../src/sim/core/event.ts'
+import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
 import { hear } from './play.ts'
 
 /** A stamp that was learned. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Palette } from '../../src/draw/palette.ts'
-import { INK_VARIABLES } from '../../src/draw/palette.ts'
+import type { Palette } from '../../src/ui/draw/palette.ts'
+import { INK_VARIABLES } from '../../src/ui/draw/palette.ts'
 
 const css = readFileSync(join(import.meta.dirname, '../../src/app/theme.css'), 'utf8')
 

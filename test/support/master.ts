@@ -1,8 +1,8 @@
-import { LIVE, SUSPECT } from '../../src/core/belief.ts'
-import { NEVER } from '../../src/core/clock.ts'
-import type { Outgoing } from '../../src/core/protocol.ts'
-import { PONG } from '../../src/protocols/redis/wire.ts'
-import { redis } from '../../src/protocols/redis.ts'
+import { LIVE, SUSPECT } from '../../src/sim/core/belief.ts'
+import { NEVER } from '../../src/sim/core/clock.ts'
+import type { Outgoing } from '../../src/sim/core/protocol.ts'
+import { PONG } from '../../src/sim/protocols/redis/messages.ts'
+import { redis } from '../../src/sim/protocols/redis.ts'
 import { type Alone, alone } from './alone.ts'
 
 export type Master = Alone<ReturnType<typeof redis.start>, typeof redis.parameters>

@@ -1,6 +1,6 @@
-import type { Rng } from '../../src/core/dice.ts'
-import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { writeFragment } from '../../src/run/share/link.ts'
+import { writeFragment } from '../../src/session/share/link.ts'
+import type { Rng } from '../../src/sim/core/rng.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { scenarioOf } from './play.ts'
 
 const shared = {

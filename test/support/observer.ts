@@ -1,9 +1,13 @@
-import { LIVE, STALE } from '../../src/core/belief.ts'
-import { parametersOf } from '../../src/core/cluster-parameters.ts'
-import { createRng } from '../../src/core/dice.ts'
-import { readParams } from '../../src/core/parameter.ts'
-import type { Env, Message } from '../../src/core/protocol.ts'
-import { type TimestampsSettings, type TimestampsState, timestamps } from '../../src/protocols/timestamps.ts'
+import { LIVE, STALE } from '../../src/sim/core/belief.ts'
+import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
+import { readParams } from '../../src/sim/core/parameter.ts'
+import type { Env, Message } from '../../src/sim/core/protocol.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import {
+  type TimestampsSettings,
+  type TimestampsState,
+  timestamps,
+} from '../../src/sim/protocols/timestamps.ts'
 
 /** One node by itself, with a clock that is set by hand: a tick is a millisecond. */
 export interface Observer {

@@ -1,7 +1,7 @@
-import type { Scenario } from '../../src/core/scenario.ts'
-import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { createLocalRun } from '../../src/fleet/local-run.ts'
-import { createRun, type Run, type RunOptions } from '../../src/run/run.ts'
+import { createRun, type Run, type RunOptions } from '../../src/session/session.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
 
 /** A run as the page has it, but that its fleet runs on one thread, unless the options say otherwise. */
 export function openLocalRun(scenario: Scenario, options: Partial<RunOptions> = {}): Run {

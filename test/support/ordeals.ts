@@ -1,6 +1,6 @@
 /** Short runs with few nodes, short timeouts and many faults, which exercise rare rules. */
-import { createRng } from '../../src/core/dice.ts'
-import type { Scenario } from '../../src/core/scenario.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { scenarioOf } from './play.ts'
 
 type Raw = Readonly<Record<string, unknown>>

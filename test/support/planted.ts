@@ -2,14 +2,15 @@
  * A single-thread engine with hooks for planting bugs in the protocol, the hosts' faults, and a host's input and
  * output. The engine itself knows nothing of the hooks.
  */
-import type { Fault } from '../../src/core/fault.ts'
-import { findProtocol, type Message, type NodeState, type Protocol } from '../../src/core/protocol.ts'
-import { createCoordinator } from '../../src/fleet/conductor/conductor.ts'
-import { createHost, type Host } from '../../src/fleet/node/host.ts'
-import type { EngineRegistry } from '../../src/fleet/registry.ts'
-import type { NodeOpening, TickWindow, WindowReport } from '../../src/fleet/tick-window.ts'
-import type { FinishedRun } from '../../src/lab/laws/law.ts'
-import type { FuzzCase } from '../../src/lab/storm/trial.ts'
+
+import type { FuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import type { Fault } from '../../src/sim/core/fault.ts'
+import { findProtocol, type Message, type NodeState, type Protocol } from '../../src/sim/core/protocol.ts'
+import { createHost, type Host } from '../../src/sim/engine/node/host.ts'
+import type { EngineRegistry } from '../../src/sim/engine/registry.ts'
+import type { NodeOpening, TickWindow, WindowReport } from '../../src/sim/engine/tick-window.ts'
+import { createCoordinator } from '../../src/sim/engine/traced/coordinator.ts'
+import type { FinishedRun } from '../../src/sim/invariants/invariant.ts'
 
 /** What goes wrong; what is left out goes as it should. */
 export interface Bug {

@@ -1,12 +1,12 @@
-import { digestHex, EMPTY_DIGEST } from '../../src/core/digest.ts'
-import { absentNodes } from '../../src/core/plan.ts'
-import { findProtocol } from '../../src/core/protocol.ts'
-import { readScenario, type Scenario } from '../../src/core/scenario.ts'
-import type { Chunk } from '../../src/fleet/conductor/conductor.ts'
-import { createLocalEngine } from '../../src/fleet/local.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { type EventListener, readEvents } from '../../src/trace/reader.ts'
-import { createTrace, type Trace } from '../../src/trace/trace.ts'
+import { digestHex, EMPTY_DIGEST } from '../../src/sim/core/digest.ts'
+import { findProtocol } from '../../src/sim/core/protocol.ts'
+import { readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
+import { absentNodes } from '../../src/sim/core/schedule.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
+import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { type EventListener, readEvents } from '../../src/sim/trace/reader.ts'
+import { createTrace, type Trace } from '../../src/sim/trace/trace.ts'
 
 /** A scenario from its lean form; throws when it is none. */
 export function scenarioOf(raw: unknown): Scenario {

@@ -1,4 +1,4 @@
-import { MONITOR } from '../../src/protocols/central.ts'
+import { MONITOR } from '../../src/sim/protocols/central.ts'
 
 /** What each protocol promises of a cluster in which next to nothing happens. The laws hold it to this. */
 export interface Promised {

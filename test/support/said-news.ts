@@ -2,9 +2,9 @@
 
 import type { Messages } from '../../src/locales/index.ts'
 import { actionLabel } from '../../src/locales/label.ts'
-import type { Run } from '../../src/run/run.ts'
-import { faultEventsOf } from '../../src/trace/questions/fault-news.ts'
-import { beliefName } from '../../src/views/beliefs-shown.ts'
+import type { Run } from '../../src/session/session.ts'
+import { faultEventsOf } from '../../src/sim/trace/queries/fault-events.ts'
+import { beliefName } from '../../src/views/beliefs.ts'
 import { endOf, type Fact, type Witness } from './witness.ts'
 import { sidesByWitness } from './witness-sides.ts'
 

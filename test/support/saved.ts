@@ -1,6 +1,6 @@
-import type { Run } from '../../src/run/run.ts'
-import { type SavedRun, serializeRunFile } from '../../src/run/share/file.ts'
-import { saveFile } from '../../src/run/share/saving.ts'
+import type { Run } from '../../src/session/session.ts'
+import { type SavedRun, serializeRunFile } from '../../src/session/share/file.ts'
+import { saveFile } from '../../src/session/share/saving.ts'
 
 /** The text of a file that is not too long to be written. */
 export function savedText(saved: Run | SavedRun): string {

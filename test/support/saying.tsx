@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import type { Messages } from '../../src/locales/index.ts'
-import type { Run } from '../../src/run/run.ts'
-import { MessagesContext } from '../../src/ui/words.ts'
+import type { Run } from '../../src/session/session.ts'
+import { MessagesContext } from '../../src/ui/messages.ts'
 import type { Witness } from './witness.ts'
 
 /** One thing that the page says: its words, and those that the witness would choose. */

@@ -2,11 +2,11 @@
  * Random scenarios generated from the declarations, so new protocols, parameters and faults are covered automatically.
  */
 import fc from 'fast-check'
-import { parametersOf } from '../../src/core/cluster-parameters.ts'
-import { formatMembers } from '../../src/core/members.ts'
-import type { Parameter } from '../../src/core/parameter.ts'
-import { type Action, readAction, readScenario, type Scenario } from '../../src/core/scenario.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
+import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
+import { formatMembers } from '../../src/sim/core/member-set.ts'
+import type { Parameter } from '../../src/sim/core/parameter.ts'
+import { type Action, readAction, readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 
 /** A scenario, and for how many rounds it is run. */
 export interface Case {

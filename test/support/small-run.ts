@@ -1,8 +1,8 @@
-import type { Scenario } from '../../src/core/scenario.ts'
-import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import type { EngineListener } from '../../src/fleet/fleet.ts'
-import { createLocalRun } from '../../src/fleet/local-run.ts'
-import type { Run } from '../../src/run/run.ts'
+import type { Run } from '../../src/session/session.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import type { EngineListener } from '../../src/sim/engine/engine.ts'
+import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
 import { openLocalRun, stateOf } from './open-run.ts'
 import { digestOf, play, scenarioOf } from './play.ts'
 

@@ -3,10 +3,10 @@
  * channel keeps its order; the caller may choose which channel delivers next.
  */
 import { vi } from 'vitest'
-import { WORKER_REGISTRY } from '../../src/fleet/browser-registry.ts'
-import { withScriptCompiler } from '../../src/fleet/language.ts'
-import { runCoordinator } from '../../src/fleet/mesh/conductor-thread.ts'
-import { runShard } from '../../src/fleet/shard/shard-thread.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import { withScriptCompiler } from '../../src/sim/engine/script-compiler.ts'
+import { runCoordinator } from '../../src/sim/engine/workers/coordinator/coordinator-thread.ts'
+import { runShard } from '../../src/sim/engine/workers/shard/shard-thread.ts'
 
 export interface LocalWorker {
   readonly name: string

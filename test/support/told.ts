@@ -1,11 +1,15 @@
 /** Fuzzed scenarios for the protocols that have a script, varying the parameters that the script reads. */
 
-import { compile, type Program } from '../../src/code/program.ts'
-import { PROTOCOL_LISTINGS, type ProtocolListing, protocolListingOf } from '../../src/code/texts/registry.ts'
-import { type Declaration, findProtocol } from '../../src/core/protocol.ts'
-import { readScenario } from '../../src/core/scenario.ts'
-import { LOCAL_REGISTRY } from '../../src/fleet/registry.ts'
-import { type FuzzCase, generateFuzzCase } from '../../src/lab/storm/trial.ts'
+import { type FuzzCase, generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { type Declaration, findProtocol } from '../../src/sim/core/protocol.ts'
+import { readScenario } from '../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import {
+  PROTOCOL_LISTINGS,
+  type ProtocolListing,
+  protocolListingOf,
+} from '../../src/sim/script/listings/registry.ts'
+import { compile, type Program } from '../../src/sim/script/program.ts'
 
 export { PROTOCOL_LISTINGS, type ProtocolListing, protocolListingOf }
 

@@ -1,6 +1,6 @@
-import { LIVE } from '../../src/core/belief.ts'
-import type { Scenario } from '../../src/core/scenario.ts'
-import type { Frame } from '../../src/trace/frame.ts'
+import { LIVE } from '../../src/sim/core/belief.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import type { Frame } from '../../src/sim/trace/frame.ts'
 import { endTick, play, traceOf } from './play.ts'
 import { some } from './some.ts'
 

@@ -1,5 +1,5 @@
 /** Finds the partitions by brute force: each link is tested under every random outcome. */
-import type { FaultSchedule } from '../../src/core/plan.ts'
+import type { FaultSchedule } from '../../src/sim/core/schedule.ts'
 
 /** More faces than these no fault's dice have. */
 const FACES = 100

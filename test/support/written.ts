@@ -1,5 +1,5 @@
 /** Hand-written traces, for cases that the engines do not produce or that need only a few events. */
-import { EMPTY_DIGEST } from '../../src/core/digest.ts'
+import { EMPTY_DIGEST } from '../../src/sim/core/digest.ts'
 import {
   COPIED,
   createEventWriter,
@@ -22,8 +22,8 @@ import {
   TOUCH,
   UP,
   WAKE,
-} from '../../src/core/event.ts'
-import { createTrace, type Trace } from '../../src/trace/trace.ts'
+} from '../../src/sim/core/event.ts'
+import { createTrace, type Trace } from '../../src/sim/trace/trace.ts'
 
 /** What a message of these traces weighs. */
 export const WRITTEN_BYTES = 8

@@ -44,25 +44,29 @@ export const noCircles: Rule = {
     })
   },
   guilty: [
-    { 'src/core/a.ts': "import { b } from './b.ts'", 'src/core/b.ts': "import { a } from './a.ts'" },
+    { 'src/sim/core/a.ts': "import { b } from './b.ts'", 'src/sim/core/b.ts': "import { a } from './a.ts'" },
     {
-      'src/core/a.ts': "import type { B } from './b.ts'",
-      'src/core/b.ts': "export type { C } from './c.ts'",
-      'src/core/c.ts': "type A = import('./a.ts').A",
+      'src/sim/core/a.ts': "import type { B } from './b.ts'",
+      'src/sim/core/b.ts': "export type { C } from './c.ts'",
+      'src/sim/core/c.ts': "type A = import('./a.ts').A",
     },
     {
-      'src/core/z.ts': "import './a.ts'",
-      'src/core/a.ts': "import './b.ts'",
-      'src/core/b.ts': "export const c = () => import('./a.ts')",
+      'src/sim/core/z.ts': "import './a.ts'",
+      'src/sim/core/a.ts': "import './b.ts'",
+      'src/sim/core/b.ts': "export const c = () => import('./a.ts')",
     },
-    { 'src/core/a.ts': "import { a } from './a.ts'" },
+    { 'src/sim/core/a.ts': "import { a } from './a.ts'" },
   ],
   innocent: [
     {
-      'src/core/a.ts': "import './b.ts'; import './c.ts' // import './a.ts'",
-      'src/core/b.ts': "import './c.ts'",
-      'src/core/c.ts': '',
+      'src/sim/core/a.ts': "import './b.ts'; import './c.ts' // import './a.ts'",
+      'src/sim/core/b.ts': "import './c.ts'",
+      'src/sim/core/c.ts': '',
     },
-    { 'src/core/a.ts': "import './gone.ts'", 'test/a.ts': "import './b.ts'", 'test/b.ts': "import './a.ts'" },
+    {
+      'src/sim/core/a.ts': "import './gone.ts'",
+      'test/a.ts': "import './b.ts'",
+      'test/b.ts': "import './a.ts'",
+    },
   ],
 }

@@ -16,28 +16,38 @@ import {
  * other, and the three that stand in src itself or speak to a machine are named as such.
  */
 export const table: Readonly<Record<string, readonly string[]>> = {
-  core: [],
-  protocols: ['core'],
-  faults: ['core'],
-  trace: ['core'],
+  'sim/core': [],
+  'sim/protocols': ['sim/core'],
+  'sim/faults': ['sim/core'],
+  'sim/trace': ['sim/core'],
   // Data and predicates: what a lesson runs is a scenario, and what it says a trace.
-  lessons: ['core', 'trace'],
-  engine: ['core', 'protocols', 'faults', 'code'],
-  run: ['core', 'protocols', 'faults', 'trace', 'fleet', 'code'],
+  lessons: ['sim/core', 'sim/trace'],
+  'sim/invariants': ['sim/core', 'sim/protocols', 'sim/faults', 'sim/trace', 'sim/engine', 'sim/script'],
+  'sim/engine': ['sim/core', 'sim/protocols', 'sim/faults', 'sim/script'],
+  session: ['sim/core', 'sim/protocols', 'sim/faults', 'sim/trace', 'sim/engine', 'sim/script'],
   // A program that somebody wrote knows nothing but what it is handed.
-  code: ['core', 'acorn'],
-  lab: ['core', 'protocols', 'faults', 'trace', 'fleet', 'code'],
+  'sim/script': ['sim/core', 'acorn'],
+  experiments: [
+    'sim/invariants',
+    'sim/core',
+    'sim/protocols',
+    'sim/faults',
+    'sim/trace',
+    'sim/engine',
+    'sim/script',
+  ],
   // Nodes among real ones are for the terminal too.
-  wire: ['core', 'protocols', 'fleet', 'node:', '@msgpack/msgpack'],
+  interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack/msgpack'],
   // It reaches into app only for the list of lessons, which it exports.
   cli: [
-    'core',
-    'protocols',
-    'trace',
-    'fleet',
-    'code',
-    'lab',
-    'wire',
+    'sim/core',
+    'sim/protocols',
+    'sim/trace',
+    'sim/engine',
+    'sim/script',
+    'experiments',
+    'sim/invariants',
+    'interop',
     'lessons',
     'locales',
     'app',
@@ -48,34 +58,35 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     '@polka/compression',
   ],
   // It runs in Node and in browsers, so it imports neither Node's modules nor React.
-  library: ['core', 'trace', 'fleet', 'run', 'lab'],
-  'index.ts': ['core', 'lab', 'library'],
-  element: ['run', 'app'],
-  locales: ['core'],
+  library: ['sim/core', 'sim/trace', 'sim/engine', 'session', 'experiments', 'sim/invariants'],
+  'index.ts': ['sim/core', 'experiments', 'sim/invariants', 'library'],
+  element: ['session', 'app'],
+  locales: ['sim/core'],
   // What every picture is made of, and what every part of the page is made of: they know no run.
-  draw: ['locales', 'react'],
+  'ui/draw': ['locales', 'react'],
   ui: ['locales', 'react'],
-  views: ['core', 'trace', 'run', 'code', 'draw', 'ui', 'locales', 'react', 'd3'],
-  // Everything but fleet: the shell never sees a thread.
+  views: ['sim/core', 'sim/trace', 'session', 'sim/script', 'ui/draw', 'ui', 'locales', 'react', 'd3'],
+  // Everything but the engine: the shell never sees a thread.
   app: [
-    'core',
-    'protocols',
-    'faults',
-    'trace',
+    'sim/core',
+    'sim/protocols',
+    'sim/faults',
+    'sim/trace',
     'lessons',
-    'run',
-    'lab',
-    'draw',
+    'session',
+    'experiments',
+    'sim/invariants',
+    'ui/draw',
     'ui',
     'views',
     'locales',
-    'code',
+    'sim/script',
     'react',
     'react-dom',
     'lean-qr',
   ],
   // It alone brings the shell and the threads together.
-  'main.tsx': ['app', 'fleet'],
+  'main.tsx': ['app', 'sim/engine'],
 }
 
 /** Where everything starts. What nothing here leads to is dead, even if a unit test keeps it warm. */
@@ -133,7 +144,11 @@ export const isRelative = (specifier: string) => specifier.startsWith('.')
 export const target = (source: Source, specifier: string) =>
   posix.join(posix.dirname(source.path), specifier.replace(/\?.*$/, ''))
 
-const folderOf = (path: string) => path.split('/')[1] ?? ''
+/** The row of the table that a path belongs to. A nested folder may have a row of its own. */
+const folderOf = (path: string) => {
+  const [, top = '', nested] = path.split('/')
+  return Object.hasOwn(table, `${top}/${nested}`) ? `${top}/${nested}` : top
+}
 
 const packageOf = (specifier: string) => {
   if (specifier.startsWith('node:')) return 'node:'
@@ -163,38 +178,42 @@ export const importTable: Rule = {
         .map(({ name, start }) => at(source, start, `${folder} may not import ${name}`))
     }),
   guilty: [
-    { 'src/core/a.ts': "import { b } from '../trace/b.ts'" },
-    { 'src/core/a.ts': "import type { B } from '../fleet/b.ts'" },
-    { 'src/core/a.ts': "type B = import('../fleet/b.ts').B" },
-    { 'src/core/a.ts': "import * as d3 from 'd3'" },
-    { 'src/core/a.ts': "import { sha } from 'node:crypto'" },
-    { 'src/core/a.ts': "import { b } from '../../test/b.ts'" },
-    { 'src/trace/a.ts': "export { b } from '../faults/b.ts'" },
-    { 'src/trace/a.ts': "export * from '../protocols/b.ts'" },
-    { 'src/fleet/a.ts': "const b = await import('../trace/b.ts')" },
-    { 'src/run/a.ts': "import { useState } from 'react'" },
-    { 'src/run/a.ts': "import { unzip } from 'some-package'" },
-    { 'src/views/a.tsx': "import { host } from '../fleet/host.ts'" },
+    { 'src/sim/core/a.ts': "import { b } from '../trace/b.ts'" },
+    { 'src/sim/core/a.ts': "import type { B } from '../engine/b.ts'" },
+    { 'src/sim/core/a.ts': "type B = import('../engine/b.ts').B" },
+    { 'src/sim/core/a.ts': "import * as d3 from 'd3'" },
+    { 'src/sim/core/a.ts': "import { sha } from 'node:crypto'" },
+    { 'src/sim/core/a.ts': "import { b } from '../../../test/b.ts'" },
+    { 'src/sim/trace/a.ts': "export { b } from '../faults/b.ts'" },
+    { 'src/sim/trace/a.ts': "export * from '../protocols/b.ts'" },
+    { 'src/sim/engine/a.ts': "const b = await import('../trace/b.ts')" },
+    { 'src/session/a.ts': "import { useState } from 'react'" },
+    { 'src/session/a.ts': "import { unzip } from 'some-package'" },
+    { 'src/views/a.tsx': "import { host } from '../sim/engine/host.ts'" },
     { 'src/views/a.tsx': "import { force } from 'd3-force'" },
-    { 'src/app/a.tsx': "import url from '../fleet/node.worker.ts?worker&url'" },
+    { 'src/app/a.tsx': "import url from '../sim/engine/node.worker.ts?worker&url'" },
     { 'src/app/a.tsx': "import { scaleLinear } from 'd3'" },
-    { 'src/locales/en.ts': "import type { run } from '../run/run.ts'" },
-    { 'src/draw/a.ts': "import type { Frame } from '../trace/frame.ts'" },
+    { 'src/locales/en.ts': "import type { run } from '../session/session.ts'" },
+    { 'src/ui/draw/a.ts': "import type { Frame } from '../../sim/trace/frame.ts'" },
     { 'src/ui/a.tsx': "import { useRun } from '../views/run.ts'" },
-    { 'src/views/a.tsx': "import { sweep } from '../lab/sweep.ts'" },
-    { 'src/app/a.tsx': "import { join } from '../wire/join.ts'" },
-    { 'src/wire/a.ts': "import { reel } from '../trace/reel.ts'" },
-    { 'src/fleet/a.ts': "import { connect } from 'node:net'" },
-    { 'src/main.tsx': "import type { run } from './run/run.ts'" },
+    { 'src/views/a.tsx': "import { sweep } from '../experiments/sweep.ts'" },
+    { 'src/app/a.tsx': "import { join } from '../interop/join.ts'" },
+    { 'src/interop/a.ts': "import { reel } from '../sim/trace/reel.ts'" },
+    { 'src/sim/engine/a.ts': "import { connect } from 'node:net'" },
+    { 'src/main.tsx': "import type { run } from './session/session.ts'" },
     { 'src/util/a.ts': '' },
+    { 'src/sim/a.ts': '' },
+    { 'src/sim/util/a.ts': '' },
+    { 'src/sim/invariants/a.ts': "import { sweep } from '../../experiments/sweep.ts'" },
+    { 'src/ui/draw/a.ts': "import { Icon } from '../icon.tsx'" },
   ],
   innocent: [
-    { 'src/core/a.ts': "import { b } from './b.ts' // import { c } from '../app/c.ts'" },
-    { 'src/core/a.ts': `const sentence = "import { b } from '../app/b.ts'"` },
-    { 'src/fleet/a.ts': "import url from './node.worker.ts?worker&url'" },
-    { 'src/run/a.ts': "import { run } from '../fleet/host.ts'" },
+    { 'src/sim/core/a.ts': "import { b } from './b.ts' // import { c } from '../../app/c.ts'" },
+    { 'src/sim/core/a.ts': `const sentence = "import { b } from '../../app/b.ts'"` },
+    { 'src/sim/engine/a.ts': "import url from './node.worker.ts?worker&url'" },
+    { 'src/session/a.ts': "import { run } from '../sim/engine/host.ts'" },
     { 'src/cli/main.ts': "import { argv } from 'node:process'" },
-    { 'src/wire/a.ts': "import { connect } from 'node:net'; import { decode } from '@msgpack/msgpack'" },
+    { 'src/interop/a.ts': "import { connect } from 'node:net'; import { decode } from '@msgpack/msgpack'" },
     { 'src/views/a.tsx': "import { forceLink } from 'd3'; import { en } from '../locales/en.ts'" },
     { 'src/app/a.tsx': "import { createRoot } from 'react-dom/client'; import './page.css'" },
     { 'src/main.tsx': "import { open } from './app/open.tsx'" },
@@ -206,7 +225,12 @@ export const importTable: Rule = {
 const wholeHouse: House = Object.fromEntries(
   Object.entries(table).map(([row, allowed]) => [
     row.includes('.') ? `src/${row}` : `src/${row}/a.ts`,
-    allowed.map((name) => `import '${Object.hasOwn(table, name) ? `../${name}/a.ts` : name}'`).join('\n'),
+    allowed
+      .map(
+        (name) =>
+          `import '${Object.hasOwn(table, name) ? `${'../'.repeat(row.split('/').length)}${name}/a.ts` : name}'`,
+      )
+      .join('\n'),
   ]),
 )
 
@@ -231,10 +255,10 @@ export const tableIsThere: Rule = {
   },
   guilty: [
     { 'src/main.tsx': '' },
-    { ...wholeHouse, 'src/views/a.ts': "import '../core/a.ts'" },
-    Object.fromEntries(Object.entries(wholeHouse).filter(([path]) => path !== 'src/core/a.ts')),
+    { ...wholeHouse, 'src/views/a.ts': "import '../sim/core/a.ts'" },
+    Object.fromEntries(Object.entries(wholeHouse).filter(([path]) => path !== 'src/sim/core/a.ts')),
   ],
-  innocent: [wholeHouse, { 'src/core/a.ts': '' }],
+  innocent: [wholeHouse, { 'src/sim/core/a.ts': '' }],
 }
 
 export const importsResolve: Rule = {
@@ -258,14 +282,14 @@ export const importsResolve: Rule = {
     return inSrc(sources).flatMap((source) => [...unread(source), ...globs(source), ...missing(source)])
   },
   guilty: [
-    { 'src/core/a.ts': "import { b } from './b'", 'src/core/b.ts': '' },
-    { 'src/core/a.ts': "import { b } from './c.ts'", 'src/core/b.ts': '' },
-    { 'src/lab/a.ts': 'const b = await import(name)' },
+    { 'src/sim/core/a.ts': "import { b } from './b'", 'src/sim/core/b.ts': '' },
+    { 'src/sim/core/a.ts': "import { b } from './c.ts'", 'src/sim/core/b.ts': '' },
+    { 'src/experiments/a.ts': 'const b = await import(name)' },
     { 'src/views/a.ts': "const all = import.meta.glob('./*.ts')" },
   ],
   innocent: [
-    { 'src/core/a.ts': "import { b } from './b.ts'", 'src/core/b.ts': '' },
-    { 'src/fleet/a.ts': "import b from './b.worker.ts?worker&url'", 'src/fleet/b.worker.ts': '' },
+    { 'src/sim/core/a.ts': "import { b } from './b.ts'", 'src/sim/core/b.ts': '' },
+    { 'src/sim/engine/a.ts': "import b from './b.worker.ts?worker&url'", 'src/sim/engine/b.worker.ts': '' },
     { 'src/app/a.tsx': "import { useState } from 'react'" },
   ],
 }
@@ -298,23 +322,27 @@ export const noDeadFiles: Rule = {
       .map(({ path }) => `${path} is imported by nobody`)
   },
   guilty: [
-    { 'src/main.tsx': '', 'src/core/a.ts': '' },
-    { 'src/main.tsx': '', 'src/core/a.ts': '', 'test/a.test.ts': "import '../src/core/a.ts'" },
-    { 'src/main.tsx': '', 'src/core/a.ts': "import './b.ts'", 'src/core/b.ts': "import './a.ts'" },
-    { 'src/main.tsx': '', 'src/fleet/a.worker.ts': '' },
+    { 'src/main.tsx': '', 'src/sim/core/a.ts': '' },
+    { 'src/main.tsx': '', 'src/sim/core/a.ts': '', 'test/a.test.ts': "import '../src/sim/core/a.ts'" },
+    { 'src/main.tsx': '', 'src/sim/core/a.ts': "import './b.ts'", 'src/sim/core/b.ts': "import './a.ts'" },
+    { 'src/main.tsx': '', 'src/sim/engine/a.worker.ts': '' },
     { 'src/main.tsx': '', 'src/app/page.css': '' },
   ],
   innocent: [
     {
       'src/main.tsx': "import './app/a.tsx'",
-      'src/app/a.tsx': "import './a.css'; import b from '../fleet/b.worker.ts?worker&url'",
+      'src/app/a.tsx': "import './a.css'; import b from '../sim/engine/b.worker.ts?worker&url'",
       'src/app/a.css': '',
-      'src/fleet/b.worker.ts': "export type { C } from './c.ts'",
-      'src/fleet/c.ts': '',
+      'src/sim/engine/b.worker.ts': "export type { C } from './c.ts'",
+      'src/sim/engine/c.ts': '',
       'src/app/vite.d.ts': '',
     },
     { 'src/main.tsx': '', 'src/cli/main.ts': "await import('./a.ts')", 'src/cli/a.ts': '' },
-    { 'src/main.tsx': '', 'src/fleet/bare.ts': '', 'test/bench/main.ts': "import '../../src/fleet/bare.ts'" },
-    { 'src/core/a.ts': '' },
+    {
+      'src/main.tsx': '',
+      'src/sim/engine/bare.ts': '',
+      'test/bench/main.ts': "import '../../src/sim/engine/bare.ts'",
+    },
+    { 'src/sim/core/a.ts': '' },
   ],
 }

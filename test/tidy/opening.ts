@@ -1,7 +1,7 @@
 /** The opening page has only some of the messages, although their type promises all. This rule closes that gap. */
 import { en } from '../../src/locales/en.ts'
-import { enLazy } from '../../src/locales/en-later.ts'
-import { useMessages } from '../../src/ui/words.ts'
+import { enLazy } from '../../src/locales/en-lazy.ts'
+import { useMessages } from '../../src/ui/messages.ts'
 import { isRelative, staticImportsOf, target } from './imports.ts'
 import { at, isScript, type Node, nodesOf, type Rule, type Source, within } from './source.ts'
 

@@ -128,14 +128,14 @@ export const chineseOnlyInLocales: Rule = {
           .map(([{ start }]) => at(source, start, 'has a Chinese text')),
       ),
   guilty: [
-    { 'src/run/a.ts': "const a = '停'" },
-    { 'src/run/a.ts': 'const a = `停 ${id}`' },
+    { 'src/session/a.ts': "const a = '停'" },
+    { 'src/session/a.ts': 'const a = `停 ${id}`' },
     { 'src/lessons/a.ts': "const a = { title: '停' }" },
     { 'src/lessons/a/en.ts': "const a = '停'" },
   ],
   innocent: [
     { 'src/lessons/a/zh.ts': "const a = '停'" },
     { 'src/locales/zh.ts': "const a = '停'" },
-    { 'src/run/a.ts': "// 停\nconst a = 'stop'" },
+    { 'src/session/a.ts': "// 停\nconst a = 'stop'" },
   ],
 }

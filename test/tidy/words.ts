@@ -2,26 +2,17 @@ import { importsOf } from './imports.ts'
 import { at, isScript, type Node, nodesOf, type Rule, type Source, within } from './source.ts'
 
 /** Where virtual time and the same bits everywhere are promised. */
-const belowRun = within(
-  'src/core',
-  'src/protocols',
-  'src/faults',
-  'src/fleet',
-  'src/wire',
-  'src/trace',
-  'src/lessons',
-  'src/code',
-)
+const belowRun = within('src/sim', 'src/interop', 'src/lessons')
 
 /** The exceptions, each with its reason. There is no other way around a banned word. */
 const exceptions: readonly { readonly path: string; readonly word: string; readonly why: string }[] = [
   {
-    path: 'src/fleet/thread/watchdog.ts',
+    path: 'src/sim/engine/workers/watchdog.ts',
     word: 'setTimeout',
     why: 'A worker that hangs says nothing, so the transport needs a guard in real time. No node sees it.',
   },
   ...['performance', 'setTimeout', 'Date'].map((word) => ({
-    path: 'src/wire/clock.ts',
+    path: 'src/interop/clock.ts',
     word,
     why: 'Real members live in real time. The node among them still sees ticks, and this file alone makes them.',
   })),
@@ -86,7 +77,7 @@ const clocksAndRandomness = new Set([
 ])
 
 export const virtualTime: Rule = {
-  sentence: 'nothing below run reads a clock, sets a timer or uses its own RNG',
+  sentence: 'nothing in the simulator reads a clock, sets a timer or uses its own RNG',
   complaints: (sources) =>
     scripts(sources)
       .filter(belowRun)
@@ -96,25 +87,27 @@ export const virtualTime: Rule = {
           .map(({ name, node }) => at(source, node.start, `uses ${name}`)),
       ),
   guilty: [
-    { 'src/core/a.ts': 'const now = Date.now()' },
-    { 'src/core/a.ts': 'const now = new Date()' },
-    { 'src/trace/a.ts': 'const now = performance.now()' },
-    { 'src/trace/a.ts': "const now = globalThis['performance'].now()" },
-    { 'src/fleet/a.ts': 'setTimeout(stop, 5)' },
-    { 'src/fleet/a.ts': 'self.setTimeout(stop, 5)' },
-    { 'src/fleet/a.ts': 'const { setInterval: every } = globalThis; const { setInterval } = globalThis' },
-    { 'src/fleet/thread/watchdog.ts': 'setInterval(look, 5)' },
-    { 'src/wire/node.ts': 'setTimeout(stop, 5)' },
-    { 'src/wire/clock.ts': 'setInterval(look, 5)' },
-    { 'src/protocols/a.ts': 'requestAnimationFrame(draw)' },
-    { 'src/faults/a.ts': 'crypto.getRandomValues(bytes)' },
+    { 'src/sim/core/a.ts': 'const now = Date.now()' },
+    { 'src/sim/core/a.ts': 'const now = new Date()' },
+    { 'src/sim/trace/a.ts': 'const now = performance.now()' },
+    { 'src/sim/trace/a.ts': "const now = globalThis['performance'].now()" },
+    { 'src/sim/engine/a.ts': 'setTimeout(stop, 5)' },
+    { 'src/sim/engine/a.ts': 'self.setTimeout(stop, 5)' },
+    {
+      'src/sim/engine/a.ts': 'const { setInterval: every } = globalThis; const { setInterval } = globalThis',
+    },
+    { 'src/sim/engine/workers/watchdog.ts': 'setInterval(look, 5)' },
+    { 'src/interop/node.ts': 'setTimeout(stop, 5)' },
+    { 'src/interop/clock.ts': 'setInterval(look, 5)' },
+    { 'src/sim/protocols/a.ts': 'requestAnimationFrame(draw)' },
+    { 'src/sim/faults/a.ts': 'crypto.getRandomValues(bytes)' },
   ],
   innocent: [
-    { 'src/core/a.ts': '// Not even setTimeout or Date.now may be used here.\nconst word = "Date"' },
-    { 'src/core/a.ts': 'const metric = { performance: 1 }; const p = metric.performance' },
-    { 'src/fleet/thread/watchdog.ts': 'setTimeout(stop, 5)' },
-    { 'src/wire/clock.ts': 'setTimeout(stop, performance.now() - Date.now())' },
-    { 'src/run/a.ts': 'const now = performance.now()' },
+    { 'src/sim/core/a.ts': '// Not even setTimeout or Date.now may be used here.\nconst word = "Date"' },
+    { 'src/sim/core/a.ts': 'const metric = { performance: 1 }; const p = metric.performance' },
+    { 'src/sim/engine/workers/watchdog.ts': 'setTimeout(stop, 5)' },
+    { 'src/interop/clock.ts': 'setTimeout(stop, performance.now() - Date.now())' },
+    { 'src/session/a.ts': 'const now = performance.now()' },
   ],
 }
 
@@ -137,7 +130,7 @@ const exact = new Set([
 const INEXACT = new RegExp(`\\bMath\\b(?!\\.(${[...exact].join('|')})\\b)`)
 
 export const sameBits: Rule = {
-  sentence: 'nothing below run uses functions that JavaScript engines round differently',
+  sentence: 'nothing in the simulator uses functions that JavaScript engines round differently',
   complaints: (sources) =>
     scripts(sources)
       .filter(belowRun)
@@ -157,26 +150,26 @@ export const sameBits: Rule = {
   guilty: [
     ...['random()', 'log(2)', 'exp(1)', 'pow(2, 3)', 'sin(1)', 'hypot(3, 4)', 'cbrt(8)', 'PI'].map(
       (call) => ({
-        'src/core/a.ts': `const x = Math.${call}`,
+        'src/sim/core/a.ts': `const x = Math.${call}`,
       }),
     ),
-    { 'src/core/a.ts': 'const { log } = Math' },
-    { 'src/core/a.ts': 'const x = Math[name](2)' },
-    { 'src/core/a.ts': "const x = Math['log'](2)" },
-    { 'src/core/a.ts': 'const x = globalThis.Math.log(2)' },
-    { 'src/core/a.ts': 'const x = 2 ** 0.5' },
-    { 'src/core/a.ts': 'x **= 2' },
+    { 'src/sim/core/a.ts': 'const { log } = Math' },
+    { 'src/sim/core/a.ts': 'const x = Math[name](2)' },
+    { 'src/sim/core/a.ts': "const x = Math['log'](2)" },
+    { 'src/sim/core/a.ts': 'const x = globalThis.Math.log(2)' },
+    { 'src/sim/core/a.ts': 'const x = 2 ** 0.5' },
+    { 'src/sim/core/a.ts': 'x **= 2' },
   ],
   innocent: [
-    { 'src/core/a.ts': 'const x = Math.floor(Math.sqrt(2)) + Math.imul(3, 5)' },
-    { 'src/core/a.ts': '/** 2 ** 3 and Math.log are banned. */\nconst word = "2 ** 3"' },
-    { 'src/core/a.ts': 'const x = globalThis.Math.abs(-2)' },
+    { 'src/sim/core/a.ts': 'const x = Math.floor(Math.sqrt(2)) + Math.imul(3, 5)' },
+    { 'src/sim/core/a.ts': '/** 2 ** 3 and Math.log are banned. */\nconst word = "2 ** 3"' },
+    { 'src/sim/core/a.ts': 'const x = globalThis.Math.abs(-2)' },
     { 'src/views/a.ts': 'const x = Math.sin(2 ** 3)' },
   ],
 }
 
 export const noLanguage: Rule = {
-  sentence: 'nothing below run depends on a locale',
+  sentence: 'nothing in the simulator depends on a locale',
   complaints: (sources) =>
     scripts(sources)
       .filter(belowRun)
@@ -187,13 +180,16 @@ export const noLanguage: Rule = {
         ),
       ]),
   guilty: [
-    { 'src/core/a.ts': 'names.sort((a, b) => a.localeCompare(b))' },
-    { 'src/core/a.ts': 'const text = (1234.5).toLocaleString()' },
-    { 'src/core/a.ts': "const text = name['toLocaleUpperCase']()" },
-    { 'src/trace/a.ts': 'const order = new Intl.Collator().compare' },
+    { 'src/sim/core/a.ts': 'names.sort((a, b) => a.localeCompare(b))' },
+    { 'src/sim/core/a.ts': 'const text = (1234.5).toLocaleString()' },
+    { 'src/sim/core/a.ts': "const text = name['toLocaleUpperCase']()" },
+    { 'src/sim/trace/a.ts': 'const order = new Intl.Collator().compare' },
   ],
   innocent: [
-    { 'src/core/a.ts': '// localeCompare and Intl differ from place to place.\nconst text = String(1234.5)' },
+    {
+      'src/sim/core/a.ts':
+        '// localeCompare and Intl differ from place to place.\nconst text = String(1234.5)',
+    },
     { 'src/views/a.ts': 'const text = new Intl.NumberFormat().format(1)' },
   ],
 }
@@ -227,24 +223,24 @@ export const noNetwork: Rule = {
         ...mentions(source, network).map(({ name, node }) => at(source, node.start, `uses ${name}`)),
         ...members(source, /\bsendBeacon\b/).map(({ node }) => at(source, node.start, 'uses sendBeacon')),
         ...importsOf(source)
-          .filter(({ specifier }) => isSocket(specifier) && !within('src/wire')(source))
+          .filter(({ specifier }) => isSocket(specifier) && !within('src/interop')(source))
           .filter(({ specifier }) => !(source.path === 'src/cli/server.ts' && isServerModule(specifier)))
           .map(({ specifier, start }) => at(source, start, `imports ${specifier}`)),
       ]),
   guilty: [
     { 'src/app/a.ts': "fetch('data.json')" },
     { 'src/app/a.ts': "await window.fetch('data.json')" },
-    { 'src/run/a.ts': 'const request = new XMLHttpRequest()' },
-    { 'src/run/a.ts': "const socket = new WebSocket('wss://example.org')" },
-    { 'src/run/a.ts': "navigator.sendBeacon('/', body)" },
-    { 'src/fleet/a.worker.ts': "importScripts('a.js')" },
-    { 'src/lab/a.ts': "import { lookup } from 'node:dns/promises'" },
-    { 'src/wire/a.ts': "fetch('data.json')" },
+    { 'src/session/a.ts': 'const request = new XMLHttpRequest()' },
+    { 'src/session/a.ts': "const socket = new WebSocket('wss://example.org')" },
+    { 'src/session/a.ts': "navigator.sendBeacon('/', body)" },
+    { 'src/sim/engine/a.worker.ts': "importScripts('a.js')" },
+    { 'src/experiments/a.ts': "import { lookup } from 'node:dns/promises'" },
+    { 'src/interop/a.ts': "fetch('data.json')" },
     { 'src/cli/a.ts': "import { request } from 'node:http'" },
   ],
   innocent: [
     { 'src/app/a.ts': '// The page must never fetch(anything).\nconst chunk = trace.fetch(3)' },
-    { 'src/wire/a.ts': "import { connect } from 'node:net'" },
+    { 'src/interop/a.ts': "import { connect } from 'node:net'" },
     { 'test/browser/a.test.ts': "const answer = await fetch('/')" },
   ],
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { LIVE } from '../../src/core/belief.ts'
-import { DECLARATIONS } from '../../src/protocols/registry.ts'
+import { LIVE } from '../../src/sim/core/belief.ts'
+import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { longestSilence } from '../../src/views/silence.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'

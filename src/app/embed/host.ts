@@ -3,9 +3,9 @@
  * the methods of `window.playground` and receives events. Only the parent window and the opener are accepted.
  */
 import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../run/run.ts'
-import type { Playground } from '../door/door.ts'
-import { lastCompleted } from '../lessons/done.ts'
+import type { Run } from '../../session/session.ts'
+import type { Playground } from '../api/api.ts'
+import { lastCompleted } from '../lessons/progress.ts'
 import { embedHeightFor, requestEmbedHeight } from './height.ts'
 import { watchRun } from './watch-run.ts'
 

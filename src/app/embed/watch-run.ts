@@ -1,6 +1,6 @@
 /** Reports a run's state and events to the host page. */
-import type { Run } from '../../run/run.ts'
-import type { Playground } from '../door/door.ts'
+import type { Run } from '../../session/session.ts'
+import type { Playground } from '../api/api.ts'
 
 /** Changes within this interval are reported together. */
 const THROTTLE_MS = 100

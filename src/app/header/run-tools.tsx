@@ -1,14 +1,16 @@
 /** The buttons that change the run: inject a fault, undo, and switch branch. */
-import type { Run } from '../../run/run.ts'
+import type { Run } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { lazy } from '../../ui/later.tsx'
-import { useMessages } from '../../ui/words.ts'
+import { lazy } from '../../ui/lazy.tsx'
+import { useMessages } from '../../ui/messages.ts'
 import { useRun } from '../../views/use-run.ts'
-import '../break/break-button.css'
+import './fault-button.css'
 import './run-tools.css'
 
-const UndoButton = lazy(async () => (await import('../transport/undo-button.tsx')).UndoButton)
-const BranchesButton = lazy(async () => (await import('../transport/branches-button.tsx')).BranchesButton)
+const UndoButton = lazy(async () => (await import('../playground/transport/undo-button.tsx')).UndoButton)
+const BranchesButton = lazy(
+  async () => (await import('../playground/transport/branches-button.tsx')).BranchesButton,
+)
 
 interface Props {
   readonly run: Run

@@ -3,7 +3,7 @@ import type { Answer, Lesson, Question } from '../../lessons/lesson.ts'
 import { fillFigures, type LessonText, type QuestionText } from '../../lessons/lesson-text.ts'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { LessonState } from './session/stage.ts'
+import type { LessonState } from './lesson-state.ts'
 
 /** Lists each question with the student's guess and the actual result. */
 export function formatAnswers(

@@ -2,14 +2,14 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
-import type { Run } from '../../run/run.ts'
+import type { Run } from '../../session/session.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useMessages } from '../../ui/words.ts'
 import { useViewState } from '../../views/use-run.ts'
 import { formatAnswers } from './answers.ts'
-import { SelectedNodePanel } from './lesson-head.tsx'
+import type { LessonSession } from './lesson-session.ts'
+import { SelectedNodePanel } from './panel-parts.tsx'
 import { QuestionCard } from './question-card.tsx'
-import type { LessonSession } from './session.ts'
 
 interface Props {
   readonly run: Run

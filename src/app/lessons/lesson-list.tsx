@@ -1,12 +1,12 @@
 /** The "Learn" dialog: all lessons, challenges and tasks, and the form for a custom question. */
 import './lesson-list.css'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
-import type { Run } from '../../run/run.ts'
-import { useMessages } from '../../ui/words.ts'
-import { CHALLENGE_PREFIX, completedLessons } from './done.ts'
-import { LessonListEntry } from './entry.tsx'
-import { QuestionEditor } from './own/question-maker.tsx'
-import { LESSONS } from './registry.ts'
+import { LESSONS } from '../../lessons/registry.ts'
+import type { Run } from '../../session/session.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { QuestionEditor } from './custom/question-editor.tsx'
+import { LessonListEntry } from './list-entry.tsx'
+import { CHALLENGE_PREFIX, completedLessons } from './progress.ts'
 import { TaskEntries } from './task-list.tsx'
 
 interface Props {

@@ -1,9 +1,9 @@
 /** Suggests the next unfinished lesson and challenge. */
 import './next-steps.css'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
-import { useMessages } from '../../ui/words.ts'
-import { CHALLENGE_PREFIX, completedLessons, lastCompleted } from './done.ts'
-import { LESSONS } from './registry.ts'
+import { LESSONS } from '../../lessons/registry.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { CHALLENGE_PREFIX, completedLessons, lastCompleted } from './progress.ts'
 
 interface Props {
   learn(name: string): void

@@ -1,21 +1,21 @@
 /** One question of a lesson in all its phases: the guess, the run, the result and the explanation. */
 
 import { useEffect, useState } from 'react'
-import { readScenario } from '../../core/scenario.ts'
 import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../../lessons/lesson-text.ts'
-import { runOthers, withOtherSeeds } from '../../run/other-runs.ts'
-import type { Run } from '../../run/run.ts'
-import { useMessages } from '../../ui/words.ts'
+import { runOthers, withOtherSeeds } from '../../session/other-runs.ts'
+import type { Run } from '../../session/session.ts'
+import { readScenario } from '../../sim/core/scenario.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useRefresh } from '../../views/use-refresh.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
 import { CurveGuess } from './guess/curve-guess.tsx'
+import { type GuessProps, LiveCount } from './guess/guess-parts.tsx'
 import { NodesGuess } from './guess/nodes-guess.tsx'
 import { NumberGuess } from './guess/number-guess.tsx'
 import { OrderGuess } from './guess/order-guess.tsx'
-import { type GuessProps, LiveCount } from './guess/tally.tsx'
-import type { LessonState } from './session/stage.ts'
-import type { LessonSession } from './session.ts'
+import type { LessonSession } from './lesson-session.ts'
+import type { LessonState } from './lesson-state.ts'
 
 interface Props {
   readonly run: Run

@@ -1,9 +1,9 @@
 /** The list of debugging tasks. */
 import './lesson-list.css'
 import { TASKS } from '../../lessons/tasks.ts'
-import { useMessages } from '../../ui/words.ts'
-import { completedLessons, TASK_PREFIX } from './done.ts'
-import { LessonListEntry } from './entry.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { LessonListEntry } from './list-entry.tsx'
+import { completedLessons, TASK_PREFIX } from './progress.ts'
 
 interface Props {
   start(name: string): void

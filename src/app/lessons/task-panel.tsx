@@ -1,16 +1,16 @@
 /** The side panel of a debugging task, in which the student finds and fixes a bug in the protocol's script. */
 import './lesson-panel.css'
 import { useEffect, useMemo } from 'react'
-import { protocolListingOf } from '../../code/texts/registry.ts'
 import { plantBug, TASK_PROTOCOL, TASKS, type Task } from '../../lessons/tasks.ts'
-import type { Run } from '../../run/run.ts'
+import type { Run } from '../../session/session.ts'
+import { protocolListingOf } from '../../sim/script/listings/registry.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { EXTRA_WIDE } from '../../ui/use-media.ts'
-import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { useScriptTests } from '../text/use-trying.ts'
-import { BackToOwnRun, CannotRun, ScriptResults } from '../text/verdicts.tsx'
-import { CHALLENGE_PREFIX, completedLessons, markCompleted, TASK_PREFIX } from './done.ts'
-import { LessonHeader } from './lesson-head.tsx'
+import { BackToOwnRun, CannotRun, ScriptResults } from '../playground/script/script-results.tsx'
+import { useScriptTests } from '../playground/script/use-script-tests.ts'
+import { LessonHeader } from './panel-parts.tsx'
+import { CHALLENGE_PREFIX, completedLessons, markCompleted, TASK_PREFIX } from './progress.ts'
 import { useChallengeRun } from './use-challenge-run.ts'
 
 interface Props {

@@ -1,11 +1,11 @@
 /** Loads the run of a challenge or a task while its panel is open. */
 import { useEffect, useState } from 'react'
-import { readScenario } from '../../core/scenario.ts'
 import type { LessonSetup } from '../../lessons/lesson.ts'
-import type { Run } from '../../run/run.ts'
-import { CHALLENGE_PREFIX } from './done.ts'
-import { applyLessonView, saveStudentRun, waitForRestore } from './home.ts'
-import { writeLessonPosition } from './place.ts'
+import type { Run } from '../../session/session.ts'
+import { readScenario } from '../../sim/core/scenario.ts'
+import { writeLessonPosition } from './lesson-url.ts'
+import { CHALLENGE_PREFIX } from './progress.ts'
+import { applyLessonView, saveStudentRun, waitForRestore } from './student-run.ts'
 
 /**
  * Loads the challenge's run, and restores the student's own on unmount. `names` holds the two branch names. Returns

@@ -1,9 +1,9 @@
 /** The ARIA live region that announces the run's events. */
 import { useEffect, useRef, useState } from 'react'
-import type { Run } from '../../run/run.ts'
-import type { LogEvent } from '../../trace/questions/news-lines.ts'
-import { useMessages } from '../../ui/words.ts'
-import { useEventFeed } from '../../views/news/news-feed.ts'
+import type { Run } from '../../session/session.ts'
+import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { useEventFeed } from '../../views/news/event-feed.ts'
 
 interface Props {
   readonly run: Run

@@ -1,15 +1,15 @@
 /** The notices above the views: errors, worker crashes and custom scripts. */
 import { useState } from 'react'
-import { unpackDiagnostic } from '../../core/complaint.ts'
-import { showView } from '../../run/looks.ts'
-import type { Run } from '../../run/run.ts'
-import { lazy } from '../../ui/later.tsx'
+import type { Run } from '../../session/session.ts'
+import { showView } from '../../session/view-state.ts'
+import { unpackDiagnostic } from '../../sim/core/diagnostic.ts'
+import { lazy } from '../../ui/lazy.tsx'
+import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
-import { useMessages } from '../../ui/words.ts'
 import { useRun, useViewState } from '../../views/use-run.ts'
 import './notices.css'
 
-const ErrorNotice = lazy(async () => (await import('./problem-notice.tsx')).ErrorNotice)
+const ErrorNotice = lazy(async () => (await import('./error-notice.tsx')).ErrorNotice)
 
 interface Props {
   readonly run: Run

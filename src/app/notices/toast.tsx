@@ -1,11 +1,11 @@
 /** The toasts that offer to restore the previous run or to load a new version. */
 import { useEffect, useState } from 'react'
-import type { Run } from '../../run/run.ts'
+import type { Run } from '../../session/session.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useStore } from '../../ui/use-store.ts'
-import { useMessages } from '../../ui/words.ts'
 import { useRun } from '../../views/use-run.ts'
-import { newVersion } from '../surroundings/offline.ts'
+import { newVersion } from '../browser/offline.ts'
 import '../../ui/notice.css'
 import './notices.css'
 

@@ -1,6 +1,6 @@
 import { Command } from 'commander'
-import { RULES_EDITION } from '../../core/digest.ts'
-import { asCsv, asJson, sweepTable } from '../../lab/sweep/table.ts'
+import { asCsv, asJson, sweepTable } from '../../experiments/sweep/table.ts'
+import { RULES_EDITION } from '../../sim/core/digest.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { loadResults } from '../input.ts'

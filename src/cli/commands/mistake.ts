@@ -1,6 +1,6 @@
 import { Command } from 'commander'
-import { LOCAL_REGISTRY } from '../../fleet/registry.ts'
-import { reportFalsePositives } from '../../lab/stale.ts'
+import { reportFalsePositives } from '../../experiments/false-positives.ts'
+import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { countOption, lossOption, nodesOption, tfailOption } from '../options.ts'

@@ -1,13 +1,13 @@
 import { Command } from 'commander'
-import type { Scenario } from '../../core/scenario.ts'
-import type { OnProgress } from '../../lab/progress.ts'
+import type { OnProgress } from '../../experiments/progress.ts'
 import {
   createReporter,
   DEFAULT_ROUNDS,
   MAX_ROUNDS,
   type RunReport,
   runScenario,
-} from '../../lab/run-report.ts'
+} from '../../experiments/run.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { loadScenario } from '../input.ts'

@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { measureStaleness } from '../../lab/stale.ts'
+import { measureStaleness } from '../../experiments/false-positives.ts'
 import type { Context } from '../context.ts'
 import { unwrap } from '../errors.ts'
 import { countOption, lossOption, nodesOption, seedOption, tfailOption } from '../options.ts'

@@ -3,11 +3,11 @@
  * Lifeguard (Dadgar, Phillips and Currey 2018), a node that misses acks lengthens its own timeouts, and a suspected
  * member is told first.
  */
-import { DEAD } from '../../core/belief.ts'
-import { clusterEventsOf } from '../../trace/questions/news-fold.ts'
-import { endAtTick } from '../evidence.ts'
+import { DEAD } from '../../sim/core/belief.ts'
+import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
 import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { endAtTick } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

@@ -3,9 +3,10 @@
  * end, the uninformed share shrinks by a factor of e per round with push, and is squared each round with pull (Demers
  * et al. 1987, section 1.3).
  */
-import { informedByRound, tickWhenAllInformed } from '../evidence.ts'
+
 import type { Lesson, LessonSetup, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { informedByRound, tickWhenAllInformed } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

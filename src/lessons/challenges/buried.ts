@@ -1,9 +1,9 @@
 /**
  * Challenge: make all the other nodes give up on a node that is running. One skewed clock or one partition is enough.
  */
-import { LIVE, UNKNOWN } from '../../core/belief.ts'
-import { isRunning } from '../../trace/frame.ts'
-import { beliefCountsOf } from '../../trace/questions/notice.ts'
+import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { type Challenge, goalAfterStreak, someNode } from '../challenge.ts'
 
 export const buried: Challenge = {

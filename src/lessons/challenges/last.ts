@@ -1,5 +1,5 @@
 /** Challenge: make n7 the last node to receive the rumour. */
-import { infectionIntervalsOf } from '../../trace/questions/infection.ts'
+import { infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
 import { type Challenge, goalReachedAt } from '../challenge.ts'
 
 const LAST = 7

@@ -1,7 +1,7 @@
 /** Challenge: make the central monitor convince all nodes that n5 is dead while both are running. */
-import { LIVE, UNKNOWN } from '../../core/belief.ts'
-import { isRunning } from '../../trace/frame.ts'
-import { beliefCountsOf } from '../../trace/questions/notice.ts'
+import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { type Challenge, goalAfterStreak } from '../challenge.ts'
 
 const MONITOR = 0

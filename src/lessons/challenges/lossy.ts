@@ -1,5 +1,5 @@
 /** Challenge: lose at least a fifth of all messages, with no false positive for a hundred rounds. */
-import { isSuspectedOrFailed } from '../../core/belief.ts'
+import { isSuspectedOrFailed } from '../../sim/core/belief.ts'
 import { type Challenge, goalAfterStreak } from '../challenge.ts'
 
 const ROUNDS = 100

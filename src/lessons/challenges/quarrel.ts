@@ -1,6 +1,6 @@
 /** Challenge: make two running nodes disagree about a third running node for fifty rounds. */
-import { isSuspectedOrFailed, LIVE } from '../../core/belief.ts'
-import { isRunning } from '../../trace/frame.ts'
+import { isSuspectedOrFailed, LIVE } from '../../sim/core/belief.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
 import { type Challenge, goalAfterStreak, someNode } from '../challenge.ts'
 
 const ROUNDS = 50

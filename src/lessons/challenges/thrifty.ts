@@ -2,12 +2,12 @@
  * Challenge: one of 64 nodes dies while a tenth of all messages is lost. Find settings with which all nodes detect
  * the failure in time, on a small byte budget, and with no false positive until a minute later.
  */
-import { clockAt } from '../../core/clock.ts'
-import type { Scenario } from '../../core/scenario.ts'
-import { roundStatsBefore } from '../../trace/questions/history.ts'
+import { clockAt } from '../../sim/core/clock.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import type { Challenge } from '../challenge.ts'
-import { countFalsePositivesBetween, tickAfterEvent } from '../evidence.ts'
 import type { ScenarioTrace } from '../lesson.ts'
+import { countFalsePositivesBetween, tickAfterEvent } from '../trace-queries.ts'
 
 const NODES = 64
 const DEAD = 5

@@ -1,8 +1,8 @@
 /**
  * Challenge: create a zombie. A node removes a dead member and then lists it as alive again, while it is still dead.
  */
-import { LIVE, REMOVED } from '../../core/belief.ts'
-import { readEvents } from '../../trace/reader.ts'
+import { LIVE, REMOVED } from '../../sim/core/belief.ts'
+import { readEvents } from '../../sim/trace/reader.ts'
 import { type Challenge, goalReachedAt } from '../challenge.ts'
 
 export const undead: Challenge = {

@@ -3,9 +3,10 @@
  * is marked stale while it runs, and one whose clock was ahead looks alive after it has died. Heartbeat counters use
  * only the local clock and have neither problem (van Renesse et al. 1998).
  */
-import { countSuspectedBy, countSuspecting, durationBetween, tickAfterEvent } from '../evidence.ts'
+
 import type { Lesson } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { countSuspectedBy, countSuspecting, durationBetween, tickAfterEvent } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

@@ -2,10 +2,10 @@
  * Lesson: the message cost of failure detection. With all-to-all heartbeats, twice the nodes send four times the
  * messages. In SWIM, the load per node does not depend on the cluster size (Das, Gupta and Motivala 2002).
  */
-import { roundStatsBefore } from '../../trace/questions/history.ts'
-import { endAtTick } from '../evidence.ts'
+import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { endAtTick } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

@@ -2,9 +2,10 @@
  * Lesson: timeouts and cluster size. Detection time depends only on T_fail, not on the number of nodes. But false
  * positives increase with size, because updates take longer to spread.
  */
-import { countFalsePositivesBetween, durationBetween, endAtTick, tickAfterEvent } from '../evidence.ts'
+
 import type { Lesson, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { countFalsePositivesBetween, durationBetween, endAtTick, tickAfterEvent } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

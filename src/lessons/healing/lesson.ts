@@ -2,9 +2,10 @@
  * Lesson: partitions and healing. Nodes that keep contacting their seed nodes find the other half as soon as the
  * partition heals. Nodes that stop contacting dead members stay split, although the network works again.
  */
-import { durationBetween, tickAfterConvergence } from '../evidence.ts'
+
 import type { Lesson, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { durationBetween, tickAfterConvergence } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

@@ -3,9 +3,10 @@
  * between a member's heartbeats and suspects it once the current silence is improbable. So it adapts when the network
  * slows down, which a fixed timeout does not.
  */
-import { countFalsePositivesBetween, endAtTick } from '../evidence.ts'
+
 import type { Lesson, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { countFalsePositivesBetween, endAtTick } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

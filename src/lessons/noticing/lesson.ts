@@ -3,10 +3,10 @@
  * all at nearly the same moment. In SWIM (Das, Gupta and Motivala 2002), each node pings one other per period, and a
  * node that gets no ack spreads the suspicion.
  */
-import { clusterEventsOf } from '../../trace/questions/news-fold.ts'
-import { durationBetween, tickAfterEvent } from '../evidence.ts'
+import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
 import type { Lesson, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { durationBetween, tickAfterEvent } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

@@ -2,9 +2,10 @@
  * Lesson: process pauses. A process that is paused, for example by garbage collection, is not told so. When it
  * resumes, its member list is out of date, and by its clock all the others have timed out.
  */
-import { countSuspectedBy, countSuspecting } from '../evidence.ts'
+
 import type { Lesson } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { countSuspectedBy, countSuspecting } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

@@ -3,9 +3,10 @@
  * most targets are already informed. That takes a little over log₂ n + ln n rounds (Pittel 1987): eight times the
  * nodes need about twice the time.
  */
-import { informedByRound, tickWhenAllInformed } from '../evidence.ts'
+
 import type { Figures, Lesson, LessonSetup, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { informedByRound, tickWhenAllInformed } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

@@ -2,11 +2,11 @@
  * Lesson: suspicion and refutation in SWIM (Das, Gupta and Motivala 2002). A missing ack leads to indirect probes and
  * then only to a suspicion, which is spread to all. A member that is alive can still refute it.
  */
-import { frameAt } from '../../trace/derived.ts'
-import { readEvents } from '../../trace/reader.ts'
-import { durationBetween, tickAfterConvergence, tickAfterEvent } from '../evidence.ts'
+import { frameAt } from '../../sim/trace/derived.ts'
+import { readEvents } from '../../sim/trace/reader.ts'
 import type { Lesson, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { durationBetween, tickAfterConvergence, tickAfterEvent } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

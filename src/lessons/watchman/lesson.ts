@@ -2,9 +2,10 @@
  * Lesson: centralised monitoring. One node monitors all the others, and they trust its list. That is simple and fast,
  * but the monitor is a single point of failure.
  */
-import { countSuspecting, durationBetween, endAtTick, tickAfterEvent } from '../evidence.ts'
+
 import type { Lesson, LessonSetup } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { countSuspecting, durationBetween, endAtTick, tickAfterEvent } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

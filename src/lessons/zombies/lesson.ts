@@ -3,11 +3,11 @@
  * it as alive. So van Renesse, Minsky and Hayden (1998) remove it only after 2 × T_fail, and stale entries must not
  * be gossiped.
  */
-import { LIVE } from '../../core/belief.ts'
-import { frameAt } from '../../trace/derived.ts'
-import { endAtTick } from '../evidence.ts'
+import { LIVE } from '../../sim/core/belief.ts'
+import { frameAt } from '../../sim/trace/derived.ts'
 import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
+import { endAtTick } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 

@@ -1,5 +1,5 @@
 /** Titles, goals and hints of the challenges, in English. */
-import type { ByName, ChallengeText } from '../declared-words.ts'
+import type { ByName, ChallengeText } from '../types.ts'
 
 export const enChallenges: ByName<ChallengeText> = {
   liar: {

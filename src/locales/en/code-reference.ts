@@ -1,5 +1,5 @@
 /** Tooltips for the built-ins and keywords of the teaching language, in English. */
-import type { ByName, ReferenceEntry } from '../declared-words.ts'
+import type { ByName, ReferenceEntry } from '../types.ts'
 
 /** Handlers and built-in functions, by name. */
 export const enBuiltins: ByName<ReferenceEntry> = {

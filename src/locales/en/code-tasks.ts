@@ -1,7 +1,7 @@
 /** Test results for a user’s script, the invariants, and the find-the-bug tasks, in English. */
 
-import type { ByName, TaskText } from '../declared-words.ts'
 import type { Format } from '../format.ts'
+import type { ByName, TaskText } from '../types.ts'
 
 export const enScriptTests = ({ number, plural }: Format) => ({
   heading: 'The nodes run a custom script',

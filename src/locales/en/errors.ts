@@ -1,8 +1,8 @@
 /** Errors in scenarios, links, files and API calls, each with its remedy, in English. */
-import type { InputError, InputErrorCode } from '../../core/problem.ts'
-import type { ParameterText } from '../declared-words.ts'
+import type { InputError, InputErrorCode } from '../../sim/core/result.ts'
 import type { Format } from '../format.ts'
 import { parameterLabel } from '../label.ts'
+import type { ParameterText } from '../types.ts'
 
 /** Labels for keys of scenarios, actions and API calls that are not parameters. */
 const KEYS: Readonly<Record<string, ParameterText>> = {

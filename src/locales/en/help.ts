@@ -1,6 +1,7 @@
 /** The help dialog, the first-visit guide and the glossary, in English. */
-import type { ByName, GlossaryEntry } from '../declared-words.ts'
+
 import { nodeName } from '../node-name.ts'
+import type { ByName, GlossaryEntry } from '../types.ts'
 
 export const enHelp = {
   text: [

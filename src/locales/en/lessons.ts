@@ -1,8 +1,8 @@
 /** Lesson titles and the controls around a lesson, in English. */
 
-import type { ByName, LessonHeading } from '../declared-words.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
+import type { ByName, LessonHeading } from '../types.ts'
 
 export const enLessonTitles: ByName<LessonHeading> = {
   rumour: {

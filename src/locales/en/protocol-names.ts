@@ -1,7 +1,7 @@
 /** Names of protocols, message kinds, parameter choices and stamps, in English. Loaded with the opening page. */
 
-import type { ByName } from '../declared-words.ts'
 import type { Format } from '../format.ts'
+import type { ByName } from '../types.ts'
 
 export const enProtocolNames: ByName<string> = {
   timestamps: 'timestamps',

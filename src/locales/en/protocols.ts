@@ -1,5 +1,5 @@
 /** Protocol descriptions for the settings dialog, in English. */
-import type { ByName, ProtocolText } from '../declared-words.ts'
+import type { ByName, ProtocolText } from '../types.ts'
 
 export const enProtocols: ByName<ProtocolText> = {
   timestamps: {

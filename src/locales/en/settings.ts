@@ -1,7 +1,7 @@
 /** The settings form, and the label and hint of every parameter, in English. */
 
-import type { ByName, ParameterText } from '../declared-words.ts'
 import type { Format } from '../format.ts'
+import type { ByName, ParameterText } from '../types.ts'
 
 export const enSettings = ({ number, plural }: Format) => ({
   settings: {

@@ -1,7 +1,7 @@
 /** Branches, sharing, exports and embedding, in English. */
 
-import type { ByName } from '../declared-words.ts'
 import type { Format } from '../format.ts'
+import type { ByName } from '../types.ts'
 
 export const enSharing = (format: Format) => ({
   branches: {

@@ -1,8 +1,8 @@
 /** Following an update: the Spread view and the space–time diagram, in English. */
 
-import type { DetectionDelays } from '../declared-words.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
+import type { DetectionDelays } from '../types.ts'
 
 /** Whether a failed node is back, and how many observers never knew it. */
 interface Outage {

@@ -1,8 +1,8 @@
 /** View names, table cells and the cluster status panel, in English. Loaded with the opening page. */
-import type { Belief } from '../../core/belief.ts'
-import type { ByName } from '../declared-words.ts'
+import type { Belief } from '../../sim/core/belief.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
+import type { ByName } from '../types.ts'
 
 export const enViewNames: ByName<string> = {
   graph: 'Graph',

@@ -1,5 +1,5 @@
 /** Tooltips for the built-ins and keywords of the teaching language, in Chinese. */
-import type { ByName, ReferenceEntry } from '../declared-words.ts'
+import type { ByName, ReferenceEntry } from '../types.ts'
 
 export const zhBuiltins: ByName<ReferenceEntry> = {
   start: { written: 'function start()', means: '节点启动时调用。' },

@@ -1,8 +1,8 @@
 /** Test results for a user’s script, the invariants, and the find-the-bug tasks, in Chinese. */
 
-import type { ByName, TaskText } from '../declared-words.ts'
 import type { enScriptTests } from '../en/code-tasks.ts'
 import type { Format } from '../format.ts'
+import type { ByName, TaskText } from '../types.ts'
 
 export const zhScriptTests = ({ number }: Format): ReturnType<typeof enScriptTests> => ({
   heading: '节点正在运行自定义代码',

@@ -1,9 +1,9 @@
 /** Names, descriptions and fields of the faults, in Chinese. */
-import type { Action } from '../../core/fault.ts'
-import type { ByName, FaultEntry, FaultText, ParameterText } from '../declared-words.ts'
+import type { Action } from '../../sim/core/fault.ts'
 import { nodeLabel, withLabels } from '../fault-labels.ts'
 import type { Format } from '../format.ts'
 import { linkEndpoints, nodeName } from '../node-name.ts'
+import type { ByName, FaultEntry, FaultText, ParameterText } from '../types.ts'
 
 function membersLabel(members: unknown): string {
   return members === '' ? '全体' : `n${members}`

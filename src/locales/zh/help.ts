@@ -1,7 +1,8 @@
 /** The help dialog, the first-visit guide and the glossary, in Chinese. */
-import type { ByName, GlossaryEntry } from '../declared-words.ts'
+
 import type { enGuide, enHelp } from '../en/help.ts'
 import { nodeName } from '../node-name.ts'
+import type { ByName, GlossaryEntry } from '../types.ts'
 
 export const zhHelp: typeof enHelp = {
   text: [

@@ -1,9 +1,9 @@
 /** Lesson titles and the controls around a lesson, in Chinese. */
 
-import type { ByName, LessonHeading } from '../declared-words.ts'
 import type { enLessons } from '../en/lessons.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
+import type { ByName, LessonHeading } from '../types.ts'
 
 export const zhLessonTitles: ByName<LessonHeading> = {
   rumour: { title: 'Gossip 的传播速度', asks: '传遍集群需要几轮？集群大得多时呢？' },

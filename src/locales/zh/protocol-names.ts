@@ -1,8 +1,8 @@
 /** Names of protocols, message kinds, parameter choices and stamps, in Chinese. Loaded with the opening page. */
 
-import type { ByName } from '../declared-words.ts'
 import type { enStamps } from '../en/protocol-names.ts'
 import type { Format } from '../format.ts'
+import type { ByName } from '../types.ts'
 
 export const zhProtocolNames: ByName<string> = {
   timestamps: '时间戳协议',

@@ -1,8 +1,8 @@
 /** The settings form, and the label and hint of every parameter, in Chinese. */
 
-import type { ByName, ParameterText } from '../declared-words.ts'
 import type { enSettings } from '../en/settings.ts'
 import type { Format } from '../format.ts'
+import type { ByName, ParameterText } from '../types.ts'
 
 export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> => ({
   settings: {

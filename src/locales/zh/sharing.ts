@@ -1,8 +1,8 @@
 /** Branches, sharing, exports and embedding, in Chinese. */
 
-import type { ByName } from '../declared-words.ts'
 import type { enEmbedding, enSharing } from '../en/sharing.ts'
 import type { Format } from '../format.ts'
+import type { ByName } from '../types.ts'
 
 export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
   branches: {

@@ -1,9 +1,9 @@
 /** Following an update: the Spread view and the space–time diagram, in Chinese. */
 
-import type { DetectionDelays } from '../declared-words.ts'
 import type { enSpread } from '../en/spread.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
+import type { DetectionDelays } from '../types.ts'
 
 export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
   const chain = (names: readonly string[]): string =>

@@ -1,9 +1,9 @@
 /** View names, table cells and the cluster status panel, in Chinese. Loaded with the opening page. */
 
-import type { ByName } from '../declared-words.ts'
 import type { Believes, enViews } from '../en/views.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
+import type { ByName } from '../types.ts'
 
 export const zhViewNames: ByName<string> = {
   graph: '拓扑图',

@@ -1,5 +1,5 @@
 import { useContext } from 'react'
-import { useMessages } from '../../ui/words.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { TasksContext } from '../tasks-context.ts'
 
 /** The button that opens the coding exercises, in both the debugger and the editor. */

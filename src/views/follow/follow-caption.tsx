@@ -1,12 +1,12 @@
 import './caption.css'
-import type { Followed } from '../../run/looks.ts'
-import type { Run } from '../../run/run.ts'
-import { spreadOf } from '../../trace/questions/infection.ts'
+import type { Run } from '../../session/session.ts'
+import type { Followed } from '../../session/view-state.ts'
+import { spreadOf } from '../../sim/trace/queries/infection.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
-import { describeFollowed, describeInfectionPath, describeSpread } from './followed-words.ts'
+import { describeFollowed, describeInfectionPath, describeSpread } from './describe-spread.ts'
 
 interface Props {
   readonly run: Run

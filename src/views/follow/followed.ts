@@ -1,10 +1,11 @@
 /** Computes the spread of the followed update, for the views to highlight. */
-import { ABSENT } from '../../core/belief.ts'
-import type { Followed } from '../../run/looks.ts'
-import type { Run } from '../../run/run.ts'
-import type { Frame } from '../../trace/frame.ts'
-import { type Infection, spreadOf } from '../../trace/questions/infection.ts'
-import { messageKey } from '../../trace/reader.ts'
+
+import type { Run } from '../../session/session.ts'
+import type { Followed } from '../../session/view-state.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
+import { type Infection, spreadOf } from '../../sim/trace/queries/infection.ts'
+import { messageKey } from '../../sim/trace/reader.ts'
 
 export interface FollowedSpread {
   /** How each node got the stamp, or null if it does not have it. */

@@ -1,8 +1,9 @@
 /** A message as a small copy of the list that it carries, with the entries marked that are new to its receiver. */
-import type { Box, Point, Size } from '../../draw/box.ts'
-import { type Pen, textWidth } from '../../draw/pen.ts'
-import type { Ink } from '../../draw/shape.ts'
+
 import { nodeName } from '../../locales/node-name.ts'
+import type { Box, Point, Size } from '../../ui/draw/geometry.ts'
+import { type Pen, textWidth } from '../../ui/draw/pen.ts'
+import type { Ink } from '../../ui/draw/shape.ts'
 import type { MessageRow } from '../lists/changes.ts'
 import { excerpt } from './table-scene.ts'
 

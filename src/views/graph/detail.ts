@@ -2,7 +2,7 @@
  * Arranges the nodes on a staggered grid, with gaps between partition sides, and picks the most detailed
  * level (table, strip or ring) that fits. Each node has its own cell, so nodes at rest cannot overlap.
  */
-import { clamp, type Point, type Size, scaled } from '../../draw/box.ts'
+import { clamp, type Point, type Size, scaled } from '../../ui/draw/geometry.ts'
 
 export type DetailLevel = 'table' | 'strip' | 'ring'
 

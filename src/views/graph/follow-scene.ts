@@ -1,7 +1,8 @@
 /** Draws the followed update on the graph: who has it, after how many hops, and through which messages. */
-import type { Point } from '../../draw/box.ts'
-import type { Shape } from '../../draw/shape.ts'
-import type { Infection } from '../../trace/questions/infection.ts'
+
+import type { Infection } from '../../sim/trace/queries/infection.ts'
+import type { Point } from '../../ui/draw/geometry.ts'
+import type { Shape } from '../../ui/draw/shape.ts'
 import type { FollowedSpread } from '../follow/followed.ts'
 
 /** On smaller bodies the hop count replaces the name. */

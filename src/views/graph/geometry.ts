@@ -1,5 +1,13 @@
 /** Where the parts of each node lie on the screen, at a level of detail. */
-import { type Box, boxAround, centreOf, clampBox, type Point, type Size, scaled } from '../../draw/box.ts'
+import {
+  type Box,
+  boxAround,
+  centreOf,
+  clampBox,
+  type Point,
+  type Size,
+  scaled,
+} from '../../ui/draw/geometry.ts'
 import type { MemberLists } from '../lists/rows.ts'
 import { type Detail, type DetailLevel, MIN_TEXT_SCALE, type NodeSizes } from './detail.ts'
 import { stripSize } from './strip-scene.ts'

@@ -1,7 +1,7 @@
 /** Draws the links of the graph: recent exchanges and cut links. */
 
-import type { Ink, Line, Shape } from '../../draw/shape.ts'
-import type { RecentLink } from './calls.ts'
+import type { Ink, Line, Shape } from '../../ui/draw/shape.ts'
+import type { RecentLink } from './recent-links.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 
 /** The width of the gap in a cut link. */

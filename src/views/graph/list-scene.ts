@@ -1,11 +1,12 @@
 /** What a node shows beside its body: its table, its strip or one entry, or a note in their place. */
-import { LIVE, UNKNOWN } from '../../core/belief.ts'
-import { LEFT, NOT_YET } from '../../core/event.ts'
-import { type Box, type Size, scaled } from '../../draw/box.ts'
-import { createPen, type Pen, wrapText } from '../../draw/pen.ts'
-import type { Ink, Shape } from '../../draw/shape.ts'
+
 import { nodeName } from '../../locales/node-name.ts'
-import { isMistaken } from '../../trace/questions/notice.ts'
+import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { LEFT, NOT_YET } from '../../sim/core/event.ts'
+import { isMistaken } from '../../sim/trace/queries/detection.ts'
+import { type Box, type Size, scaled } from '../../ui/draw/geometry.ts'
+import { createPen, type Pen, wrapText } from '../../ui/draw/pen.ts'
+import type { Ink, Shape } from '../../ui/draw/shape.ts'
 import { MIN_TEXT_SCALE } from './detail.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 import { drawStrip, focusInk } from './strip-scene.ts'

@@ -1,9 +1,10 @@
 /** One merge, above the dimmed graph: the sender's list, the message and the receiver's list, row by row. */
-import { type Box, boxAround, clamp, type Point } from '../../draw/box.ts'
-import { createPen, type Pen, textWidth } from '../../draw/pen.ts'
-import type { Shape } from '../../draw/shape.ts'
-import type { Group } from '../../draw/svg-layer.ts'
+
 import { nodeName } from '../../locales/node-name.ts'
+import { type Box, boxAround, clamp, type Point } from '../../ui/draw/geometry.ts'
+import { createPen, type Pen, textWidth } from '../../ui/draw/pen.ts'
+import type { Shape } from '../../ui/draw/shape.ts'
+import type { Group } from '../../ui/draw/svg-layer.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
 import type { Merge } from '../lists/merge.ts'
 import { drawMessageRow } from './card-scene.ts'

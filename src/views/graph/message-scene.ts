@@ -1,10 +1,11 @@
 /** Draws the messages: cards, envelopes, and for a while a cross where one was lost. */
-import { centreOf, type Point } from '../../draw/box.ts'
-import { createPen } from '../../draw/pen.ts'
-import type { Shape } from '../../draw/shape.ts'
-import type { InFlightMessage } from '../../trace/questions/flight.ts'
+
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
+import { centreOf, type Point } from '../../ui/draw/geometry.ts'
+import { createPen } from '../../ui/draw/pen.ts'
+import type { Shape } from '../../ui/draw/shape.ts'
 import { edgeTowards } from './card-scene.ts'
-import { messagePosition, type PlacedCard } from './messages.ts'
+import { messagePosition, type PlacedCard } from './message-layout.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 
 /** For how many rounds the cross of a lost message is seen. */

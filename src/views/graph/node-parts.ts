@@ -1,7 +1,7 @@
 /** Draws a node's belief ring and name, and a node as one observer believes it to be. */
-import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
-import type { Ink, Label, Shape } from '../../draw/shape.ts'
-import { isMistaken } from '../../trace/questions/notice.ts'
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { isMistaken } from '../../sim/trace/queries/detection.ts'
+import type { Ink, Label, Shape } from '../../ui/draw/shape.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 
 /** Smaller bodies show no name unless the node is selected. */

@@ -2,14 +2,14 @@
  * Draws a node. Normally its body is its actual state and its ring is what the others believe. In an
  * observer's view both show that observer's belief, with a badge where it is wrong.
  */
-import { LEFT, NOT_YET } from '../../core/event.ts'
-import type { Shape } from '../../draw/shape.ts'
-import { isRunning } from '../../trace/frame.ts'
-import { beliefCountsOf } from '../../trace/questions/notice.ts'
+import { LEFT, NOT_YET } from '../../sim/core/event.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
+import type { Shape } from '../../ui/draw/shape.ts'
 import { addHops } from './follow-scene.ts'
 import { RING_REACH } from './geometry.ts'
 import { addBelieved, addRing, LABEL_RADIUS, nodeNameLabel, ringParts } from './node-parts.ts'
-import { addJoinSymbol, addLeftSymbol, addPauseSymbol } from './node-signs.ts'
+import { addJoinSymbol, addLeftSymbol, addPauseSymbol } from './node-symbols.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 import { addSigns } from './sign-scene.ts'
 

@@ -1,16 +1,17 @@
 /** The input of the graph's scene. */
-import type { MessageKind } from '../../core/protocol.ts'
-import type { Box } from '../../draw/box.ts'
-import type { Ink } from '../../draw/shape.ts'
+
 import type { Messages } from '../../locales/index.ts'
-import type { InFlightMessage } from '../../trace/questions/flight.ts'
+import type { MessageKind } from '../../sim/core/protocol.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
+import type { Box } from '../../ui/draw/geometry.ts'
+import type { Ink } from '../../ui/draw/shape.ts'
+import type { NodeBadges } from '../actual-state.ts'
+import type { MenuTarget } from '../context-menu.ts'
 import type { FollowedSpread } from '../follow/followed.ts'
 import type { Merge } from '../lists/merge.ts'
-import type { NodeBadges } from '../moment.ts'
-import type { MenuTarget } from '../pointing.ts'
-import type { RecentLink } from './calls.ts'
 import type { Formats, GraphGeometry } from './geometry.ts'
-import type { MessageInput, PlacedMessages } from './messages.ts'
+import type { MessageInput, PlacedMessages } from './message-layout.ts'
+import type { RecentLink } from './recent-links.ts'
 import type { TableInput } from './table-scene.ts'
 
 /** A table that is open beside a node. */

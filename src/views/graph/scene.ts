@@ -2,11 +2,12 @@
  * The graph's picture as data. A node's body is its actual state, its ring is what the others believe, and beside them
  * is its own list. Shapes go on a canvas and text goes on the page; together they make the exported SVG.
  */
-import { type Box, overlaps } from '../../draw/box.ts'
-import { boxOfLabel } from '../../draw/pen.ts'
-import type { Scene, Shape } from '../../draw/shape.ts'
-import type { Group } from '../../draw/svg-layer.ts'
+
 import { nodeName } from '../../locales/node-name.ts'
+import { type Box, overlaps } from '../../ui/draw/geometry.ts'
+import { boxOfLabel } from '../../ui/draw/pen.ts'
+import type { Scene, Shape } from '../../ui/draw/shape.ts'
+import type { Group } from '../../ui/draw/svg-layer.ts'
 import { addInfectionTree } from './follow-scene.ts'
 import { addLinks } from './link-scene.ts'
 import { addList, openTableScene } from './list-scene.ts'

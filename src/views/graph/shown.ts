@@ -1,5 +1,5 @@
 /** What the graph of a run has on screen, so that the legend explains that and nothing else. */
-import type { Run } from '../../run/run.ts'
+import type { Run } from '../../session/session.ts'
 import type { DetailLevel } from './detail.ts'
 import { crossOpacity } from './message-scene.ts'
 import type { GraphSceneInput } from './scene-input.ts'

@@ -1,9 +1,9 @@
 /** The small signs with which a node says what is wrong with it: in a line above its table, or else at its shoulder. */
-import type { Box, Point } from '../../draw/box.ts'
-import { textWidth } from '../../draw/pen.ts'
-import type { Shape } from '../../draw/shape.ts'
+import type { Box, Point } from '../../ui/draw/geometry.ts'
+import { textWidth } from '../../ui/draw/pen.ts'
+import type { Shape } from '../../ui/draw/shape.ts'
 import { LABEL_RADIUS } from './node-parts.ts'
-import { addClockSymbol, addSlowSymbol } from './node-signs.ts'
+import { addClockSymbol, addSlowSymbol } from './node-symbols.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 
 export type SignInput = Pick<

@@ -1,11 +1,13 @@
 /** Where everything in the graph stands: the arrangement, the force layout, the zoom and the open table. No DOM. */
-import { contains, type Point, type Size } from '../../draw/box.ts'
+
 import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../run/run.ts'
-import { NO_SIDE } from '../../trace/questions/sides.ts'
+import type { Run } from '../../session/session.ts'
+import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
+import { contains, type Point, type Size } from '../../ui/draw/geometry.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { actualSides } from '../sides.ts'
 import { type Arrangement, arrangeNodes } from './detail.ts'
+import { createForceLayout, type ForceLayout, type LayoutConstraints } from './force-layout.ts'
 import {
   bodyOf,
   type Formats,
@@ -15,7 +17,6 @@ import {
   openBox,
   openScale,
 } from './geometry.ts'
-import { createForceLayout, type ForceLayout, type LayoutConstraints } from './layout.ts'
 import { showsList } from './list-scene.ts'
 import type { OpenTable } from './scene-input.ts'
 

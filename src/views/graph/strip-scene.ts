@@ -1,9 +1,10 @@
 /** A member list as a strip: one draining bar per member, and the focus member's entry as text. */
-import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
-import type { Size } from '../../draw/box.ts'
-import type { Pen } from '../../draw/pen.ts'
-import type { Ink } from '../../draw/shape.ts'
+
 import { nodeName } from '../../locales/node-name.ts'
+import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import type { Size } from '../../ui/draw/geometry.ts'
+import type { Pen } from '../../ui/draw/pen.ts'
+import type { Ink } from '../../ui/draw/shape.ts'
 import type { MemberLists } from '../lists/rows.ts'
 import { stateInk, type TableInput } from './table-scene.ts'
 

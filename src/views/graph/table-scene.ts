@@ -1,10 +1,11 @@
 /** A member list as a table. Lengths are at scale 1, from the top left corner of the table's card. */
-import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
-import type { Size } from '../../draw/box.ts'
-import { type Pen, textWidth } from '../../draw/pen.ts'
-import type { Ink } from '../../draw/shape.ts'
+
 import { nodeName } from '../../locales/node-name.ts'
-import type { Muted } from '../legend/muted.ts'
+import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import type { Size } from '../../ui/draw/geometry.ts'
+import { type Pen, textWidth } from '../../ui/draw/pen.ts'
+import type { Ink } from '../../ui/draw/shape.ts'
+import type { Muted } from '../legend/visibility.ts'
 import type { RowChanges } from '../lists/changes.ts'
 import type { MemberListRow, MemberLists } from '../lists/rows.ts'
 

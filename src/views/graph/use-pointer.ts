@@ -1,8 +1,8 @@
 /** Pointer handling on the graph: hover, selection and context menus. */
 import { type MouseEvent, type PointerEvent, type RefObject, useRef } from 'react'
-import type { Run } from '../../run/run.ts'
-import { elementCentre, type MenuTarget, useOpenMenu } from '../pointing.ts'
-import type { GraphRenderer } from './picture.ts'
+import type { Run } from '../../session/session.ts'
+import { elementCentre, type MenuTarget, useOpenMenu } from '../context-menu.ts'
+import type { GraphRenderer } from './renderer.ts'
 
 /** The pointer handlers of the graph's container. */
 export interface PointerHandlers {

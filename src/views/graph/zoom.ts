@@ -1,6 +1,6 @@
 /** Zooming and panning by wheel, pinch and drag. Loaded after the first picture. */
 import { zoom as createZoom, select, zoomIdentity, zoomTransform } from 'd3'
-import type { Point } from '../../draw/box.ts'
+import type { Point } from '../../ui/draw/geometry.ts'
 import type { Zoom } from './stage.ts'
 
 export interface ZoomControl {

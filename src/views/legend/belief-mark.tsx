@@ -1,5 +1,5 @@
 import './belief-mark.css'
-import type { Belief } from '../../core/belief.ts'
+import type { Belief } from '../../sim/core/belief.ts'
 
 interface Props {
   readonly belief: Belief

@@ -1,15 +1,15 @@
 /** What the legend explains: only what is on screen. The page and exported pictures share it. */
-import { UNKNOWN } from '../../core/belief.ts'
-import { LEFT, NOT_YET } from '../../core/event.ts'
-import { detectsFailures } from '../../core/protocol.ts'
+
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
-import type { Run } from '../../run/run.ts'
-import { beliefName, beliefsShown } from '../beliefs-shown.ts'
+import type { Run } from '../../session/session.ts'
+import { UNKNOWN } from '../../sim/core/belief.ts'
+import { LEFT, NOT_YET } from '../../sim/core/event.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { beliefName, beliefsShown } from '../beliefs.ts'
 import { type GraphContents, graphShown } from '../graph/shown.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { legendOf } from '../registry.ts'
-import { MUTED_DOWN, mutedMessage, needsKindLetters } from './muted.ts'
 import {
   beliefSymbol,
   envelopeSymbol,
@@ -18,7 +18,8 @@ import {
   type LegendSymbol,
   STATE_SYMBOLS,
   statesShown,
-} from './signs.ts'
+} from './symbols.ts'
+import { MUTED_DOWN, mutedMessage, needsKindLetters } from './visibility.ts'
 
 export interface LegendItem {
   readonly name: string

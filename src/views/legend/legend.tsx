@@ -1,14 +1,14 @@
 import './legend.css'
 import { useLayoutEffect, useRef } from 'react'
-import { patchShapes } from '../../draw/svg-layer.ts'
-import { setLegendItemHidden } from '../../run/looks.ts'
-import type { Run } from '../../run/run.ts'
-import { useMessages } from '../../ui/words.ts'
+import type { Run } from '../../session/session.ts'
+import { setLegendItemHidden } from '../../session/view-state.ts'
+import { patchShapes } from '../../ui/draw/svg-layer.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { legendOf } from '../registry.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
 import { legendItems } from './items.ts'
-import { type LegendSymbol, SYMBOL_SIZE } from './signs.ts'
+import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** What the signs on screen mean. Beliefs and kinds of message can be hidden from here. */
 export function Legend({ run }: { readonly run: Run }) {

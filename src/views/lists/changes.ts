@@ -1,10 +1,11 @@
 /** Which rows of the member lists have changed, and which entries of a message are new to its receiver. */
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../core/belief.ts'
-import type { MessageEntry } from '../../core/inspection.ts'
+
 import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../run/run.ts'
-import { createFrameReader } from '../../trace/derived.ts'
-import type { Frame } from '../../trace/frame.ts'
+import type { Run } from '../../session/session.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import type { MessageEntry } from '../../sim/core/round-details.ts'
+import { createFrameReader } from '../../sim/trace/derived.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
 import { type MemberListRow, type MemberLists, readMemberLists } from './rows.ts'
 
 /** Returns the row as it was before, or null if it has not changed. */

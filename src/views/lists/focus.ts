@@ -1,6 +1,6 @@
-import { NOT_YET } from '../../core/event.ts'
-import type { Run } from '../../run/run.ts'
-import { type Frame, isRunning } from '../../trace/frame.ts'
+import type { Run } from '../../session/session.ts'
+import { NOT_YET } from '../../sim/core/event.ts'
+import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 
 /**
  * The member whose entry every node shows: the one last selected or given a fault, or else the one that failed last,

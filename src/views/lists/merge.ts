@@ -1,12 +1,13 @@
 /** One message with its sender and receiver, as a step by message shows them. */
-import { scriptForNode } from '../../core/own-protocol.ts'
+
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
-import type { Run } from '../../run/run.ts'
-import { createFrameReader } from '../../trace/derived.ts'
-import { arrivalAt } from '../../trace/questions/arrivals.ts'
-import type { InFlightMessage } from '../../trace/questions/flight.ts'
-import { messagesSentBetween, sendPosition } from '../../trace/questions/flights.ts'
+import type { Run } from '../../session/session.ts'
+import { scriptForNode } from '../../sim/core/custom-protocol.ts'
+import { createFrameReader } from '../../sim/trace/derived.ts'
+import { arrivalAt } from '../../sim/trace/queries/arrivals.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
+import { messagesSentBetween, sendPosition } from '../../sim/trace/queries/sent-messages.ts'
 import { changesBetween, type MessageRow, messageRows, NO_CHANGES, type RowChanges } from './changes.ts'
 import { type MemberLists, readMemberLists } from './rows.ts'
 

@@ -1,11 +1,12 @@
 /** A member list as rows of text and bars. Each protocol has its own columns; the graph and the panel share them. */
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../core/belief.ts'
-import { clockAt } from '../../core/clock.ts'
-import { clamp } from '../../draw/box.ts'
+
 import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../run/run.ts'
-import type { Frame } from '../../trace/frame.ts'
-import { beliefName } from '../beliefs-shown.ts'
+import type { Run } from '../../session/session.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { clockAt } from '../../sim/core/clock.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
+import { clamp } from '../../ui/draw/geometry.ts'
+import { beliefName } from '../beliefs.ts'
 import { noteOf } from '../panel/notes.ts'
 import { phiIn, phiRules } from '../panel/phi.ts'
 import { stampAges } from '../stamp.ts'

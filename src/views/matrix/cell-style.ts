@@ -3,8 +3,8 @@
  * with age, stale is striped, suspect half filled, removed hollow, dead crossed and unknown a dot, so that
  * colour is never the only cue.
  */
-import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
-import type { Ink, Scene, Shape } from '../../draw/shape.ts'
+import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 
 /** The number of distinguishable age steps. */
 export const SHADES = 6

@@ -2,7 +2,7 @@
  * Lays out the matrix and its magnifying lens. Lengths are CSS pixels, with cell edges aligned to device
  * pixels.
  */
-import type { Size } from '../../draw/box.ts'
+import type { Size } from '../../ui/draw/geometry.ts'
 
 export interface MatrixGeometry {
   readonly nodes: number

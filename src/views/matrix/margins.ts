@@ -1,9 +1,9 @@
 /** Draws the matrix's margins: node names and symbols for their actual state. */
 
-import type { Scene, Shape } from '../../draw/shape.ts'
-import { addPauseSymbol } from '../graph/node-signs.ts'
+import type { Scene, Shape } from '../../ui/draw/shape.ts'
+import { addPauseSymbol } from '../graph/node-symbols.ts'
 import { type LensWindow, marginPx } from './geometry.ts'
-import type { MatrixInput } from './read-matrix.ts'
+import type { MatrixInput } from './input.ts'
 
 /** The minimum distance between row labels, in font sizes. */
 const ROW_GAP = 1.1

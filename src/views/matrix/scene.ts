@@ -2,9 +2,9 @@
  * Builds the matrix's scene as a pure function of the frame and the view options. Each cell shows an
  * observer's belief about a member and its stamp's age; the margins show the actual state.
  */
-import { ABSENT, LIVE } from '../../core/belief.ts'
-import type { Scene, Shape } from '../../draw/shape.ts'
-import { beliefDiffers } from '../different.ts'
+import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import type { Scene, Shape } from '../../ui/draw/shape.ts'
+import { beliefDiffers } from '../belief-diff.ts'
 import {
   beliefInk,
   beliefOfStyle,
@@ -16,8 +16,8 @@ import {
   styleShapes,
 } from './cell-style.ts'
 import { type LensWindow, lensOver, type MatrixGeometry } from './geometry.ts'
+import type { MatrixInput } from './input.ts'
 import { marginShapes } from './margins.ts'
-import type { MatrixInput } from './read-matrix.ts'
 
 /** Writes every cell's style to `styles`, row by row in display order. */
 export function fillStyles(

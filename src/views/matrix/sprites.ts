@@ -1,6 +1,6 @@
 /** A sprite sheet of the cell styles, so that a frame only copies pixels. */
-import { clearCanvas, paintScene } from '../../draw/canvas.ts'
-import type { Palette } from '../../draw/palette.ts'
+import { clearCanvas, paintScene } from '../../ui/draw/canvas.ts'
+import type { Palette } from '../../ui/draw/palette.ts'
 import { beliefInk, beliefOfStyle, isInked, opacityOfStyle, STYLE_COUNT, styleShapes } from './cell-style.ts'
 import { isTinyCell } from './scene.ts'
 

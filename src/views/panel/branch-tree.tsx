@@ -1,12 +1,12 @@
 /** The tree of a session's branches. */
 import './branch-tree.css'
-import { roundOf } from '../../core/clock.ts'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
-import type { Branch } from '../../run/branches.ts'
-import type { Run } from '../../run/run.ts'
-import { useMessages } from '../../ui/words.ts'
-import { compareWithScenario } from '../compare/begin.ts'
+import type { Branch } from '../../session/branches.ts'
+import type { Run } from '../../session/session.ts'
+import { roundOf } from '../../sim/core/clock.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { compareWithScenario } from '../compare/commands.ts'
 import { usePlayer, useRun } from '../use-run.ts'
 
 interface Props {

@@ -1,7 +1,7 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
-import { LIVE } from '../../core/belief.ts'
-import { useMessages } from '../../ui/words.ts'
-import { beliefName } from '../beliefs-shown.ts'
+import { LIVE } from '../../sim/core/belief.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { beliefName } from '../beliefs.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 import type { Headings, MemberListRow } from '../lists/rows.ts'
 

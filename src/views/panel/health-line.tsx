@@ -1,5 +1,5 @@
-import type { Run } from '../../run/run.ts'
-import { useMessages } from '../../ui/words.ts'
+import type { Run } from '../../session/session.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useRun } from '../use-run.ts'
 import { noteOf } from './notes.ts'
 

@@ -1,6 +1,6 @@
-import type { Run } from '../../run/run.ts'
-import { dueAt, type InFlightMessage, isInFlight } from '../../trace/questions/flight.ts'
-import { messagesSentBetween } from '../../trace/questions/flights.ts'
+import type { Run } from '../../session/session.ts'
+import { dueAt, type InFlightMessage, isInFlight } from '../../sim/trace/queries/in-flight-message.ts'
+import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 
 /** Returns the messages in flight at the cursor, in order of arrival. */
 export function messagesInFlight(run: Run): readonly InFlightMessage[] {

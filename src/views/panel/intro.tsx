@@ -1,8 +1,8 @@
 /** The side panel's introduction for first-time visitors. */
 import './intro.css'
 import type { ReactNode } from 'react'
-import { workersFor } from '../../core/shards.ts'
-import { useMessages } from '../../ui/words.ts'
+import { workersFor } from '../../sim/core/shards.ts'
+import { useMessages } from '../../ui/messages.ts'
 
 interface Props {
   readonly nodes: number

@@ -1,10 +1,10 @@
-import './belief-truth.css'
-import { clockAt } from '../../core/clock.ts'
+import './cluster-summary.css'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Run } from '../../run/run.ts'
-import { longestUnacked } from '../../trace/questions/acks.ts'
-import { useMessages } from '../../ui/words.ts'
-import { runTimeBase } from '../moment.ts'
+import type { Run } from '../../session/session.ts'
+import { clockAt } from '../../sim/core/clock.ts'
+import { longestUnacked } from '../../sim/trace/queries/acks.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { runTimeBase } from '../actual-state.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {

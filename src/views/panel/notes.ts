@@ -2,8 +2,8 @@
  * Reads the extra values that a protocol records per member, such as SWIM's health score and suspicion
  * confirmations.
  */
-import type { Declaration } from '../../core/protocol.ts'
-import type { Frame } from '../../trace/frame.ts'
+import type { Declaration } from '../../sim/core/protocol.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
 
 type WithNotes = Pick<Declaration, 'notes'>
 

@@ -1,9 +1,9 @@
 import '../follow/caption.css'
-import type { Run } from '../../run/run.ts'
-import { isMistaken } from '../../trace/questions/notice.ts'
+import type { Run } from '../../session/session.ts'
+import { isMistaken } from '../../sim/trace/queries/detection.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {

@@ -1,9 +1,9 @@
 /** The chart of the accrual failure detector's φ in a node's panel. */
 import './phi-curve.css'
-import type { PhiRules } from '../../core/phi-parameters.ts'
-import type { Run } from '../../run/run.ts'
+import type { Run } from '../../session/session.ts'
+import type { PhiRules } from '../../sim/core/phi-parameters.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { useMessages } from '../../ui/words.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun } from '../use-run.ts'
 import { formatPhi, phiDuring, phiRules, silencesIn } from './phi.ts'

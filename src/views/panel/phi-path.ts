@@ -1,5 +1,5 @@
-import type { PhiRules } from '../../core/phi-parameters.ts'
-import type { SilentSpan } from '../../trace/questions/heard.ts'
+import type { PhiRules } from '../../sim/core/phi-parameters.ts'
+import type { SilentSpan } from '../../sim/trace/queries/silences.ts'
 import { type ObserverClock, phiDuring } from './phi.ts'
 
 /** Scales from ticks and φ values to pixels. */

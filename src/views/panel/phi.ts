@@ -1,14 +1,15 @@
 /** Reconstructs φ between heartbeats from the arrival times and interval statistics in the trace. */
-import { ABSENT } from '../../core/belief.ts'
-import type { NodeClock } from '../../core/node-clock.ts'
-import { type Params, satisfiesParameters } from '../../core/parameter.ts'
-import { phiOf, scaledPhi } from '../../core/phi.ts'
-import { PHI_PARAMETERS, type PhiRules } from '../../core/phi-parameters.ts'
-import type { Declaration } from '../../core/protocol.ts'
+
 import type { Messages } from '../../locales/index.ts'
-import type { Frame } from '../../trace/frame.ts'
-import { type SilentSpan, silencesOf } from '../../trace/questions/heard.ts'
-import type { RoundSpan, Trace } from '../../trace/trace.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import type { NodeClock } from '../../sim/core/node-clock.ts'
+import { type Params, satisfiesParameters } from '../../sim/core/parameter.ts'
+import { phiOf, scaledPhi } from '../../sim/core/phi.ts'
+import { PHI_PARAMETERS, type PhiRules } from '../../sim/core/phi-parameters.ts'
+import type { Declaration } from '../../sim/core/protocol.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
+import { type SilentSpan, silencesOf } from '../../sim/trace/queries/silences.ts'
+import type { RoundSpan, Trace } from '../../sim/trace/trace.ts'
 
 /** The monotonic clock of an observer. */
 export type ObserverClock = Pick<NodeClock, 'at'>

@@ -1,7 +1,7 @@
 /** The registry of protocol-specific sections in a node's panel. */
 import type { ComponentType } from 'react'
-import type { Run } from '../../run/run.ts'
-import { lazy } from '../../ui/later.tsx'
+import type { Run } from '../../session/session.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { PHI_PANEL } from './phi.ts'
 
 interface Props {

@@ -1,6 +1,6 @@
 import './rumour-state.css'
-import type { Run } from '../../run/run.ts'
-import { useMessages } from '../../ui/words.ts'
+import type { Run } from '../../session/session.ts'
+import { useMessages } from '../../ui/messages.ts'
 
 interface Props {
   readonly run: Run

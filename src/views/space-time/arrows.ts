@@ -1,7 +1,7 @@
 /** Draws messages as arrows between lanes, batched by style because there can be thousands. */
-import type { Ink, Shape } from '../../draw/shape.ts'
+import type { Ink, Shape } from '../../ui/draw/shape.ts'
 import type { Arrow } from './content.ts'
-import type { DiagramLayout } from './plane.ts'
+import type { DiagramLayout } from './layout.ts'
 
 export type ArrowStyle = 'faint' | 'plain' | 'lit' | 'follow' | 'past' | 'future'
 

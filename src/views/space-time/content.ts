@@ -1,9 +1,9 @@
 /** Collects the steps and messages within a tick range, for the space-time diagram. */
-import type { Truth } from '../../core/truth.ts'
-import { type LocatedStep, lanesOf, type Posted } from '../../trace/questions/lanes.ts'
-import type { ClusterEvent } from '../../trace/questions/news.ts'
-import { originalSeq } from '../../trace/reader.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { Truth } from '../../sim/core/truth.ts'
+import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
+import { type LocatedStep, lanesOf, type Posted } from '../../sim/trace/queries/lanes.ts'
+import { originalSeq } from '../../sim/trace/reader.ts'
+import type { Trace } from '../../sim/trace/trace.ts'
 
 export interface Arrow {
   readonly from: number

@@ -1,12 +1,13 @@
 /** The marks on a lane: a process starting or stopping, and its belief changes about other members. */
-import { DEAD, isSuspectedOrFailed, LIVE, REMOVED, STALE, SUSPECT } from '../../core/belief.ts'
-import { CRASHED, LEFT, QUIT } from '../../core/event.ts'
-import { classifyBelief } from '../../core/truth.ts'
-import type { Ink, Label, Shape } from '../../draw/shape.ts'
+
 import { nodeName } from '../../locales/node-name.ts'
-import type { BeliefEvent } from '../../trace/questions/news-lines.ts'
+import { DEAD, isSuspectedOrFailed, LIVE, REMOVED, STALE, SUSPECT } from '../../sim/core/belief.ts'
+import { CRASHED, LEFT, QUIT } from '../../sim/core/event.ts'
+import { classifyBelief } from '../../sim/core/truth.ts'
+import type { BeliefEvent } from '../../sim/trace/queries/event-groups.ts'
+import type { Ink, Label, Shape } from '../../ui/draw/shape.ts'
 import { actualStateAt, type DiagramContent } from './content.ts'
-import type { DiagramLayout } from './plane.ts'
+import type { DiagramLayout } from './layout.ts'
 
 export interface EventMark {
   readonly node: number

@@ -3,16 +3,16 @@
  * covers what has not been shown yet, so the static layer need not be rebuilt as time passes.
  */
 
-import type { Ink, Scene, Shape } from '../../draw/shape.ts'
-import { type CausalCone, stepKey } from '../../trace/questions/causality.ts'
-import type { InfectionInterval } from '../../trace/questions/infection.ts'
-import type { StepId } from '../../trace/questions/lanes.ts'
-import { messageKey, originalSeq } from '../../trace/reader.ts'
+import { type CausalCone, stepKey } from '../../sim/trace/queries/causality.ts'
+import type { InfectionInterval } from '../../sim/trace/queries/infection.ts'
+import type { StepId } from '../../sim/trace/queries/lanes.ts'
+import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
+import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import { axisTicks } from '../timeline/time-scale.ts'
 import { type ArrowStyle, addArrows } from './arrows.ts'
 import type { Arrow, DiagramContent } from './content.ts'
+import type { DiagramLayout } from './layout.ts'
 import { addMarks, type EventMark } from './marks.ts'
-import type { DiagramLayout } from './plane.ts'
 
 export interface StaticLayerInput {
   readonly plane: DiagramLayout

@@ -1,13 +1,13 @@
 /** Drag, pinch and wheel gestures for the space-time diagram. */
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react'
-import type { Point } from '../../draw/box.ts'
+import type { Point } from '../../ui/draw/geometry.ts'
 import {
   type DiagramLayout,
   type DiagramViewport,
   panViewport,
   type ViewportBounds,
   zoomViewport,
-} from './plane.ts'
+} from './layout.ts'
 
 /** The state that gestures read and the commands that they call. */
 export interface GestureTarget {

@@ -1,8 +1,8 @@
 /** The chart of a stamp's dissemination, with the theoretical band. */
 import { area, line } from 'd3'
-import type { SpreadTheory } from '../../core/theory.ts'
-import { useMessages } from '../../ui/words.ts'
-import { useSharedExtent } from '../common.ts'
+import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { useSharedExtent } from '../linked-views.ts'
 import { Chart, chartLayout, roundPx } from './chart.tsx'
 import { roundsToReach, type SpreadCurve } from './curve.ts'
 

@@ -1,17 +1,18 @@
 /** The spread view's dissemination section: the followed stamp's chart, summary and tables. */
 
-import { clockAt, roundOf } from '../../core/clock.ts'
-import type { SpreadTheory } from '../../core/theory.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Run } from '../../run/run.ts'
-import { countUp } from '../../trace/frame.ts'
-import { spreadOf } from '../../trace/questions/infection.ts'
+import type { Run } from '../../session/session.ts'
+import { clockAt, roundOf } from '../../sim/core/clock.ts'
+import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
+import { countUp } from '../../sim/trace/frame.ts'
+import { spreadOf } from '../../sim/trace/queries/infection.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { useMessages } from '../../ui/words.ts'
+import { runTimeBase } from '../actual-state.ts'
+import { describeFollowed } from '../follow/describe-spread.ts'
 import { nextStampOf } from '../follow/followed.ts'
-import { describeFollowed } from '../follow/followed-words.ts'
-import { runTimeBase } from '../moment.ts'
 import { useRun, useViewState } from '../use-run.ts'
+import { theoryForSpread } from './applicability.ts'
 import {
   describeApplicability,
   describeCurve,
@@ -20,7 +21,6 @@ import {
   spreadCurve,
 } from './curve.ts'
 import { CurveChart } from './curve-chart.tsx'
-import { theoryForSpread } from './premise.ts'
 
 interface Props {
   readonly run: Run

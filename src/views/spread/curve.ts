@@ -1,17 +1,17 @@
 /** The dissemination curve (how many nodes had the followed stamp in each round) and its description. */
 
 import type { Messages } from '../../locales/index.ts'
-import type { Followed } from '../../run/looks.ts'
+import type { Followed } from '../../session/view-state.ts'
 import {
   type Infection,
   type InfectionInterval,
   infectionIntervalsOf,
   spreadOf,
-} from '../../trace/questions/infection.ts'
-import type { Trace } from '../../trace/trace.ts'
+} from '../../sim/trace/queries/infection.ts'
+import type { Trace } from '../../sim/trace/trace.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { describeReach } from '../follow/followed-words.ts'
-import type { TheoryApplicability } from './premise.ts'
+import { describeReach } from '../follow/describe-spread.ts'
+import type { TheoryApplicability } from './applicability.ts'
 
 export interface SpreadCurve {
   /** The infection at the origin. */

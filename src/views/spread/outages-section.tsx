@@ -1,11 +1,12 @@
 /** The spread view's failure detection section: how long each observer took to detect each outage. */
-import { clockAt, roundOf, type TimeBase } from '../../core/clock.ts'
-import type { DetectionDelays } from '../../locales/declared-words.ts'
+
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Outage } from '../../trace/questions/outages.ts'
-import { useMessages } from '../../ui/words.ts'
-import { useSharedExtent } from '../common.ts'
+import type { DetectionDelays } from '../../locales/types.ts'
+import { clockAt, roundOf, type TimeBase } from '../../sim/core/clock.ts'
+import type { Outage } from '../../sim/trace/queries/outages.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { useSharedExtent } from '../linked-views.ts'
 import { Chart, type ChartLayout, chartLayout } from './chart.tsx'
 
 interface Props {

@@ -1,6 +1,7 @@
 /** Applies edits to scheduled actions, identified by keys that survive each edit. */
-import type { Action, Scenario } from '../../core/scenario.ts'
-import type { Run } from '../../run/run.ts'
+
+import type { Run } from '../../session/session.ts'
+import type { Action, Scenario } from '../../sim/core/scenario.ts'
 
 /**
  * The user can edit faster than the run applies edits, and each edit replaces the action. So a bar is

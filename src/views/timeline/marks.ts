@@ -1,13 +1,14 @@
 /** Turns a run's events into ranked timeline marks, and lays them out without overlaps. */
-import { DEAD, STALE, SUSPECT } from '../../core/belief.ts'
-import { LEFT } from '../../core/event.ts'
+
 import type { Messages } from '../../locales/index.ts'
-import { createStore } from '../../run/store.ts'
-import type { ClusterEvent } from '../../trace/questions/news.ts'
-import { groupEvents, type LogEvent } from '../../trace/questions/news-lines.ts'
-import type { LazyIconName } from '../../ui/later-icon.tsx'
-import { beliefName } from '../beliefs-shown.ts'
-import { exitReasonKey } from '../moment.ts'
+import { createStore } from '../../session/store.ts'
+import { DEAD, STALE, SUSPECT } from '../../sim/core/belief.ts'
+import { LEFT } from '../../sim/core/event.ts'
+import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
+import { groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
+import type { LazyIconName } from '../../ui/lazy-icon.tsx'
+import { exitReasonKey } from '../actual-state.ts'
+import { beliefName } from '../beliefs.ts'
 
 export interface TimelineMark {
   readonly key: string

@@ -1,10 +1,10 @@
 /** The timeline's slider, which moves the cursor. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { clockAt, roundOf } from '../../core/clock.ts'
-import type { Run } from '../../run/run.ts'
+import type { Run } from '../../session/session.ts'
+import { clockAt, roundOf } from '../../sim/core/clock.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { addPainter } from '../../ui/painters.ts'
-import { useMessages } from '../../ui/words.ts'
-import { runTimeBase } from '../moment.ts'
+import { runTimeBase } from '../actual-state.ts'
 import { useRefresh } from '../use-refresh.ts'
 import './timeline.css'
 

@@ -1,6 +1,6 @@
 import './timeline.css'
 import { memo } from 'react'
-import { useMessages } from '../../ui/words.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { axisTicks } from './time-scale.ts'
 
 interface Props {

@@ -1,11 +1,11 @@
 /** The timeline: the scrubber, the axis, event marks and the lanes of scheduled actions. */
 import './timeline.css'
 import { useMemo } from 'react'
-import type { Run } from '../../run/run.ts'
-import { lazy } from '../../ui/later.tsx'
+import type { Run } from '../../session/session.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { useWidth } from '../../ui/use-width.ts'
-import { runTimeBase } from '../moment.ts'
-import { furthestTickShown } from '../news/seen-news.ts'
+import { runTimeBase } from '../actual-state.ts'
+import { furthestTickShown } from '../news/seen-events.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { usePlan, useViewState } from '../use-run.ts'
 import { Scrubber } from './scrubber.tsx'
@@ -13,7 +13,7 @@ import { timelineSpan } from './time-scale.ts'
 import { TimelineAxis } from './timeline-axis.tsx'
 
 const TimelineMarks = lazy(async () => (await import('./timeline-marks.tsx')).TimelineMarks)
-const Lanes = lazy(async () => (await import('./Lanes.tsx')).Lanes)
+const Lanes = lazy(async () => (await import('./lanes.tsx')).Lanes)
 
 interface Props {
   readonly run: Run

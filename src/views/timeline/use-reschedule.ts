@@ -1,9 +1,9 @@
 /** Dragging and keyboard editing of the bars on the timeline's lanes. */
 import { type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
-import type { Action } from '../../core/scenario.ts'
-import type { ActiveFault } from '../../core/span.ts'
+import type { ActiveFault } from '../../sim/core/active-fault.ts'
+import type { Action } from '../../sim/core/scenario.ts'
 import type { LaneEdits } from './lane-edits.ts'
-import { type Grip, rescheduledAction } from './reschedule.ts'
+import { type Grip, rescheduledAction } from './scheduled-action.ts'
 
 /** A bar's new position, not yet applied to the run. */
 export interface BarDraft {

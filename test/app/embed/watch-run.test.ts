@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Playground } from '../../../src/app/door/door.ts'
+import type { Playground } from '../../../src/app/api/api.ts'
 import { watchRun } from '../../../src/app/embed/watch-run.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'

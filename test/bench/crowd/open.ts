@@ -1,8 +1,8 @@
-import type { Params } from '../../../src/core/parameter.ts'
-import { type Action, readScenario } from '../../../src/core/scenario.ts'
-import { type RoundSends, readRoundSample } from '../../../src/fleet/crowd/column.ts'
-import { createCrowdEngine } from '../../../src/fleet/crowd/crowd-fleet.ts'
-import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
+import type { Params } from '../../../src/sim/core/parameter.ts'
+import { type Action, readScenario } from '../../../src/sim/core/scenario.ts'
+import { createCrowdEngine } from '../../../src/sim/engine/fast/large-cluster.ts'
+import { type RoundSends, readRoundSample } from '../../../src/sim/engine/fast/round-sample.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 export interface Crowd {
   /** Runs a round, and reads of it what the page is told. */

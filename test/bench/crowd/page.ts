@@ -1,8 +1,8 @@
 /** Benchmarks a cluster of 10,000 on the page: time to open, frame rate and rewinding. */
 import type { Page } from '@playwright/test'
-import { readScenario } from '../../../src/core/scenario.ts'
-import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { writeCrowd } from '../../../src/run/crowd/link.ts'
+import { writeCrowd } from '../../../src/session/crowd/link.ts'
+import { readScenario } from '../../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { launchBrowser, openPage } from '../browser.ts'
 import { watchFrames, workOf } from '../frames.ts'
 import { quantile } from '../statistics.ts'

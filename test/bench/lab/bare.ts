@@ -3,8 +3,9 @@
  * and so gives the same result. It assumes push, fanout 1, synchronous rounds, no faults, no staleness and
  * delivery within the round.
  */
-import { createRng } from '../../../src/core/dice.ts'
-import type { SweepTrial } from '../../../src/lab/sweep/measure.ts'
+
+import type { SweepTrial } from '../../../src/experiments/sweep/measure.ts'
+import { createRng } from '../../../src/sim/core/rng.ts'
 
 /** In which round all know what the trial's node says of itself after its tick. */
 export function spreadBarely({ scenario, tick: settled, node }: SweepTrial): number {

@@ -1,8 +1,9 @@
 /** Measures trials per second against a special-purpose baseline loop. */
-import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { prepareTrial } from '../../../src/lab/sweep/block.ts'
-import { spreading } from '../../../src/lab/sweep/finding/registry.ts'
-import { readPlan } from '../../../src/lab/sweep/plan.ts'
+
+import { prepareTrial } from '../../../src/experiments/sweep/block.ts'
+import { readPlan } from '../../../src/experiments/sweep/plan.ts'
+import { spreading } from '../../../src/experiments/sweep/run-trial.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'
 import { spreadBarely } from './bare.ts'

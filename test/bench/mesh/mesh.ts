@@ -3,7 +3,7 @@
  * and the same lazily opened channels. In each lock-step round, every node sends a list of the same length to
  * one random peer, which merges it by maximum. It has no protocol module, latency or trace.
  */
-import coordinatorUrl from './conductor.worker.ts?worker&url'
+import coordinatorUrl from './coordinator.worker.ts?worker&url'
 import nodeUrl from './node.worker.ts?worker&url'
 import type { ToCoordinator } from './wire.ts'
 

@@ -1,9 +1,9 @@
 /** The subjects that the bench page can measure, behind a common two-method interface. */
-import { readScenario, type Scenario } from '../../../src/core/scenario.ts'
-import type { Engine } from '../../../src/fleet/fleet.ts'
-import { createLocalRun } from '../../../src/fleet/local-run.ts'
-import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
-import { createWorkerEngine } from '../../../src/fleet/workers.ts'
+import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
+import type { Engine } from '../../../src/sim/engine/engine.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
+import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
 import { createBareMesh } from '../mesh/mesh.ts'
 
 export type SubjectName = 'ours' | 'bare' | 'local'

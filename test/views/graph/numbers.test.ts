@@ -1,14 +1,14 @@
 /** Every number and bar on the graph is read back from the picture and compared with the frame. */
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
-import { ABSENT, DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
-import { phiOf, scaledPhi } from '../../../src/core/phi.ts'
-import { contains } from '../../../src/draw/box.ts'
-import { LOCAL_REGISTRY } from '../../../src/fleet/registry.ts'
 import { en } from '../../../src/locales/en.ts'
+import { ABSENT, DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { phiOf, scaledPhi } from '../../../src/sim/core/phi.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { contains } from '../../../src/ui/draw/geometry.ts'
 import { share } from '../../support/cases.ts'
 import { drawGraph, labelsOf } from '../../support/graph.ts'
-import { invariant } from '../../support/law.ts'
+import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 
 const BELIEF_WORDS = ['unknown', 'alive', 'stale', 'removed', 'suspect', 'dead']
@@ -52,7 +52,7 @@ function expectedRow(run, frame, observer, member) {
       }
     }
     case 'swim': {
-      // test/run/details.test.ts holds these timers against the moments at which the trace declares members dead.
+      // test/session/details.test.ts holds these timers against the moments at which the trace declares members dead.
       const timer = belief === SUSPECT && !isSelf ? run.details.timerOf(observer, member, frame.tick) : null
       if (timer === null) return { ...row, brief: state }
       const msAt = (tick) => Math.floor((tick * params.roundMs) / params.ticksPerRound)

@@ -1,6 +1,10 @@
 import { type Force, forceCollide, forceSimulation, forceX } from 'd3'
 import { describe, expect, test } from 'vitest'
-import { AFTER_FRICTION, createForceSimulation, type Particle } from '../../../src/views/graph/layout.ts'
+import {
+  AFTER_FRICTION,
+  createForceSimulation,
+  type Particle,
+} from '../../../src/views/graph/force-layout.ts'
 
 const bodiesAt = (...xs: readonly number[]): Particle[] =>
   xs.map((x, index) => ({ index, x, y: 3 * index, vx: 0, vy: 0, fx: null, fy: null }))

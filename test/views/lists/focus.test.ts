@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { ABSENT, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/core/belief.ts'
-import { emptyFrame } from '../../../src/trace/frame.ts'
+import { ABSENT, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { isNewTo } from '../../../src/views/lists/changes.ts'
 import { focusMember } from '../../../src/views/lists/focus.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DECLARATIONS } from '../../../src/protocols/registry.ts'
+import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { protocolPanel } from '../../../src/views/panel/registry.ts'
 
 test('every panel that a protocol names exists', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-later.ts'
-import { zhLazy } from '../../../src/locales/zh-later.ts'
-import type { Outage } from '../../../src/trace/questions/outages.ts'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import type { Outage } from '../../../src/sim/trace/queries/outages.ts'
 import { describeOutage } from '../../../src/views/spread/outages-section.tsx'
 
 /** The sentence for an outage at tick 100 that some of three observers detect at these ticks. */

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { NEVER } from '../../../src/core/clock.ts'
-import type { Action } from '../../../src/core/scenario.ts'
-import { type ActiveFault, activeFaultsOf } from '../../../src/core/span.ts'
-import { FAULTS } from '../../../src/faults/registry.ts'
+import { type ActiveFault, activeFaultsOf } from '../../../src/sim/core/active-fault.ts'
+import { NEVER } from '../../../src/sim/core/clock.ts'
+import type { Action } from '../../../src/sim/core/scenario.ts'
+import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { type LaneItem, layoutLanes } from '../../../src/views/timeline/lane-layout.ts'
-import { isOpenEnded, isResizable, rescheduledAction } from '../../../src/views/timeline/reschedule.ts'
+import { isOpenEnded, isResizable, rescheduledAction } from '../../../src/views/timeline/scheduled-action.ts'
 import { CASES } from '../../support/cases.ts'
 
 const spanOf = (...actions: Action[]): ActiveFault => activeFaultsOf(actions, FAULTS)[0] as ActiveFault

@@ -3,8 +3,8 @@ import './guess.css'
 import { useId } from 'react'
 import type { ChoiceForm } from '../../../lessons/lesson.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useMessages } from '../../../ui/words.ts'
-import { type GuessProps, LiveCount } from './tally.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { type GuessProps, LiveCount } from './guess-parts.tsx'
 
 /** Each wrong choice is a common misconception, and gets its own feedback. */
 export function ChoiceGuess(props: GuessProps<ChoiceForm>) {

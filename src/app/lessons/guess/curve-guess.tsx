@@ -2,10 +2,10 @@
 
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
 import type { Answer, CurveForm } from '../../../lessons/lesson.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
-import { useMessages } from '../../../ui/words.ts'
 import { Chart, type ChartLayout, chartLayout, fontScale } from '../../../views/spread/chart.tsx'
-import type { GuessProps } from './tally.tsx'
+import type { GuessProps } from './guess-parts.tsx'
 import './guess.css'
 
 const HEIGHT_PX = 250

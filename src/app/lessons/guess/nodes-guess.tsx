@@ -3,10 +3,10 @@ import './guess.css'
 import { useEffect } from 'react'
 import type { NodesForm } from '../../../lessons/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import type { Run } from '../../../run/run.ts'
-import { useMessages } from '../../../ui/words.ts'
+import type { Run } from '../../../session/session.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { useRun, useViewState } from '../../../views/use-run.ts'
-import { type GuessProps, LiveCount } from './tally.tsx'
+import { type GuessProps, LiveCount } from './guess-parts.tsx'
 
 /**
  * The student picks a node here or in the graph. Afterwards it shows the actual node, and each node's share of the

@@ -1,8 +1,8 @@
 /** The guess input for a number. */
 import './guess.css'
 import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
-import { useMessages } from '../../../ui/words.ts'
-import type { GuessProps } from './tally.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import type { GuessProps } from './guess-parts.tsx'
 
 /** The maximum heights of a stack of dots and of one dot. */
 const STACK_PX = 96

@@ -1,8 +1,8 @@
 /** The guess input for an ordering question. */
 import './guess.css'
 import type { Answer, OrderForm } from '../../../lessons/lesson.ts'
-import { useMessages } from '../../../ui/words.ts'
-import { type GuessProps, LiveCount } from './tally.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { type GuessProps, LiveCount } from './guess-parts.tsx'
 
 /** The student clicks the events in the expected order. Afterwards they are listed in the actual order. */
 export function OrderGuess(props: GuessProps<OrderForm>) {

@@ -1,16 +1,16 @@
 /** The form that declares a custom protocol's stamp kind, message kinds and parameters. */
 import { useId, useState } from 'react'
+import type { Run } from '../../../session/session.ts'
 import {
   type CustomDeclaration,
   type CustomSetting,
   customDeclarationOf,
   MAX_SETTINGS,
   readCustomDeclaration,
-} from '../../../core/own-protocol.ts'
-import type { InputError, Result } from '../../../core/problem.ts'
-import type { Declaration } from '../../../core/protocol.ts'
-import type { Run } from '../../../run/run.ts'
-import { useMessages } from '../../../ui/words.ts'
+} from '../../../sim/core/custom-protocol.ts'
+import type { Declaration } from '../../../sim/core/protocol.ts'
+import type { InputError, Result } from '../../../sim/core/result.ts'
+import { useMessages } from '../../../ui/messages.ts'
 
 interface Props {
   readonly typed: DeclarationDraft

@@ -1,11 +1,11 @@
 /** A small code editor: a transparent textarea over highlighted lines. */
 import { type KeyboardEvent, type RefObject, useRef } from 'react'
-import type { Diagnostic } from '../../../core/complaint.ts'
-import type { Params } from '../../../core/parameter.ts'
+import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
+import type { Params } from '../../../sim/core/parameter.ts'
 import { CodeLine } from '../code-line.tsx'
-import { useTokenTooltip } from '../line-words.tsx'
-import { scrollWithin } from '../use-in-sight.ts'
-import { editForKey, editorKeyName, type TextEdit } from './typing.ts'
+import { scrollWithin } from '../scroll-into-view.ts'
+import { useTokenTooltip } from '../token-help.tsx'
+import { editForKey, editorKeyName, type TextEdit } from './auto-indent.ts'
 
 interface Props {
   readonly text: string

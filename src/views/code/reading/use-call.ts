@@ -2,10 +2,21 @@
  * Hooks that find the handler call at the cursor, move between calls, and replay a call to record its steps.
  */
 import { useEffect, useRef, useState } from 'react'
-import type { Scenario } from '../../../core/scenario.ts'
-import { type FollowedCall, type Follower, type ReplayedCall, startFollower } from '../../../run/following.ts'
-import type { Run } from '../../../run/run.ts'
-import { type Call, callBefore, findCall, lastCall, nextCall } from '../../../trace/questions/calls.ts'
+import {
+  type FollowedCall,
+  type Follower,
+  type ReplayedCall,
+  startFollower,
+} from '../../../session/follower.ts'
+import type { Run } from '../../../session/session.ts'
+import type { Scenario } from '../../../sim/core/scenario.ts'
+import {
+  type Call,
+  callBefore,
+  findCall,
+  lastCall,
+  nextCall,
+} from '../../../sim/trace/queries/handler-calls.ts'
 import { usePlayer, useRun, useViewState } from '../../use-run.ts'
 
 export interface CallNavigation {

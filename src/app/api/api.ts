@@ -1,0 +1,69 @@
+/** Implements `window.playground`, the API that scripts, lessons, embedding pages and tests call. */
+
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
+import { readInteger } from '../../sim/core/parameter.ts'
+import { err, ok, type Result } from '../../sim/core/result.ts'
+import { pageUrl } from '../page-url.ts'
+import { plainFrameOf, playgroundStateOf, readFollowedStamp } from './state.ts'
+import type { Playground } from './types.ts'
+
+declare global {
+  interface Window {
+    playground: Playground
+  }
+}
+
+export type { Playground }
+
+/** Creates the API for a run. `fetchWords` loads the messages in the page's current language. */
+export function createApi(run: Run, fetchWords: () => Promise<Messages>): Playground {
+  const unwrap = async <T>(result: Result<T>): Promise<T> => {
+    if (result.ok) return result.value
+    const { problems } = await fetchWords()
+    throw new Error(problems[result.problem.code](result.problem.values))
+  }
+  /** Rejects a call that needs the cluster if the cluster has failed. */
+  const requireCluster = async <T>(done: Promise<T>): Promise<T> => {
+    const answer = await done
+    if (run.store.get().status === 'failed') await unwrap(err('no-cluster'))
+    return answer
+  }
+  const readNode = (name: string, node: unknown): Promise<number> =>
+    unwrap(readInteger(name, node, 0, run.store.get().scenario.nodes - 1))
+
+  return {
+    load: async (scenario) => unwrap(await requireCluster(run.load(scenario))),
+    async step(rounds = 1) {
+      const { cursorTick } = run.player.store.get()
+      const { ticksPerRound } = run.trace
+      const maxRounds = Math.floor((FURTHEST_TICK - cursorTick) / ticksPerRound)
+      await requireCluster(
+        run.player.step(await unwrap(readInteger('rounds', rounds, -FURTHEST_TICK, maxRounds))),
+      )
+    },
+    play: async () => requireCluster(Promise.resolve(run.player.play())),
+    pause: async () => run.player.pause(),
+    seek: async (tick) =>
+      requireCluster(run.player.seek(await unwrap(readInteger('tick', tick, 0, FURTHEST_TICK)))),
+    act: async (action) => unwrap(await requireCluster(run.act(action))),
+    edit: async (index, action) => unwrap(await requireCluster(run.edit(index, action))),
+    undo: async () => run.undo(),
+    follow: async (member, stamp) =>
+      run.viewState.set({ followed: await unwrap(readFollowedStamp(run, member, stamp)) }),
+    select: async (node) =>
+      run.viewState.set({ selected: node === null ? null : await readNode('node', node) }),
+    state: async () => playgroundStateOf(run),
+    frame: async () => plainFrameOf(run),
+    twin: async (scenario) => unwrap(await (await import('./twin.ts')).setTwin(run, scenario)),
+    digest: async () => run.digest(),
+    link: async () => unwrap(runLink(run)),
+  }
+}
+
+/** Returns the link to the run at its cursor, with optional overrides. Fails if the run is too long for a link. */
+export function runLink(run: Run, overrides?: Partial<SharedRun>): Result<string> {
+  const fragment = run.fragment(overrides)
+  return fragment.ok ? ok(new URL(fragment.value, pageUrl()).href) : fragment
+}

@@ -1,0 +1,46 @@
+/** Implements `playground.twin`, which sets the comparison run and returns its state. */
+
+import type { Run } from '../../session/session.ts'
+import { ok, type Result } from '../../sim/core/result.ts'
+import { readScenario } from '../../sim/core/scenario.ts'
+import { compareWithScenario } from '../../views/compare/commands.ts'
+import { areInSync, currentDivergence } from '../../views/compare/divergence.ts'
+import { type TwinState, twinManagerOf } from '../../views/compare/twin-manager.ts'
+import { plainFrameOf } from './state.ts'
+import type { PlaygroundTwin } from './types.ts'
+
+/** Compares the run with a scenario. Null ends the comparison, and undefined keeps the current one. */
+export async function setTwin(run: Run, scenario: unknown): Promise<Result<PlaygroundTwin | null>> {
+  if (scenario === null) await run.compare(null)
+  else if (scenario !== undefined) {
+    const read = readScenario(scenario, run.registry)
+    if (!read.ok) return read
+    await compareWithScenario(run, read.value)
+  }
+  const keeper = twinManagerOf(run)
+  const release = keeper.retain()
+  try {
+    return await awaitTwin(run, keeper.store.get)
+  } finally {
+    release()
+  }
+}
+
+/** Resolves with the comparison run's state once it has caught up with the main run. */
+async function awaitTwin(run: Run, now: () => TwinState): Promise<Result<PlaygroundTwin | null>> {
+  for (;;) {
+    await new Promise(requestAnimationFrame)
+    const { comparison, twin, problem } = now()
+    if (comparison === null) return ok(null)
+    if (problem) return { ok: false, problem }
+    if (twin === null || !isCaughtUp(run, twin)) continue
+    const partedAt = currentDivergence(run, twin)?.tick ?? null
+    return ok({ scenario: twin.store.get().scenario, digest: twin.digest(), partedAt, ...plainFrameOf(twin) })
+  }
+}
+
+/** Whether both runs are at the same tick, paused or playing. */
+function isCaughtUp(run: Run, twin: Run): boolean {
+  const { playing, cursorTick } = run.player.store.get()
+  return areInSync(run, twin) && (playing || run.shownTick === cursorTick)
+}

@@ -1,0 +1,27 @@
+/** Registers the service worker, which caches the page for offline use and reports new versions. */
+import { createStore, type Store } from '../../session/store.ts'
+
+/** Whether the server has a newer version, which a reload would load. */
+export const newVersion: Store<{ readonly isThere: boolean }> = createStore({ isThere: false })
+
+/** Registers the service worker, where supported. `trusted` wraps its URL for Trusted Types. */
+export async function registerServiceWorker(trusted: (url: string) => unknown): Promise<void> {
+  // Development must load the current sources, and the single-file build needs no cache.
+  if (import.meta.env.MODE !== 'production' || !('serviceWorker' in navigator)) return
+  try {
+    const registration = await navigator.serviceWorker.register(trusted('sw.js') as string)
+    // A tab may stay open for weeks, and browsers check for updates only on page load.
+    document.addEventListener('visibilitychange', () => {
+      if (document.visibilityState === 'visible') registration.update().catch(() => undefined)
+    })
+    registration.addEventListener('updatefound', () => {
+      const { installing, active } = registration
+      installing?.addEventListener('statechange', () => {
+        // The new version is now fully cached. The browser may wait minutes before activating it.
+        if (active && installing.state === 'installed') newVersion.set({ isThere: true })
+      })
+    })
+  } catch {
+    // Some browsers and windows disallow service workers. The page then needs its server.
+  }
+}

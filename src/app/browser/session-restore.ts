@@ -1,0 +1,71 @@
+/** Saves the run when the user leaves the page, and restores it when they return. */
+
+import type { Run } from '../../session/session.ts'
+import { serializeRunFile } from '../../session/share/file.ts'
+import { dialogOf, isRunFragment } from '../../session/share/link.ts'
+import { openFile } from '../../session/share/saving.ts'
+import { clearTabSnapshot, readTabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
+
+/** How many replaced URLs still restore the run. */
+const MAX_FORMER_URLS = 4
+
+/** What the URL writer needs from session restore. */
+export interface SessionRestore {
+  /** Whether the run has reached the linked or the saved position. */
+  isRestored(): boolean
+  /** Records a URL that is about to be replaced. */
+  recordFormerUrl(address: string): void
+}
+
+/** Restores the saved branches, and saves the session whenever the page is left. */
+export function setUpSessionRestore(run: Run): SessionRestore {
+  const snapshot = readTabSnapshot()
+  let isBack = false
+  let former: readonly string[] = []
+  // The file also contains the run that the URL has already opened.
+  void (snapshot?.file ? openFile(run, snapshot.file, true) : run.opened).finally(() => {
+    isBack = true
+  })
+  let isOpeningAnotherLink = false
+  // Links are read only at start-up, so pasting another into the same tab needs a reload.
+  addEventListener('hashchange', () => {
+    if (!isRunFragment(location.hash) && dialogOf(location.hash) === null) return
+    isOpeningAnotherLink = true
+    location.reload()
+  })
+  addEventListener('pagehide', () => {
+    if (isOpeningAnotherLink) clearTabSnapshot()
+    else if (isBack) saveSession(run, former)
+    // Left again before the restore finished: keep the earlier snapshot, or else just the link.
+    else if (snapshot !== null) writeTabSnapshot({ ...snapshot, address: location.hash })
+    else clearTabSnapshot()
+  })
+  addEventListener('pageshow', ({ persisted }) => {
+    if (!persisted) return
+    // The page came from the back/forward cache, but its workers were stopped when it was left.
+    const fragment = run.fragment()
+    // A lesson has its own URL, which may contain the whole lesson.
+    const isLesson = new URLSearchParams(location.search).has('lesson')
+    if (fragment.ok && !isLesson) history.replaceState(null, '', fragment.value)
+    location.reload()
+  })
+  return {
+    isRestored: () => isBack,
+    recordFormerUrl(address) {
+      former = [...former, address].slice(-MAX_FORMER_URLS)
+    },
+  }
+}
+
+/** Saves the current moment with all branches. */
+function saveSession(run: Run, former: readonly string[]): void {
+  const fragment = run.fragment()
+  const saved = run.saved()
+  const written = saved.branches.length > 1 ? serializeRunFile(saved) : null
+  writeTabSnapshot({
+    address: location.hash,
+    former,
+    fragment: fragment.ok ? fragment.value : location.hash,
+    file: written?.ok ? written.value : null,
+  })
+}

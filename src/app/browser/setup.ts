@@ -1,0 +1,41 @@
+/** Connects the running page to the browser: URL, session restore, printing, embedding and offline use. */
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { paintAll } from '../../ui/painters.ts'
+import { listenToHost } from '../embed/host.ts'
+import { registerServiceWorker } from './offline.ts'
+import { reloadOnMissingChunk } from './reload-on-new-version.ts'
+import { setUpSessionRestore } from './session-restore.ts'
+import { syncUrl } from './url-sync.ts'
+import './printing.css'
+
+export interface BrowserSetup {
+  /** Wraps the URL of one of the page's own scripts for Trusted Types. */
+  trusted(url: string): unknown
+  /** Loads the messages in the page's current language. */
+  fetchWords(): Promise<Messages>
+}
+
+/** Starts reloading on new versions, print handling, URL sync, session restore, embedding and offline caching. */
+export function setUpBrowser(run: Run, { trusted, fetchWords }: BrowserSetup): void {
+  reloadOnMissingChunk()
+  setUpPrinting()
+  syncUrl(run, setUpSessionRestore(run))
+  listenToHost(run, window.playground, fetchWords)
+  void registerServiceWorker(trusted)
+}
+
+/** Switches to the light theme while printing. */
+function setUpPrinting(): void {
+  const { dataset } = document.documentElement
+  let { theme } = dataset
+  window.addEventListener('beforeprint', () => {
+    theme = dataset.theme
+    dataset.theme = 'light'
+  })
+  // By now the views have picked up the new theme.
+  window.addEventListener('beforeprint', paintAll)
+  window.addEventListener('afterprint', () => {
+    if (theme) dataset.theme = theme
+  })
+}

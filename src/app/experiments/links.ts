@@ -1,0 +1,41 @@
+/** Links to an experiment's plan and to its single trials. */
+
+import { prepareTrial } from '../../experiments/sweep/block.ts'
+import { SETTLED_ROUNDS, type SweepTrial } from '../../experiments/sweep/measure.ts'
+import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import { dialogOf, fromBase64Url, PLAN_PREFIX, toBase64Url, writeFragment } from '../../session/share/link.ts'
+import type { Followed } from '../../session/view-state.ts'
+import { clockAt } from '../../sim/core/clock.ts'
+import { findProtocol } from '../../sim/core/protocol.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
+import { pageUrl } from '../page-url.ts'
+
+/** Returns the URL that runs a plan. */
+export function planUrl(text: string): string {
+  return new URL(PLAN_PREFIX + toBase64Url(text), pageUrl()).href
+}
+
+/** Returns the plan's JSON from the page's URL: empty if it is corrupt, null if there is none. */
+export function planInUrl(): string | null {
+  return dialogOf(location.hash) === 'measure'
+    ? (fromBase64Url(location.hash.slice(PLAN_PREFIX.length)) ?? '')
+    : null
+}
+
+/** Returns the link to one trial, at the tick it measures and following the update it measures. */
+export function trialUrl(plan: SweepPlan, cell: number, trial: number, registry: Registry): string {
+  const one = prepareTrial(plan, cell, trial)
+  const { scenario, tick, node } = one
+  const followed = plan.measure.name === 'spreading' ? trialUpdateOf(one, registry) : null
+  const looks = { ...(node === null ? {} : { selected: node }), ...(followed ? { followed } : {}) }
+  // One tick later the update exists, and only its author has it.
+  const at = followed ? tick + 1 : tick
+  return new URL(writeFragment({ scenario, tick: at, looks, digest: null }, registry), pageUrl()).href
+}
+
+/** Returns the next update of the trial's node, assuming no faults until then. */
+export function trialUpdateOf({ scenario, tick, node }: SweepTrial, registry: Registry): Followed | null {
+  if (node === null) return null
+  const counts = findProtocol(scenario, registry).stamp === 'heartbeat'
+  return { member: node, stamp: counts ? SETTLED_ROUNDS + 1 : clockAt(tick, scenario.params), next: true }
+}

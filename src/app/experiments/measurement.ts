@@ -1,0 +1,153 @@
+/**
+ * The page's current experiment. It keeps running while its dialog is closed, so that Escape cannot discard
+ * minutes of work. Only Clear or a new experiment discards it.
+ */
+
+import { type SweepPool, startSweepPool } from '../../experiments/page/sweep-pool.ts'
+import {
+  createTrialCollector,
+  pendingBatches,
+  type TrialCollector,
+  type TrialResult,
+} from '../../experiments/sweep/batches.ts'
+import type { BlockResult } from '../../experiments/sweep/block.ts'
+import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { createStore, type Watched } from '../../session/store.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
+import { readStoredResults, storeResults } from './stored-results.ts'
+import { createTimeLeft, type TimeLeft } from './time-left.ts'
+
+export interface MeasurementProgress {
+  readonly plan: SweepPlan
+  /** The plan's original JSON, for reproducing the experiment. */
+  readonly text: string
+  readonly found: readonly BlockResult[]
+  /** The number of finished runs. */
+  readonly done: number
+  readonly state: 'running' | 'paused' | 'cancelled' | 'done' | 'failed'
+  /** The estimated time left; null if unknown. */
+  readonly leftMs: number | null
+}
+
+export interface Measurement extends Watched<{ readonly progress: MeasurementProgress | null }> {
+  start(text: string, plan: SweepPlan): void
+  /** Raises the number of trials per cell, keeping the finished ones. */
+  extend(trials: number, registry: Registry): void
+  /** Restores the results from before a reload. An unfinished experiment comes back paused. */
+  restore(registry: Registry): void
+  pause(): void
+  resume(): void
+  /** Stops and keeps the results. */
+  cancel(): void
+  /** Discards the results. */
+  clear(): void
+}
+
+/** Results are published a few times a second, since each update aggregates all of them. */
+const THROTTLE_MS = 250
+
+/** Returns the total number of runs in a plan. */
+export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): number {
+  return trials * cells.length
+}
+
+function createMeasurement(): Measurement {
+  const store = createStore<{ readonly progress: MeasurementProgress | null }>({ progress: null })
+  let measuring: SweepPool | null = null
+  let gathered: TrialCollector | null = null
+  let timeLeft: TimeLeft = createTimeLeft()
+  let isScheduled = false
+
+  const change = (part: Partial<MeasurementProgress>): void => {
+    const { progress } = store.get()
+    if (progress) store.set({ progress: { ...progress, ...part } })
+  }
+  const end = (): void => {
+    measuring?.end()
+    measuring = null
+  }
+  const publish = (): void => {
+    isScheduled = false
+    const { progress } = store.get()
+    if (progress === null || gathered === null) return
+    const { plan, state } = progress
+    const { count: done } = gathered
+    const isDone = done === runsOf(plan)
+    const isRunning = state === 'running' && !isDone
+    const leftMs = isRunning ? timeLeft.leftMs(gathered.missing(), measuring?.threads ?? 1) : null
+    change({ found: gathered.found(), done, leftMs, ...(isDone ? { state: 'done' } : {}) })
+    if (isDone) end()
+  }
+  const onTrial = ({ cell, trial, outcomes, tookMs }: TrialResult): void => {
+    gathered?.add(cell, trial, outcomes)
+    timeLeft.record(cell, tookMs)
+    if (!isScheduled) setTimeout(publish, THROTTLE_MS)
+    isScheduled = true
+  }
+  /** Runs the plan's missing trials. */
+  const measure = ({ text, plan }: MeasurementProgress, { has }: TrialCollector): void => {
+    measuring = startSweepPool(text, pendingBatches(plan, has), {
+      tried: onTrial,
+      failed: () => change({ state: 'failed', leftMs: null }),
+    })
+  }
+  const open = (text: string, plan: SweepPlan, found: readonly BlockResult[]): void => {
+    end()
+    gathered = createTrialCollector(plan, found)
+    timeLeft = createTimeLeft()
+    const { count: done } = gathered
+    const state = done === runsOf(plan) ? 'done' : 'paused'
+    store.set({ progress: { plan, text, found: gathered.found(), done, state, leftMs: null } })
+  }
+  const resume = (): void => {
+    const { progress } = store.get()
+    if (progress === null || gathered === null || progress.state === 'done') return
+    change({ state: 'running' })
+    measure(progress, gathered)
+  }
+
+  addEventListener('pagehide', () => {
+    const { progress } = store.get()
+    if (progress && gathered) storeResults({ text: progress.text, found: gathered.found() })
+  })
+  return {
+    get: store.get,
+    watch: store.watch,
+    start(text, plan) {
+      open(text, plan, [])
+      resume()
+    },
+    extend(trials, registry) {
+      const { progress } = store.get()
+      if (progress === null || gathered === null) return
+      const raw = { ...(JSON.parse(progress.text) as object), trials }
+      const plan = readPlan(raw, registry)
+      if (!plan.ok) return
+      open(JSON.stringify(raw), plan.value, gathered.found())
+      resume()
+    },
+    restore(registry) {
+      const stored = store.get().progress === null ? readStoredResults(registry) : null
+      if (stored) open(stored.text, stored.plan, stored.found)
+    },
+    pause() {
+      end()
+      change({ state: 'paused', leftMs: null })
+    },
+    resume,
+    cancel() {
+      end()
+      publish()
+      // The last run may have just finished.
+      if (store.get().progress?.state !== 'done') change({ state: 'cancelled', leftMs: null })
+    },
+    clear() {
+      end()
+      gathered = null
+      storeResults(null)
+      store.set({ progress: null })
+    },
+  }
+}
+
+export const measurement = createMeasurement()

@@ -1,0 +1,202 @@
+/** The sweep form's state, its defaults, and its conversion to a plan. */
+
+import type { Measure } from '../../experiments/sweep/measure.ts'
+import { MEASURES } from '../../experiments/sweep/measures.ts'
+import { readPlan } from '../../experiments/sweep/plan.ts'
+import { withoutActions } from '../../session/edit-actions.ts'
+import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/cluster-parameters.ts'
+import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../sim/core/parameter.ts'
+import { type Declaration, detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
+import { LOSS, steadyLoss, withLoss } from '../../sim/core/steady-loss.ts'
+import { DECLARATIONS } from '../../sim/protocols/registry.ts'
+import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
+import { safeTimeoutRounds, timeoutRoundsOf, withTimeoutRounds } from '../playground/crowd/timeouts.ts'
+
+export interface PlanDraft {
+  readonly measure: string
+  readonly across: string
+  /** As typed, for a numeric axis. */
+  readonly acrossValues: string
+  /** The parameter that varies between lines; empty for a single line. */
+  readonly lines: string
+  readonly lineValues: string
+  readonly trials: number
+}
+
+/** More lines than this cannot be told apart. */
+export const MAX_LINES = 7
+const MAX_VALUES = 12
+
+/** The page's scenario and its registry. */
+export interface PageCluster {
+  readonly scenario: Scenario
+  readonly registry: Registry
+}
+
+const NODES = 'nodes'
+
+/** Returns the parameters that a sweep can vary: node count, loss, and the protocol's own. */
+export function sweepAxesOf({ scenario, registry }: PageCluster): readonly Parameter[] {
+  const { protocol, params } = scenario
+  const nodes = number(NODES, { unit: 'count', default: 12, minimum: 2, maximum: registry.maximumNodes })
+  const declared = DECLARATIONS.find(({ name }) => name === protocol)
+  const all = declared ? parametersOf(declared) : CLUSTER_PARAMETERS
+  return [
+    nodes,
+    LOSS,
+    ...all.filter(({ kind, applies }) => kind !== 'members' && (applies?.(params) ?? true)),
+  ]
+}
+
+/** Whether a measure applies to a protocol. Unlisted measures, such as cost, apply to all. */
+const MEASURE_APPLIES: Readonly<Record<string, (protocol: Declaration) => boolean>> = {
+  noticing: detectsFailures,
+  // Needs an update that a node produces every round without any event.
+  spreading: ({ stamp }) => stamp === 'timestamp' || stamp === 'heartbeat',
+  telling: ({ stamp }) => stamp === 'rumour',
+  // Timeouts are compared for whole systems, which have their own form.
+  weighing: () => false,
+  growing: () => false,
+}
+
+/** Returns the measures that apply to a cluster. */
+export function applicableMeasures({ scenario, registry }: PageCluster): readonly Measure[] {
+  const protocol = findProtocol(scenario, registry)
+  return MEASURES.filter(({ name }) => MEASURE_APPLIES[name]?.(protocol) ?? true)
+}
+
+/** Suggests an axis's values: around the current one, or powers of two. */
+export function suggestAxisValues(parameter: Parameter, { scenario }: PageCluster): string {
+  if (parameter.name === NODES) return nodesAround(scenario.nodes)
+  if (parameter.name === LOSS.name) return '0 10 30'
+  if (parameter.kind !== 'number') return ''
+  const { minimum, maximum } = parameter
+  const set = valueIn(scenario.params, parameter)
+  const tried = [set / 2, set, set * 2].map((value) =>
+    Math.min(Math.max(Math.round(value), minimum), maximum),
+  )
+  return [...new Set(tried)].join(' ')
+}
+
+/** Returns some powers of two and the current node count. */
+export function nodesAround(nodes: number): string {
+  return [...new Set([8, 16, 32, 64, nodes])].sort((a, b) => a - b).join(' ')
+}
+
+/** Parses an axis's values; null if the input is invalid. */
+export function parseAxisValues(parameter: Parameter, typed: string): readonly ParameterValue[] | null {
+  if (parameter.kind === 'choice') return parameter.choices
+  if (parameter.kind === 'switch') return [false, true]
+  const values = parseNumberList(typed)
+  const isValid = values.every((value) => readValue(parameter, value).ok)
+  const isFew = values.length > 0 && values.length <= MAX_VALUES
+  return isValid && isFew && new Set(values).size === values.length ? [...values].sort((a, b) => a - b) : null
+}
+
+/** Returns the default draft for a cluster. */
+export function defaultPlanDraft(cluster: PageCluster): PlanDraft {
+  const measure = applicableMeasures(cluster)[0]?.name ?? ''
+  const acrossValues = nodesAround(cluster.scenario.nodes)
+  return { measure, across: NODES, acrossValues, lines: '', lineValues: '', trials: 20 }
+}
+
+/** Whether a draft is valid for a cluster. Some parameters belong to one protocol. */
+export function draftFitsCluster({ measure, across, lines }: PlanDraft, cluster: PageCluster): boolean {
+  const names = ['', ...nonParameterAxes(cluster), ...sweepAxesOf(cluster).map(({ name }) => name)]
+  const isApplicable = applicableMeasures(cluster).some(({ name }) => name === measure)
+  return isApplicable && names.includes(across) && names.includes(lines)
+}
+
+/** Axes that vary the timeouts, directly or through each cluster's own defaults. */
+const TIMEOUT_AXES = ['tFailMs', 'tCleanupMs', PRESET, PROTOCOL]
+
+/**
+ * Returns the scenario to measure. A false positive would stop gossip to a healthy node and distort the spread
+ * time, so the timeout is raised to what the slowest cluster needs, unless the sweep varies it.
+ */
+export function measuredScenario(draft: PlanDraft, { scenario, registry }: PageCluster): Scenario {
+  const rounds = timeoutRoundsOf(scenario)
+  const variesTimeouts = TIMEOUT_AXES.some((name) => [draft.across, draft.lines].includes(name))
+  if (draft.measure !== 'spreading' || rounds === null || variesTimeouts) return scenario
+  const plan = readPlan(planIn(draft, { scenario, registry }), registry)
+  const clusters = [scenario, ...(plan.ok ? plan.value.cells.map((cell) => cell.scenario) : [])]
+  const longestMs = Math.max(...clusters.map((one) => safeTimeoutRounds(one) * one.params.roundMs))
+  const safeRounds = Math.ceil(longestMs / scenario.params.roundMs)
+  return safeRounds > rounds ? withTimeoutRounds(scenario, safeRounds) : scenario
+}
+
+/** Builds the plan's JSON; null if a value is invalid. Scheduled actions are dropped, except constant loss. */
+export function planOfDraft(draft: PlanDraft, cluster: PageCluster): object | null {
+  return planIn(draft, { ...cluster, scenario: measuredScenario(draft, cluster) })
+}
+
+function planIn(draft: PlanDraft, cluster: PageCluster): object | null {
+  const { scenario, registry } = cluster
+  const across = axisOf(draft.across, draft.acrossValues, cluster)
+  const lines = draft.lines === '' ? null : axisOf(draft.lines, draft.lineValues, cluster)
+  if (across === null || (draft.lines !== '' && lines === null)) return null
+  const { seed, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
+  const base = { ...rest, actions: withLoss([], steadyLoss(scenario)) }
+  const { measure, trials } = draft
+  return { version: 1, measure, scenario: base, across, ...(lines ? { lines } : {}), trials, seed }
+}
+
+/** Returns the line axes that are not parameters. */
+export function nonParameterAxes({ scenario }: PageCluster): readonly string[] {
+  return presetsOf(scenario).length > 1 ? [PROTOCOL, PRESET] : [PROTOCOL]
+}
+
+function presetsOf({ protocol }: Scenario): readonly string[] {
+  const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
+  return presets.map(({ name }) => name).slice(0, MAX_LINES)
+}
+
+function axisOf(
+  name: string,
+  typed: string,
+  cluster: PageCluster,
+): { readonly name: string; readonly values: readonly ParameterValue[] } | null {
+  if (name === PROTOCOL) {
+    const values = DECLARATIONS.filter(detectsFailures).map((protocol) => protocol.name)
+    return { name, values: values.slice(0, MAX_LINES) }
+  }
+  if (name === PRESET) return { name, values: presetsOf(cluster.scenario) }
+  const parameter = sweepAxesOf(cluster).find((one) => one.name === name)
+  const values = parameter ? parseAxisValues(parameter, typed) : null
+  return values && { name, values }
+}
+
+const ELLIPSIS = '…'
+/** The longest sequence that an ellipsis expands to. */
+const MAX_SEQUENCE_LENGTH = 1000
+
+/**
+ * Parses the list; invalid entries become NaN. Two numbers continue arithmetically, and three geometrically if
+ * they fit.
+ */
+export function parseNumberList(typed: string): readonly number[] {
+  const tokens = typed
+    .replace(/\.{2,}|…+/g, ` ${ELLIPSIS} `)
+    .split(/[\s,;，、]+/)
+    .filter(Boolean)
+  const numbers: number[] = []
+  tokens.forEach((token, at) => {
+    if (token !== ELLIPSIS) numbers.push(Number(token))
+    else numbers.push(...continueSequence(numbers, Number(tokens[at + 1])))
+  })
+  return numbers
+}
+
+/** Returns the terms between the numbers so far and `last`. */
+function continueSequence(numbers: readonly number[], last: number): readonly number[] {
+  const [first = Number.NaN, second = Number.NaN, third] = numbers.slice(-3)
+  const [before, now] = third === undefined ? [first, second] : [second, third]
+  const isGeometric =
+    third !== undefined && first * third === second * second && third - second !== second - first
+  const next = (value: number): number => (isGeometric ? value * (now / before) : value + (now - before))
+  const sequence: number[] = []
+  for (let value = next(now); value < last && sequence.length < MAX_SEQUENCE_LENGTH; value = next(value))
+    sequence.push(value)
+  return now > before && last > now ? sequence : [Number.NaN]
+}

@@ -1,0 +1,128 @@
+/** Downloads an experiment's results as CSV, JSON or a standalone SVG chart. */
+import type { MouseEvent } from 'react'
+import { asCsv, asJson, sweepRows } from '../../experiments/sweep/table.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { CopyLine } from '../playground/share/copy-line.tsx'
+import { download } from '../playground/share/download.ts'
+import { planUrl } from './links.ts'
+import type { MeasurementProgress } from './measurement.ts'
+
+/** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
+export function ResultDownloads({ progress }: { readonly progress: MeasurementProgress }) {
+  const { measure, recording } = useMessages()
+  const { plan, found, text } = progress
+  const savePicture = ({ currentTarget }: MouseEvent): void => {
+    const results = currentTarget.closest('.measure-results')
+    const picture = results && chartToSvg(results, text)
+    if (picture) download('measured.svg', [picture], 'image/svg+xml')
+  }
+  return (
+    <>
+      <div className="measure-files">
+        <button
+          type="button"
+          onClick={() => download('measured.csv', [asCsv(sweepRows(plan, found), text)], 'text/csv')}
+        >
+          {measure.csv}
+        </button>
+        <button
+          type="button"
+          onClick={() =>
+            download('measured.json', [asJson(sweepRows(plan, found), text)], 'application/json')
+          }
+        >
+          {measure.results}
+        </button>
+        <button type="button" onClick={savePicture}>
+          {measure.picture}
+        </button>
+        <button type="button" onClick={() => download('plan.json', [text], 'application/json')}>
+          {measure.json}
+        </button>
+      </div>
+      <p className="hint">{measure.planHint}</p>
+      <CopyLine label={measure.link} text={planUrl(text)} copy={recording.share.copy} />
+    </>
+  )
+}
+
+const SVG = 'http://www.w3.org/2000/svg'
+const HEADING_PX = 32
+const LINE_PX = 22
+
+/** Style properties that come from the page's CSS and must be inlined. */
+const STYLE_PROPERTIES = [
+  'fill',
+  'fill-opacity',
+  'stroke',
+  'stroke-width',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'paint-order',
+  'font-size',
+  'font-weight',
+  'text-anchor',
+]
+
+/** Serialises the results' chart as an SVG document; null if there is no chart. */
+function chartToSvg(results: Element, plan: string): string | null {
+  const chart = results.querySelector<SVGSVGElement>('svg.chart')
+  if (chart === null) return null
+  const { ink = '', paper = '' } = coloursOf(results)
+  const width = chart.width.baseVal.value
+  const below = HEADING_PX + chart.height.baseVal.value
+  const lines = [...results.querySelectorAll('.measure-axis, .measure-lines li')]
+  const height = below + (lines.length + 1) * LINE_PX
+  const picture = element('svg', {
+    viewBox: `0 0 ${width} ${height}`,
+    'font-family': 'sans-serif',
+    fill: ink,
+  })
+  const heading = results.querySelector('h3')?.textContent ?? ''
+  const note = results.querySelector('.note')?.textContent ?? ''
+  picture.append(
+    element('title', {}, heading),
+    element('desc', {}, note),
+    element('metadata', {}, plan),
+    element('rect', { width: '100%', height: '100%', fill: paper }),
+    element('text', { x: '12', y: '22', 'font-size': '16', 'font-weight': '650' }, heading),
+    copyWithStyles(chart, 0, HEADING_PX),
+  )
+  lines.forEach((line, at) => {
+    const y = below + (at + 0.8) * LINE_PX
+    const marker = line.querySelector('svg')
+    if (marker) picture.append(copyWithStyles(marker, 12, y - 13))
+    picture.append(
+      element('text', { x: marker ? '54' : '12', y: `${y}`, 'font-size': '13' }, line.textContent),
+    )
+  })
+  return new XMLSerializer().serializeToString(picture)
+}
+
+function coloursOf(results: Element): { readonly ink?: string; readonly paper?: string } {
+  const style = getComputedStyle(results)
+  return { ink: style.getPropertyValue('--ink').trim(), paper: style.getPropertyValue('--paper').trim() }
+}
+
+function element(name: string, attributes: Readonly<Record<string, string>>, text = ''): SVGElement {
+  const made = document.createElementNS(SVG, name)
+  for (const [attribute, value] of Object.entries(attributes)) made.setAttribute(attribute, value)
+  made.textContent = text
+  return made
+}
+
+/** Copies an SVG's content, with its styles inlined, to an offset. */
+function copyWithStyles(picture: SVGSVGElement, x: number, y: number): SVGElement {
+  const group = element('g', { transform: `translate(${x} ${y})` })
+  const copy = picture.cloneNode(true) as SVGSVGElement
+  const copies = copy.querySelectorAll('*')
+  picture.querySelectorAll('*').forEach((original, at) => {
+    const style = getComputedStyle(original)
+    // Some programs do not understand units.
+    for (const property of STYLE_PROPERTIES)
+      copies[at]?.setAttribute(property, style.getPropertyValue(property).replaceAll('px', ''))
+    for (const name of ['class', 'href', 'target']) copies[at]?.removeAttribute(name)
+  })
+  group.append(...copy.children)
+  return group
+}

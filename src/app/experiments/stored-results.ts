@@ -1,0 +1,43 @@
+/** Persists results across a reload, in the command's format of one line per block. */
+
+import type { BlockResult } from '../../experiments/sweep/block.ts'
+import {
+  formatBlockLine,
+  formatPlanLine,
+  type Results,
+  readResults,
+} from '../../experiments/sweep/results.ts'
+import { RULES_EDITION } from '../../sim/core/digest.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
+
+const KEY = 'gossip-playground-measured'
+
+/** Stores a plan's results in sessionStorage if possible; null removes them. */
+export function storeResults(
+  measured: { readonly text: string; readonly found: readonly BlockResult[] } | null,
+): void {
+  try {
+    if (measured === null) sessionStorage.removeItem(KEY)
+    else
+      sessionStorage.setItem(
+        KEY,
+        formatPlanLine(measured.text) + measured.found.map(formatBlockLine).join(''),
+      )
+  } catch {
+    // Results too large to store can be measured again: the plan gives the same numbers.
+  }
+}
+
+/** Returns the stored results; null if there are none or they are unreadable. */
+export function readStoredResults(registry: Registry): Results | null {
+  try {
+    const stored = sessionStorage.getItem(KEY)
+    const results = stored === null ? null : readResults(stored, registry)
+    if (!results?.ok) return null
+    // Discard results from another rules edition.
+    const found = results.value.found.filter(({ rules }) => rules === RULES_EDITION)
+    return { ...results.value, found }
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,161 @@
+/** The form that defines a sweep. */
+import { type ReactNode, useId, useState } from 'react'
+import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { useStore } from '../../ui/use-store.ts'
+import { axisLabel } from './axis-labels.ts'
+import { formState } from './form-state.ts'
+import {
+  applicableMeasures,
+  defaultPlanDraft,
+  draftFitsCluster,
+  measuredScenario,
+  nonParameterAxes,
+  type PageCluster,
+  type PlanDraft,
+  planOfDraft,
+  suggestAxisValues,
+  sweepAxesOf,
+} from './plan-draft.ts'
+
+interface Props {
+  readonly cluster: PageCluster
+  start(text: string, plan: SweepPlan): void
+}
+
+const TRIALS = [20, 100, 400, 1000]
+
+/** The form for a sweep: the measure, the axes and the number of trials. */
+export function SweepForm({ cluster, start }: Props) {
+  const words = useMessages()
+  const { measure } = words
+  const axes = sweepAxesOf(cluster)
+  const measures = applicableMeasures(cluster)
+  const typed = useStore(formState, ({ draft }) => draft)
+  const draft = typed !== null && draftFitsCluster(typed, cluster) ? typed : defaultPlanDraft(cluster)
+  const [isInvalid, setInvalid] = useState(false)
+  const change = (part: Partial<PlanDraft>): void => {
+    setInvalid(false)
+    formState.set({ draft: { ...draft, ...part } })
+  }
+  const firstOf = (name: string): string => {
+    const parameter = axes.find((one) => one.name === name)
+    return parameter ? suggestAxisValues(parameter, cluster) : ''
+  }
+  const isNumeric = (name: string): boolean => axes.find((one) => one.name === name)?.kind === 'number'
+  const nameOf = (name: string): string => axisLabel(name, words)
+  const [set, raised] = [cluster.scenario, measuredScenario(draft, cluster)].map(
+    ({ params }) => params.tFailMs,
+  )
+  return (
+    <form
+      className="measure-form"
+      onSubmit={(event) => {
+        event.preventDefault()
+        const raw = planOfDraft(draft, cluster)
+        const plan = raw && readPlan(raw, cluster.registry)
+        if (plan?.ok) start(JSON.stringify(raw), plan.value)
+        else setInvalid(true)
+      }}
+    >
+      <LabelledSelect label={measure.what} value={draft.measure} change={(name) => change({ measure: name })}>
+        {measures.map(({ name }) => (
+          <option key={name} value={name}>
+            {measure.names[name]}
+          </option>
+        ))}
+      </LabelledSelect>
+      <LabelledSelect
+        label={measure.across}
+        value={draft.across}
+        change={(across) => change({ across, acrossValues: firstOf(across) })}
+      >
+        {axes
+          .filter(({ kind }) => kind === 'number')
+          .map(({ name }) => (
+            <option key={name} value={name}>
+              {nameOf(name)}
+            </option>
+          ))}
+      </LabelledSelect>
+      <Values typed={draft.acrossValues} change={(acrossValues) => change({ acrossValues })} />
+      <LabelledSelect
+        label={measure.lines}
+        value={draft.lines}
+        change={(lines) => change({ lines, lineValues: firstOf(lines) })}
+      >
+        <option value="">{measure.oneLine}</option>
+        {[...nonParameterAxes(cluster), ...axes.map(({ name }) => name)]
+          .filter((name) => name !== draft.across)
+          .map((name) => (
+            <option key={name} value={name}>
+              {nameOf(name)}
+            </option>
+          ))}
+      </LabelledSelect>
+      {isNumeric(draft.lines) && (
+        <Values typed={draft.lineValues} change={(lineValues) => change({ lineValues })} />
+      )}
+      <LabelledSelect
+        label={measure.trials}
+        value={String(draft.trials)}
+        change={(trials) => change({ trials: Number(trials) })}
+      >
+        {[...new Set([...TRIALS, draft.trials])].map((count) => (
+          <option key={count} value={count}>
+            {words.format.number(count)}
+          </option>
+        ))}
+      </LabelledSelect>
+      <button type="submit" className="prime">
+        {measure.start}
+      </button>
+      {isInvalid && (
+        <p className="refused" role="alert">
+          {measure.wrongValues}
+        </p>
+      )}
+      <p className="hint">
+        {measure.about[draft.measure]} {measure.rows} {cluster.scenario.actions.length > 0 && measure.leftOut}{' '}
+        {raised !== set && measure.patient(Number(raised), Number(set))}
+      </p>
+    </form>
+  )
+}
+
+interface ChoiceProps {
+  readonly label: string
+  readonly value: string
+  readonly children: ReactNode
+  change(value: string): void
+}
+
+/** A labelled select. */
+export function LabelledSelect({ label, value, children, change }: ChoiceProps) {
+  const id = useId()
+  return (
+    <div>
+      <label htmlFor={id}>{label}</label>
+      <select id={id} value={value} onChange={(event) => change(event.target.value)}>
+        {children}
+      </select>
+    </div>
+  )
+}
+
+function Values({ typed, change }: { readonly typed: string; change(typed: string): void }) {
+  const { measure } = useMessages()
+  const id = useId()
+  return (
+    <div>
+      <label htmlFor={id}>{measure.values}</label>
+      <input
+        id={id}
+        type="text"
+        inputMode="numeric"
+        value={typed}
+        onChange={(event) => change(event.target.value)}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,218 @@
+/** A sweep's results: the outcome selector, the chart, and the table with links to single runs. */
+import { useMemo, useState } from 'react'
+import { type BlockResult, TRIALS_PER_BLOCK } from '../../experiments/sweep/block.ts'
+import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
+import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import { type Row, sweepRows, tableUnitOf } from '../../experiments/sweep/table.ts'
+import { SUSPECT } from '../../sim/core/belief.ts'
+import type { ParameterValue } from '../../sim/core/parameter.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
+import { DECLARATIONS } from '../../sim/protocols/registry.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { useWidth } from '../../ui/use-width.ts'
+import { axisLabel, axisValueLabel, describeSweepCluster } from './axis-labels.ts'
+import { ExperimentProgress } from './experiment-progress.tsx'
+import { trialUrl } from './links.ts'
+import type { MeasurementProgress } from './measurement.ts'
+import { ResultDownloads } from './result-downloads.tsx'
+import { isLogarithmic } from './scales.ts'
+import { SweepChart, SweepLegend, type TrialDot } from './sweep-chart.tsx'
+import { LabelledSelect } from './sweep-form.tsx'
+import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
+import '../../ui/table.css'
+
+interface Props {
+  readonly progress: MeasurementProgress
+  readonly registry: Registry
+}
+
+/** More dots than this overlap and are slow to draw. */
+const MAX_DOTS = 3000
+
+/** Shows the results so far. */
+export function SweepResults({ progress, registry }: Props) {
+  const words = useMessages()
+  const { measure } = words
+  const { plan, found, state } = progress
+  const outcomes = Object.keys(plan.measure.outcomes)
+  const [selected, setSelected] = useState('')
+  const [showsDots, setShowsDots] = useState(false)
+  const [ref, width] = useWidth<HTMLDivElement>()
+  const outcome = outcomes.includes(selected) ? selected : defaultOutcome(plan)
+  const rows = useMemo(() => sweepRows(plan, found, [outcome]), [plan, found, outcome])
+  const dots = useMemo(() => trialDotsOf(plan, found, outcome), [plan, found, outcome])
+  const expected = useMemo(() => expectedValuesOf(plan, outcome), [plan, outcome])
+  const growth = expected.theory ? [] : logFitsOf(plan, rows)
+  const addressOf = ({ cell, trial }: TrialDot): string => trialUrl(plan, cell, trial, registry)
+  const worst = useMemo(() => dots.toSorted((one, other) => other.value - one.value)[0], [dots])
+  const unit = rows[0] ? measure.units[rows[0].unit] : ''
+  const heading = [measure.outcomes[outcome], unit && `(${unit})`].filter(Boolean).join(' ')
+  return (
+    <section className="measure-results" ref={ref} aria-label={heading}>
+      <ExperimentProgress progress={progress} />
+      <div className="measure-choices">
+        <LabelledSelect label={measure.outcome} value={outcome} change={setSelected}>
+          {outcomes.map((name) => (
+            <option key={name} value={name}>
+              {measure.outcomes[name]}
+            </option>
+          ))}
+        </LabelledSelect>
+        <label className="toggle">
+          <input
+            type="checkbox"
+            checked={showsDots}
+            onChange={(event) => setShowsDots(event.target.checked)}
+          />
+          {measure.dots}
+        </label>
+        {worst && (
+          <a href={addressOf(worst)} target="_blank" rel="noreferrer">
+            {measure.worst}
+          </a>
+        )}
+      </div>
+      <h3>{heading}</h3>
+      <p className="note">{describeSweepCluster(plan, words)}</p>
+      {width > 0 && rows.some(({ happened }) => happened > 0) && (
+        <SweepChart
+          plan={plan}
+          rows={rows}
+          width={width}
+          addressOf={addressOf}
+          expected={expected.theory ? expected.values : fittedValues(growth, rows)}
+          dots={showsDots ? dots.slice(0, MAX_DOTS) : []}
+          label={`${heading}. ${axisLabel(plan.across.name, words)}`}
+        />
+      )}
+      {progress.state === 'done' && rows.every(({ happened }) => happened === 0) && (
+        <p className="note">{measure.never}</p>
+      )}
+      <p className="measure-axis">
+        {axisLabel(plan.across.name, words)}
+        {isLogarithmic(plan.across.values) && `, ${measure.logarithmic}`}
+      </p>
+      <SweepLegend plan={plan} theory={expected.theory} growth={growth} />
+      <p className="note">
+        {rows[0]?.unit === 'ms' ? measure.legend : measure.legendOfCounts}{' '}
+        {expected.theory && measure.theories[expected.theory]}
+        {expected.lack && words.spread.lacks[expected.lack]}{' '}
+        {showsDots && dots.length > MAX_DOTS && measure.someDots(MAX_DOTS)}
+      </p>
+      <details>
+        <summary>{measure.table.heading}</summary>
+        <SweepTable plan={plan} rows={rows} dots={dots} addressOf={addressOf} />
+      </details>
+      {state !== 'running' && found.length > 0 && <ResultDownloads progress={progress} />}
+    </section>
+  )
+}
+
+/**
+ * Returns the default outcome: all nodes know of the failure. In protocols with suspicion, that is later than all
+ * suspecting it.
+ */
+function defaultOutcome({ measure, cells }: SweepPlan): string {
+  const protocols = new Set(cells.map(({ scenario }) => scenario.protocol))
+  const saysDead = DECLARATIONS.some(({ name, beliefs }) => protocols.has(name) && beliefs.includes(SUSPECT))
+  const first = saysDead ? 'allDead' : 'allSuspicion'
+  return first in measure.outcomes ? first : (Object.keys(measure.outcomes)[0] ?? '')
+}
+
+/** Returns each trial's value in the table's unit, skipping trials in which the outcome never occurred. */
+function trialDotsOf(
+  { cells, measure }: SweepPlan,
+  found: readonly BlockResult[],
+  outcome: string,
+): readonly TrialDot[] {
+  return found.flatMap(({ cell, block, values }) => {
+    const scenario = cells[cell]?.scenario
+    const factor = scenario ? tableUnitOf(measure.outcomes[outcome], scenario).factor : 1
+    return (values[outcome] ?? []).flatMap((value, i) =>
+      value === null ? [] : [{ cell, trial: block * TRIALS_PER_BLOCK + i, value: value * factor }],
+    )
+  })
+}
+
+interface SweepTableProps {
+  readonly plan: SweepPlan
+  readonly rows: readonly Row[]
+  readonly dots: readonly TrialDot[]
+  addressOf(dot: TrialDot): string
+}
+
+/** The chart as a table, with links to each cell's median and highest run. */
+function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
+  const words = useMessages()
+  const { measure, format } = words
+  const figureOf = (row: Row, value: number | null): string =>
+    value === null
+      ? '–'
+      : row.unit === 'ms'
+        ? format.seconds(value)
+        : format.number(value < 1 ? Number(value.toPrecision(2)) : Math.round(value * 10) / 10)
+  /** An outcome that never occurred is shown as an upper bound, and a constant one needs no interval. */
+  const meanOf = (row: Row): string => {
+    const { mean, low, high } = row
+    if (low === null || high === null || low === high) return figureOf(row, mean)
+    if (mean === 0) return measure.table.below(figureOf(row, high))
+    return `${figureOf(row, mean)} (${figureOf(row, low)} – ${figureOf(row, high)})`
+  }
+  const name = (axis: { readonly name: string } | null, value: ParameterValue | null): string =>
+    axis === null || value === null ? '' : axisValueLabel(axis.name, value, plan, words)
+  const isAllHappened = rows.every(({ happened, trials }) => happened === trials)
+  return (
+    <table className="twin">
+      <thead>
+        <tr>
+          {plan.lines && <th scope="col">{axisLabel(plan.lines.name, words)}</th>}
+          <th scope="col">{axisLabel(plan.across.name, words)}</th>
+          <th scope="col">{measure.table.median}</th>
+          <th scope="col">{measure.table.ninth}</th>
+          <th scope="col">{measure.table.mean}</th>
+          {!isAllHappened && <th scope="col">{measure.table.never(MAX_TRIAL_ROUNDS)}</th>}
+          <th scope="col">{measure.table.look}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row, cell) => {
+          const own = dots.filter((dot) => dot.cell === cell).sort((a, b) => a.value - b.value)
+          const links = [
+            { dot: own[Math.floor((own.length - 1) / 2)], word: measure.table.typical },
+            { dot: own.at(-1), word: measure.table.slowest },
+          ]
+          return (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a cell is identified by its index.
+            <tr key={cell}>
+              {plan.lines && <th scope="row">{name(plan.lines, row.line)}</th>}
+              <th scope="row">{name(plan.across, row.across)}</th>
+              <td>{figureOf(row, row.p50)}</td>
+              <td>
+                {figureOf(row, row.p05)} – {figureOf(row, row.p95)}
+              </td>
+              <td>{meanOf(row)}</td>
+              {!isAllHappened && (
+                <td>{row.happened < row.trials && measure.neverIn(row.trials - row.happened, row.trials)}</td>
+              )}
+              <td>
+                {links.map(({ dot, word }) =>
+                  dot ? (
+                    <a
+                      key={word}
+                      href={addressOf(dot)}
+                      target="_blank"
+                      rel="noreferrer"
+                      title={measure.openRun}
+                    >
+                      {word}
+                    </a>
+                  ) : null,
+                )}
+              </td>
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
+}

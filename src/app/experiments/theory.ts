@@ -1,0 +1,135 @@
+/** Theoretical values for the measured outcomes, and a logarithmic fit where no theory applies. */
+
+import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import type { Row } from '../../experiments/sweep/table.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { type TheoryMismatch, theoryForScenario } from '../../views/spread/applicability.ts'
+
+/** The theory that gives the value, which also decides how to read it. */
+export type TheoryName = 'spread' | 'mistake' | 'firstDetection' | 'lists'
+
+export interface ExpectedValues {
+  /** By cell; null where no theory applies. */
+  readonly values: readonly (number | null)[]
+  /** Null if no cell has a value. */
+  readonly theory: TheoryName | null
+  /** Why there is no theory where the user might expect one. */
+  readonly lack: TheoryMismatch | null
+}
+
+interface Source {
+  readonly theory: TheoryName
+  valueIn(scenario: Scenario): number | null
+}
+
+const MS_PER_HOUR = 3_600_000
+const BYTES_PER_ENTRY = 8
+
+const SOURCES: Readonly<Record<string, Readonly<Record<string, Source>>>> = {
+  spreading: {
+    allKnow: { theory: 'spread', valueIn: (scenario) => theoryForScenario(scenario).theory?.mean ?? null },
+  },
+  noticing: { firstSuspicion: { theory: 'firstDetection', valueIn: firstDetectionMs } },
+  calm: {
+    falseAlarms: { theory: 'mistake', valueIn: maxFalsePositives },
+    messages: { theory: 'lists', valueIn: (scenario) => listTraffic(scenario)?.messages ?? null },
+    bytes: { theory: 'lists', valueIn: (scenario) => listTraffic(scenario)?.bytes ?? null },
+  },
+}
+
+/** Returns an outcome's theoretical value for each cell of a plan. */
+export function expectedValuesOf({ measure, cells }: SweepPlan, outcome: string): ExpectedValues {
+  const source = SOURCES[measure.name]?.[outcome]
+  const values = cells.map(({ scenario }) => source?.valueIn(scenario) ?? null)
+  if (source && values.some((value) => value !== null)) return { values, theory: source.theory, lack: null }
+  const [first] = cells
+  const lack = source?.theory === 'spread' && first ? theoryForScenario(first.scenario).lack : null
+  return { values, theory: null, lack }
+}
+
+/**
+ * SWIM, section 5.1: in each period, nobody pings a dead member with probability (1 − 1/(n − 1))^(n − 1). The
+ * member dies at any tick of a period and answers no ping that arrives later.
+ */
+function firstDetectionMs({ protocol, nodes, params, actions }: Scenario): number | null {
+  if (protocol !== 'swim' || params.dialect !== 'paper' || params.targets !== 'random' || actions.length > 0)
+    return null
+  const { roundMs, ticksPerRound, latencyMinTicks, latencyMaxTicks } = params
+  const others = nodes - 1
+  const missed = (1 - 1 / others) ** others
+  const restTicks = (ticksPerRound - 1 - latencyMinTicks - latencyMaxTicks) / 2
+  return roundMs * (restTicks / ticksPerRound + 1 / (1 - missed))
+}
+
+/** An upper bound: a false positive needs an update from T_fail earlier that has not reached every node. */
+function maxFalsePositives(scenario: Scenario): number | null {
+  const { theory } = theoryForScenario(scenario)
+  const { roundMs, tFailMs } = scenario.params
+  if (theory === null || scenario.protocol !== 'timestamps') return null
+  const reached = theory.done[Math.floor(Number(tFailMs) / roundMs)] ?? 1
+  return ((1 - reached) * MS_PER_HOUR) / roundMs
+}
+
+/** With full-list gossip, a node sends one list per request and per reply, and each list has an entry for every node. */
+function listTraffic({
+  protocol,
+  nodes,
+  params,
+  actions,
+}: Scenario): { messages: number; bytes: number } | null {
+  if ((protocol !== 'timestamps' && protocol !== 'heartbeats') || actions.length > 0) return null
+  const calls = (params.spread === 'broadcast' ? nodes - 1 : Number(params.fanout)) * (1000 / params.roundMs)
+  const list = nodes * BYTES_PER_ENTRY
+  if (params.exchange === 'pull') return { messages: 2 * calls, bytes: calls * (list + BYTES_PER_ENTRY) }
+  const lists = params.exchange === 'push-pull' ? 2 * calls : calls
+  return { messages: lists, bytes: lists * list }
+}
+
+/** `first + each · log₂ n`. */
+export interface LogFit {
+  readonly intercept: number
+  readonly slope: number
+}
+
+/** Two parameters fit any two points. */
+const MIN_POINTS = 3
+
+/**
+ * Fits each line's means by least squares; null if there are too few points or the sweep is not spread time over
+ * node count.
+ */
+export function logFitsOf({ measure, across }: SweepPlan, rows: readonly Row[]): readonly (LogFit | null)[] {
+  const count = across.values.length
+  const lines = Array.from({ length: rows.length / count }, (_, line) =>
+    rows.slice(line * count, (line + 1) * count),
+  )
+  const isOfNodes = measure.name === 'spreading' && across.name === 'nodes'
+  return lines.map((own) => {
+    const points = own.flatMap(({ across: nodes, mean }) =>
+      mean === null ? [] : [{ x: Math.log2(Number(nodes)), y: mean }],
+    )
+    return isOfNodes && points.length >= MIN_POINTS ? leastSquares(points) : null
+  })
+}
+
+/** Evaluates the fit at each measured cell. It does not extrapolate. */
+export function fittedValues(
+  growth: readonly (LogFit | null)[],
+  rows: readonly Row[],
+): readonly (number | null)[] {
+  const count = rows.length / growth.length
+  return rows.map(({ across: nodes, mean }, at) => {
+    const line = growth[Math.floor(at / count)] ?? null
+    return mean === null ? null : line && line.intercept + line.slope * Math.log2(Number(nodes))
+  })
+}
+
+function leastSquares(points: readonly { readonly x: number; readonly y: number }[]): LogFit {
+  const meanOf = (values: readonly number[]): number =>
+    values.reduce((sum, value) => sum + value, 0) / values.length
+  const x = meanOf(points.map((point) => point.x))
+  const y = meanOf(points.map((point) => point.y))
+  const covariance = meanOf(points.map((point) => (point.x - x) * (point.y - y)))
+  const slope = covariance / meanOf(points.map((point) => (point.x - x) ** 2))
+  return { intercept: y - slope * x, slope }
+}

@@ -1,0 +1,70 @@
+/** The help dialog's content. */
+import '../../ui/kbd.css'
+import './help-text.css'
+import type { Messages } from '../../locales/index.ts'
+import { Explained } from '../../ui/explained.tsx'
+import { useMessages } from '../../ui/messages.ts'
+
+type KeyMeaning = keyof Messages['help']['does']
+
+/** Lists the shortcuts. Named keys such as Space come from the messages. */
+function keysOf({ keyNames }: Messages['help']): readonly (readonly [readonly string[], KeyMeaning])[] {
+  return [
+    [[keyNames.space], 'play'],
+    [['→', '←'], 'step'],
+    [[keyNames.page], 'clicker'],
+    [['[', ']'], 'message'],
+    [['J', 'K', 'L'], 'recording'],
+    [['N'], 'news'],
+    [[keyNames.home, keyNames.end], 'ends'],
+    [['R'], 'reset'],
+    [['V', 'B'], 'views'],
+    [['E'], 'observe'],
+    [['I', 'O'], 'zoom'],
+    [['+', '−'], 'speed'],
+    [[keyNames.enter], 'choose'],
+    [['F'], 'follow'],
+    [[keyNames.delete], 'strike'],
+    [['X', keyNames.menu], 'breaking'],
+    [[keyNames.escape], 'clear'],
+    [[keyNames.undo], 'restore'],
+    [['P'], 'present'],
+    [['?'], 'help'],
+  ]
+}
+
+/** The help dialog: an introduction, the glossary and the keyboard shortcuts. */
+export function HelpText() {
+  const { help, glossary } = useMessages()
+  return (
+    <div className="help">
+      {help.text.map((paragraph) => (
+        <p key={paragraph}>
+          <Explained>{paragraph}</Explained>
+        </p>
+      ))}
+      <h3>{help.words}</h3>
+      <dl className="glossary">
+        {Object.values(glossary).map(({ word, means }) => (
+          <div key={word}>
+            <dt>{word}</dt>
+            <dd>{means}</dd>
+          </div>
+        ))}
+      </dl>
+      <h3>{help.keys}</h3>
+      <dl className="keys">
+        {keysOf(help).map(([keys, meaning]) => (
+          <div key={meaning}>
+            <dt>
+              {keys.map((key) => (
+                <kbd key={key}>{key}</kbd>
+              ))}
+            </dt>
+            <dd>{help.does[meaning]}</dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  )
+}

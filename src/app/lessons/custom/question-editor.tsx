@@ -1,0 +1,167 @@
+/** The form in which a teacher turns the current moment of a run into a question. */
+import { useId, useState } from 'react'
+import { nodeName } from '../../../locales/node-name.ts'
+import type { Run } from '../../../session/session.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { download } from '../../playground/share/download.ts'
+import { ShareLink } from '../../playground/share/share-link.tsx'
+import { customLessonLink, readCustomLesson } from './custom-lesson.ts'
+import { ANSWER_KINDS, type DraftQuestion, draftToLesson, NEW_QUESTION } from './draft-question.ts'
+import './question-editor.css'
+
+interface Props {
+  readonly run: Run
+}
+
+/** Edits a question that is answered at the cursor, and produces a link and a file to share. */
+export function QuestionEditor({ run }: Props) {
+  const { make } = useMessages().lessons
+  const id = useId()
+  const [draft, setDraft] = useState(NEW_QUESTION)
+  const [link, setLink] = useState<string | null>(null)
+  const tick = Math.floor(run.player.store.get().cursorTick)
+  if (tick === 0) return <p className="hint">{make.tooEarly}</p>
+
+  const change = (part: Partial<DraftQuestion>): void => setDraft({ ...draft, ...part })
+  const lesson = draftToLesson(draft, run, tick)
+  return (
+    <>
+      <form
+        className="question-maker"
+        onSubmit={(event) => {
+          event.preventDefault()
+          setLink(customLessonLink(lesson))
+        }}
+        onChange={() => setLink(null)}
+      >
+        <label htmlFor={`${id}-question`}>{make.question}</label>
+        <input
+          id={`${id}-question`}
+          type="text"
+          maxLength={200}
+          value={draft.question}
+          onChange={(event) => change({ question: event.target.value })}
+        />
+        <label htmlFor={`${id}-kind`}>{make.kind}</label>
+        <select
+          id={`${id}-kind`}
+          value={draft.kind}
+          onChange={({ target }) =>
+            change({ kind: ANSWER_KINDS.find((one) => one === target.value) ?? 'choice', right: 0 })
+          }
+        >
+          {ANSWER_KINDS.map((one) => (
+            <option key={one} value={one}>
+              {make.kinds[one]}
+            </option>
+          ))}
+        </select>
+        <CorrectAnswerFields id={id} draft={draft} nodes={run.store.get().scenario.nodes} change={change} />
+        <label htmlFor={`${id}-before`}>{make.before}</label>
+        <input
+          id={`${id}-before`}
+          type="number"
+          min={1}
+          max={1000}
+          value={draft.before}
+          onChange={(event) => change({ before: Math.max(1, Math.round(Number(event.target.value))) })}
+        />
+        <label htmlFor={`${id}-why`}>{make.why}</label>
+        <input
+          id={`${id}-why`}
+          type="text"
+          maxLength={1000}
+          value={draft.why}
+          onChange={(event) => change({ why: event.target.value })}
+        />
+        <button type="submit" className="prime" disabled={!readCustomLesson(lesson, run.registry).ok}>
+          {make.finish}
+        </button>
+      </form>
+      {link && (
+        <>
+          <ShareLink link={link} />
+          <button
+            type="button"
+            onClick={() => download('lesson.json', [JSON.stringify(lesson, null, 2)], 'application/json')}
+          >
+            {make.save}
+          </button>
+        </>
+      )}
+    </>
+  )
+}
+
+interface CorrectAnswerProps {
+  /** The prefix of the fields' ids. */
+  readonly id: string
+  readonly draft: DraftQuestion
+  readonly nodes: number
+  change(part: Partial<DraftQuestion>): void
+}
+
+/** The fields for the correct answer: a choice, a number or a node. */
+function CorrectAnswerFields({ id, draft, nodes, change }: CorrectAnswerProps) {
+  const { make } = useMessages().lessons
+  const { kind, right } = draft
+  if (kind === 'choice') return <Choices id={id} draft={draft} change={change} />
+  if (kind === 'number')
+    return (
+      <>
+        <label htmlFor={`${id}-number`}>{make.rightNumber}</label>
+        <input
+          id={`${id}-number`}
+          type="number"
+          min={0}
+          max={100_000}
+          value={right}
+          onChange={(event) => change({ right: Math.max(0, Math.round(Number(event.target.value))) })}
+        />
+      </>
+    )
+  return (
+    <>
+      <label htmlFor={`${id}-node`}>{make.rightNode}</label>
+      <select
+        id={`${id}-node`}
+        value={right}
+        onChange={(event) => change({ right: Number(event.target.value) })}
+      >
+        {Array.from({ length: nodes }, (_, node) => (
+          <option key={nodeName(node)} value={node}>
+            {nodeName(node)}
+          </option>
+        ))}
+      </select>
+    </>
+  )
+}
+
+function Choices({ id, draft: { answers, right }, change }: Omit<CorrectAnswerProps, 'nodes'>) {
+  const { make } = useMessages().lessons
+  return (
+    <fieldset>
+      <legend>{make.answers}</legend>
+      {answers.map((answer, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index.
+        <div key={i} className="maker-answer">
+          <input
+            type="radio"
+            name={`${id}-right`}
+            aria-label={make.isRight(i + 1)}
+            checked={right === i}
+            onChange={() => change({ right: i })}
+          />
+          <input
+            type="text"
+            maxLength={200}
+            aria-label={make.answer(i + 1)}
+            value={answer}
+            onChange={(event) => change({ answers: answers.with(i, event.target.value) })}
+          />
+        </div>
+      ))}
+    </fieldset>
+  )
+}

@@ -1,0 +1,107 @@
+/**
+ * Moves the page's run, view state and cursor to the lesson's current position, and records each question's outcome.
+ */
+
+import type { Question } from '../../lessons/lesson.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { type LessonContext, readQuestionOutcome } from './lesson-state.ts'
+import { applyLessonView, openScenarioBranch } from './student-run.ts'
+
+export interface LessonNavigator {
+  /** Returns whether a run is still being loaded. */
+  isLoading(): boolean
+  /** Moves the page to the current question and phase. */
+  show(): Promise<void>
+  /** Stops playback and seeks straight to the answer. */
+  skip(): Promise<void>
+  /** Records the outcome as soon as the trace contains it, which is before the cursor gets there. */
+  recordOutcome(): void
+  /** Cancels any pending navigation. */
+  cancel(): void
+}
+
+/** `nameOf` returns the branch name for a question's run. */
+export function createLessonNavigator(
+  context: LessonContext,
+  nameOf: (question: number) => string,
+): LessonNavigator {
+  const { run, store, scenarios } = context
+  const { player, viewState } = run
+  /** Each navigation takes the next number, and stops once a newer one has started. */
+  let latestRequest = 0
+  let isLoading = false
+  /** The trace's length in rounds at the last check for the outcome. */
+  let roundsRead = -1
+
+  const recordOutcome = (): void => {
+    const question = context.currentQuestion()
+    const { question: at, outcomes } = store.get()
+    if (question === null || outcomes[at] || run.trace.rounds === roundsRead) return
+    roundsRead = run.trace.rounds
+    const outcome = readQuestionOutcome(question, { scenario: run.store.get().scenario, trace: run.trace })
+    if (outcome) store.set({ outcomes: outcomes.with(at, outcome) })
+  }
+
+  /** Loads the current question's run, unless a newer navigation supersedes this one. */
+  const loadRun = async (request: number): Promise<void> => {
+    const { question: at, phase } = store.get()
+    const { viewState: lessonView, roundsPerSecond } = context.currentSetup()
+    isLoading = true
+    player.pause()
+    const wasLoaded = context.isRunLoaded()
+    if (!wasLoaded) await openScenarioBranch(run, scenarios[at] as Scenario, nameOf(at))
+    if (request !== latestRequest) return
+    isLoading = false
+    roundsRead = -1
+    // Keep a view that the student has switched to for watching the run.
+    if (!wasLoaded || phase !== 'run') applyLessonView(run, lessonView)
+    player.setSpeed(roundsPerSecond)
+  }
+
+  /** Seeks to the tick at which the question is asked, and plays from there in the `run` phase. */
+  const showStart = async ({ askedTick: start = 0 }: Question, request: number): Promise<void> => {
+    const { question: at, phase } = store.get()
+    player.hold(start)
+    await player.seek(start)
+    if (request !== latestRequest || phase === 'ask') return
+    player.hold(store.get().outcomes[at]?.tick ?? null)
+    player.play()
+  }
+
+  /** Seeks to the answer. A link may ask for it before the run has been played. */
+  const showEnd = async (question: Question, request: number): Promise<void> => {
+    player.hold(null)
+    const at = store.get().question
+    if (!store.get().outcomes[at]) await player.seek(question.lastRound * run.trace.ticksPerRound)
+    if (request !== latestRequest) return
+    recordOutcome()
+    const outcome = store.get().outcomes[at]
+    if (!outcome) return
+    await player.seek(outcome.tick)
+    if (request === latestRequest) viewState.set({ selected: outcome.marked })
+  }
+
+  return {
+    isLoading: () => isLoading,
+    recordOutcome,
+    async show() {
+      const request = ++latestRequest
+      const question = context.currentQuestion()
+      const { phase } = store.get()
+      await loadRun(request)
+      if (request !== latestRequest) return
+      if (question === null) player.hold(null)
+      else await (phase === 'ask' || phase === 'run' ? showStart : showEnd)(question, request)
+    },
+    async skip() {
+      const request = ++latestRequest
+      const question = context.currentQuestion()
+      await loadRun(request)
+      if (request !== latestRequest || question === null) return
+      player.hold(store.get().outcomes[store.get().question]?.tick ?? null)
+      // The hold stops the seek at the answer's tick, which comes before `lastRound`.
+      await player.seek(question.lastRound * run.trace.ticksPerRound)
+    },
+    cancel: () => void latestRequest++,
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * A lesson in progress: steps through the questions and the phases of each. The student may change the run at
+ * any time, since one command returns to the lesson's. The student's own run is restored at the end.
+ */
+import type { Answer, Lesson } from '../../lessons/lesson.ts'
+import type { Run } from '../../session/session.ts'
+import type { Watched } from '../../session/store.ts'
+import { createLessonNavigator, type LessonNavigator } from './lesson-navigator.ts'
+import {
+  createLessonContext,
+  type LessonContext,
+  type LessonState,
+  type QuestionPhase,
+} from './lesson-state.ts'
+import { saveStudentRun } from './student-run.ts'
+
+export interface LessonSession extends Watched<LessonState> {
+  guess(answer: Answer): void
+  /** Advances to the next phase, skipping the rest of the playback. */
+  next(): void
+  /** Goes back one step. */
+  back(): void
+  /** Returns whether all questions are done. */
+  isOver(): boolean
+  /** Switches between classroom mode and single-student mode. */
+  setInClass(inClass: boolean): void
+  /** Reloads the run and the view state of the current phase. */
+  returnToLesson(): void
+  /** Ends the lesson and restores the student's own run. */
+  leave(): Promise<void>
+}
+
+export interface LessonSessionOptions {
+  /** Returns the branch name for a question's run. */
+  branchName(question: number): string
+  /** The temporary branch name of the student's own run. */
+  readonly studentBranchName: string
+  /** The position to start at. */
+  readonly at?: { readonly question: number; readonly phase: QuestionPhase }
+}
+
+/** Starts a lesson on a run. */
+export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOptions): LessonSession {
+  const context = createLessonContext(run, lesson, options.at ?? { question: 0, phase: 'ask' })
+  const { store, currentQuestion } = context
+  const restore = saveStudentRun(run, options.studentBranchName, context.scenarios)
+  const nav = createLessonNavigator(context, options.branchName)
+  const goTo = (change: Partial<LessonState>): void => {
+    store.set(change)
+    void nav.show()
+  }
+  const stopFollowing = followRun(context, nav)
+  void nav.show()
+
+  return {
+    get: store.get,
+    watch: store.watch,
+    guess(answer) {
+      const { question, guesses } = store.get()
+      store.set({ guesses: guesses.with(question, answer) })
+    },
+    next() {
+      const { question, phase } = store.get()
+      if (currentQuestion() === null) return
+      if (phase === 'ask') goTo({ phase: 'run' })
+      else if (phase === 'run') void nav.skip()
+      else if (phase === 'stopped') {
+        store.set({ phase: 'reveal' })
+        run.viewState.set({ selected: store.get().outcomes[question]?.marked ?? null })
+      } else if (phase === 'reveal') store.set({ phase: 'why' })
+      else goTo({ question: question + 1, phase: 'ask' })
+    },
+    back() {
+      const { question, phase } = store.get()
+      if (phase === 'why') store.set({ phase: 'reveal' })
+      else if (phase !== 'ask') goTo({ phase: 'ask' })
+      else if (question > 0) goTo({ question: question - 1, phase: 'why' })
+    },
+    isOver: () => currentQuestion() === null,
+    setInClass: (inClass) => store.set({ inClass }),
+    returnToLesson: () => void nav.show(),
+    async leave() {
+      nav.cancel()
+      stopFollowing()
+      run.player.pause()
+      run.player.hold(null)
+      await restore()
+    },
+  }
+}
+
+/**
+ * Watches the run and stops playback at the tick that the question is about, however it is being played. Returns a
+ * function that unsubscribes.
+ */
+function followRun(context: LessonContext, nav: LessonNavigator): () => void {
+  const { run, store } = context
+  const arrive = (): void => {
+    const { question, outcomes, inClass } = store.get()
+    const outcome = outcomes[question]
+    // Set the phase first, so that the updates below are not mistaken for further playback.
+    store.set({ phase: inClass && outcome?.didHappen ? 'stopped' : 'reveal' })
+    run.player.hold(null)
+    // In classroom mode, the class discusses what it saw before the node is revealed.
+    if (!inClass) run.viewState.set({ selected: outcome?.marked ?? null })
+  }
+  const follow = (): void => {
+    if (nav.isLoading() || context.currentQuestion() === null) return
+    const isAway = !context.isRunLoaded()
+    if (isAway && !store.get().isAway) run.player.hold(null)
+    store.set({ isAway })
+    if (isAway) return
+    nav.recordOutcome()
+    const { phase, question, outcomes } = store.get()
+    const tick = phase === 'ask' ? context.currentQuestion()?.askedTick : outcomes[question]?.tick
+    if (tick === undefined || (phase !== 'run' && phase !== 'ask')) return
+    const { lastTick, cursorTick } = run.player.store.get()
+    if (lastTick !== tick) run.player.hold(tick)
+    if (phase === 'run' && cursorTick >= tick) arrive()
+  }
+  const unsubscribers = [run.store.watch(follow), run.player.store.watch(follow)]
+  return () => unsubscribers.forEach((unsubscribe) => void unsubscribe())
+}

@@ -1,0 +1,98 @@
+/** The state of a lesson in progress, shared by the session and its navigator. */
+
+import type { Answer, Figures, Lesson, LessonSetup, Question, ScenarioTrace } from '../../lessons/lesson.ts'
+import type { Run } from '../../session/session.ts'
+import { createStore, type Store } from '../../session/store.ts'
+import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
+import { isSameScenario } from './student-run.ts'
+
+/**
+ * The phases of a question: ask for a guess, play the run, reveal the answer, explain it. Classroom mode adds
+ * `stopped` before the reveal, so that the class can say what it saw.
+ */
+export type QuestionPhase = 'ask' | 'run' | 'stopped' | 'reveal' | 'why'
+
+export interface LessonState {
+  /** The index of the current question. The index after the last question is the closing exercise. */
+  readonly question: number
+  readonly phase: QuestionPhase
+  /** The student's guess for each question; null if there is none. */
+  readonly guesses: readonly (Answer | null)[]
+  /** The outcome of each question; null while it is unknown. */
+  readonly outcomes: readonly (QuestionOutcome | null)[]
+  /** Whether the page shows a run other than the lesson's. */
+  readonly isAway: boolean
+  /** Classroom mode: the lesson advances without a guess. */
+  readonly inClass: boolean
+}
+
+export interface LessonContext {
+  readonly run: Run
+  readonly store: Store<LessonState>
+  /** The scenario of each question, followed by that of the closing exercise. */
+  readonly scenarios: readonly Scenario[]
+  /** Returns the current question, or the closing exercise. */
+  currentSetup(): LessonSetup
+  /** Returns the current question, or null in the closing exercise. */
+  currentQuestion(): Question | null
+  /** Returns whether the page shows the current question's run. */
+  isRunLoaded(): boolean
+}
+
+/** Creates the lesson's state, starting at position `at`. */
+export function createLessonContext(
+  run: Run,
+  lesson: Lesson,
+  at: Pick<LessonState, 'question' | 'phase'>,
+): LessonContext {
+  const { questions, turn } = lesson
+  const scenarios = [...questions, turn].map((one) => parseScenario(one, run))
+  const store = createStore<LessonState>({
+    ...at,
+    guesses: questions.map(() => null),
+    outcomes: questions.map(() => null),
+    isAway: false,
+    inClass: false,
+  })
+  return {
+    run,
+    store,
+    scenarios,
+    currentSetup: () => questions[store.get().question] ?? turn,
+    currentQuestion: () => questions[store.get().question] ?? null,
+    isRunLoaded: () => isSameScenario(run.store.get().scenario, scenarios[store.get().question] as Scenario),
+  }
+}
+
+function parseScenario({ scenario }: LessonSetup, run: Run): Scenario {
+  const read = readScenario(scenario, run.registry)
+  if (!read.ok) throw new Error(`invalid lesson scenario: ${read.problem.code}`)
+  return read.value
+}
+
+/** The actual answer to a question. */
+interface QuestionOutcome {
+  /** False if the awaited event never occurred, which is possible in a custom lesson. */
+  readonly didHappen: boolean
+  /** The tick of the event, or the tick at which the lesson stopped waiting for it. */
+  readonly tick: number
+  readonly answer: Answer
+  readonly figures: Figures
+  readonly marked: number | null
+}
+
+/** Returns the outcome, or null if the event has not occurred and the run has not reached `lastRound`. */
+export function readQuestionOutcome(question: Question, played: ScenarioTrace): QuestionOutcome | null {
+  const { rounds, ticksPerRound } = played.trace
+  const tick = question.end(played)
+  if (tick !== null)
+    return {
+      didHappen: true,
+      tick,
+      answer: question.answer(played, tick),
+      figures: question.figures(played, tick),
+      marked: question.markedNode?.(played, tick) ?? null,
+    }
+  if (rounds < question.lastRound) return null
+  return { didHappen: false, tick: question.lastRound * ticksPerRound, answer: [], figures: {}, marked: null }
+}

@@ -1,0 +1,33 @@
+/** Parts that the lesson, challenge and task panels share. */
+
+import type { Run } from '../../session/session.ts'
+import { RoundButton } from '../../ui/round-button.tsx'
+import { useViewState } from '../../views/use-run.ts'
+import { NodePanel } from '../playground/node/node-panel.tsx'
+
+interface HeaderProps {
+  readonly title: string
+  /** The label of the close button. */
+  readonly leave: string
+  close(): void
+}
+
+/** The panel's title and close button. */
+export function LessonHeader({ title, leave, close }: HeaderProps) {
+  return (
+    <div className="lesson-head">
+      <p>{title}</p>
+      <RoundButton icon="close" label={leave} onClick={close} />
+    </div>
+  )
+}
+
+interface SelectedNodeProps {
+  readonly run: Run
+}
+
+/** Shows the selected node's panel, so that the student can act on it without leaving the lesson. */
+export function SelectedNodePanel({ run }: SelectedNodeProps) {
+  const selected = useViewState(run, (viewState) => viewState.selected)
+  return selected === null ? null : <NodePanel key={selected} run={run} node={selected} />
+}

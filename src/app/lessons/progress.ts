@@ -1,0 +1,39 @@
+/**
+ * Records which lessons, challenges and tasks are completed. The record is kept in localStorage, if available, and is
+ * reported only to an embedding page.
+ */
+import { createStore } from '../../session/store.ts'
+
+const KEY = 'gossip-playground-lessons'
+
+/** The prefix that distinguishes a challenge's name from a lesson's. */
+export const CHALLENGE_PREFIX = 'challenge-'
+
+/** The prefix of a debugging task's name. A task is a kind of challenge. */
+export const TASK_PREFIX = `${CHALLENGE_PREFIX}text-`
+
+/** The latest completion since the page was opened, and the number of completions. */
+export const lastCompleted = createStore<{ readonly name: string | null; readonly count: number }>({
+  name: null,
+  count: 0,
+})
+
+/** Returns the names of the completed lessons and challenges. */
+export function completedLessons(): ReadonlySet<string> {
+  try {
+    const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]')
+    return new Set(Array.isArray(stored) ? stored.filter((name) => typeof name === 'string') : [])
+  } catch {
+    return new Set()
+  }
+}
+
+/** Marks a lesson or a challenge as completed. */
+export function markCompleted(name: string): void {
+  lastCompleted.set({ name, count: lastCompleted.get().count + 1 })
+  try {
+    localStorage.setItem(KEY, JSON.stringify([...new Set([...completedLessons(), name])]))
+  } catch {
+    // Storage is unavailable, so the completion is not persisted.
+  }
+}

@@ -1,0 +1,37 @@
+/** The commands behind the opening page's buttons. The scripting API acts on the same run. */
+
+import { TOP_SPEED } from '../../session/player/player-state.ts'
+import type { Run } from '../../session/session.ts'
+import { showSecondaryView } from '../../session/view-state.ts'
+import { DEFAULT_VIEW, secondaryViewOf, viewAfter, viewByName } from '../../views/registry.ts'
+
+/** Playback speeds in rounds per second. The last shows each round as soon as it is computed. */
+export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16, TOP_SPEED]
+
+/** Plays or pauses. During a long seek, play starts on arrival and pause cancels the seek. */
+export function togglePlay(run: Run): void {
+  if (run.player.store.get().playing) run.player.pause()
+  else run.player.play()
+}
+
+/** Kills a node that is up, or restarts one that is down. */
+export function killOrRestart(run: Run, node: number): void {
+  void run.inject({ kind: run.frame.up[node] === 1 ? 'kill' : 'restart', node })
+}
+
+/** Restarts the scenario with a new node count and no faults. */
+export function resize(run: Run, nodes: number): void {
+  void run.load({ ...run.store.get().scenario, nodes, actions: [] })
+}
+
+/** Toggles presentation mode: only the view, in large type. */
+export function togglePresenting(run: Run): void {
+  run.viewState.set({ present: !run.viewState.get().present })
+}
+
+/** Toggles the split view. */
+export function toggleSplitView(run: Run): void {
+  const viewState = run.viewState.get()
+  const partner = viewByName(viewState.view) === DEFAULT_VIEW ? viewAfter(viewState.view) : DEFAULT_VIEW.name
+  showSecondaryView(run.viewState, secondaryViewOf(viewState) === null ? partner : null)
+}

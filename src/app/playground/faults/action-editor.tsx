@@ -1,0 +1,61 @@
+import { useState } from 'react'
+import type { Run } from '../../../session/session.ts'
+import type { Action } from '../../../sim/core/scenario.ts'
+import { FAULTS } from '../../../sim/faults/registry.ts'
+import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { compareWith } from '../../../views/compare/commands.ts'
+import { faultContextOf } from './fault-choices.ts'
+import { faultDraftOf, parseFaultDraft } from './fault-draft.ts'
+import { FaultForm } from './fault-form.tsx'
+
+interface Props {
+  readonly run: Run
+  readonly action: Action
+  close(): void
+}
+
+/** Edits or removes a scheduled action. */
+export function ActionEditor({ run, action, close }: Props) {
+  const { acting, compare } = useMessages()
+  const [moment] = useState(() => faultContextOf(run))
+  const fault = FAULTS.find(({ kind }) => kind === action.kind)
+  if (fault === undefined) return null
+  const indexNow = (): number => run.store.get().scenario.actions.indexOf(action)
+  return (
+    <FaultForm
+      moment={moment}
+      fault={fault}
+      fields={fault.fields}
+      first={faultDraftOf(fault, action)}
+      firstTick={action.at}
+      submitLabel={acting.menu.change}
+      perform={async (draft, tick) => {
+        const next = { ...parseFaultDraft(fault, draft), at: tick ?? action.at, kind: action.kind }
+        const done = await run.edit(indexNow(), next)
+        run.dismiss()
+        if (done.ok) close()
+        return done
+      }}
+    >
+      <button
+        type="button"
+        onClick={() => {
+          close()
+          void run.edit(indexNow(), null)
+        }}
+      >
+        <LazyIcon name="trash" /> {acting.menu.remove}
+      </button>
+      <button
+        type="button"
+        onClick={() => {
+          close()
+          void compareWith(run, { without: [action] })
+        }}
+      >
+        {compare.withoutThis}
+      </button>
+    </FaultForm>
+  )
+}

@@ -1,0 +1,134 @@
+/** Works out which faults apply to a target at the cursor, and which of their fields the target fills in. */
+
+import type { Run } from '../../../session/session.ts'
+import type { ActiveFault } from '../../../sim/core/active-fault.ts'
+import type { TimeBase } from '../../../sim/core/clock.ts'
+import type { Fault } from '../../../sim/core/fault.ts'
+import { formatMembers } from '../../../sim/core/member-set.ts'
+import type { Parameter, ParameterValue, Params } from '../../../sim/core/parameter.ts'
+import type { Action } from '../../../sim/core/scenario.ts'
+import { type Truth, truthAfter } from '../../../sim/core/truth.ts'
+import { FAULTS } from '../../../sim/faults/registry.ts'
+import { truthOf } from '../../../sim/trace/frame.ts'
+import type { MenuTarget } from '../../../views/context-menu.ts'
+
+/** What a fault can be injected into. A scheduled action is edited instead. */
+export type InjectionTarget = Exclude<MenuTarget, { readonly kind: 'action' }>
+
+export interface FaultChoice {
+  readonly fault: Fault
+  /** The field values that the target determines. */
+  readonly given: Params
+  /** The fields that the user still has to set or may change. */
+  readonly fields: readonly Parameter[]
+}
+
+/** Returns the faults that apply to a target in the current state. */
+export function faultChoicesFor(target: InjectionTarget, context: FaultContext): readonly FaultChoice[] {
+  const found = FAULTS.filter((fault) => appliesTo(fault, target))
+  // Faults for exactly this kind of target come first.
+  const ordered = [...found].sort(
+    (a, b) => Number(b.strikes === target.kind) - Number(a.strikes === target.kind),
+  )
+  return ordered.flatMap((fault) => {
+    const given = fieldsFromTarget(fault, target)
+    if (!changesAnything(fault, { at: 0, kind: fault.kind, ...given }, context)) return []
+    const hidden = HIDDEN[target.kind]
+    return [{ fault, given, fields: fault.fields.filter(({ name }) => !hidden.includes(name)) }]
+  })
+}
+
+/** Whether a fault applies to a stream, which never duplicates or corrupts data. */
+export function appliesToStream({ fault, given }: FaultChoice): boolean {
+  if (fault.question !== 'flight') return true
+  const { does } = fault.touch({ at: 0, kind: fault.kind, ...given })
+  return does !== 'duplicate' && does !== 'flip'
+}
+
+/** The cluster as a target also gets the faults that affect any number of links. */
+function appliesTo(fault: Fault, { kind }: InjectionTarget): boolean {
+  if (kind !== 'cluster') return fault.strikes === kind
+  return (
+    fault.strikes === 'cluster' || fault.fields.some((field) => field.kind === 'members' && !field.proper)
+  )
+}
+
+/** Fields that the target makes redundant. */
+const HIDDEN: Readonly<Record<InjectionTarget['kind'], readonly string[]>> = {
+  node: ['node'],
+  message: ['from', 'seq'],
+  link: [],
+  cluster: [],
+}
+
+function fieldsFromTarget(fault: Fault, target: InjectionTarget): Params {
+  switch (target.kind) {
+    case 'node':
+      return { node: target.node }
+    case 'message':
+      return { from: target.from, seq: target.seq }
+    case 'link':
+      return Object.fromEntries(fault.fields.flatMap((field) => linkEndFields(field, target)))
+    case 'cluster':
+      return {}
+  }
+}
+
+/** Fills in a link's ends. A member-set field gets both ends, so that the fault applies in both directions. */
+function linkEndFields(
+  field: Parameter,
+  { from, to }: Extract<InjectionTarget, { kind: 'link' }>,
+): readonly (readonly [string, ParameterValue])[] {
+  if (field.kind === 'members') return [[field.name, formatMembers([from, to])]]
+  if (field.name === 'from') return [[field.name, from]]
+  return field.name === 'to' ? [[field.name, to]] : []
+}
+
+function changesAnything(fault: Fault, action: Action, context: FaultContext): boolean {
+  const { truths, inForce, removes, names } = context
+  const { node } = action
+  const truth = typeof node === 'number' ? truths[node] : undefined
+  if (fault.question === 'none')
+    return inForce.some((span) => fault.ends?.(action, span.action, span.fault) === true)
+  const change = fault.question === 'life' ? fault.change(action) : null
+  if (change?.does === 'pose') return names
+  if (truth === undefined) return true
+  if (change === null) return truth !== 'down'
+  if (change.does === 'remove') return removes
+  // A restart leaves a running node up, but as a new process.
+  return change.does === 'restart' || truthAfter(truth, change) !== truth
+}
+
+export interface FaultContext {
+  /** The time base. */
+  readonly pace: TimeBase
+  readonly nodes: number
+  readonly mostNodes: number
+  readonly truths: readonly Truth[]
+  /** Whether some messages travel by stream, so that a fault can target one transport. */
+  readonly streams: boolean
+  /** Whether an operator can remove a member with a command. */
+  readonly removes: boolean
+  /** Whether a process can claim another's name or address. */
+  readonly names: boolean
+  /** The active faults. */
+  readonly inForce: readonly ActiveFault[]
+}
+
+/** Returns the fault context of the frame on screen. */
+export function faultContextOf(run: Run): FaultContext {
+  const { frame, shownTick } = run
+  const { scenario } = run.store.get()
+  const truths = Array.from({ length: scenario.nodes }, (_, node) => truthOf(frame, node))
+  const inForce = run.plan.activeFaults.filter(({ from, until }) => from <= shownTick && shownTick < until)
+  return {
+    pace: scenario.params,
+    nodes: scenario.nodes,
+    mostNodes: run.registry.maximumNodes,
+    truths,
+    inForce,
+    streams: run.protocol.streams?.(scenario.params) === true,
+    removes: run.protocol.removes?.(scenario.params) === true,
+    names: run.protocol.names?.(scenario.params) === true,
+  }
+}

@@ -1,0 +1,78 @@
+/** The dialog for injecting a fault or editing a scheduled one. */
+import './fault-dialog.css'
+import { useState } from 'react'
+import type { Messages } from '../../../locales/index.ts'
+import { nodeName } from '../../../locales/node-name.ts'
+import type { Run } from '../../../session/session.ts'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { lazy } from '../../../ui/lazy.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import type { MenuRequest } from '../../../views/context-menu.ts'
+import type { InjectionTarget } from './fault-choices.ts'
+
+const FaultMenu = lazy(async () => (await import('./fault-menu.tsx')).FaultMenu)
+const ActionEditor = lazy(async () => (await import('./action-editor.tsx')).ActionEditor)
+
+/** The dialog's target, or 'anything' to pick one in the dialog. */
+export type FaultDialogTarget = MenuRequest | 'anything'
+
+interface Props {
+  readonly run: Run
+  readonly breaking: FaultDialogTarget | null
+  /** Starts drawing a partition line on the graph. */
+  cut(): void
+  close(): void
+}
+
+/** Shows the faults for a target, next to that target. */
+export function FaultDialog({ run, breaking, cut, close }: Props) {
+  const words = useMessages()
+  const pointed = breaking === 'anything' ? null : breaking
+  const targetRun = pointed?.run ?? run
+  // Keep the last heading while the dialog closes.
+  const [last, setLast] = useState<FaultDialogTarget>('anything')
+  if (breaking !== null && breaking !== last) setLast(breaking)
+  return (
+    <Dialog
+      heading={headingOf(last, words)}
+      open={breaking !== null}
+      className="break"
+      at={pointed}
+      close={close}
+    >
+      {pointed?.target.kind === 'action' ? (
+        <ActionEditor run={targetRun} action={pointed.target.action} close={close} />
+      ) : (
+        <FaultMenu
+          run={targetRun}
+          pointed={(pointed?.target as InjectionTarget | undefined) ?? null}
+          cut={() => {
+            close()
+            cut()
+          }}
+          close={close}
+        />
+      )}
+    </Dialog>
+  )
+}
+
+function headingOf(
+  breaking: FaultDialogTarget,
+  { breaking: { anything }, acting: { headings } }: Messages,
+): string {
+  if (breaking === 'anything') return anything
+  const { target } = breaking
+  switch (target.kind) {
+    case 'node':
+      return nodeName(target.node)
+    case 'link':
+      return headings.link(target.from, target.to)
+    case 'message':
+      return headings.message(target.from, target.to)
+    case 'cluster':
+      return headings.cluster
+    case 'action':
+      return headings.scheduled
+  }
+}

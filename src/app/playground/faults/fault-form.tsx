@@ -1,0 +1,125 @@
+/** The form for one fault. */
+import '../../../ui/form.css'
+import './expected-effect.css'
+import './fault-form.css'
+import { type FormEvent, type ReactNode, useId, useState } from 'react'
+import { actionLabel } from '../../../locales/label.ts'
+import { clockAt } from '../../../sim/core/clock.ts'
+import type { Fault } from '../../../sim/core/fault.ts'
+import type { Parameter } from '../../../sim/core/parameter.ts'
+import type { InputError, Result } from '../../../sim/core/result.ts'
+import { type Action, readAction } from '../../../sim/core/scenario.ts'
+import { FAULTS } from '../../../sim/faults/registry.ts'
+import { Icon } from '../../../ui/icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { errorInRounds } from '../settings/parameter-field.tsx'
+import type { DraftValue } from '../settings/settings-draft.ts'
+import type { FaultContext } from './fault-choices.ts'
+import { type FaultDraft, parseFaultDraft, visibleFaultFields } from './fault-draft.ts'
+import { FaultField } from './fault-field.tsx'
+
+interface Props {
+  readonly moment: FaultContext
+  readonly fault: Fault
+  readonly fields: readonly Parameter[]
+  readonly first: FaultDraft
+  /** The scheduled tick; null means now. */
+  readonly firstTick: number | null
+  /** The hint under the round field. The default says that the action can be moved on the timeline. */
+  readonly whenHint?: string
+  /** Builds the submit button's label from a short description of the action. */
+  submitLabel(what: string): string
+  /** Shown above the fields. */
+  readonly help?: ReactNode
+  /** Extra buttons next to the submit button. */
+  readonly children?: ReactNode
+  perform(draft: FaultDraft, tick: number | null): Promise<Result<unknown>>
+}
+
+/** A fault's form, generated from its declaration: description, expected effect, fields and start round. */
+export function FaultForm(props: Props) {
+  const { moment, fault, fields, first, firstTick, submitLabel, perform } = props
+  const words = useMessages()
+  const { form } = words.acting
+  const id = useId()
+  const { ticksPerRound } = moment.pace
+  const [draft, setDraft] = useState(first)
+  const [round, setRound] = useState(firstTick === null ? '' : String(firstTick / ticksPerRound))
+  const [rejection, setRefused] = useState<InputError | null>(null)
+  const about = words.faultWords[fault.kind]
+  const tick = round.trim() === '' ? firstTick : Math.round(Number(round) * ticksPerRound)
+  const action = { at: tick ?? 0, kind: fault.kind, ...parseFaultDraft(fault, draft) }
+  const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, maxNodes: moment.mostNodes })
+  const error = read.ok ? rejection : read.problem
+  const concerns = (name: string): boolean =>
+    error !== null && [error.values.name, error.values.low].includes(name)
+  const change = (name: string, value: DraftValue): void => {
+    setRefused(null)
+    setDraft({ ...draft, [name]: value })
+  }
+  const submit = async (event: FormEvent): Promise<void> => {
+    event.preventDefault()
+    if (!read.ok) return
+    const done = await perform(draft, tick)
+    if (!done.ok) setRefused(done.problem)
+  }
+  return (
+    <form className="fault-form" onSubmit={(event) => void submit(event)} noValidate>
+      <div className="fault-body">
+        <p>{about?.does}</p>
+        <p className="expect">
+          <Icon name="eye" />
+          {about?.expect}
+        </p>
+        {props.help}
+        {visibleFaultFields(fields, moment).map((field) => (
+          <FaultField
+            key={field.name}
+            field={field}
+            value={draft[field.name] as DraftValue}
+            nodes={moment.nodes}
+            newcomer={field.name === fault.newcomer && moment.nodes < moment.mostNodes}
+            pace={moment.pace}
+            problem={concerns(field.name) ? error : null}
+            change={(value) => change(field.name, value)}
+          />
+        ))}
+        <div className="field number">
+          <label htmlFor={id}>{form.when}</label>
+          <span className="entry">
+            <input
+              id={id}
+              type="number"
+              min={0}
+              step={1 / ticksPerRound}
+              placeholder={form.now}
+              value={round}
+              aria-invalid={concerns('at')}
+              aria-describedby={`${id}-hint`}
+              onChange={(event) => setRound(event.target.value)}
+            />
+            <small>
+              {tick !== null && tick > 0 && words.format.exactSeconds(clockAt(tick, moment.pace))}
+            </small>
+          </span>
+          <p className={concerns('at') ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
+            {concerns('at') && error
+              ? words.problems[error.code]({ ...errorInRounds(error, ticksPerRound).values, name: form.when })
+              : (props.whenHint ?? form.whenHint)}
+          </p>
+        </div>
+        {error && !['at', ...fields.map(({ name }) => name)].some(concerns) && (
+          <p className="hint wrong" role="alert">
+            {words.problems[error.code](error.values)}
+          </p>
+        )}
+      </div>
+      <div className="dialog-foot">
+        {props.children}
+        <button type="submit" className="prime" disabled={!read.ok}>
+          {submitLabel(actionLabel(words.faultWords, action as Action, moment.pace))}
+        </button>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,104 @@
+/** The list of faults that apply to a target. */
+import './expected-effect.css'
+import './fault-list.css'
+import { type KeyboardEvent, useState } from 'react'
+import { actionLabel } from '../../../locales/label.ts'
+import { LazyIcon, type LazyIconName } from '../../../ui/lazy-icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { faultIcon } from '../../../views/fault-icon.ts'
+import type { FaultChoice, FaultContext } from './fault-choices.ts'
+import { defaultFaultDraft, needsInput, parseFaultDraft } from './fault-draft.ts'
+
+/** A list entry that opens another page of the menu. */
+export interface FaultListExtra {
+  readonly icon: LazyIconName
+  readonly name: string
+  readonly does: string
+  open(): void
+}
+
+interface Props {
+  readonly choices: readonly FaultChoice[]
+  readonly moment: FaultContext
+  readonly extras: readonly FaultListExtra[]
+  /** Injects the fault at once, with the values used last. */
+  strike(choice: FaultChoice): void
+  /** Opens the fault's form. */
+  adjust(choice: FaultChoice): void
+}
+
+/** Lists the applicable faults. A click injects one, and the button next to it opens its form. */
+export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
+  const words = useMessages()
+  const [hovered, setHovered] = useState<FaultChoice | null>(null)
+  const move = (event: KeyboardEvent<HTMLElement>): void => {
+    const direction = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('.fault')]
+    const now = buttons.findIndex((button) => button.parentElement?.contains(document.activeElement))
+    if (direction === 0 || buttons.length === 0) return
+    event.preventDefault()
+    buttons[(now + direction + buttons.length) % buttons.length]?.focus()
+  }
+  // An extra entry at the top has no expected effect to show.
+  const first = extras.length === 0 ? choices[0] : undefined
+  const shown = hovered && choices.includes(hovered) ? hovered : first
+  if (choices.length === 0) return <p className="fault-none">{words.acting.menu.nothing}</p>
+  return (
+    <>
+      <ul className="fault-list" onKeyDown={move}>
+        {extras.map(({ icon, name, does, open }) => (
+          <li key={icon} onPointerEnter={() => setHovered(null)} onFocus={() => setHovered(null)}>
+            <button type="button" className="bare fault" aria-haspopup="dialog" onClick={open}>
+              <LazyIcon name={icon} />
+              <span className="name">{words.acting.menu.more(name)}</span>
+              <span className="does">{does}</span>
+            </button>
+          </li>
+        ))}
+        {choices.map((choice) => {
+          const { kind } = choice.fault
+          const about = words.faultWords[kind]
+          const name = about?.name ?? kind
+          return (
+            <li key={kind} onPointerEnter={() => setHovered(choice)} onFocus={() => setHovered(choice)}>
+              <button
+                type="button"
+                className="bare fault"
+                onClick={() => (needsInput(choice) ? adjust(choice) : strike(choice))}
+              >
+                <LazyIcon name={faultIcon(choice.fault)} />
+                <span className="name">
+                  {needsInput(choice) ? words.acting.menu.more(name) : describeChoice(choice, moment, words)}
+                </span>
+                <span className="does">
+                  {about?.does} <span className="expects">{about?.expect}</span>
+                </span>
+              </button>
+              <RoundButton
+                icon="tune"
+                label={words.acting.menu.adjust(name)}
+                onClick={() => adjust(choice)}
+              />
+            </li>
+          )
+        })}
+      </ul>
+      <p className="expect" aria-hidden="true">
+        {shown && <LazyIcon name="eye" />}
+        {shown ? words.faultWords[shown.fault.kind]?.expect : words.acting.menu.how}
+      </p>
+    </>
+  )
+}
+
+/** Describes the action that a click would inject. */
+function describeChoice(
+  choice: FaultChoice,
+  moment: FaultContext,
+  words: ReturnType<typeof useMessages>,
+): string {
+  const { fault } = choice
+  const fields = parseFaultDraft(fault, defaultFaultDraft(choice, moment))
+  return actionLabel(words.faultWords, { at: 0, kind: fault.kind, ...fields }, moment.pace)
+}

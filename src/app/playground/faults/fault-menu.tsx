@@ -1,0 +1,235 @@
+/** The fault dialog's pages: the faults for a target, one fault's form, and the scheduled actions. */
+import { type RefObject, useEffect, useRef, useState } from 'react'
+import type { Run } from '../../../session/session.ts'
+import type { Action } from '../../../sim/core/scenario.ts'
+import { Icon } from '../../../ui/icon.tsx'
+import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { faultIcon } from '../../../views/fault-icon.ts'
+import { messagesInFlight } from '../../../views/panel/in-flight.ts'
+import { MessageContent } from '../../../views/panel/message-content.tsx'
+import { describeScheduledAction } from '../../../views/timeline/scheduled-action.ts'
+import { usePlan, useRun } from '../../../views/use-run.ts'
+import { ActionEditor } from './action-editor.tsx'
+import {
+  appliesToStream,
+  type FaultChoice,
+  faultChoicesFor,
+  faultContextOf,
+  type InjectionTarget,
+} from './fault-choices.ts'
+import { defaultFaultDraft, injectFault } from './fault-draft.ts'
+import { FaultForm } from './fault-form.tsx'
+import { FaultList, type FaultListExtra } from './fault-list.tsx'
+import { RandomFaultsForm, randomFaultsIn, removeActions } from './random-faults.tsx'
+import { TargetPicker } from './target-picker.tsx'
+import './fault-list.css'
+import './fault-menu.css'
+
+interface Props {
+  readonly run: Run
+  /** The clicked target; null shows the target picker. */
+  readonly pointed: InjectionTarget | null
+  /** Starts drawing a partition line on the graph. */
+  cut(): void
+  close(): void
+}
+
+/** The menu's current page. */
+type Page =
+  | { readonly page: 'faults' | 'storm' | 'scheduled' }
+  | { readonly page: 'fault'; readonly choice: FaultChoice }
+  | { readonly page: 'action'; readonly action: Action }
+
+/** The fault that can be drawn as a line on the graph. */
+const DRAWABLE_FAULT = 'partition'
+
+/** The last target picked in this menu, until the page closes. */
+let lastTarget: InjectionTarget = { kind: 'cluster' }
+
+/** Lists the faults for a target and shows the selected fault's form. */
+export function FaultMenu({ run, pointed, cut, close }: Props) {
+  const { acting } = useMessages()
+  const [context] = useState(() => faultContextOf(run))
+  const [picked, setPicked] = useState(() => initialTarget(run))
+  const [shown, setShown] = useState<Page>({ page: 'faults' })
+  const target = pointed ?? picked
+  const back = (): void => setShown({ page: 'faults' })
+  const pick = (next: InjectionTarget): void => {
+    lastTarget = next
+    setPicked(next)
+  }
+  const inject = (choice: FaultChoice): void => {
+    close()
+    void injectFault(run, choice, defaultFaultDraft(choice, context))
+  }
+  const pageOf = () => {
+    switch (shown.page) {
+      case 'storm':
+        return <RandomFaultsForm run={run} back={back} close={close} />
+      case 'scheduled':
+        return <ScheduledList run={run} edit={(action) => setShown({ page: 'action', action })} back={back} />
+      case 'action':
+        return <ActionEditor run={run} action={shown.action} close={close} />
+      case 'fault': {
+        const { choice } = shown
+        return (
+          <FaultForm
+            moment={context}
+            fault={choice.fault}
+            fields={choice.fields}
+            first={defaultFaultDraft(choice, context)}
+            firstTick={null}
+            submitLabel={(what) => what}
+            help={
+              choice.fault.kind === DRAWABLE_FAULT && (
+                <button type="button" className="draw-cut" onClick={cut}>
+                  <Icon name="cut" /> {acting.cutting.open}
+                </button>
+              )
+            }
+            perform={async (draft, tick) => {
+              const done = await injectFault(run, choice, draft, tick)
+              run.dismiss()
+              if (done.ok) close()
+              return done
+            }}
+          >
+            <button type="button" className="quiet" onClick={back}>
+              <Icon name="back" /> {acting.menu.back}
+            </button>
+          </FaultForm>
+        )
+      }
+    }
+    const known = target.kind !== 'message' || target.from >= 0
+    const choices = known ? faultChoicesFor(target, context) : []
+    const scheduled = run.store.get().scenario.actions.length
+    const extras: FaultListExtra[] = [
+      {
+        icon: 'storm',
+        name: acting.storm.name,
+        does: acting.storm.brief,
+        open: () => setShown({ page: 'storm' }),
+      },
+    ]
+    if (scheduled > 0)
+      extras.push({
+        icon: 'list',
+        name: acting.menu.scheduledCount(scheduled),
+        does: acting.menu.scheduledDoes,
+        open: () => setShown({ page: 'scheduled' }),
+      })
+    return (
+      <>
+        {pointed === null && <TargetPicker run={run} moment={context} struck={target} choose={pick} />}
+        {target.kind === 'message' && known && (
+          <MessageContent run={run} from={target.from} seq={target.seq} />
+        )}
+        <FaultList
+          choices={isStream(run, target) ? choices.filter(appliesToStream) : choices}
+          moment={context}
+          extras={target.kind === 'cluster' ? extras : []}
+          strike={inject}
+          adjust={(choice) => setShown({ page: 'fault', choice })}
+        />
+      </>
+    )
+  }
+  const focus = useFirstFocus<HTMLDivElement>(shown.page)
+  return (
+    <div className="break-body" ref={focus}>
+      {pageOf()}
+    </div>
+  )
+}
+
+/** Whether the target is a message that travels by stream. */
+function isStream(run: Run, target: InjectionTarget): boolean {
+  if (target.kind !== 'message') return false
+  const { from, seq } = target
+  return messagesInFlight(run).some((one) => one.isStream && one.from === from && one.seq === seq)
+}
+
+/** Returns the initial target: the selected node, else the last target if it still exists. */
+function initialTarget(run: Run): InjectionTarget {
+  const { selected } = run.viewState.get()
+  const { scenario } = run.store.get()
+  if (selected !== null) return { kind: 'node', node: selected }
+  if (lastTarget.kind === 'node' && lastTarget.node < scenario.nodes) return lastTarget
+  if (lastTarget.kind === 'link' && Math.max(lastTarget.from, lastTarget.to) < scenario.nodes)
+    return lastTarget
+  return { kind: 'cluster' }
+}
+
+/** The elements worth focusing first. */
+const FOCUSABLE = 'input[type=radio]:checked, .fault, input, select, button'
+
+/** Focuses an element's first control when it mounts and whenever `page` changes. */
+function useFirstFocus<T extends HTMLElement>(page: string): RefObject<T | null> {
+  const ref = useRef<T>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each page has its own first control.
+  useEffect(() => {
+    // Deferred, because an opening dialog focuses its first button after this effect.
+    queueMicrotask(() => ref.current?.querySelector<HTMLElement>(FOCUSABLE)?.focus())
+  }, [page])
+  return ref
+}
+
+interface ScheduledListProps {
+  readonly run: Run
+  edit(action: Action): void
+  back(): void
+}
+
+/** Lists the scheduled actions. It is the text alternative to the timeline's lanes. */
+function ScheduledList({ run, edit, back }: ScheduledListProps) {
+  const words = useMessages()
+  const { menu, storm } = words.acting
+  const scenario = useRun(run, (state) => state.scenario)
+  const spans = usePlan(run).activeFaults
+  const randomFaults = randomFaultsIn(scenario)
+  return (
+    <>
+      {spans.length === 0 && <p className="fault-none">{menu.nothingScheduled}</p>}
+      <ul className="fault-list scheduled">
+        {spans.map((span, i) => {
+          const name = describeScheduledAction(span, scenario.params, words)
+          return (
+            // biome-ignore lint/suspicious/noArrayIndexKey: an action is identified by its index.
+            <li key={i}>
+              <button type="button" className="bare fault" onClick={() => edit(span.action)}>
+                <LazyIcon name={faultIcon(span.fault)} />
+                <span>{name}</span>
+              </button>
+              <button
+                type="button"
+                className="quiet round"
+                aria-label={menu.removeThis(name)}
+                title={menu.remove}
+                onClick={() => void removeActions(run, [span.action])}
+              >
+                <LazyIcon name="trash" />
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+      <div className="dialog-foot">
+        <button type="button" className="quiet" onClick={back}>
+          <LazyIcon name="back" /> {menu.back}
+        </button>
+        {randomFaults.length > 0 && randomFaults.length < spans.length && (
+          <button type="button" onClick={() => void removeActions(run, randomFaults)}>
+            {storm.remove(randomFaults.length)}
+          </button>
+        )}
+        {spans.length > 0 && (
+          <button type="button" onClick={() => void removeActions(run, scenario.actions)}>
+            <LazyIcon name="trash" /> {menu.removeAll(spans.length)}
+          </button>
+        )}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,73 @@
+/** The bar that confirms a partition drawn on the graph. */
+import './partition-bar.css'
+import { useLayoutEffect } from 'react'
+import { nodeName } from '../../../locales/node-name.ts'
+import type { Run } from '../../../session/session.ts'
+import { formatMembers } from '../../../sim/core/member-set.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { useRun } from '../../../views/use-run.ts'
+
+interface Props {
+  readonly run: Run
+  readonly sideA: ReadonlySet<number> | null
+  /** Discards the line. */
+  again(): void
+  close(): void
+}
+
+/** A larger side is shown as a count. */
+const MAX_NAMED = 6
+
+/** Lists the two sides of the drawn partition and asks for confirmation. */
+export function PartitionBar({ run, sideA, again, close }: Props) {
+  const words = useMessages()
+  const { cutting } = words.acting
+  const nodes = useRun(run, (state) => state.scenario.nodes)
+  // A layout effect, so that Escape works as soon as the bar is visible.
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape' || document.querySelector('dialog[open]')) return
+      event.preventDefault()
+      event.stopPropagation()
+      close()
+    }
+    window.addEventListener('keydown', onKeyDown, { capture: true })
+    return () => window.removeEventListener('keydown', onKeyDown, { capture: true })
+  }, [close])
+  const all = Array.from({ length: nodes }, (_, node) => node)
+  const sides = [all.filter((node) => sideA?.has(node)), all.filter((node) => !sideA?.has(node))] as const
+  const isDivided = sides.every((side) => side.length > 0)
+  const listed = (side: readonly number[]): string =>
+    side.length <= MAX_NAMED ? words.format.list(side.map(nodeName)) : words.nodes(side.length)
+  const partition = (): void => {
+    close()
+    void run.inject({ kind: 'partition', members: formatMembers(sides[0]) })
+  }
+  return (
+    <section className="cut-bar" aria-label={cutting.label}>
+      <p role="status">
+        {sideA === null ? (
+          cutting.draw
+        ) : isDivided ? (
+          <>
+            <b className="side a">{words.acting.form.sideA}</b> {listed(sides[0])}
+            <b className="side b">{words.acting.form.sideB}</b> {listed(sides[1])}
+          </>
+        ) : (
+          cutting.nobody
+        )}
+      </p>
+      <button type="button" className="prime" disabled={!isDivided} onClick={partition}>
+        {cutting.partition}
+      </button>
+      {sideA !== null && (
+        <button type="button" onClick={again}>
+          {cutting.again}
+        </button>
+      )}
+      <button type="button" className="quiet" onClick={close}>
+        {cutting.cancel}
+      </button>
+    </section>
+  )
+}

@@ -1,0 +1,180 @@
+/**
+ * Schedules a batch of random faults from one seed. The batch's actions are tracked until the page closes.
+ */
+import { type FormEvent, useId, useState } from 'react'
+import type { Run } from '../../../session/session.ts'
+import { randomFaults } from '../../../sim/core/random-faults.ts'
+import type { Result } from '../../../sim/core/result.ts'
+import type { Action, Scenario } from '../../../sim/core/scenario.ts'
+import { FAULTS } from '../../../sim/faults/registry.ts'
+import { Icon } from '../../../ui/icon.tsx'
+import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { runTimeBase } from '../../../views/actual-state.ts'
+import { ParameterField } from '../settings/parameter-field.tsx'
+import { parseDraftValue, SEED, validateDraftValue } from '../settings/settings-draft.ts'
+import '../../../ui/form.css'
+import './expected-effect.css'
+import './fault-form.css'
+
+interface Props {
+  readonly run: Run
+  back(): void
+  close(): void
+}
+
+/** The last options used, until the page closes. */
+let lastOptions: { readonly intensity: Intensity; readonly seed: string } = { intensity: 'breeze', seed: '1' }
+
+/** Asks for the intensity and the seed of a batch of random faults. */
+export function RandomFaultsForm({ run, back, close }: Props) {
+  const words = useMessages()
+  const { storm, menu } = words.acting
+  const id = useId()
+  const [options, setOptions] = useState(lastOptions)
+  const problem = validateDraftValue(SEED, options.seed)
+  const old = randomFaultsIn(run.store.get().scenario)
+  const start = (event: FormEvent): void => {
+    event.preventDefault()
+    if (problem) return
+    lastOptions = { ...options, seed: String(Number(options.seed) + 1) }
+    close()
+    const seed = parseDraftValue(SEED, options.seed)
+    void run.player.playAfter(scheduleRandomFaults(run, { intensity: options.intensity, seed }))
+  }
+  return (
+    <form className="fault-form" onSubmit={start} noValidate>
+      <div className="fault-body">
+        <p>{storm.does(words.time.duration(RANDOM_FAULT_ROUNDS, runTimeBase(run).roundMs))}</p>
+        <p className="expect">
+          <Icon name="eye" />
+          {storm.expect}
+        </p>
+        <div className="field choice">
+          <span id={id}>{storm.intensity}</span>
+          <div className="choices" role="radiogroup" aria-labelledby={id}>
+            {INTENSITIES.map((intensity) => (
+              <label key={intensity}>
+                <input
+                  type="radio"
+                  name={id}
+                  checked={options.intensity === intensity}
+                  onChange={() => setOptions({ ...options, intensity })}
+                />
+                <span>{storm.intensities[intensity]}</span>
+              </label>
+            ))}
+          </div>
+        </div>
+        <ParameterField
+          parameter={SEED}
+          value={options.seed}
+          problem={problem}
+          change={(seed) => setOptions({ ...options, seed: String(seed) })}
+        />
+      </div>
+      <div className="dialog-foot">
+        <button type="button" className="quiet" onClick={back}>
+          <Icon name="back" /> {menu.back}
+        </button>
+        {old.length > 0 && (
+          <button
+            type="button"
+            onClick={() => {
+              close()
+              void removeActions(run, old)
+            }}
+          >
+            <LazyIcon name="trash" /> {storm.remove(old.length)}
+          </button>
+        )}
+        <button type="submit" className="prime" disabled={problem !== null}>
+          {storm.start}
+        </button>
+      </div>
+    </form>
+  )
+}
+
+// Schedules a batch of random faults from one seed. The batch's actions are tracked until the page closes.
+
+const INTENSITIES = ['breeze', 'gale', 'hurricane'] as const
+type Intensity = (typeof INTENSITIES)[number]
+
+/** The number of faults in a batch. */
+const FAULT_COUNTS: Readonly<Record<Intensity, number>> = { breeze: 4, gale: 12, hurricane: 36 }
+const RANDOM_FAULT_ROUNDS = 40
+
+export interface RandomFaultOptions {
+  readonly intensity: Intensity
+  readonly seed: number
+}
+
+/** Operator decisions, which do not happen at random. */
+const OPERATOR_ACTIONS = ['join', 'remove']
+/** Faults on single messages are only injected by hand. */
+const RANDOM_FAULTS = FAULTS.filter(
+  ({ kind, strikes }) => strikes !== 'message' && !OPERATOR_ACTIONS.includes(kind),
+)
+
+/** Draws a batch of random faults that starts at the given round. */
+export function drawFaultBatch(
+  { intensity, seed }: RandomFaultOptions,
+  nodes: number,
+  round: number,
+  ticksPerRound: number,
+): Action[] {
+  const from = round * ticksPerRound
+  const until = from + RANDOM_FAULT_ROUNDS * ticksPerRound
+  const drawn = randomFaults({
+    faults: RANDOM_FAULTS,
+    nodes,
+    seed,
+    from,
+    until,
+    count: FAULT_COUNTS[intensity],
+  })
+  return drawn.map((action) => alignToRounds(action, until, ticksPerRound))
+}
+
+/**
+ * Aligns an action to whole rounds, which a class can count. Every fault ends with the batch, so that recovery is
+ * visible.
+ */
+function alignToRounds(action: Action, until: number, ticksPerRound: number): Action {
+  const whole = (ticks: number): number => Math.floor(ticks / ticksPerRound) * ticksPerRound
+  const at = whole(action.at)
+  const { forTicks } = action
+  if (typeof forTicks !== 'number') return { ...action, at }
+  const wanted = forTicks === 0 ? until - at : Math.max(ticksPerRound, whole(forTicks))
+  return { ...action, at, forTicks: Math.min(wanted, until - at) }
+}
+
+const randomActions = new WeakSet<Action>()
+
+/** Returns the randomly drawn actions that are still scheduled. */
+export function randomFaultsIn({ actions }: Pick<Scenario, 'actions'>): readonly Action[] {
+  return actions.filter((action) => randomActions.has(action))
+}
+
+/** Schedules random faults from the cursor on, as one undo step. */
+async function scheduleRandomFaults(run: Run, options: RandomFaultOptions): Promise<Result<Scenario>> {
+  const before = new Set(run.store.get().scenario.actions)
+  const { scenario } = run.store.get()
+  const { cursorTick } = run.player.store.get()
+  const { ticksPerRound } = run.trace
+  const actions = drawFaultBatch(
+    options,
+    scenario.nodes,
+    Math.ceil(cursorTick / ticksPerRound),
+    ticksPerRound,
+  )
+  const done = await run.revise(actions.map((next) => ({ old: null, next })))
+  if (done.ok) for (const action of done.value.actions) if (!before.has(action)) randomActions.add(action)
+  return done
+}
+
+/** Removes scheduled actions as one undo step. */
+export function removeActions(run: Run, actions: readonly Action[]): Promise<Result<Scenario>> {
+  return run.revise(actions.map((old) => ({ old, next: null })))
+}

@@ -1,0 +1,111 @@
+/** Picks a fault's target with form controls, for users without a pointer. */
+import '../../../ui/form.css'
+import './target-picker.css'
+import { useId } from 'react'
+import { kindName } from '../../../locales/label.ts'
+import { nodeName } from '../../../locales/node-name.ts'
+import type { Run } from '../../../session/session.ts'
+import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { messagesInFlight } from '../../../views/panel/in-flight.ts'
+import { useRefresh } from '../../../views/use-refresh.ts'
+import type { FaultContext, InjectionTarget } from './fault-choices.ts'
+
+interface Props {
+  readonly run: Run
+  readonly moment: FaultContext
+  readonly struck: InjectionTarget
+  choose(struck: InjectionTarget): void
+}
+
+const KINDS = ['node', 'link', 'message', 'cluster'] as const
+
+/** Picks a fault's target without a pointer. */
+export function TargetPicker({ run, moment, struck, choose }: Props) {
+  // The in-flight messages change while the run plays.
+  useRefresh(run)
+  const words = useMessages()
+  const { pick } = words.acting
+  const id = useId()
+  const { kind } = struck
+  const messages = kind === 'message' ? messagesInFlight(run) : []
+  const timeLeft = (dueTick: number): string | null => {
+    const { ticksPerRound, roundMs } = moment.pace
+    const ticks = dueTick - Math.floor(run.shownTick)
+    return ticks > 0 ? words.time.duration(ticks / ticksPerRound, roundMs) : null
+  }
+  const chooseKind = (next: InjectionTarget['kind']): void => {
+    const node = Math.min(run.viewState.get().selected ?? 0, moment.nodes - 1)
+    const [first] = messagesInFlight(run)
+    if (next === 'node') choose({ kind: 'node', node })
+    else if (next === 'link') choose({ kind: 'link', from: node, to: node === 0 ? 1 : 0 })
+    else if (next === 'cluster') choose({ kind: 'cluster' })
+    else choose(first ? messageOf(first) : { kind: 'message', from: -1, seq: -1, to: -1 })
+  }
+  const nodeSelect = (label: string, value: number, change: (node: number) => void, except = -1) => (
+    <label>
+      {label}
+      <select value={value} onChange={(event) => change(Number(event.target.value))}>
+        {moment.truths.map((truth, node) =>
+          node === except ? null : (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
+            <option key={node} value={node}>
+              {truth === 'up' ? nodeName(node) : `${nodeName(node)} · ${pick.truths[truth]}`}
+            </option>
+          ),
+        )}
+      </select>
+    </label>
+  )
+  return (
+    <div className="target-picker">
+      <div className="choices" role="radiogroup" aria-label={pick.label}>
+        {KINDS.filter((each) => each !== 'link' || moment.nodes > 1).map((each) => (
+          <label key={each}>
+            <input type="radio" name={id} checked={kind === each} onChange={() => chooseKind(each)} />
+            <span>{pick.kinds[each]}</span>
+          </label>
+        ))}
+      </div>
+      {kind === 'node' && nodeSelect(pick.node, struck.node, (node) => choose({ kind, node }))}
+      {kind === 'link' && (
+        <span className="ends">
+          {nodeSelect(pick.from, struck.from, (from) =>
+            choose({ kind, from, to: from === struck.to ? struck.from : struck.to }),
+          )}
+          {nodeSelect(pick.to, struck.to, (to) => choose({ kind, from: struck.from, to }), struck.from)}
+        </span>
+      )}
+      {kind === 'message' &&
+        (messages.length === 0 ? (
+          <p className="hint">{pick.noMessage}</p>
+        ) : (
+          <label>
+            {pick.message}
+            <select
+              value={`${struck.from} ${struck.seq}`}
+              onChange={(event) => {
+                const found = messages.find(({ from, seq }) => `${from} ${seq}` === event.target.value)
+                if (found) choose(messageOf(found))
+              }}
+            >
+              {messages.map((flight) => (
+                <option key={`${flight.from} ${flight.seq}`} value={`${flight.from} ${flight.seq}`}>
+                  {pick.messageOf(
+                    kindName(words.messageKinds, run.protocol.messageKinds[flight.kind]),
+                    flight.from,
+                    flight.to,
+                    timeLeft(dueAt(flight, run.shownTick)),
+                  )}
+                </option>
+              ))}
+            </select>
+          </label>
+        ))}
+    </div>
+  )
+}
+
+function messageOf({ from, seq, to }: { from: number; seq: number; to: number }): InjectionTarget {
+  return { kind: 'message', from, seq, to }
+}

@@ -1,0 +1,44 @@
+/** The first-visit guide, which suggests the next thing to click. */
+import './guide.css'
+import { useEffect } from 'react'
+import type { Run } from '../../../session/session.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { useRefresh } from '../../../views/use-refresh.ts'
+import { usePlayer } from '../../../views/use-run.ts'
+import { guideStepOf } from './next-step.ts'
+
+interface Props {
+  readonly run: Run
+  close(): void
+}
+
+/** Shows a new user the next step, and sets a data attribute so that CSS highlights its control. */
+export function Guide({ run, close }: Props) {
+  useRefresh(run)
+  const { guide, dismiss } = useMessages()
+  const playing = usePlayer(run, (state) => state.playing)
+  const now = guideStepOf(run)
+  const step = now?.step
+  // If the run is paused, highlight Play.
+  const waits = step === 'spread' || step === 'wait'
+  const next = waits && !playing ? 'play' : step
+  useEffect(() => {
+    const { dataset } = document.documentElement
+    dataset.next = next ?? ''
+    return () => {
+      delete dataset.next
+    }
+  }, [next])
+  const isOver = now === null
+  useEffect(() => {
+    if (isOver) close()
+  }, [isOver, close])
+  if (now === null) return null
+  return (
+    <div className="guide">
+      <p role="status">{guide[now.step](now.node)}</p>
+      {now.step !== 'step' && <RoundButton icon="close" label={dismiss} onClick={close} />}
+    </div>
+  )
+}

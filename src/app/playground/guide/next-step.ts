@@ -1,0 +1,24 @@
+import type { Run } from '../../../session/session.ts'
+import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detection.ts'
+
+/** The guide's steps, from the first click to a failure that every node has detected. */
+export type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
+
+/** Returns the current step and its node; null once the user has left the guided path. */
+export function guideStepOf(run: Run): { readonly step: GuideStep; readonly node: number } | null {
+  const { frame } = run
+  const { cursorTick, playing } = run.player.store.get()
+  const [first, ...others] = run.store.get().scenario.actions
+  const { selected } = run.viewState.get()
+  // The guide describes the timestamp protocol only, and a user who changed it needs no guide.
+  if (run.protocol.stamp !== 'timestamp') return null
+  if (first !== undefined) {
+    if (others.length > 0 || first.kind !== 'kill') return null
+    const { truth, believers, detected, node } = detectionCountsOf(frame, Number(first.node))
+    return { step: truth === 'down' && believers === 0 && detected > 0 ? 'noticed' : 'wait', node }
+  }
+  const node = selected ?? 0
+  if (cursorTick === 0 && !playing) return { step: 'step', node }
+  if (!isConverged(frame)) return { step: 'spread', node }
+  return { step: selected === null ? 'choose' : 'kill', node }
+}

@@ -1,0 +1,171 @@
+/** The selected node's panel: its state, its fault and follow buttons, and its member list. */
+import { useEffect, useRef } from 'react'
+import { lookUpLabel } from '../../../locales/label.ts'
+import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
+import type { Run } from '../../../session/session.ts'
+import { workerName } from '../../../sim/core/shards.ts'
+import type { Truth } from '../../../sim/core/truth.ts'
+import { Icon } from '../../../ui/icon.tsx'
+import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { describeNodeState } from '../../../views/actual-state.ts'
+import { elementCentre, useOpenMenu } from '../../../views/context-menu.ts'
+import { HealthLine } from '../../../views/panel/health-line.tsx'
+import { Holders } from '../../../views/panel/holders.tsx'
+import { MemberList } from '../../../views/panel/member-list.tsx'
+import { PairDetails } from '../../../views/panel/pair-details.tsx'
+import { protocolPanel } from '../../../views/panel/registry.ts'
+import { useRefresh } from '../../../views/use-refresh.ts'
+import { useViewState } from '../../../views/use-run.ts'
+import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
+import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
+import { toggleFollow } from '../lazy-commands.ts'
+import './node-panel.css'
+import '../../../views/panel/panel-head.css'
+
+interface Props {
+  readonly run: Run
+  readonly node: number
+}
+
+/** Shows a node's state, actions and member list. */
+export function NodePanel({ run, node }: Props) {
+  useRefresh(run)
+  const words = useMessages()
+  const pair = useViewState(run, (viewState) => viewState.pair)
+  const { frame } = run
+  const up = frame.up[node] === 1
+  // A node that is down has no view of the cluster and produces no stamp to follow.
+  const isLookedAt =
+    useViewState(run, (viewState) => viewState.observer === node || viewState.followed?.member === node) || up
+  const Panel = protocolPanel(run.protocol.panel)
+  const section = useRef<HTMLElement>(null)
+  // Scroll to the top for each node. The result is discarded because some browsers return a promise from
+  // `scrollTo`, which an effect must not return.
+  useEffect(() => void section.current?.closest('.panel')?.scrollTo({ top: 0 }), [])
+  return (
+    <section className="node-panel" ref={section}>
+      <div className="panel-head">
+        <h2>{nodeName(node)}</h2>
+        <p className={up ? 'truth' : 'truth down'}>{describeNodeState(run, node, words)}</p>
+        <RoundButton
+          icon="close"
+          label={words.node.close}
+          onClick={() => run.viewState.set({ selected: null })}
+        />
+      </div>
+      <p className="note figure">
+        {nodeAddress(node)} · {words.node.worker(workerName(node, frame.up.length))}
+      </p>
+      <HealthLine run={run} node={node} />
+      <NodeActions run={run} node={node} />
+      {isLookedAt && (
+        <div className="looks">
+          <FollowNext run={run} node={node} up={up} />
+          <ObserverButton run={run} node={node} />
+        </div>
+      )}
+      {pair?.observer === node && <PairDetails run={run} pair={pair} />}
+      {Panel && <Panel run={run} node={node} />}
+      {up && (
+        <>
+          <h3>{words.members.heading}</h3>
+          <MemberList run={run} observer={node} />
+        </>
+      )}
+      <Holders run={run} member={node} />
+    </section>
+  )
+}
+
+/** The most common faults get a button. The rest are in the menu. */
+const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
+  up: ['kill', 'freeze', 'offset'],
+  frozen: ['thaw', 'kill'],
+  down: ['restart'],
+}
+
+/** The fault buttons for a node. */
+function NodeActions({ run, node }: Props) {
+  const words = useMessages()
+  const point = useOpenMenu()
+  const moment = faultContextOf(run)
+  const offered = OFFERED[moment.truths[node] ?? 'down']
+  const choices = faultChoicesFor({ kind: 'node', node }, moment).filter(({ fault }) =>
+    offered.includes(fault.kind),
+  )
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+    <div className="actions" role="group" aria-label={words.node.actions(node)}>
+      {choices.map((choice) => {
+        const { kind } = choice.fault
+        const name = lookUpLabel(words.faults, kind)
+        return (
+          <button
+            key={kind}
+            type="button"
+            className={kind}
+            aria-label={words.faultOn(words.faultWords[kind]?.brief ?? name, node)}
+            title={words.faultWords[kind]?.does}
+            onClick={() => void injectFault(run, choice, defaultFaultDraft(choice, moment))}
+          >
+            {words.faultWords[kind]?.brief ?? name}
+          </button>
+        )
+      })}
+      <button
+        type="button"
+        className="quiet"
+        aria-haspopup="dialog"
+        aria-label={words.acting.menu.moreFor(node)}
+        onClick={({ currentTarget }) =>
+          point({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
+        }
+      >
+        {words.node.more} <Icon name="more" />
+      </button>
+    </div>
+  )
+}
+
+interface FollowNextProps {
+  readonly run: Run
+  readonly node: number
+  readonly up: boolean
+}
+
+/** Follows the node's next update from the moment it is created. */
+function FollowNext({ run, node, up }: FollowNextProps) {
+  const words = useMessages()
+  const followed = useViewState(run, (viewState) => viewState.followed?.member === node)
+  return (
+    <button
+      type="button"
+      className="quiet"
+      aria-pressed={followed}
+      disabled={!up && !followed}
+      onClick={() => toggleFollow(run, node)}
+    >
+      <LazyIcon name="follow" />{' '}
+      {followed ? words.followed.stop : words.followed.followNext(words.stamps[run.protocol.stamp].name)}
+    </button>
+  )
+}
+
+/** Shows the whole cluster as this node believes it to be. */
+function ObserverButton({ run, node }: Props) {
+  const words = useMessages().observer
+  const sees = useViewState(run, (viewState) => viewState.observer === node)
+  return (
+    <button
+      type="button"
+      className="quiet"
+      aria-pressed={sees}
+      title={words.seeTitle}
+      onClick={() => run.viewState.set({ observer: sees ? null : node })}
+    >
+      <Icon name="eye" /> {words.see(node)}
+    </button>
+  )
+}

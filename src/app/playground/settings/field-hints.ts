@@ -1,0 +1,154 @@
+/**
+ * The hints next to the settings fields: the value in other units, its consequences, and its name in real
+ * systems.
+ */
+
+import type { Messages } from '../../../locales/index.ts'
+import { parametersOf, ROUND_MS } from '../../../sim/core/cluster-parameters.ts'
+import { falsePositiveAfterRounds, MIN_FALSE_POSITIVE } from '../../../sim/core/false-positive.ts'
+import { type Parameter, type Params, satisfiesParameters, valueIn } from '../../../sim/core/parameter.ts'
+import { workersFor } from '../../../sim/core/shards.ts'
+import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
+import { retransmitLimit, suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
+import { SWIM_PARAMETERS, type SwimSettings } from '../../../sim/protocols/swim/settings.ts'
+import {
+  nodeCountParameter,
+  parseDraftNumber,
+  type SettingsDraft,
+  validateDraftValue,
+} from './settings-draft.ts'
+
+/** DefaultLANConfig in memberlist's config.go. */
+const MEMBERLIST_PROBE_TIMEOUT_MS = 500
+
+/** Returns a field's hint: a duration in seconds and rounds, or what follows from the value. */
+export function fieldHint(
+  parameter: Parameter,
+  draft: SettingsDraft,
+  values: Params,
+  mostNodes: number,
+  words: Messages,
+): string | undefined {
+  const value = values[parameter.name]
+  const swimHint = SWIM_HINTS[parameter.name]
+  const nodes = parseDraftNumber(draft.nodes)
+  if (swimHint && nodes > 0 && satisfiesParameters(values, parametersOf({ parameters: SWIM_PARAMETERS })))
+    return swimHint(nodes, values, words)
+  const roundMs = valueIn(values, ROUND_MS)
+  if (parameter.kind !== 'number' || typeof value !== 'number' || !(value > 0)) return undefined
+  if (parameter.unit !== 'ms') return undefined
+  // Below a second, the field's own value in ms is clear enough.
+  const time = value < 1000 ? [] : [words.format.duration(value)]
+  if (parameter.name === 'roundMs') return time[0]
+  const spans = [...time, words.settings.rounds(value / roundMs)].join(' · ')
+  const mistake =
+    parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, mostNodes, words) : undefined
+  return mistake === undefined ? spans : `${spans}\n${mistake}`
+}
+
+/** Describes how many workers the nodes would run in. */
+export function workerCountHint(
+  { nodes }: SettingsDraft,
+  mostNodes: number,
+  { settings }: Messages,
+): string | undefined {
+  if (validateDraftValue(nodeCountParameter(mostNodes), nodes) !== null) return undefined
+  const workers = workersFor(Number(nodes))
+  return settings.workers(workers, Number(nodes) / workers)
+}
+
+/** Notes the real system's default where ours differs. The timing assumptions in sim/protocols/swim explain why. */
+export function realDefaultNote(
+  { name }: Parameter,
+  { protocol, own }: SettingsDraft,
+  { settings, format }: Messages,
+): string | undefined {
+  const isDefault = own.roundMs === undefined && own.probeTimeoutMs === undefined
+  const isReal = protocol === 'swim' && own.dialect !== undefined && own.dialect !== 'paper'
+  if (name !== 'probeTimeoutMs' || !isDefault || !isReal) return undefined
+  return settings.realTimeout(format.duration(MEMBERLIST_PROBE_TIMEOUT_MS))
+}
+
+/** The effect of SWIM's multipliers at a given cluster size. */
+const SWIM_HINTS: Readonly<Record<string, (nodes: number, values: SwimSettings, words: Messages) => string>> =
+  {
+    suspicionMult(nodes, values, { settings, format }) {
+      const { minMs, maxMs, confirmations } = suspicionBounds(nodes, values)
+      const { suspicionMult, roundMs } = values
+      const factor = Math.round((100 * minMs) / (suspicionMult * roundMs)) / 100
+      const product = [format.number(suspicionMult), format.number(factor), format.duration(roundMs)].join(
+        ' × ',
+      )
+      const most = confirmations > 0 && maxMs > minMs ? format.roughly(maxMs) : null
+      return settings.suspected(nodes, product, format.roughly(minMs), most)
+    },
+    retransmitMult: (nodes, values, { settings }) =>
+      settings.retransmitted(nodes, retransmitLimit(values.retransmitMult, nodes, values)),
+  }
+
+/** Describes the probability of a false positive, if the protocol has a formula for it. */
+function falsePositiveHint(
+  draft: SettingsDraft,
+  values: Params,
+  mostNodes: number,
+  { mistake }: Messages,
+): string | undefined {
+  const protocol = DECLARATIONS.find(({ name }) => name === draft.protocol)
+  if (!protocol?.mistake || !satisfiesParameters(values, parametersOf(protocol))) return undefined
+  if (validateDraftValue(nodeCountParameter(mostNodes), draft.nodes) !== null) return undefined
+  const gossiping = protocol.mistake(values)
+  if (gossiping === null) return undefined
+  const probability = falsePositiveAfterRounds(
+    parseDraftNumber(draft.nodes),
+    gossiping.fanout,
+    gossiping.rounds,
+  )
+  // The bound sums over all members, so it can reach 1, where it says nothing.
+  if (probability >= 1) return mistake.unbounded
+  return probability < MIN_FALSE_POSITIVE ? mistake.below(MIN_FALSE_POSITIVE) : mistake.atMost(probability)
+}
+
+type Names = Readonly<Record<string, string>>
+
+/** Consul's and Serf's name where they have one, else memberlist's. */
+const MEMBERLIST: Names = {
+  roundMs: 'probe_interval',
+  probeTimeoutMs: 'probe_timeout',
+  indirectChecks: 'IndirectChecks',
+  suspicionMult: 'suspicion_mult',
+  suspicionMaxMult: 'SuspicionMaxTimeoutMult',
+  awarenessMax: 'AwarenessMaxMultiplier',
+  retransmitMult: 'retransmit_mult',
+  gossipIntervalMs: 'gossip_interval',
+  gossipNodes: 'gossip_nodes',
+  gossipToDeadMs: 'GossipToTheDeadTime',
+  pushPullMs: 'PushPullInterval',
+  deadReclaimMs: 'DeadNodeReclaimTime',
+  reconnectMs: 'reconnect_interval',
+  reconnectTimeoutMs: 'reconnect_timeout',
+}
+
+/** By variant of φ. */
+const PHI: Readonly<Record<string, Names>> = {
+  pekko: {
+    roundMs: 'heartbeat-interval',
+    threshold: 'threshold',
+    window: 'max-sample-size',
+    minSdMs: 'min-std-deviation',
+    pauseMs: 'acceptable-heartbeat-pause',
+    estimateMs: 'heartbeat-interval',
+  },
+  cassandra: { threshold: 'phi_convict_threshold' },
+  chitchat: {
+    threshold: 'phi_threshold',
+    window: 'sampling_window_size',
+    maxIntervalMs: 'max_interval',
+    estimateMs: 'initial_interval',
+  },
+}
+
+/** Returns a parameter's name in the system being modelled, if it has one. */
+export function realName(protocol: string, parameter: string, values: Params): string | undefined {
+  if (protocol === 'swim' && values.dialect !== 'paper') return MEMBERLIST[parameter]
+  return protocol === 'phi' ? PHI[String(values.form)]?.[parameter] : undefined
+}

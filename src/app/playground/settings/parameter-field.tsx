@@ -1,0 +1,150 @@
+/** The inputs for a parameter, generated from its declaration. Durations in ticks are typed in rounds. */
+import { type ComponentProps, useId, useState } from 'react'
+import { choiceLabel, lookUpLabel, parameterLabel } from '../../../locales/label.ts'
+import type { ParameterText } from '../../../locales/types.ts'
+import type { TimeBase } from '../../../sim/core/clock.ts'
+import type { NumberParameter, Parameter } from '../../../sim/core/parameter.ts'
+import type { InputError } from '../../../sim/core/result.ts'
+import { Explained } from '../../../ui/explained.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { formatRounds, parseRounds } from '../../../views/rounds-input.ts'
+import { type DraftValue, parseDraftNumber } from './settings-draft.ts'
+import '../../../ui/form.css'
+
+interface Props {
+  readonly parameter: Parameter
+  /** Labels and hints by parameter name. Defaults to those of the scenario's parameters. */
+  readonly named?: Readonly<Record<string, ParameterText>>
+  readonly value: DraftValue
+  /** The parameter's name in the real system. */
+  readonly real?: string | undefined
+  /** Replaces the declared unit. */
+  readonly unit?: string | undefined
+  /** Whether the number may have decimals. */
+  readonly fractional?: boolean
+  /** The same value in other units, such as rounds. */
+  readonly aside?: string
+  /** A note on this value, shown after the hint. */
+  readonly note?: string | undefined
+  readonly problem: InputError | null
+  change(value: DraftValue): void
+}
+
+/** The input for one parameter, generated from its declaration. */
+export function ParameterField(props: Props) {
+  const { parameter, named, real, value, unit, fractional, aside, note, problem, change } = props
+  const words = useMessages()
+  const names = named ?? words.parameters
+  const id = useId()
+  const label = (
+    <>
+      {parameterLabel(names, parameter.name)} {real && <code>{real}</code>}
+    </>
+  )
+  const hint = names[parameter.name]?.hint
+  const described = { 'aria-describedby': `${id}-hint`, 'aria-invalid': problem !== null }
+  return (
+    <div className={`field ${parameter.kind}`}>
+      {parameter.kind === 'number' && (
+        <>
+          <label htmlFor={id}>{label}</label>
+          <span className="entry">
+            <input
+              id={id}
+              type="number"
+              inputMode={fractional ? 'decimal' : 'numeric'}
+              step={fractional ? 'any' : undefined}
+              min={parameter.minimum}
+              max={parameter.maximum}
+              value={String(value)}
+              onChange={(event) => change(event.target.value)}
+              {...described}
+            />
+            <span>{unit ?? lookUpLabel(words.units, parameter.unit)}</span>
+            <small>{aside}</small>
+          </span>
+        </>
+      )}
+      {parameter.kind === 'choice' && (
+        <>
+          <span id={id}>{label}</span>
+          <div className="choices" role="radiogroup" aria-labelledby={id} {...described}>
+            {parameter.choices.map((choice) => (
+              <label key={choice}>
+                <input
+                  type="radio"
+                  name={id}
+                  value={choice}
+                  checked={value === choice}
+                  onChange={() => change(choice)}
+                />
+                <span>{choiceLabel(words.choices, parameter.name, choice)}</span>
+              </label>
+            ))}
+          </div>
+        </>
+      )}
+      {parameter.kind === 'switch' && (
+        <label className="toggle">
+          <input
+            type="checkbox"
+            checked={value === true}
+            onChange={(event) => change(event.target.checked)}
+            {...described}
+          />
+          {label}
+        </label>
+      )}
+      <p className={problem ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
+        {problem ? words.problems[problem.code](problem.values) : hint && <Explained>{hint}</Explained>}{' '}
+        {!problem && note}
+      </p>
+    </div>
+  )
+}
+
+interface RoundsFieldProps
+  extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'fractional'> {
+  readonly parameter: NumberParameter
+  readonly pace: TimeBase
+}
+
+/** A duration that is typed in rounds, with seconds beside it. `value`, `problem` and `change` are in ticks. */
+export function RoundsField({ parameter, pace, value, problem, change, ...rest }: RoundsFieldProps) {
+  const { format, time } = useMessages()
+  const { ticksPerRound, roundMs } = pace
+  const ticks = parseDraftNumber(value)
+  const [typed, setTyped] = useState<string | null>(null)
+  // Keep what was typed ("0.", "0.25") for as long as it stands for the value.
+  const isCurrent = typed !== null && Object.is(parseRounds(typed, ticksPerRound), ticks)
+  return (
+    <ParameterField
+      {...rest}
+      parameter={{
+        ...parameter,
+        minimum: parameter.minimum / ticksPerRound,
+        maximum: parameter.maximum / ticksPerRound,
+      }}
+      fractional
+      unit={time.rounds}
+      value={isCurrent ? typed : formatRounds(ticks, ticksPerRound)}
+      aside={ticks > 0 ? format.exactSeconds((ticks * roundMs) / ticksPerRound) : undefined}
+      problem={problem && errorInRounds(problem, ticksPerRound)}
+      change={(text) => {
+        const next = parseRounds(String(text), ticksPerRound)
+        setTyped(String(text))
+        change(Number.isNaN(next) ? '' : String(next))
+      }}
+    />
+  )
+}
+
+/** Restates a range error about ticks in rounds. */
+export function errorInRounds(problem: InputError, ticksPerRound: number): InputError {
+  if (problem.code !== 'out-of-range') return problem
+  const entries = Object.entries(problem.values).map(([key, value]) => [
+    key,
+    typeof value === 'number' ? value / ticksPerRound : value,
+  ])
+  return { ...problem, values: Object.fromEntries(entries) }
+}

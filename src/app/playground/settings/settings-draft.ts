@@ -1,0 +1,167 @@
+/** The settings form's state before it becomes a scenario. Numbers are kept as typed. */
+
+import type { TimeBase } from '../../../sim/core/clock.ts'
+import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../../sim/core/cluster-parameters.ts'
+import { type Code, CUSTOM_PROTOCOL, customDeclarationOf } from '../../../sim/core/custom-protocol.ts'
+import {
+  defaultOf,
+  type NumberParameter,
+  number,
+  type Parameter,
+  type ParameterValue,
+  type Params,
+  readValue,
+  satisfiesParameters,
+  valueIn,
+} from '../../../sim/core/parameter.ts'
+import type { Declaration } from '../../../sim/core/protocol.ts'
+import type { InputError } from '../../../sim/core/result.ts'
+import {
+  type Action,
+  DEFAULT_NODES,
+  DEFAULT_SEED,
+  readAction,
+  type Scenario,
+} from '../../../sim/core/scenario.ts'
+import { rescaleAction } from '../../../sim/core/scenario-variation.ts'
+import { LOSS, steadyLoss, withLoss } from '../../../sim/core/steady-loss.ts'
+import { FAULTS } from '../../../sim/faults/registry.ts'
+import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
+
+export type DraftValue = string | boolean
+
+export interface SettingsDraft {
+  readonly protocol: string
+  /** The nodes' script, if any. */
+  readonly code?: Code | undefined
+  readonly nodes: string
+  readonly seed: string
+  /** Constant message loss, in percent. */
+  readonly loss: string
+  /** The values that differ from the defaults. The rest keep following the values they are derived from. */
+  readonly own: Readonly<Record<string, DraftValue>>
+}
+
+export const SEED = number('seed', { unit: 'count', default: DEFAULT_SEED, minimum: 0, maximum: 4294967295 })
+
+/** Declares the node count parameter with the given maximum. */
+export function nodeCountParameter(maximum: number): NumberParameter {
+  return number('nodes', { unit: 'count', default: DEFAULT_NODES, minimum: 1, maximum })
+}
+
+/** Returns the declaration of a draft's protocol. */
+function declaredIn({ protocol, code }: Pick<SettingsDraft, 'protocol' | 'code'>): Declaration | undefined {
+  if (protocol === CUSTOM_PROTOCOL) return code?.declares && customDeclarationOf(code.declares)
+  return DECLARATIONS.find(({ name }) => name === protocol)
+}
+
+/** Returns the parameters of a draft's protocol. */
+export function draftParameters(draft: Pick<SettingsDraft, 'protocol' | 'code'>): readonly Parameter[] {
+  const found = declaredIn(draft)
+  return found ? parametersOf(found) : []
+}
+
+/** Converts a scenario to a draft. */
+export function settingsDraftOf(scenario: Scenario): SettingsDraft {
+  const { protocol, nodes, seed, params, code } = scenario
+  const own: Record<string, DraftValue> = {}
+  for (const parameter of draftParameters(scenario)) {
+    const value = params[parameter.name]
+    if (value === undefined || value === defaultOf(parameter, params)) continue
+    own[parameter.name] = typeof value === 'number' ? String(value) : value
+  }
+  const loss = String(steadyLoss(scenario))
+  return { protocol, code, nodes: String(nodes), seed: String(seed), loss, own }
+}
+
+/** Converts parameter values to their typed form. */
+export function toDraftValues(params: Params): SettingsDraft['own'] {
+  return Object.fromEntries(
+    Object.entries(params).map(([name, value]) => [name, typeof value === 'number' ? String(value) : value]),
+  )
+}
+
+/** Returns the effective values: the typed ones, and defaults for the rest. */
+export function draftParams(draft: SettingsDraft): Params {
+  const values: Record<string, ParameterValue> = {}
+  for (const parameter of draftParameters(draft)) {
+    const typed = draft.own[parameter.name]
+    values[parameter.name] =
+      typed === undefined ? defaultOf(parameter, values) : parseDraftValue(parameter, typed)
+  }
+  return values
+}
+
+/** The time base of these values. A field that is invalid, as it is while being retyped, counts as its default. */
+export function timeBaseIn(values: Params): TimeBase {
+  const valid = (parameter: NumberParameter): number =>
+    readValue(parameter, values[parameter.name]).ok
+      ? valueIn(values, parameter)
+      : defaultOf(parameter, values)
+  return { roundMs: valid(ROUND_MS), ticksPerRound: valid(TICKS_PER_ROUND) }
+}
+
+/** Parses a typed value. */
+export function parseDraftValue(parameter: NumberParameter, typed: DraftValue): number
+export function parseDraftValue(parameter: Parameter, typed: DraftValue): ParameterValue
+export function parseDraftValue(parameter: Parameter, typed: DraftValue): ParameterValue {
+  return parameter.kind === 'number' ? parseDraftNumber(typed) : typed
+}
+
+/** Parses a typed number; NaN if it is not one. */
+export function parseDraftNumber(typed: DraftValue): number {
+  return String(typed).trim() === '' ? Number.NaN : Number(typed)
+}
+
+/** Validates one value on its own. */
+export function validateDraftValue(parameter: Parameter, typed: DraftValue): InputError | null {
+  const read = readValue(parameter, parseDraftValue(parameter, typed))
+  return read.ok ? null : read.problem
+}
+
+/** Returns the protocol's timing assumption that these values break, or null. */
+export function brokenTimingAssumption(draft: SettingsDraft, values: Params): InputError | null {
+  const found = declaredIn(draft)
+  return found?.premise && satisfiesParameters(values, parametersOf(found)) ? found.premise(values) : null
+}
+
+/** A run's actions, split by whether they survive new settings. */
+export interface AdaptedActions {
+  readonly retained: readonly Action[]
+  /** Actions that no longer apply: their node is gone, or they target a message of the old run. */
+  readonly dropped: readonly Action[]
+}
+
+/** Adapts a run's actions to a draft. Each stays in its round, even if the ticks per round change. */
+export function adaptActions(draft: SettingsDraft, { actions, params }: Scenario): AdaptedActions {
+  const nodes = parseDraftNumber(draft.nodes)
+  const scale = valueIn(draftParams(draft), TICKS_PER_ROUND) / params.ticksPerRound
+  const retained: Action[] = []
+  const dropped: Action[] = []
+  for (const action of actions) {
+    const fault = FAULTS.find(({ kind }) => kind === action.kind)
+    const moved = fault && fault.strikes !== 'message' ? rescaleAction(action, fault, scale) : null
+    const read = moved && readAction(moved, { faults: FAULTS, nodes })
+    if (read?.ok) retained.push(read.value)
+    else dropped.push(action)
+  }
+  return { retained, dropped }
+}
+
+/** Builds the scenario to load, keeping the scheduled actions that still apply. */
+export function draftToScenario(draft: SettingsDraft, scenario: Scenario): unknown {
+  const params: Record<string, unknown> = {}
+  for (const parameter of draftParameters(draft)) {
+    const typed = draft.own[parameter.name]
+    if (typed !== undefined) params[parameter.name] = parseDraftValue(parameter, typed)
+  }
+  return {
+    version: 1,
+    protocol: draft.protocol,
+    nodes: parseDraftNumber(draft.nodes),
+    seed: parseDraftValue(SEED, draft.seed),
+    params,
+    actions: withLoss(adaptActions(draft, scenario).retained, parseDraftValue(LOSS, draft.loss)),
+    ...(draft.code && { code: draft.code }),
+  }
+}

@@ -1,0 +1,211 @@
+/** The settings form's fields: cluster, protocol and network. */
+
+import { lookUpLabel, protocolName } from '../../../locales/label.ts'
+import type { ProtocolText } from '../../../locales/types.ts'
+import {
+  CLUSTER_PARAMETERS,
+  LATENCY_MAX_TICKS,
+  LATENCY_MIN_TICKS,
+} from '../../../sim/core/cluster-parameters.ts'
+import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
+import { type Parameter, type Params, valueIn } from '../../../sim/core/parameter.ts'
+import { LOSS } from '../../../sim/core/steady-loss.ts'
+import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
+import { Explained } from '../../../ui/explained.tsx'
+import { Icon } from '../../../ui/icon.tsx'
+import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { savedOrBlankScript } from '../../../views/code/editor/custom-script.ts'
+import { isTickDuration } from '../../../views/rounds-input.ts'
+import { fieldHint, realDefaultNote, realName, workerCountHint } from './field-hints.ts'
+import { ParameterField, RoundsField } from './parameter-field.tsx'
+import {
+  brokenTimingAssumption,
+  type DraftValue,
+  draftParameters,
+  draftParams,
+  nodeCountParameter,
+  SEED,
+  type SettingsDraft,
+  timeBaseIn,
+  toDraftValues,
+  validateDraftValue,
+} from './settings-draft.ts'
+import './settings-form.css'
+
+interface Props {
+  readonly draft: SettingsDraft
+  readonly maximumNodes: number
+  change(part: Partial<SettingsDraft>): void
+}
+
+/** The network parameters that are always shown. */
+const NETWORK: readonly string[] = [LATENCY_MIN_TICKS.name, LATENCY_MAX_TICKS.name]
+const SHARED = new Set<string>(CLUSTER_PARAMETERS.map(({ name }) => name))
+
+/** The draft's fields. Advanced network and clock settings are collapsed. */
+export function SettingsFields({ draft, maximumNodes, change }: Props) {
+  const words = useMessages()
+  const values = draftParams(draft)
+  const nodes = nodeCountParameter(maximumNodes)
+  const fieldOf = (parameter: Parameter) => {
+    const value = draft.own[parameter.name] ?? valueIn(values, parameter)
+    const typed = typeof value === 'number' ? String(value) : value
+    const field = {
+      real: realName(draft.protocol, parameter.name, values),
+      value: typed,
+      note: realDefaultNote(parameter, draft, words),
+      problem: validateDraftValue(parameter, typed),
+      change: (next: DraftValue) => change({ own: { ...draft.own, [parameter.name]: next } }),
+    }
+    if (isTickDuration(parameter))
+      return <RoundsField key={parameter.name} parameter={parameter} pace={timeBaseIn(values)} {...field} />
+    const aside = fieldHint(parameter, draft, values, maximumNodes, words)
+    return <ParameterField key={parameter.name} parameter={parameter} aside={aside} {...field} />
+  }
+  const declared = draftParameters(draft).filter(({ applies }) => applies?.(values) ?? true)
+  const broken = brokenTimingAssumption(draft, values)
+  return (
+    <div className="settings-body">
+      <p className="note">{words.settings.lead}</p>
+      <fieldset>
+        <legend>{words.settings.cluster}</legend>
+        <ParameterField
+          parameter={nodes}
+          value={draft.nodes}
+          aside={workerCountHint(draft, maximumNodes, words)}
+          problem={validateDraftValue(nodes, draft.nodes)}
+          change={(typed) => change({ nodes: String(typed) })}
+        />
+        <SeedField seed={draft.seed} change={(seed) => change({ seed })} />
+      </fieldset>
+      <fieldset>
+        <legend>{words.settings.protocol}</legend>
+        <ProtocolChoice
+          protocol={draft.protocol}
+          choose={(protocol) =>
+            change({
+              protocol,
+              own: {},
+              code: protocol === CUSTOM_PROTOCOL ? savedOrBlankScript() : undefined,
+            })
+          }
+          preset={(params) => change({ own: toDraftValues(params) })}
+        />
+        {declared.filter((parameter) => !isLatency(parameter) && !isAdvanced(parameter)).map(fieldOf)}
+      </fieldset>
+      <fieldset>
+        <legend>{words.settings.messages}</legend>
+        {declared.filter(isLatency).map(fieldOf)}
+        <ParameterField
+          parameter={LOSS}
+          value={draft.loss}
+          problem={validateDraftValue(LOSS, draft.loss)}
+          change={(loss) => change({ loss: String(loss) })}
+        />
+        {broken && (
+          <p className="warning" role="status">
+            <Icon name="warning" /> {words.problems[broken.code](broken.values)}
+          </p>
+        )}
+      </fieldset>
+      <details>
+        <summary>{words.settings.network}</summary>
+        <fieldset aria-label={words.settings.network}>{declared.filter(isAdvanced).map(fieldOf)}</fieldset>
+      </details>
+    </div>
+  )
+}
+
+function isLatency({ name }: Parameter): boolean {
+  return NETWORK.includes(name)
+}
+
+function isAdvanced(parameter: Parameter): boolean {
+  return !isLatency(parameter) && (parameter.rare === true || SHARED.has(parameter.name))
+}
+
+interface SeedFieldProps {
+  readonly seed: string
+  change(seed: string): void
+}
+
+const SEEDS = 100_000
+
+/** The seed input, with a button that picks a random seed. */
+function SeedField({ seed, change }: SeedFieldProps) {
+  const { settings } = useMessages()
+  return (
+    <div className="with-button">
+      <ParameterField
+        parameter={SEED}
+        value={seed}
+        problem={validateDraftValue(SEED, seed)}
+        change={(typed) => change(String(typed))}
+      />
+      <button
+        type="button"
+        className="round"
+        aria-label={settings.anotherSeed}
+        title={settings.anotherSeed}
+        onClick={() => change(String(Math.floor(Math.random() * SEEDS)))}
+      >
+        <LazyIcon name="dice" />
+      </button>
+    </div>
+  )
+}
+
+interface ProtocolChoiceProps {
+  readonly protocol: string
+  choose(protocol: string): void
+  /** Applies a preset's parameters. */
+  preset(params: Params): void
+}
+
+/** Selects a protocol and shows its description and presets. */
+function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
+  const words = useMessages()
+  const about: ProtocolText | undefined = words.protocols[protocol]
+  const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
+  return (
+    <div className="protocol-choice">
+      <select
+        aria-label={words.settings.protocol}
+        value={protocol}
+        onChange={(event) => choose(event.target.value)}
+      >
+        {DECLARATIONS.map(({ name }) => (
+          <option key={name} value={name}>
+            {protocolName(words.protocolNames, name)}
+          </option>
+        ))}
+        <option value={CUSTOM_PROTOCOL}>{protocolName(words.protocolNames, CUSTOM_PROTOCOL)}</option>
+      </select>
+      {about && (
+        <dl>
+          <dd className="sentence">
+            <Explained>{about.sentence}</Explained>
+          </dd>
+          <dt>{words.settings.watch}</dt>
+          <dd>
+            <Explained>{about.watch}</Explained>
+          </dd>
+          <dt>{words.settings.source}</dt>
+          <dd>{about.source}</dd>
+        </dl>
+      )}
+      {presets.length > 0 && (
+        // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+        <div className="presets" role="group" aria-label={words.settings.presets}>
+          <span className="hint">{words.settings.presets}</span>
+          {presets.map(({ name, params }) => (
+            <button key={name} type="button" className="small" onClick={() => preset(params)}>
+              {lookUpLabel(about?.presets ?? {}, name)}
+            </button>
+          ))}
+        </div>
+      )}
+    </div>
+  )
+}

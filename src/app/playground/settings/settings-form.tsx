@@ -1,0 +1,121 @@
+/** The settings dialog, which edits a draft of the scenario and then applies or compares it. */
+import { type FormEvent, useState } from 'react'
+import { actionLabel } from '../../../locales/label.ts'
+import { sameScenario } from '../../../session/equality.ts'
+import type { Run } from '../../../session/session.ts'
+import type { InputError } from '../../../sim/core/result.ts'
+import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
+import { Icon } from '../../../ui/icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { compareWithScenario } from '../../../views/compare/commands.ts'
+import { useRun } from '../../../views/use-run.ts'
+import { adaptActions, draftToScenario, type SettingsDraft, settingsDraftOf } from './settings-draft.ts'
+import { SettingsFields } from './settings-fields.tsx'
+import './settings-form.css'
+
+interface Props {
+  readonly run: Run
+  close(): void
+}
+
+/** Further actions are shown as a count. */
+const MAX_NAMED = 6
+
+/** The settings form: its fields, the actions that would be dropped, and its buttons. */
+export function SettingsForm({ run, close }: Props) {
+  const words = useMessages()
+  const { draft, scenario, isOther, refused, isStarting, change, apply, compare } = useSettingsDraft(
+    run,
+    close,
+  )
+  const { dropped } = adaptActions(draft, scenario)
+  const submit = (event: FormEvent): void => {
+    event.preventDefault()
+    void apply()
+  }
+  return (
+    <form className="settings" onSubmit={submit} noValidate>
+      <SettingsFields draft={draft} maximumNodes={run.registry.maximumNodes} change={change} />
+      {dropped.length > 0 && (
+        <p className="warning" role="status">
+          <Icon name="warning" />{' '}
+          {words.settings.goes(
+            dropped
+              .slice(0, MAX_NAMED)
+              .map((action) => actionLabel(words.faultWords, action, scenario.params)),
+            Math.max(0, dropped.length - MAX_NAMED),
+          )}
+        </p>
+      )}
+      {refused && (
+        <p className="refused" role="alert">
+          <Icon name="warning" /> {words.problems[refused.code](refused.values)}
+        </p>
+      )}
+      <div className="dialog-foot">
+        <button type="button" onClick={close}>
+          {words.settings.cancel}
+        </button>
+        {isOther && (
+          <button type="button" onClick={() => void compare()}>
+            {words.compare.withThis}
+          </button>
+        )}
+        <button type="submit" className="prime" aria-busy={isStarting}>
+          {isStarting ? words.settings.starting : words.settings.apply}
+        </button>
+      </div>
+    </form>
+  )
+}
+
+export interface SettingsFormState {
+  readonly draft: SettingsDraft
+  /** The scenario on the page. */
+  readonly scenario: Scenario
+  /** Whether the draft is valid and differs from the page's scenario. */
+  readonly isOther: boolean
+  /** Why the draft failed to load; reset to null by the next change. */
+  readonly refused: InputError | null
+  readonly isStarting: boolean
+  change(part: Partial<SettingsDraft>): void
+  /** Replaces the page's scenario with the draft, if it is valid. */
+  apply(): Promise<void>
+  /** Opens the draft as the comparison run. */
+  compare(): Promise<void>
+}
+
+/** Holds the form's draft, starting from the page's scenario. Calls `close` once the draft is applied. */
+function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
+  const scenario = useRun(run, (state) => state.scenario)
+  const [draft, setDraft] = useState(() => settingsDraftOf(scenario))
+  const [refused, setRefused] = useState<InputError | null>(null)
+  const [isStarting, setStarting] = useState(false)
+  const wanted = readScenario(draftToScenario(draft, scenario), run.registry)
+  return {
+    draft,
+    scenario,
+    refused,
+    isStarting,
+    isOther: wanted.ok && !sameScenario(wanted.value, scenario),
+    change(part) {
+      setRefused(null)
+      setDraft({ ...draft, ...part })
+    },
+    async apply() {
+      if (isStarting) return
+      setStarting(true)
+      const result = await run.load(draftToScenario(draft, scenario))
+      if (result.ok) return close()
+      setStarting(false)
+      // Show the error in the form, next to the fields, instead of behind the dialog.
+      run.dismiss()
+      setRefused(result.problem)
+    },
+    async compare() {
+      if (!wanted.ok) return
+      await compareWithScenario(run, wanted.value)
+      close()
+    },
+  }
+}

@@ -1,0 +1,92 @@
+/** Exports the current view as a standalone picture, with the round, the caption and the legend below it. */
+
+import type { Messages } from '../../../locales/index.ts'
+import type { Run } from '../../../session/session.ts'
+import { clockAt, roundOf } from '../../../sim/core/clock.ts'
+import { paintScene } from '../../../ui/draw/canvas.ts'
+import { createPen, textWidth, wrapText } from '../../../ui/draw/pen.ts'
+import type { PaintedScene, PictureSource } from '../../../ui/draw/picture-source.ts'
+import type { Scene, Shape } from '../../../ui/draw/shape.ts'
+import { sceneSvg } from '../../../ui/draw/svg.ts'
+import { pixelRatio } from '../../../ui/draw/use-canvas-host.ts'
+import { runTimeBase } from '../../../views/actual-state.ts'
+import { legendItems } from '../../../views/legend/items.ts'
+import { SYMBOL_SIZE } from '../../../views/legend/symbols.ts'
+
+const MARGIN = 12
+const LINE_HEIGHT = 22
+const TEXT_SIZE = 13
+
+interface Footer {
+  readonly height: number
+  readonly shapes: Scene
+}
+
+function footerOf(run: Run, words: Messages, { size, palette, caption }: PaintedScene): Footer {
+  const { tick } = run.frame
+  const pace = runTimeBase(run)
+  const shapes: Shape[] = []
+  const scale = palette.textScale
+  const width = size.width / scale - 2 * MARGIN
+  const origin = { x: MARGIN * scale, y: size.height }
+  const pen = createPen(shapes, origin, scale)
+  let y = LINE_HEIGHT / 2 + MARGIN / 2
+  const position = `${words.transport.round(roundOf(tick, pace))} · ${words.transport.time(clockAt(tick, pace))}`
+  for (const line of wrapText(caption ? `${position} — ${caption}` : position, TEXT_SIZE + 1, width)) {
+    pen.text(line, 0, y, { size: TEXT_SIZE + 1 })
+    y += LINE_HEIGHT
+  }
+  let x = 0
+  for (const { sign, text } of legendItems(run, words)) {
+    const itemWidth = SYMBOL_SIZE + 4 + textWidth(text, TEXT_SIZE)
+    if (x > 0 && x + itemWidth > width) [x, y] = [0, y + LINE_HEIGHT]
+    shapes.push(...sign({ x: origin.x + (x + SYMBOL_SIZE / 2) * scale, y: origin.y + y * scale }, scale))
+    pen.text(text, x + SYMBOL_SIZE + 4, y, { size: TEXT_SIZE, ink: 'soft' })
+    x += itemWidth + MARGIN
+  }
+  const height = (y + LINE_HEIGHT) * scale
+  // Cover whatever a zoomed view draws below its lower edge.
+  const paper = {
+    x: 0,
+    y: size.height,
+    width: size.width,
+    height,
+    fill: 'paper',
+    opacity: 1,
+    ink: null,
+    line: 0,
+  } as const
+  return { height, shapes: [{ shape: 'rect', ...paper }, ...shapes] }
+}
+
+export function pictureSvg(run: Run, words: Messages, painted: PaintedScene): string {
+  const { height, shapes } = footerOf(run, words, painted)
+  const { scene, palette, size } = painted
+  return sceneSvg([...scene, ...shapes], palette, { width: size.width, height: size.height + height })
+}
+
+/** Paints the picture on a canvas, which is resized to fit unless `keepsSize` is set, as video frames require. */
+export function paintPicture(
+  canvas: HTMLCanvasElement,
+  run: Run,
+  words: Messages,
+  source: PictureSource,
+  keepsSize = false,
+): void {
+  const painted = source.painted()
+  if (painted === null) return
+  const { scene, palette, size } = painted
+  const footer = footerOf(run, words, painted)
+  if (!keepsSize) {
+    canvas.width = Math.round(size.width * pixelRatio())
+    canvas.height = Math.round((size.height + footer.height) * pixelRatio())
+  }
+  const scale = Math.min(canvas.width / size.width, canvas.height / (size.height + footer.height))
+  const context = canvas.getContext('2d') as CanvasRenderingContext2D
+  context.resetTransform()
+  context.fillStyle = palette.paper
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  if (source.canvas) context.drawImage(source.canvas, 0, 0, size.width * scale, size.height * scale)
+  else paintScene(context, scene, palette, scale)
+  paintScene(context, footer.shapes, palette, scale)
+}

@@ -1,0 +1,102 @@
+/** The share dialog's file and export buttons. */
+import { useRef } from 'react'
+import { lookUpLabel } from '../../../locales/label.ts'
+import { EXPORTS } from '../../../session/exports/registry.ts'
+import { SHIVIZ_PARSER } from '../../../session/exports/shiviz.ts'
+import type { Run } from '../../../session/session.ts'
+import { saveFile } from '../../../session/share/saving.ts'
+import { currentPictureSource } from '../../../ui/draw/picture-source.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { download, runFileName } from './download.ts'
+import { openAnyFile } from './file-opener.tsx'
+import { paintPicture, pictureSvg } from './picture-export.ts'
+
+interface Props {
+  readonly run: Run
+  /** Opens a lesson; null closes the current one. */
+  learn(lesson: string | null): void
+  close(): void
+}
+
+/** Saves and opens run files, and exports the trace for other tools. */
+export function ShareFiles({ run, learn, close }: Props) {
+  const words = useMessages()
+  const { share } = words.recording
+  const input = useRef<HTMLInputElement>(null)
+  const nameOf = (extension: string): string => {
+    const { scenario } = run.store.get()
+    const { cursorTick } = run.player.store.get()
+    return runFileName(scenario.seed, Math.floor(cursorTick / run.trace.ticksPerRound), extension)
+  }
+  const open = async (file: File | undefined): Promise<void> => {
+    if (!file) return
+    close()
+    await openAnyFile(run, await file.text(), learn)
+  }
+  const save = (): void => {
+    const text = saveFile(run)
+    if (text.ok) download(nameOf('json'), [text.value], 'application/json')
+    // The error appears on the page, behind the dialog.
+    else close()
+  }
+  const saveSvg = (): void => {
+    const painted = currentPictureSource()?.painted()
+    if (!painted) return
+    download(nameOf('svg'), [pictureSvg(run, words, painted)], 'image/svg+xml')
+  }
+  const savePng = (): void => {
+    const source = currentPictureSource()
+    if (!source) return
+    const canvas = document.createElement('canvas')
+    paintPicture(canvas, run, words, source)
+    canvas.toBlob((image) => image && download(nameOf('png'), [image], 'image/png'))
+  }
+  return (
+    <>
+      <section>
+        <h3>{share.file}</h3>
+        <p className="hint">{share.fileHelp}</p>
+        <div className="row">
+          <button type="button" onClick={save}>
+            {share.save}
+          </button>
+          <button type="button" onClick={() => input.current?.click()}>
+            {share.open}
+          </button>
+          <input
+            ref={input}
+            type="file"
+            hidden
+            accept=".json,application/json"
+            aria-label={share.open}
+            onChange={(event) => void open(event.target.files?.[0])}
+          />
+        </div>
+      </section>
+      <section>
+        <h3>{share.export}</h3>
+        <p className="hint">{share.exportHelp}</p>
+        <div className="row">
+          {EXPORTS.map((each) => (
+            <button
+              key={each.name}
+              type="button"
+              onClick={async () => download(nameOf(each.extension), await run.export(each), each.mime)}
+            >
+              {lookUpLabel(words.exports, each.name)}
+            </button>
+          ))}
+          <button type="button" onClick={saveSvg}>
+            {share.svg}
+          </button>
+          <button type="button" onClick={savePng}>
+            {share.png}
+          </button>
+        </div>
+        <p className="hint">
+          {share.shivizParser} <code>{SHIVIZ_PARSER}</code>
+        </p>
+      </section>
+    </>
+  )
+}

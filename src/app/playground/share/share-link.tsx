@@ -1,0 +1,87 @@
+/** Shows a link as text and as a QR code. */
+
+import { generate } from 'lean-qr'
+import { type ReactNode, useMemo, useState } from 'react'
+import type { InputError } from '../../../sim/core/result.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { CopyLine } from './copy-line.tsx'
+import './qr-code.css'
+
+interface NoLinkProps {
+  readonly problem: InputError
+}
+
+/** Explains why the run has no link. */
+export function NoLink({ problem }: NoLinkProps) {
+  const { recording, problems } = useMessages()
+  return (
+    <section>
+      <h3>{recording.share.link}</h3>
+      <p className="hint">{problems[problem.code](problem.values)}</p>
+    </section>
+  )
+}
+
+interface Props {
+  readonly link: string
+  /** The link's options. */
+  readonly options?: ReactNode
+}
+
+/** URLs that do not work from another computer. */
+const LOCAL_URL = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
+
+/** Shows the link to the current moment, as text and as a QR code. */
+export function ShareLink({ link, options }: Props) {
+  const { share } = useMessages().recording
+  return (
+    <section>
+      <h3>{share.link}</h3>
+      <p className="hint">{share.linkHelp}</p>
+      {LOCAL_URL.test(link) && <p className="note">{share.onlyHere}</p>}
+      <CopyLine label={share.link} text={link} copy={share.copy} />
+      {options}
+      <QrCode text={link} />
+    </section>
+  )
+}
+
+interface QrCodeProps {
+  readonly text: string
+}
+
+/** A camera at the back of a room cannot read a denser code from a screen. */
+const MAX_CHARACTERS = 1800
+/** The quiet zone that the standard requires, in modules. */
+const QUIET = 4
+
+/** Draws text as a QR code in one path. A click toggles full screen. */
+function QrCode({ text }: QrCodeProps) {
+  const { share } = useMessages().recording
+  const [large, setLarge] = useState(false)
+  const code = useMemo(() => (text.length > MAX_CHARACTERS ? null : drawCode(text)), [text])
+  if (code === null) return <p className="hint">{share.codeTooLong}</p>
+  const size = code.size + 2 * QUIET
+  return (
+    <button
+      type="button"
+      className={large ? 'qr large' : 'qr'}
+      title={large ? share.shrink : share.enlarge}
+      onClick={() => setLarge(!large)}
+    >
+      <svg viewBox={`${-QUIET} ${-QUIET} ${size} ${size}`} role="img" aria-label={share.code}>
+        <rect className="qr-paper" x={-QUIET} y={-QUIET} width={size} height={size} />
+        <path className="qr-ink" d={code.path} />
+      </svg>
+      <span className="unseen">{large ? share.shrink : share.enlarge}</span>
+    </button>
+  )
+}
+
+function drawCode(text: string): { readonly size: number; readonly path: string } {
+  const code = generate(text)
+  let path = ''
+  for (let y = 0; y < code.size; y++)
+    for (let x = 0; x < code.size; x++) if (code.get(x, y)) path += `M${x},${y}h1v1h-1z`
+  return { size: code.size, path }
+}

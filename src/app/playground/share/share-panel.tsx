@@ -1,0 +1,163 @@
+/** The share dialog: the link with its options, the embed code, and files. */
+import { useId, useState } from 'react'
+import { LANGUAGE_NAMES } from '../../../locales/language.ts'
+import type { Run } from '../../../session/session.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { runLink } from '../../api/api.ts'
+import { embedHeightFor } from '../../embed/height.ts'
+import { CopyLine } from './copy-line.tsx'
+import { ShareFiles } from './share-files.tsx'
+import { NoLink, ShareLink } from './share-link.tsx'
+import './share-panel.css'
+
+interface Props {
+  readonly run: Run
+  /** Opens a lesson; null closes the current one. */
+  learn(lesson: string | null): void
+  close(): void
+}
+
+/** The share dialog: link, embed code, files and exports. */
+export function SharePanel({ run, learn, close }: Props) {
+  const { language } = useMessages()
+  const [options, setOptions] = useState(DEFAULT_LINK_OPTIONS)
+  const viewState = run.viewState.get()
+  const link = runLink(run, {
+    ...(options.fromStart ? { tick: 0, digest: null } : {}),
+    looks: {
+      ...viewState,
+      caption: options.caption.trim() || viewState.caption,
+      language: options.inLanguage ? language : viewState.language,
+      present: options.present || viewState.present,
+    },
+  })
+  return (
+    <div className="share-dialog">
+      {link.ok ? (
+        <ShareLink link={link.value} options={<ShareOptions wish={options} change={setOptions} />} />
+      ) : (
+        <NoLink problem={link.problem} />
+      )}
+      {link.ok && <ShareEmbed link={link.value} />}
+      <ShareFiles run={run} learn={learn} close={close} />
+    </div>
+  )
+}
+
+/** The options that a link can carry in addition to the run. */
+export interface ShareLinkOptions {
+  readonly caption: string
+  /** Whether the link opens at the start instead of the current moment. */
+  readonly fromStart: boolean
+  /** Whether the link forces this page's language over the reader's preference. */
+  readonly inLanguage: boolean
+  readonly present: boolean
+}
+
+const DEFAULT_LINK_OPTIONS: ShareLinkOptions = {
+  caption: '',
+  fromStart: false,
+  inLanguage: false,
+  present: false,
+}
+
+interface ShareOptionsProps {
+  readonly wish: ShareLinkOptions
+  change(wish: ShareLinkOptions): void
+}
+
+/** The inputs for a link's options. */
+function ShareOptions({ wish, change }: ShareOptionsProps) {
+  const { language, recording } = useMessages()
+  const { options } = recording.share
+  const box = (name: 'fromStart' | 'inLanguage' | 'present', label: string) => (
+    <label>
+      <input
+        type="checkbox"
+        checked={wish[name]}
+        onChange={(event) => change({ ...wish, [name]: event.target.checked })}
+      />{' '}
+      {label}
+    </label>
+  )
+  return (
+    <div className="link-options">
+      <label className="caption-field">
+        {options.caption}{' '}
+        <input
+          type="text"
+          maxLength={200}
+          value={wish.caption}
+          onChange={(event) => change({ ...wish, caption: event.target.value })}
+        />
+      </label>
+      {box('fromStart', options.fromStart)}
+      {box('inLanguage', options.inLanguage(LANGUAGE_NAMES[language]))}
+      {box('present', options.present)}
+    </div>
+  )
+}
+
+interface ShareEmbedProps {
+  readonly link: string
+}
+
+const DEFAULT_WIDTH = 800
+const LIMITS = { min: 280, max: 2000, step: 20 }
+/** The scale of the size preview. */
+const SCALE = 1 / 8
+
+/** Shows the iframe code that embeds this run, with a preview of its size. */
+function ShareEmbed({ link }: ShareEmbedProps) {
+  const { embed, title } = useMessages()
+  const [width, setWidth] = useState(DEFAULT_WIDTH)
+  const [height, setHeight] = useState(embedHeightFor(DEFAULT_WIDTH))
+  const [panel, setPanel] = useState(false)
+  const id = useId()
+  const url = new URL(link)
+  url.search = panel ? '?embed=1' : '?embed=1&hide=panel'
+  const src = url.href.replaceAll('&', '&amp;')
+  const line = `<iframe src="${src}" width="${width}" height="${height}" style="border:0;max-width:100%" allow="clipboard-write; fullscreen" title="${title}"></iframe>`
+  return (
+    <section>
+      <h3>{embed.heading}</h3>
+      <p className="hint">{embed.help}</p>
+      <div className="share-embed">
+        <div className="fields">
+          <label>
+            {embed.width}{' '}
+            <input
+              type="number"
+              {...LIMITS}
+              value={width}
+              onChange={(event) => {
+                setWidth(event.target.valueAsNumber || DEFAULT_WIDTH)
+                setHeight(embedHeightFor(event.target.valueAsNumber || DEFAULT_WIDTH))
+              }}
+            />
+          </label>
+          <label>
+            {embed.height}{' '}
+            <input
+              type="number"
+              {...LIMITS}
+              value={height}
+              onChange={(event) => setHeight(event.target.valueAsNumber || embedHeightFor(width))}
+            />
+          </label>
+          <label htmlFor={id}>
+            <input id={id} type="checkbox" checked={panel} onChange={() => setPanel(!panel)} /> {embed.panel}
+          </label>
+        </div>
+        <div
+          className="embed-preview"
+          style={{ width: width * SCALE, height: height * SCALE }}
+          aria-hidden="true"
+        >
+          {width} × {height}
+        </div>
+      </div>
+      <CopyLine label={embed.line} text={line} copy={embed.copy} />
+    </section>
+  )
+}

@@ -1,0 +1,101 @@
+/** The side panel, which shows a lesson, the selected node or the cluster. */
+import './side-panel.css'
+import { useCallback, useState } from 'react'
+import type { Run } from '../../session/session.ts'
+import { isRunFragment } from '../../session/share/link.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { lazy } from '../../ui/lazy.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { Legend } from '../../views/legend/legend.tsx'
+import { focusMember } from '../../views/lists/focus.ts'
+import { LazyEventLog } from '../../views/news/lazy-event-log.tsx'
+import { ClusterSummary } from '../../views/panel/cluster-summary.tsx'
+import { Intro } from '../../views/panel/intro.tsx'
+import { useRefresh } from '../../views/use-refresh.ts'
+import { useRun, useViewState } from '../../views/use-run.ts'
+import { completedLessons } from '../lessons/progress.ts'
+
+const Guide = lazy(async () => (await import('./guide/guide.tsx')).Guide)
+const NodePanel = lazy(async () => (await import('./node/node-panel.tsx')).NodePanel)
+const Holders = lazy(async () => (await import('../../views/panel/holders.tsx')).Holders)
+const NextSteps = lazy(async () => (await import('../lessons/next-steps.tsx')).NextSteps)
+const TextPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
+const LessonPanel = lazy(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel)
+
+/** The lesson suggested to new users. */
+const FIRST_LESSON = 'rumour'
+
+interface Props {
+  readonly run: Run
+  /** The name of the open lesson. */
+  readonly lesson: string | null
+  /** Opens a lesson; null closes the current one. */
+  learn(name: string | null): void
+}
+
+/** Shows a lesson, the selected node with a cluster summary, or the full cluster. On a phone it can be expanded. */
+export function SidePanel({ run, lesson, learn }: Props) {
+  const { panel } = useMessages()
+  const selected = useViewState(run, (viewState) => viewState.selected)
+  // The introduction disappears after the first action.
+  const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
+  const nodes = useRun(run, (state) => state.scenario.nodes)
+  const hasText = useRun(run, ({ scenario }) => scenario.code !== undefined)
+  const isPresenting = useViewState(run, (viewState) => viewState.present)
+  const [large, setLarge] = useState(false)
+  // A visitor who follows a link came for that run and gets no guide.
+  const [guided, setGuided] = useState(() => !isRunFragment(location.hash))
+  const endGuide = useCallback(() => setGuided(false), [])
+  return (
+    <aside className={large ? 'large' : undefined} aria-label={panel.label}>
+      <button
+        type="button"
+        className="quiet handle"
+        aria-expanded={large}
+        aria-label={large ? panel.smaller : panel.larger}
+        onClick={() => setLarge(!large)}
+      >
+        <Icon name={large ? 'down' : 'up'} />
+      </button>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
+      <section className="panel" tabIndex={0} aria-label={panel.label}>
+        {guided && !isPresenting && lesson === null && <Guide run={run} close={endGuide} />}
+        {hasText && lesson === null && <TextPanel run={run} />}
+        {lesson !== null ? (
+          <LessonPanel key={lesson} run={run} name={lesson} learn={learn} />
+        ) : selected !== null ? (
+          <>
+            <NodePanel key={selected} run={run} node={selected} />
+            <FailedFocus run={run} />
+            <div className="brief">
+              <ClusterSummary run={run} />
+              <LazyEventLog run={run} />
+            </div>
+          </>
+        ) : (
+          <>
+            {isNew && detectsFailures(run.protocol) && (
+              <Intro nodes={nodes} learn={guided ? null : () => learn(FIRST_LESSON)}>
+                {!guided && completedLessons().size > 0 && <NextSteps learn={learn} />}
+              </Intro>
+            )}
+            <FailedFocus run={run} />
+            <ClusterSummary run={run} />
+            <LazyEventLog run={run} />
+            <Legend run={run} />
+          </>
+        )}
+      </section>
+    </aside>
+  )
+}
+
+/** What the survivors hold for a focus member that has failed. A selected node's own panel says that itself. */
+function FailedFocus({ run }: Pick<Props, 'run'>) {
+  useRefresh(run)
+  const focus = focusMember(run)
+  const isShown = !isRunning(run.frame, focus) && focus !== run.viewState.get().selected
+  return isShown ? <Holders run={run} member={focus} /> : null
+}

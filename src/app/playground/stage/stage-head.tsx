@@ -1,0 +1,80 @@
+import './stage-head.css'
+import type { Run } from '../../../session/session.ts'
+import { showSecondaryView, showView } from '../../../session/view-state.ts'
+import { Icon } from '../../../ui/icon.tsx'
+import { lazy } from '../../../ui/lazy.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { NARROW, useMedia, WIDE } from '../../../ui/use-media.ts'
+import { secondaryViewOf, viewByName } from '../../../views/registry.ts'
+import { useViewState } from '../../../views/use-run.ts'
+import { OtherBranches, RunTools } from '../../header/run-tools.tsx'
+import { togglePresenting, toggleSplitView } from '../commands.ts'
+import { ViewTabs } from './view-tabs.tsx'
+
+const ObserverBanner = lazy(
+  async () => (await import('../../../views/panel/observer-banner.tsx')).ObserverBanner,
+)
+const FollowCaption = lazy(
+  async () => (await import('../../../views/follow/follow-caption.tsx')).FollowCaption,
+)
+
+interface Props {
+  readonly run: Run
+  openBreaking(): void
+}
+
+/** The row above the views: their tabs, the run's tools, and the caption of the followed update. */
+export function StageHead({ run, openBreaking }: Props) {
+  const { views } = useMessages()
+  const view = useViewState(run, (viewState) => viewByName(viewState.view).name)
+  const beside = useViewState(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
+  const observer = useViewState(run, (viewState) => viewState.observer)
+  const followed = useViewState(run, (viewState) => viewState.followed)
+  const caption = useViewState(run, (viewState) => viewState.caption)
+  const present = useViewState(run, (viewState) => viewState.present)
+  const wide = useMedia(WIDE)
+  const narrow = useMedia(NARROW)
+  // On a phone the tools are in the header, unless a link hides it.
+  const hasTools = useViewState(run, ({ hide }) => hide.includes('header')) || !narrow
+  const two = wide && beside !== null
+  return (
+    <div className={two ? 'stage-head two' : 'stage-head'}>
+      {caption !== null && <p className="caption">{caption}</p>}
+      {present && (
+        <RoundButton
+          icon="leave"
+          label={views.endPresenting}
+          className="end-presenting"
+          onClick={() => togglePresenting(run)}
+        />
+      )}
+      <div className="head-first">
+        <ViewTabs place="first" view={view} choose={(name) => showView(run.viewState, name)}>
+          {wide && (
+            <button
+              type="button"
+              className="quiet"
+              aria-pressed={two}
+              title={views.besideTitle}
+              onClick={() => toggleSplitView(run)}
+            >
+              <Icon name="columns" /> {views.beside}
+            </button>
+          )}
+        </ViewTabs>
+        {/* In split view, the branches go next to the first row of tabs and the other tools next to the second. */}
+        {two && <OtherBranches run={run} />}
+        {hasTools && !two && <RunTools run={run} openBreaking={openBreaking} branches />}
+      </div>
+      {two && (
+        <div className="head-second">
+          <ViewTabs place="second" view={beside} choose={(name) => showSecondaryView(run.viewState, name)} />
+          <RunTools run={run} openBreaking={openBreaking} branches={false} />
+        </div>
+      )}
+      {observer !== null && <ObserverBanner run={run} observer={observer} />}
+      {followed && <FollowCaption run={run} followed={followed} />}
+    </div>
+  )
+}

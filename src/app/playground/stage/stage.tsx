@@ -1,0 +1,81 @@
+/** The area that holds the views. */
+import './stage.css'
+import { useCallback, useRef, useState } from 'react'
+import type { Run } from '../../../session/session.ts'
+import { showView } from '../../../session/view-state.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { VisibleContext } from '../../../ui/painters.ts'
+import { useMedia, WIDE } from '../../../ui/use-media.ts'
+import { secondaryViewOf, VIEWS, type View, viewByName } from '../../../views/registry.ts'
+import { useViewState } from '../../../views/use-run.ts'
+import { useSwipePages } from './use-swipe-pages.ts'
+
+interface Props {
+  readonly run: Run
+}
+
+const NAMES = VIEWS.map(({ name }) => name)
+
+/** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
+export function Stage({ run }: Props) {
+  const view = useViewState(run, (viewState) => viewByName(viewState.view).name)
+  const beside = useViewState(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
+  const show = useCallback((name: string) => showView(run.viewState, name), [run])
+  const wide = useMedia(WIDE)
+  const row = useRef<HTMLDivElement>(null)
+  const { seen } = useSwipePages(row, !wide, NAMES, view, show)
+  const two = wide && beside !== null
+  return (
+    <div className={wide ? (two ? 'stage two' : 'stage') : 'stage pages'} ref={row}>
+      {VIEWS.map((each) => {
+        const second = two && each.name === beside
+        const chosen = each.name === view || second
+        const place = second ? 'second' : 'first'
+        return (
+          <Pane
+            key={each.name}
+            run={run}
+            view={each}
+            place={place}
+            chosen={chosen}
+            visible={chosen || seen.has(each.name)}
+          />
+        )
+      })}
+    </div>
+  )
+}
+
+interface PaneProps extends Props {
+  readonly view: View
+  readonly place: 'first' | 'second'
+  /** Whether the view is selected. */
+  readonly chosen: boolean
+  /** Whether it is visible, as it still is while being swiped away. */
+  readonly visible: boolean
+}
+
+/** Holds one view. A hidden view is unmounted or idle. */
+function Pane({ run, view, place, chosen, visible }: PaneProps) {
+  const { views } = useMessages()
+  const { name, Component, scrolls, keepMounted } = view
+  // A persistent view is not loaded or mounted until it is first shown.
+  const [wasSeen, setWasSeen] = useState(visible)
+  if (visible && !wasSeen) setWasSeen(true)
+  return (
+    <div
+      className={['view', place, visible ? '' : 'hidden', scrolls ? 'scrolls' : ''].filter(Boolean).join(' ')}
+      role="tabpanel"
+      id={`view-${name}`}
+      aria-label={views.names[name]}
+      inert={!chosen}
+      aria-hidden={!chosen || undefined}
+      // A scrollable region must be focusable.
+      tabIndex={scrolls ? 0 : undefined}
+    >
+      <VisibleContext value={visible}>
+        {(visible || (keepMounted && wasSeen)) && <Component run={run} />}
+      </VisibleContext>
+    </div>
+  )
+}

@@ -1,0 +1,101 @@
+/** The tabs and the menu that select a view. */
+import '../../../ui/menu.css'
+import './view-tabs.css'
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
+import { flushSync } from 'react-dom'
+import { Icon } from '../../../ui/icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { VIEWS } from '../../../views/registry.ts'
+
+interface Props {
+  /** Which side of the split view these tabs control. */
+  readonly place: 'first' | 'second'
+  readonly view: string
+  choose(view: string): void
+  /** Extra menu entries. */
+  readonly children?: ReactNode
+}
+
+const NAMES = VIEWS.map(({ name }) => name)
+
+/** These always have a tab; the others are in a menu. */
+const MAIN_VIEWS = ['graph', 'matrix', 'space-time']
+
+const WAYS: Readonly<Record<string, (now: number) => number>> = {
+  ArrowRight: (now) => (now + 1) % NAMES.length,
+  ArrowLeft: (now) => (now + NAMES.length - 1) % NAMES.length,
+  Home: () => 0,
+  End: () => NAMES.length - 1,
+}
+
+/** Returns the DOM id of a view's tab. */
+function tabId(place: 'first' | 'second', view: string): string {
+  return place === 'first' ? `tab-${view}` : `beside-${view}`
+}
+
+/** The tabs that select a view. */
+export function ViewTabs({ place, view, choose, children }: Props) {
+  const { views } = useMessages()
+  const id = useId()
+  const list = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    // On a phone the tabs may overflow, so scroll the selected one into view.
+    const box = list.current
+    const tab = box?.querySelector<HTMLElement>(`#${tabId(place, view)}`)
+    if (!box || !tab) return
+    const hidden = tab.offsetLeft + tab.offsetWidth - box.offsetLeft - box.clientWidth
+    box.scrollLeft = Math.min(Math.max(box.scrollLeft, hidden), tab.offsetLeft - box.offsetLeft)
+  }, [place, view])
+  const move = (event: KeyboardEvent): void => {
+    const next = NAMES[WAYS[event.key]?.(NAMES.indexOf(view)) ?? -1]
+    if (next === undefined) return
+    event.preventDefault()
+    // A view from the menu has a tab only once it is selected.
+    flushSync(() => choose(next))
+    list.current?.querySelector<HTMLElement>(`#${tabId(place, next)}`)?.focus()
+  }
+  return (
+    <>
+      <div
+        className="tabs"
+        role="tablist"
+        aria-label={place === 'first' ? views.label : views.besideLabel}
+        ref={list}
+        onKeyDown={move}
+      >
+        {NAMES.filter((each) => MAIN_VIEWS.includes(each) || each === view).map((each) => (
+          <button
+            key={each}
+            type="button"
+            className="quiet"
+            role="tab"
+            id={tabId(place, each)}
+            aria-selected={each === view}
+            aria-controls={`view-${each}`}
+            tabIndex={each === view ? 0 : -1}
+            onClick={() => choose(each)}
+          >
+            {views.names[each]}
+          </button>
+        ))}
+      </div>
+      <button type="button" className="quiet more-views" aria-label={views.moreLabel} popoverTarget={id}>
+        {views.more} <Icon name="down" />
+      </button>
+      {/* biome-ignore lint/a11y: the click comes from one of the menu's buttons, by mouse or by key. */}
+      <div
+        id={id}
+        popover="auto"
+        className={`menu views-menu ${place}`}
+        onClick={({ currentTarget }) => currentTarget.hidePopover()}
+      >
+        {NAMES.filter((each) => !MAIN_VIEWS.includes(each)).map((each) => (
+          <button key={each} type="button" className="bare" onClick={() => choose(each)}>
+            {views.names[each]}
+          </button>
+        ))}
+        {children}
+      </div>
+    </>
+  )
+}

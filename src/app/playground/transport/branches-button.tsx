@@ -1,0 +1,38 @@
+import './branches-button.css'
+import { useState } from 'react'
+import type { Run } from '../../../session/session.ts'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { BranchTree } from '../../../views/panel/branch-tree.tsx'
+import { useRun } from '../../../views/use-run.ts'
+
+interface Props {
+  readonly run: Run
+}
+
+/** Shows the current branch and opens the branch tree. */
+export function BranchesButton({ run }: Props) {
+  const { branches } = useMessages().recording
+  const branch = useRun(run, (state) => state.branch)
+  const count = useRun(run, (state) => state.branches.length)
+  const [open, setOpen] = useState(false)
+  return (
+    <>
+      <button
+        type="button"
+        className="quiet branches-button"
+        aria-label={branches.open(branch + 1, count)}
+        onClick={() => setOpen(true)}
+      >
+        <LazyIcon name="branch" />
+        <span className="word">{branches.open(branch + 1, count)}</span>
+        <span className="short">{branches.short(branch + 1, count)}</span>
+      </button>
+      <Dialog heading={branches.heading} open={open} close={() => setOpen(false)}>
+        <p className="hint branches-lead">{branches.lead}</p>
+        <BranchTree run={run} />
+      </Dialog>
+    </>
+  )
+}

@@ -1,0 +1,100 @@
+/** The lazily loaded entries of the playback controls' More menu. */
+import '../../../ui/form.css'
+import '../../../ui/kbd.css'
+import './more-menu-items.css'
+import type { EventFilter } from '../../../session/player/player-state.ts'
+import type { Run } from '../../../session/session.ts'
+import { CLICKER_STEPS } from '../../../session/view-state.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { NARROW, useMedia } from '../../../ui/use-media.ts'
+import { usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
+import { togglePresenting } from '../commands.ts'
+import { clearSchedule } from '../lazy-commands.ts'
+import { VideoButton } from '../share/video-button.tsx'
+
+/** The dialogs that move to this menu when the header has no room for their buttons. */
+export type OverflowDialog = 'measure' | 'crowd'
+
+interface Props {
+  readonly run: Run
+  open(dialog: OverflowDialog): void
+  onRecording(recording: boolean): void
+}
+
+const SPARED: readonly OverflowDialog[] = ['measure', 'crowd']
+const NEWS: readonly EventFilter[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
+
+/** The menu's entries: play backward, step by message, run until an event, present, and record a video. */
+export function MoreMenuItems({ run, open, onRecording }: Props) {
+  const { more } = useMessages().recording
+  const { dialogs } = useMessages()
+  const isNarrow = useMedia(NARROW)
+  // Presentation mode has no header.
+  const isPresenting = useViewState(run, (viewState) => viewState.present)
+  const clicker = useViewState(run, (viewState) => viewState.clicker)
+  const planned = useRun(run, (state) => state.scenario.actions.length > 0)
+  const wanted = usePlayer(run, (state) => state.eventFilter)
+  return (
+    <>
+      {(isNarrow || isPresenting) &&
+        SPARED.map((dialog) => (
+          <button key={dialog} type="button" className="bare" onClick={() => open(dialog)}>
+            {dialogs[dialog]}
+          </button>
+        ))}
+      <button type="button" className="bare" onClick={() => run.player.play(true)}>
+        {more.playBackward}
+        <kbd>J</kbd>
+      </button>
+      <button type="button" className="bare" onClick={() => void run.player.stepMessage(-1)}>
+        {more.messageBack}
+        <kbd>[</kbd>
+      </button>
+      <div className="until">
+        <label>
+          {more.untilNews}
+          <select
+            value={wanted}
+            onChange={(event) => run.player.setEventFilter(event.target.value as EventFilter)}
+          >
+            {NEWS.map((each) => (
+              <option key={each} value={each}>
+                {more.conditions[each]}
+              </option>
+            ))}
+          </select>
+        </label>
+        <button type="button" className="bare" onClick={() => void run.player.runToEvent()}>
+          {more.go}
+          <kbd>N</kbd>
+        </button>
+      </div>
+      <fieldset className="clicker">
+        <legend>{more.clicker}</legend>
+        <div className="choices">
+          {CLICKER_STEPS.map((step) => (
+            <label key={step}>
+              <input
+                type="radio"
+                name="clicker"
+                checked={clicker === step}
+                onChange={() => run.viewState.set({ clicker: step })}
+              />
+              <span>{more.clickerSteps[step]}</span>
+            </label>
+          ))}
+        </div>
+      </fieldset>
+      <button type="button" className="bare" onClick={() => togglePresenting(run)}>
+        {more.present}
+        <kbd>P</kbd>
+      </button>
+      {planned && (
+        <button type="button" className="bare" onClick={() => clearSchedule(run)}>
+          {more.clearPlan}
+        </button>
+      )}
+      <VideoButton run={run} onRecording={onRecording} />
+    </>
+  )
+}

@@ -1,0 +1,209 @@
+/** The playback controls: buttons, speed, the round and time readout, and the progress bar. */
+
+import { useId, useState } from 'react'
+import type { Run } from '../../../session/session.ts'
+import { clockAt, roundOf } from '../../../sim/core/clock.ts'
+import { Icon } from '../../../ui/icon.tsx'
+import { lazy } from '../../../ui/lazy.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { runTimeBase } from '../../../views/actual-state.ts'
+import { focusMember } from '../../../views/lists/focus.ts'
+import { isSteppingMessages } from '../../../views/lists/merge.ts'
+import { Timeline } from '../../../views/timeline/timeline.tsx'
+import { useRefresh } from '../../../views/use-refresh.ts'
+import { usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
+import { killOrRestart, SPEEDS, togglePlay } from '../commands.ts'
+import type { OverflowDialog } from './more-menu-items.tsx'
+import '../../../ui/menu.css'
+import './transport.css'
+
+interface Props {
+  readonly run: Run
+  /** Opens a dialog whose button does not fit in a phone's header. */
+  open(dialog: OverflowDialog): void
+}
+
+/** The playback controls: buttons, speed and timeline. */
+export function Transport({ run, open }: Props) {
+  const { transport } = useMessages()
+  const playing = usePlayer(run, (state) => state.playing)
+  const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
+  const byMessage = usePlayer(run, () => isSteppingMessages(run))
+  const isPresenting = useViewState(run, (viewState) => viewState.present)
+  return (
+    <footer>
+      <section className="transport" aria-label={transport.label}>
+        <div className="buttons">
+          <button
+            type="button"
+            className="round"
+            aria-label={transport.reset}
+            title={transport.resetTitle}
+            onClick={() => void run.reset()}
+          >
+            <Icon name="reset" />
+          </button>
+          <button
+            type="button"
+            className="round"
+            aria-label={byMessage ? transport.backMessage : transport.back}
+            title={byMessage ? transport.backMessageTitle : transport.backTitle}
+            onClick={() => void (byMessage ? run.player.stepMessage(-1) : run.player.step(-1))}
+          >
+            <Icon name="back" />
+          </button>
+          <button
+            type="button"
+            className="round big"
+            aria-label={playing ? transport.pause : transport.play}
+            title={transport.playTitle}
+            disabled={isHeld}
+            onClick={() => togglePlay(run)}
+          >
+            <Icon name={playing ? 'pause' : 'play'} />
+          </button>
+          <button
+            type="button"
+            className="step prime next-round"
+            title={transport.stepTitle}
+            disabled={isHeld}
+            onClick={() => void run.player.nextRound()}
+          >
+            <Icon name="step" />
+            <span>{transport.step}</span>
+          </button>
+          <button
+            type="button"
+            className="step"
+            title={transport.nextMessageTitle}
+            disabled={isHeld}
+            onClick={() => void run.player.stepMessage(1)}
+          >
+            <Icon name="message" />
+            <span>{transport.nextMessage}</span>
+          </button>
+          {isPresenting && <KillButton run={run} />}
+          <MoreMenu run={run} open={open} />
+        </div>
+        <SpeedSelect run={run} />
+        <Position run={run} />
+        <Timeline run={run} />
+      </section>
+    </footer>
+  )
+}
+
+/** Kills or restarts the focus member, for a presentation, which has no panel. */
+function KillButton({ run }: { readonly run: Run }) {
+  useRefresh(run)
+  const { transport } = useMessages()
+  const node = focusMember(run)
+  return (
+    <button type="button" className="step" onClick={() => killOrRestart(run, node)}>
+      {(run.frame.up[node] === 1 ? transport.kill : transport.restart)(node)}
+    </button>
+  )
+}
+
+interface PositionProps {
+  readonly run: Run
+}
+
+/** Shows the round and the virtual time. It is not announced during playback, which would never stop talking. */
+function Position({ run }: PositionProps) {
+  useRefresh(run)
+  const { transport } = useMessages()
+  const playing = usePlayer(run, (state) => state.playing)
+  // Show the destination only during a long seek. A short one ends before it could be read.
+  const destination = usePlayer(run, (state) => (state.computing ? state.destinationTick : null))
+  const starting = useRun(run, (state) => state.status === 'starting')
+  const nodes = useRun(run, (state) => state.scenario.nodes)
+  const pace = runTimeBase(run)
+  const { tick } = run.frame
+  if (starting) return <output className="position">{transport.starting(nodes)}</output>
+  return (
+    <output className="position" aria-live={playing ? 'off' : 'polite'}>
+      <b>{transport.round(roundOf(tick, pace))}</b>{' '}
+      <span>
+        {destination === null
+          ? transport.time(clockAt(tick, pace))
+          : transport.onTheWay(roundOf(destination, pace))}
+      </span>
+    </output>
+  )
+}
+
+interface SpeedSelectProps {
+  readonly run: Run
+}
+
+/** Selects the rounds per second, and shows the actual rate if the browser cannot keep up. */
+function SpeedSelect({ run }: SpeedSelectProps) {
+  const { transport } = useMessages()
+  const speed = usePlayer(run, (state) => state.roundsPerSecond)
+  const reached = usePlayer(run, (state) => state.reachedPerSecond)
+  const title = reached === null ? transport.speed : transport.reachedTitle(reached)
+  const isSlower = reached !== null && Number.isFinite(speed)
+  return (
+    <div className="pace">
+      <select
+        className="speed"
+        aria-label={transport.speed}
+        title={title}
+        value={SPEEDS.indexOf(speed)}
+        onChange={(event) => run.player.setSpeed(SPEEDS[Number(event.target.value)] as number)}
+      >
+        {SPEEDS.map((rounds, i) => (
+          <option key={rounds} value={i}>
+            {Number.isFinite(rounds) ? transport.speedOf(rounds) : transport.fastest}
+          </option>
+        ))}
+      </select>
+      {isSlower && <small>{transport.reached(reached)}</small>}
+    </div>
+  )
+}
+
+const MoreWays = lazy(async () => (await import('./more-menu-items.tsx')).MoreMenuItems)
+
+interface MoreMenuProps {
+  readonly run: Run
+  open(dialog: OverflowDialog): void
+}
+
+/** The menu of less common playback controls. */
+function MoreMenu({ run, open }: MoreMenuProps) {
+  const { ways, recording: recordingWords } = useMessages().transport
+  const id = useId()
+  // The content stays mounted once opened, because recording continues while the menu is closed.
+  const [opened, setOpened] = useState(false)
+  const [recording, setRecording] = useState(false)
+  const label = recording ? recordingWords : ways
+  return (
+    <>
+      <button
+        type="button"
+        className={recording ? 'quiet round ways recording' : 'quiet round ways'}
+        aria-label={label}
+        title={label}
+        popoverTarget={id}
+      >
+        <Icon name="more" />
+      </button>
+      <div id={id} popover="auto" className="menu more-menu" onBeforeToggle={() => setOpened(true)}>
+        {opened && <MoreWays run={run} open={open} onRecording={setRecording} />}
+      </div>
+    </>
+  )
+}
+
+interface ProgressBarProps {
+  readonly run: Run
+}
+
+/** A thin progress bar, shown when computing or replaying rounds takes a while. */
+export function ProgressBar({ run }: ProgressBarProps) {
+  const { computing: label } = useMessages().transport
+  const computing = usePlayer(run, (state) => state.computing)
+  return computing ? <progress className="computing" aria-label={label} /> : null
+}

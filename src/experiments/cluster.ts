@@ -1,0 +1,48 @@
+/** Sets up the clusters that experiments run on: no failures and minimal latency. */
+import type { Params } from '../sim/core/parameter.ts'
+import type { Result } from '../sim/core/result.ts'
+import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+import {
+  createFastEngine,
+  type FastEngine,
+  type FastEngineOptions,
+  supportsFastEngine,
+} from '../sim/engine/fast/fast-engine.ts'
+import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
+import { timestamps } from '../sim/protocols/timestamps.ts'
+
+/** The largest cluster that is copied for each trial. Larger ones run all their trials in one run. */
+export const MAX_COPIED_NODES = 2048
+
+/** Returns a timestamps scenario with a latency of one tick and, by default, no actions. */
+export function quietScenario(
+  nodes: number,
+  seed: number,
+  params: Params,
+  actions: readonly object[] = [],
+): Result<Scenario> {
+  const raw = {
+    protocol: timestamps.name,
+    nodes,
+    seed,
+    params: { ...params, latencyMinTicks: 1, latencyMaxTicks: 1 },
+    actions,
+  }
+  return readScenario(raw, CROWD_REGISTRY)
+}
+
+/** Creates an engine that records no trace: the fast engine if it supports the scenario. */
+export function createUntracedEngine(options: Omit<FastEngineOptions, 'registry'>): FastEngine {
+  const all = { ...options, registry: LOCAL_REGISTRY }
+  return supportsFastEngine(options.scenario, LOCAL_REGISTRY)
+    ? createFastEngine(all)
+    : createLocalEngine({ ...all, records: false })
+}
+
+/** Counts the ordered pairs in which the observer does not believe the subject to be live. */
+export function countNonLivePairs(engine: Pick<FastEngine, 'hosts'>): number {
+  let unbelieved = 0
+  for (const host of engine.hosts) if (host) unbelieved += engine.hosts.length - host.glance(0).live
+  return unbelieved
+}

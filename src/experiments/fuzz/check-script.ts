@@ -1,0 +1,225 @@
+/**
+ * Fuzzes a user's protocol script: checks the invariants in small clusters with random faults, and finds the
+ * line behind each violation.
+ */
+
+import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
+import { CRASHED } from '../../sim/core/event.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
+import { followRun } from '../../sim/engine/traced/call-replay.ts'
+import {
+  assertAt,
+  endTickOf,
+  type FinishedRun,
+  faultScheduleOf,
+  type Invariant,
+  InvariantViolation,
+  visitEvents,
+} from '../../sim/invariants/invariant.ts'
+import { INVARIANTS } from '../../sim/invariants/registry.ts'
+import { firstDifference, sameVariables } from '../../sim/script/first-difference.ts'
+import { protocolListingOf } from '../../sim/script/listings/registry.ts'
+import { findTraceDivergence, type TraceDivergence } from '../../sim/trace/queries/divergence.ts'
+import { type CallStep, callBefore, lastCall } from '../../sim/trace/queries/handler-calls.ts'
+import { createTrace, type Trace } from '../../sim/trace/trace.ts'
+import { type FuzzCase, generateFuzzCase, runFuzzCase, shrink } from './fuzz-case.ts'
+
+/** An invariant that some runs violate. */
+export interface ScriptViolation {
+  readonly law: string
+  /** The number of runs that violate it. */
+  readonly runs: number
+  /** A minimal violating scenario, and the tick of the violation. */
+  readonly scenario: Scenario
+  readonly tick: number
+  /**
+   * Where that run first diverges from the built-in protocol, which is where the bug first shows. Null if it
+   * does not.
+   */
+  readonly parting: TraceDivergence | null
+  /** The script line that causes the divergence. */
+  readonly line: DivergentLine | null
+}
+
+/** A violation with the fuzz case that found it. */
+interface FoundViolation extends ScriptViolation {
+  readonly schedule: FuzzCase
+}
+
+/** The request sent to the worker. */
+export interface ScriptCheckRequest {
+  /** Contains the script. */
+  readonly scenario: Scenario
+  readonly runs: number
+  /** Leaves out clock faults, so that the script need not handle a clock that is set back. */
+  readonly hasTrueClocks: boolean
+}
+
+/** The results after some number of runs. */
+export interface ScriptCheckResult {
+  readonly runs: number
+  readonly broken: readonly ScriptViolation[]
+  readonly isOver: boolean
+}
+
+/** A script can crash its node, unlike a built-in protocol. Scheduled crashes do not count. */
+const alive: Invariant = {
+  name: 'alive',
+  sentence: 'no node crashes',
+  check: (run) =>
+    visitEvents(run, {
+      down(tick, node, reason) {
+        const isScheduled = run.scenario.actions.some(
+          (action) => action.kind === 'crash' && action.node === node,
+        )
+        assertAt(reason !== CRASHED || isScheduled, tick, () => `n${node} crashes`)
+      },
+    }),
+}
+
+/** Runs the same case with the built-in protocol instead of the script. */
+function runBuiltIn({ scenario: { code: _, ...scenario }, rounds }: FuzzCase): FinishedRun {
+  return runFuzzCase({ scenario, rounds }, LOCAL_REGISTRY)
+}
+
+const same: Invariant = {
+  name: 'same',
+  sentence: 'the cluster does the same as by the protocol as it is',
+  check({ scenario, rounds, chunks }) {
+    // A user-defined protocol has no built-in version to compare with.
+    if (scenario.code?.declares) return
+    const others = runBuiltIn({ scenario, rounds }).chunks
+    const first = chunks.findIndex(({ digest }, round) => {
+      const other = others[round]?.digest
+      return digest.high !== other?.high || digest.low !== other.low
+    })
+    assertAt(first < 0, first * scenario.params.ticksPerRound, () => 'something else happens')
+  },
+}
+
+export const SCRIPT_INVARIANTS: readonly Invariant[] = [alive, ...INVARIANTS, same]
+
+/** Fixed, so that everyone gets the same cases and can discuss them. */
+const SEED = 1
+
+/** Generates fuzz case `number`, with every node running the scenario's script. */
+function generateCase(about: Scenario, number: number, hasTrueClocks: boolean): FuzzCase {
+  const { protocol, code } = about
+  const protocols = [scenarioDeclaration(about, LOCAL_REGISTRY)]
+  const faults = LOCAL_REGISTRY.faults.filter(({ question }) => !hasTrueClocks || question !== 'clock')
+  const { scenario, rounds } = generateFuzzCase(SEED, number, { ...LOCAL_REGISTRY, protocols, faults })
+  // Turn off the features that the listings omit for readability.
+  const params = { ...scenario.params, ...protocolListingOf(protocol)?.without }
+  return { rounds, scenario: { ...scenario, params, ...(code && { code: { ...code, members: '' } }) } }
+}
+
+/** Checks the scenario's script against the invariants and yields the results after each run. */
+export function* checkScriptInvariants({
+  scenario,
+  runs,
+  hasTrueClocks,
+}: ScriptCheckRequest): Generator<ScriptCheckResult> {
+  const broken = new Map<string, FoundViolation>()
+  for (let number = 0; number < runs; number++) {
+    const schedule = generateCase(scenario, number, hasTrueClocks)
+    for (const [law, tick] of findViolations(schedule)) {
+      const known = broken.get(law)
+      const first = known ?? { law, runs: 0, scenario: schedule.scenario, tick, schedule, ...NO_DIVERGENCE }
+      broken.set(law, { ...first, runs: first.runs + 1 })
+    }
+    yield { runs: number + 1, broken: inOrder(broken), isOver: false }
+  }
+  for (const [invariant, found] of broken) {
+    const invariants = SCRIPT_INVARIANTS.filter(({ name }) => name === invariant)
+    const minimal = shrink(found.schedule, LOCAL_REGISTRY, invariants, invariant)
+    const tick = findViolations(minimal, invariants).get(invariant) ?? found.tick
+    broken.set(invariant, { ...found, scenario: minimal.scenario, tick, ...locateDivergence(minimal) })
+  }
+  yield { runs, broken: inOrder(broken), isOver: true }
+}
+
+/** Sorts the violations, simplest invariant first. */
+function inOrder(broken: ReadonlyMap<string, FoundViolation>): readonly ScriptViolation[] {
+  return SCRIPT_INVARIANTS.flatMap(({ name }) => {
+    const found = broken.get(name)
+    if (!found) return []
+    const { schedule: _, ...known } = found
+    return [known]
+  })
+}
+
+const NO_DIVERGENCE = { parting: null, line: null }
+
+/** Finds where a run diverges from the built-in protocol, and the line responsible. */
+function locateDivergence(schedule: FuzzCase): Pick<ScriptViolation, 'parting' | 'line'> {
+  if (schedule.scenario.code?.declares) return NO_DIVERGENCE
+  const run = runFuzzCase(schedule, LOCAL_REGISTRY)
+  const trace = traceOf(run)
+  const parting = findTraceDivergence(trace, traceOf(runBuiltIn(schedule)), endTickOf(run))
+  return { parting, line: parting && findDivergentLine(schedule.scenario, trace, parting) }
+}
+
+function traceOf(run: FinishedRun): Trace {
+  const { scenario, protocol, chunks } = run
+  const trace = createTrace({
+    nodes: scenario.nodes,
+    ticksPerRound: scenario.params.ticksPerRound,
+    notes: protocol.notes?.length,
+    absent: faultScheduleOf(run).absent,
+  })
+  for (const chunk of chunks) trace.append(chunk)
+  return trace
+}
+
+/** Returns the invariants that a case violates, each with the tick of its violation. */
+function findViolations(schedule: FuzzCase, invariants = SCRIPT_INVARIANTS): ReadonlyMap<string, number> {
+  const run = runFuzzCase(schedule, LOCAL_REGISTRY)
+  const broken = new Map<string, number>()
+  for (const { name, protocols, check } of invariants) {
+    if (protocols && !protocols.includes(schedule.scenario.protocol)) continue
+    try {
+      check(run)
+    } catch (error) {
+      broken.set(name, error instanceof InvariantViolation ? error.tick : 0)
+    }
+  }
+  return broken
+}
+
+/** The script line at which a bug shows, and the node that runs it. */
+interface DivergentLine extends CallStep {
+  readonly node: number
+}
+
+/**
+ * Violating runs are usually short. In a long one, only this many calls before the divergence are searched.
+ */
+const MAX_CALLS = 200
+
+/**
+ * Returns the line at which a script first differs from the built-in listing before their runs diverge, or
+ * null.
+ */
+function findDivergentLine(scenario: Scenario, trace: Trace, parting: TraceDivergence): DivergentLine | null {
+  const listing = protocolListingOf(scenario.protocol)
+  const node = (parting.first ?? parting.second)?.node
+  if (!scenario.code || !listing || node === undefined) return null
+  const { code, ...builtIn } = scenario
+  const run = followRun(scenario, code.text, LOCAL_REGISTRY)
+  const referenceRun = followRun(builtIn, listing.text, LOCAL_REGISTRY)
+  let found: DivergentLine | null = null
+  let call = lastCall(trace, parting.tick + 1, node)
+  for (let calls = 0; call !== null && calls < MAX_CALLS; calls++) {
+    const [steps, referenceSteps] = [run.follow(call)?.steps, referenceRun.follow(call)?.steps]
+    // A call that only one run reaches is the result of an earlier difference.
+    if (steps?.[0] && referenceSteps?.[0]) {
+      const step = firstDifference({ text: code.text, steps }, { text: listing.text, steps: referenceSteps })
+      if (step !== null) found = { node, position: call.position, step }
+      // The node's state may have differed before that became visible, so go back until it matches.
+      if (found && sameVariables(steps[0].globals, referenceSteps[0].globals)) break
+    }
+    call = callBefore(trace, call, node)
+  }
+  return found
+}

@@ -1,0 +1,149 @@
+/** Runs a scenario and summarises it: digest, message counts, failures and false positives. */
+
+import { roundOf, type TimeBase } from '../sim/core/clock.ts'
+import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../sim/core/digest.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
+import { absentNodes } from '../sim/core/schedule.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
+import type { Chunk } from '../sim/engine/traced/trace-writer.ts'
+import { emptyFrame } from '../sim/trace/frame.ts'
+import { readEvents } from '../sim/trace/reader.ts'
+import { createDeathWatch, type Death } from './failure-watch.ts'
+import type { OnProgress } from './progress.ts'
+
+/** Sequence numbers are below 2^32. */
+const TWO_32 = 4294967296
+
+/** The summary of a run. Every message was delivered, was dropped or is still in flight. */
+export interface RunReport {
+  /** The rules edition. Digests are comparable only within one edition. */
+  readonly rules: number
+  readonly protocol: string
+  readonly nodes: number
+  readonly seed: number
+  readonly rounds: number
+  readonly digest: string
+  /** The number of messages sent, including duplicates. */
+  readonly messages: number
+  readonly delivered: number
+  readonly dropped: number
+  readonly inFlight: number
+  readonly killed: readonly DeathReport[]
+  readonly falseAlarms: number
+}
+
+/**
+ * A failure and its detection, in rounds. Null if a stage was not reached before the run ended or the node
+ * restarted.
+ */
+export interface DeathReport {
+  readonly node: number
+  readonly reason: string
+  readonly killedRound: number
+  readonly firstSuspicionRound: number | null
+  readonly allSuspicionRound: number | null
+  readonly firstDeadRound: number | null
+  readonly allDeadRound: number | null
+  readonly restartedRound: number | null
+  /** The earlier name of `firstSuspicionRound`. */
+  readonly firstStaleRound: number | null
+  /** The earlier name of `allSuspicionRound`. */
+  readonly lastStaleRound: number | null
+}
+
+/** Creates a reporter that reads a trace chunk by chunk and summarises it. */
+export function createReporter(scenario: Scenario) {
+  const { protocol, nodes, seed, params } = scenario
+  const watch = createDeathWatch(emptyFrame(nodes, 0, absentNodes(scenario.actions, LOCAL_REGISTRY.faults)))
+  const counts = { messages: 0, delivered: 0, dropped: 0 }
+  const inFlight = new Set<number>()
+  let digest: Digest = EMPTY_DIGEST
+  return {
+    read(chunks: readonly Chunk[]): void {
+      for (const chunk of chunks) {
+        count(chunk.words, counts, inFlight)
+        watch.read(chunk.words)
+        digest = chunk.digest
+      }
+    },
+    report: (rounds: number): RunReport => ({
+      rules: RULES_EDITION,
+      protocol,
+      nodes,
+      seed,
+      rounds,
+      digest: digestHex(digest),
+      ...counts,
+      inFlight: inFlight.size,
+      killed: watch.deaths.map((death) => reportDeath(death, params)),
+      falseAlarms: watch.falseAlarms,
+    }),
+  }
+}
+
+/** Counts the messages of one round and updates the set of those in flight. */
+function count(
+  words: Uint32Array,
+  counts: { messages: number; delivered: number; dropped: number },
+  inFlight: Set<number>,
+): void {
+  const start = (from: number, seq: number): void => {
+    counts.messages++
+    inFlight.add(from * TWO_32 + seq)
+  }
+  const end = (from: number, seq: number): void => {
+    inFlight.delete(from * TWO_32 + seq)
+  }
+  readEvents(words, {
+    send: (_tick, from, seq) => start(from, seq),
+    copied: (_tick, from, seq) => start(from, seq),
+    deliver(_tick, from, seq) {
+      counts.delivered++
+      end(from, seq)
+    },
+    drop(_tick, from, seq) {
+      counts.dropped++
+      end(from, seq)
+    },
+  })
+}
+
+function reportDeath(death: Death, timeBase: TimeBase): DeathReport {
+  const round = (tick: number): number | null => (tick < 0 ? null : roundOf(tick, timeBase))
+  return {
+    node: death.node,
+    reason: death.reason,
+    killedRound: roundOf(death.tick, timeBase),
+    firstSuspicionRound: round(death.firstSuspicionTick),
+    allSuspicionRound: round(death.allSuspicionTick),
+    firstDeadRound: round(death.firstDeadTick),
+    allDeadRound: round(death.allDeadTick),
+    restartedRound: round(death.restartTick),
+    firstStaleRound: round(death.firstSuspicionTick),
+    lastStaleRound: round(death.allSuspicionTick),
+  }
+}
+
+export const DEFAULT_ROUNDS = 200
+export const MAX_ROUNDS = 1_000_000
+
+interface RunOptions {
+  readonly registry?: EngineRegistry
+  readonly onProgress?: OnProgress
+}
+
+/** Runs a scenario on this thread and reports on it. */
+export function runScenario(
+  scenario: Scenario,
+  rounds: number,
+  { registry = LOCAL_REGISTRY, onProgress }: RunOptions = {},
+): RunReport {
+  const engine = createLocalEngine({ scenario, registry })
+  const { read, report } = createReporter(scenario)
+  for (let round = 1; round <= rounds; round++) {
+    read(engine.run(round * scenario.params.ticksPerRound))
+    onProgress?.(round, rounds)
+  }
+  return report(rounds)
+}

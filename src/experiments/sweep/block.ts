@@ -1,0 +1,69 @@
+/**
+ * Splits a sweep into blocks of a few trials in one cell. Each trial's RNG is keyed by the plan's seed and
+ * the trial's number, so blocks are independent and can run anywhere, in any order.
+ */
+
+import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { createRng } from '../../sim/core/rng.ts'
+import type { SweepTrial } from './measure.ts'
+import type { SweepPlan } from './plan.ts'
+
+/** The number of trials that are run and reported together. */
+export const TRIALS_PER_BLOCK = 10
+
+export interface TrialBlock {
+  readonly cell: number
+  readonly block: number
+}
+
+/** The results of a block: one line of a results file. */
+export interface BlockResult extends TrialBlock {
+  readonly plan: string
+  readonly rules: number
+  /** For each outcome, the value of each trial in order. Null means it never happened. */
+  readonly values: Readonly<Record<string, readonly (number | null)[]>>
+}
+
+/** The results of one trial, by outcome. Null means it never happened. */
+export type Outcomes = Readonly<Record<string, number | null>>
+
+/** Combines the trials of a block into its result. */
+export function toBlockResult(
+  plan: SweepPlan,
+  { cell, block }: TrialBlock,
+  trials: readonly Outcomes[],
+): BlockResult {
+  const names = Object.keys(plan.measure.outcomes)
+  const values = Object.fromEntries(names.map((name) => [name, trials.map((one) => one[name] ?? null)]))
+  return { plan: plan.key, rules: RULES_EDITION, cell, block, values }
+}
+
+/** Returns the number of blocks per cell. */
+export function blocksInCell({ trials }: Pick<SweepPlan, 'trials'>): number {
+  return Math.ceil(trials / TRIALS_PER_BLOCK)
+}
+
+/**
+ * Returns all blocks of a plan, or those of one shard (counted from 1). Blocks are dealt across cells too,
+ * because cells differ in cost and may have fewer blocks than there are shards.
+ */
+export function blocksOf(
+  plan: SweepPlan,
+  { shard, shards } = { shard: 1, shards: 1 },
+): readonly TrialBlock[] {
+  const blocks = Array.from({ length: blocksInCell(plan) }, (_, block) => block)
+  return blocks
+    .flatMap((block) => plan.cells.map((_, cell) => ({ cell, block })))
+    .filter(({ cell, block }) => (cell + block) % shards === shard - 1)
+}
+
+/**
+ * Prepares a trial of a cell, counted from 0. All cells use the same seeds (common random numbers), which
+ * reduces the variance of their differences.
+ */
+export function prepareTrial(plan: SweepPlan, cell: number, number: number): SweepTrial {
+  const target = plan.cells[cell]
+  if (target === undefined) throw new Error(`the plan has no cell ${cell}`)
+  const rng = createRng(plan.seed, number, 0, 'trial')
+  return plan.measure.prepare({ ...target.scenario, seed: rng.next() }, rng)
+}

@@ -1,0 +1,54 @@
+/** The types and durations shared by all measures of a sweep. */
+import type { Rng } from '../../sim/core/rng.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+
+/** One trial. It is a complete scenario, so that it can be opened on the page. */
+export interface SweepTrial {
+  readonly scenario: Scenario
+  /** The tick at which the measurement starts. */
+  readonly tick: number
+  /** The node being observed, or null for the whole cluster. */
+  readonly node: number | null
+}
+
+/**
+ * The unit of a trial's outcome, always an integer duration or count. `alarms`, `pairs` (ordered pairs not
+ * believed live), `messages` and `bytes` are summed over all nodes for `STEADY_ROUNDS`. `pauses` covers one
+ * pause. `missed` (nodes), `told` (messages) and `weight` (bytes) cover one update until it stops spreading.
+ */
+export type OutcomeUnit =
+  | 'ticks'
+  | 'rounds'
+  | 'alarms'
+  | 'pairs'
+  | 'messages'
+  | 'bytes'
+  | 'pauses'
+  | 'missed'
+  | 'told'
+  | 'weight'
+
+/**
+ * A quantity that a sweep can measure. The page needs only this declaration; `run-trial.ts` runs the trials.
+ */
+export interface Measure {
+  readonly name: string
+  readonly outcomes: Readonly<Record<string, OutcomeUnit>>
+  /** Builds a trial from a scenario that already has its own seed. */
+  prepare(scenario: Scenario, rng: Rng): SweepTrial
+}
+
+/** Runs a trial and returns its outcomes. Null means it never happened. */
+export type TrialRunner = (trial: SweepTrial) => Readonly<Record<string, number | null>>
+
+/** The warm-up, after which the cluster has converged and is idle. */
+export const SETTLED_ROUNDS = 60
+
+/**
+ * How long steady-state traffic is counted. Real systems exchange full lists every 30 to 120 periods, and
+ * each of their intervals divides this.
+ */
+export const STEADY_ROUNDS = 120
+
+/** A trial gives up after this many further rounds. */
+export const MAX_TRIAL_ROUNDS = 400

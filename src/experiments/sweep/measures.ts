@@ -1,0 +1,97 @@
+/** The measures that a sweep plan can name: their outcomes, and how each sets up a trial. */
+
+import type { Action } from '../../sim/core/fault.ts'
+import type { Rng } from '../../sim/core/rng.ts'
+import { type Scenario, withAction } from '../../sim/core/scenario.ts'
+import { type Measure, SETTLED_ROUNDS, STEADY_ROUNDS } from './measure.ts'
+
+/** The round in which the scenario's pause, if any, begins. */
+export const PAUSE_ROUND = SETTLED_ROUNDS + STEADY_ROUNDS
+/** This many rounds after a pause the cluster has recovered, if it ever will. */
+const RECOVERY_ROUNDS = 30
+
+/**
+ * The trade-off of a timeout, in one run: false positives while healthy, whether a paused member is declared
+ * dead, and the time until all detect a real failure.
+ */
+const weighing: Measure = {
+  name: 'weighing',
+  outcomes: { noticed: 'ticks', falseDeaths: 'alarms', pausedDeaths: 'pauses', bytes: 'bytes' },
+  prepare(scenario, rng) {
+    const { nodes, actions, params } = scenario
+    const paused = { ...scenario, actions: actions.map((action) => randomizePause(action, scenario, rng)) }
+    const pauseTicks = Math.max(0, ...actions.filter(isPause).map(({ forTicks }) => Number(forTicks)))
+    const calmTick = PAUSE_ROUND * params.ticksPerRound + pauseTicks
+    const tick = calmTick + RECOVERY_ROUNDS * params.ticksPerRound + rng.below(params.ticksPerRound)
+    const node = rng.below(nodes)
+    return { scenario: withAction(paused, { at: tick, kind: 'kill', node }), tick, node }
+  },
+}
+
+function isPause({ kind }: Action): boolean {
+  return kind === 'freeze'
+}
+
+/** Moves a pause to a random node and a random tick of its round. */
+function randomizePause(action: Action, { nodes, params }: Scenario, rng: Rng): Action {
+  return isPause(action)
+    ? { ...action, at: action.at + rng.below(params.ticksPerRound), node: rng.below(nodes) }
+    : action
+}
+
+/** The residue, traffic and delay (in rounds) of a rumour that spreads until it dies out. */
+const telling: Measure = {
+  name: 'telling',
+  outcomes: { residue: 'missed', traffic: 'told', lastHeard: 'rounds' },
+  prepare: (scenario) => ({ scenario, tick: 0, node: null }),
+}
+
+/** The round in which half and all of the nodes have a random member's update, if it is issued in round 1. */
+const spreading: Measure = {
+  name: 'spreading',
+  outcomes: { allKnow: 'rounds', halfKnow: 'rounds' },
+  prepare: (scenario, rng) => ({
+    scenario,
+    tick: SETTLED_ROUNDS * scenario.params.ticksPerRound,
+    node: rng.below(scenario.nodes),
+  }),
+}
+
+/** Detection time in ticks, after a random member is killed at a random moment. */
+const noticing: Measure = {
+  name: 'noticing',
+  outcomes: { firstSuspicion: 'ticks', allSuspicion: 'ticks', firstDead: 'ticks', allDead: 'ticks' },
+  prepare(scenario, rng) {
+    const { ticksPerRound } = scenario.params
+    const node = rng.below(scenario.nodes)
+    const tick = SETTLED_ROUNDS * ticksPerRound + rng.below(ticksPerRound)
+    return { scenario: withAction(scenario, { at: tick, kind: 'kill', node }), tick, node }
+  },
+}
+
+/** The rounds, messages and bytes until every node has one new stamp. Works for thousands of nodes. */
+const growing: Measure = {
+  name: 'growing',
+  outcomes: { allKnow: 'rounds', messages: 'told', bytes: 'weight' },
+  prepare: (scenario, rng) => ({
+    scenario,
+    tick: SETTLED_ROUNDS * scenario.params.ticksPerRound,
+    node: rng.below(scenario.nodes),
+  }),
+}
+
+/** False positives and traffic, summed over all nodes, in a cluster without failures. */
+const calm: Measure = {
+  name: 'calm',
+  outcomes: {
+    falseAlarms: 'alarms',
+    falseDeaths: 'alarms',
+    falsePairs: 'pairs',
+    messages: 'messages',
+    bytes: 'bytes',
+  },
+  prepare: (scenario) => ({ scenario, tick: SETTLED_ROUNDS * scenario.params.ticksPerRound, node: null }),
+}
+
+/** All measures. `run-trial.ts` has their implementations. */
+export const MEASURES: readonly Measure[] = [noticing, spreading, telling, calm, weighing, growing]

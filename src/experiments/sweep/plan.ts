@@ -1,0 +1,151 @@
+/**
+ * Reads and validates a sweep plan: the measure, the cluster, the axes and the number of trials. The plan is
+ * the only input, so it gives the same numbers on any machine with any number of threads.
+ */
+
+import { digestHex, EMPTY_DIGEST, foldDigest } from '../../sim/core/digest.ts'
+import { type ParameterValue, readInteger } from '../../sim/core/parameter.ts'
+import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
+import { isRecord, type Registry, readScenario, type Scenario } from '../../sim/core/scenario.ts'
+import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
+import type { Measure } from './measure.ts'
+import { MEASURES } from './measures.ts'
+
+/**
+ * What varies between cells: `nodes`, `protocol`, `preset`, `loss` (in percent), a parameter, or `cluster`,
+ * whose values name complete scenarios in the plan's `clusters`.
+ */
+export interface Axis {
+  readonly name: string
+  readonly values: readonly ParameterValue[]
+}
+
+/** One combination of axis values, with its scenario. */
+export interface Cell {
+  /** The value on the `lines` axis, or null if the plan has none. */
+  readonly line: ParameterValue | null
+  readonly across: ParameterValue
+  readonly scenario: Scenario
+}
+
+export interface SweepPlan {
+  readonly measure: Measure
+  readonly across: Axis
+  readonly lines: Axis | null
+  /** Trials per cell. */
+  readonly trials: number
+  readonly seed: number
+  /** Ordered by `lines`, then by `across`. */
+  readonly cells: readonly Cell[]
+  /** A digest that identifies the plan. */
+  readonly key: string
+}
+
+const KEYS = ['version', 'measure', 'scenario', 'across', 'lines', 'clusters', 'trials', 'seed']
+const MAX_CELLS = 10_000
+const MAX_TRIALS = 1_000_000
+const MAX_SEED = 4294967295
+
+/** Validates an untrusted plan and builds all its cells against the registry. */
+export function readPlan(raw: unknown, registry: Registry): Result<SweepPlan> {
+  if (!isRecord(raw)) return err('missing', { name: 'a plan' })
+  const unknown = Object.keys(raw).find((key) => !KEYS.includes(key))
+  if (unknown !== undefined) return err('unknown-key', { name: unknown })
+  const { version = 1, scenario = {}, lines: rawLines = null, clusters = {} } = raw
+  if (version !== 1) return err('unknown-version', { value: abbreviateValue(version) })
+  const measure = MEASURES.find(({ name }) => name === raw.measure)
+  if (measure === undefined)
+    return err('not-a-choice', {
+      name: 'measure',
+      choices: MEASURES.map(({ name }) => name).join(', '),
+    })
+  const trials = readInteger('trials', raw.trials ?? 100, 1, MAX_TRIALS)
+  if (!trials.ok) return trials
+  const seed = readInteger('seed', raw.seed ?? 1, 0, MAX_SEED)
+  if (!seed.ok) return seed
+  const across = readAxis('across', raw.across)
+  if (!across.ok) return across
+  const lines = rawLines === null ? ok(null) : readAxis('lines', rawLines)
+  if (!lines.ok) return lines
+  if (!isRecord(scenario) || !isRecord(clusters)) return err('not-a-scenario')
+  const cells = cellsOf({ scenario, clusters }, across.value, lines.value, registry)
+  if (!cells.ok) return cells
+  const identity = { measure: measure.name, trials: trials.value, seed: seed.value, cells: cells.value }
+  return ok({
+    measure,
+    across: across.value,
+    lines: lines.value,
+    trials: trials.value,
+    seed: seed.value,
+    cells: cells.value,
+    key: keyOf(JSON.stringify(identity)),
+  })
+}
+
+function readAxis(name: string, raw: unknown): Result<Axis> {
+  if (!isRecord(raw) || typeof raw.name !== 'string' || !Array.isArray(raw.values))
+    return err('missing', { name })
+  const values = raw.values.filter((value) => ['number', 'string', 'boolean'].includes(typeof value))
+  const isWhole = values.length === raw.values.length && values.length > 0 && values.length <= MAX_CELLS
+  if (!isWhole || new Set(values).size < values.length)
+    return err('missing', { name: `different values in ${name}` })
+  return ok({ name: raw.name, values })
+}
+
+/** The sources of the cells: a base scenario to vary, and complete scenarios by name. */
+interface Base {
+  readonly scenario: RawScenario
+  readonly clusters: RawScenario
+}
+
+function cellsOf(base: Base, across: Axis, lines: Axis | null, registry: Registry): Result<readonly Cell[]> {
+  const lineValues = lines?.values ?? [null]
+  const count = lineValues.length * across.values.length
+  if (count > MAX_CELLS)
+    return err('out-of-range', { name: 'cells', value: count, minimum: 1, maximum: MAX_CELLS })
+  const cells: Cell[] = []
+  for (const line of lineValues)
+    for (const value of across.values) {
+      const given = [
+        ...(lines && line !== null ? [{ name: lines.name, value: line }] : []),
+        { name: across.name, value },
+      ]
+      const written = applyAxes(base, given, registry)
+      if (!written.ok) return written
+      const scenario = readScenario(written.value, registry)
+      if (!scenario.ok) return scenario
+      cells.push({ line, across: value, scenario: scenario.value })
+    }
+  return ok(cells)
+}
+
+/**
+ * Applies one value of each axis: `cluster` first, then `preset`, which sets all parameters, then the rest.
+ */
+function applyAxes(
+  { scenario, clusters }: Base,
+  given: readonly { readonly name: string; readonly value: ParameterValue }[],
+  registry: Registry,
+): Result<RawScenario> {
+  const whole = given.find(({ name }) => name === 'cluster')
+  let written = scenario
+  if (whole) {
+    const found = new Map(Object.entries(clusters)).get(String(whole.value))
+    if (!isRecord(found)) return err('missing', { name: `clusters.${abbreviateValue(whole.value)}` })
+    written = found
+  }
+  for (const { value } of given.filter(({ name }) => name === 'preset')) {
+    const set = withPreset(written, value, registry)
+    if (set === null) return err('not-a-choice', { name: 'preset', choices: abbreviateValue(value) })
+    written = set
+  }
+  for (const { name, value } of given.filter((one) => !['cluster', 'preset'].includes(one.name)))
+    written = withValue(written, name, value)
+  return ok(written)
+}
+
+/** Returns the digest of a string. */
+function keyOf(text: string): string {
+  const words = Uint32Array.from({ length: text.length }, (_, at) => text.charCodeAt(at))
+  return digestHex(foldDigest(EMPTY_DIGEST, words))
+}

@@ -1,0 +1,139 @@
+/** Runs one trial of each measure that `measures.ts` declares. */
+
+import type { FastEngine } from '../../sim/engine/fast/fast-engine.ts'
+import { createCrowdEngine } from '../../sim/engine/fast/large-cluster.ts'
+import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
+import { countNonLivePairs, createUntracedEngine } from '../cluster.ts'
+import { createCounter } from '../counters.ts'
+import { declaresDead, runUntilDetected } from '../detection-trial.ts'
+import { watchRumour } from '../rumour.ts'
+import { MAX_TRIAL_ROUNDS, SETTLED_ROUNDS, STEADY_ROUNDS, type TrialRunner } from './measure.ts'
+
+const weighing: TrialRunner = ({ scenario, tick, node }) => {
+  if (node === null) throw new Error('the trial has no victim')
+  const { ticksPerRound } = scenario.params
+  const { recordOf, take } = createCounter(scenario.nodes, 0)
+  const engine = createUntracedEngine({ scenario, recordOf })
+  engine.run(SETTLED_ROUNDS * ticksPerRound)
+  take()
+  engine.run((SETTLED_ROUNDS + STEADY_ROUNDS) * ticksPerRound)
+  const steady = take()
+  engine.run(tick)
+  const paused = take()
+  const isFinal = declaresDead(scenario)
+  const { allDead, allDoubt } = runUntilDetected(engine, scenario, tick, node, MAX_TRIAL_ROUNDS)
+  const end = isFinal ? allDead : allDoubt
+  return {
+    noticed: end === null ? null : end - tick,
+    // If the protocol never declares members dead, the others act on suspicion, so count that.
+    falseDeaths: isFinal ? steady.declaredDead : steady.suspected,
+    pausedDeaths: Math.min(1, isFinal ? paused.declaredDead : paused.suspected),
+    bytes: steady.sentBytes,
+  }
+}
+
+const telling: TrialRunner = ({ scenario }) => {
+  const end = watchRumour(scenario, MAX_TRIAL_ROUNDS)
+  return { residue: end?.missed ?? null, traffic: end?.told ?? null, lastHeard: end?.lastRound ?? null }
+}
+
+export const spreading: TrialRunner = ({ scenario, tick: settled, node }) => {
+  if (node === null) throw new Error('the trial has no source node')
+  const engine = createUntracedEngine({ scenario })
+  const last = settled + MAX_TRIAL_ROUNDS * scenario.params.ticksPerRound
+  engine.run(settled)
+  const old = stampOf(engine, node, node)
+  let tick = settled
+  while (tick < last && stampOf(engine, node, node) <= old) engine.run(++tick)
+  const newStamp = stampOf(engine, node, node)
+  const issuedTick = tick
+  const rounds = (now: number): number => 1 + Math.floor((now - issuedTick) / scenario.params.ticksPerRound)
+  let halfKnow: number | null = null
+  for (; tick < last && newStamp > old; tick++) {
+    const half = Math.floor(scenario.nodes / 2)
+    const missed = countMissed(engine, node, newStamp, halfKnow === null ? half : 0)
+    if (missed <= half) halfKnow ??= rounds(tick)
+    if (missed === 0) return { halfKnow, allKnow: rounds(tick) }
+    engine.run(tick + 1)
+  }
+  return { halfKnow, allKnow: null }
+}
+
+/** Counts the nodes that lack a member's stamp. Stops counting once the limit is exceeded. */
+function countMissed(engine: FastEngine, member: number, newStamp: number, limit: number): number {
+  let missed = 0
+  for (let node = 0; node < engine.hosts.length && missed <= limit; node++)
+    if (!(stampOf(engine, node, member) >= newStamp)) missed++
+  return missed
+}
+
+/** Returns the observer's stamp for a member. No node stops during this measurement. */
+function stampOf({ hosts }: FastEngine, observer: number, subject: number): number {
+  return hosts[observer]?.members().stamps[subject] ?? Number.NEGATIVE_INFINITY
+}
+
+const noticing: TrialRunner = ({ scenario, tick, node }) => {
+  if (node === null) throw new Error('the trial has no victim')
+  const engine = createUntracedEngine({ scenario })
+  const found = runUntilDetected(engine, scenario, tick, node, MAX_TRIAL_ROUNDS)
+  const since = (then: number | null): number | null => (then === null ? null : then - tick)
+  return {
+    firstSuspicion: since(found.firstDoubt),
+    allSuspicion: since(found.allDoubt),
+    firstDead: since(found.firstDead),
+    allDead: since(found.allDead),
+  }
+}
+
+/**
+ * Uses the large-cluster engine, whose member lists fit in memory. It advances in whole, synchronous rounds.
+ */
+const growing: TrialRunner = ({ scenario, tick, node }) => {
+  if (node === null) throw new Error('the trial has no source node')
+  let [messages, bytes] = [0, 0]
+  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY, (message) => {
+    messages++
+    bytes += message.bytes
+  })
+  engine.run(tick)
+  messages = 0
+  bytes = 0
+  const stampAt = (observer: number): number =>
+    engine.hosts[observer]?.glance(node).stamp ?? Number.NEGATIVE_INFINITY
+  let newStamp = Number.POSITIVE_INFINITY
+  for (let round = 1; round <= MAX_TRIAL_ROUNDS; round++) {
+    engine.run(tick + round * scenario.params.ticksPerRound)
+    if (round === 1) newStamp = stampAt(node)
+    if (engine.hosts.every((_, observer) => stampAt(observer) >= newStamp))
+      return { allKnow: round, messages, bytes }
+  }
+  return { allKnow: null, messages: null, bytes: null }
+}
+
+const calm: TrialRunner = ({ scenario }) => {
+  const { ticksPerRound } = scenario.params
+  const { recordOf, take } = createCounter(scenario.nodes, 0)
+  const cluster = createUntracedEngine({ scenario, recordOf })
+  const end = SETTLED_ROUNDS + STEADY_ROUNDS
+  cluster.run(SETTLED_ROUNDS * ticksPerRound)
+  take()
+  let falsePairs = 0
+  for (let round = SETTLED_ROUNDS; round < end; round++) {
+    // Sample after the round's first tick, in which nodes check their timeouts before any message arrives.
+    cluster.run(round * ticksPerRound + 1)
+    falsePairs += countNonLivePairs(cluster)
+  }
+  cluster.run(end * ticksPerRound)
+  const { suspected, declaredDead, sent, sentBytes } = take()
+  return { falseAlarms: suspected, falseDeaths: declaredDead, falsePairs, messages: sent, bytes: sentBytes }
+}
+
+/** The function that runs a trial of each measure, by name. */
+export const TRIAL_RUNNERS: Readonly<Record<string, TrialRunner>> = {
+  noticing,
+  spreading,
+  telling,
+  calm,
+  weighing,
+  growing,
+}

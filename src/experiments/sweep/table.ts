@@ -1,0 +1,159 @@
+/** Aggregates a sweep's results into a table with one row per cell and outcome, in comparable units. */
+import { RULES_EDITION } from '../../sim/core/digest.ts'
+import type { ParameterValue } from '../../sim/core/parameter.ts'
+import { err, ok, type Result } from '../../sim/core/result.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../statistics.ts'
+import { type BlockResult, blocksOf, type TrialBlock } from './block.ts'
+import { type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
+import type { Cell, SweepPlan } from './plan.ts'
+
+export interface Row {
+  readonly line: ParameterValue | null
+  readonly across: ParameterValue
+  readonly outcome: string
+  readonly unit: TableUnit
+  readonly trials: number
+  /** The number of trials in which the outcome occurred. */
+  readonly happened: number
+  /** The mean over those trials, or null if there were none. */
+  readonly mean: number | null
+  /** The 90 % confidence interval of the mean. For an event that never occurred, `high` is an upper bound. */
+  readonly low: number | null
+  readonly high: number | null
+  /** The sample standard deviation. */
+  readonly sd: number | null
+  readonly p05: number | null
+  readonly p50: number | null
+  readonly p95: number | null
+}
+
+/**
+ * Aggregates a plan's blocks, given in any order. Each must appear exactly once, under the current rules
+ * edition.
+ */
+export function sweepTable(plan: SweepPlan, found: readonly BlockResult[]): Result<readonly Row[]> {
+  const seen = new Set<string>()
+  for (const one of found) {
+    if (one.plan !== plan.key || one.rules !== RULES_EDITION)
+      return err('other-rules', { value: nameOf(one) })
+    if (seen.has(nameOf(one))) return err('already-there', { name: nameOf(one) })
+    seen.add(nameOf(one))
+  }
+  const missing = blocksOf(plan).find((block) => !seen.has(nameOf(block)))
+  return missing ? err('missing', { name: nameOf(missing) }) : ok(sweepRows(plan, found))
+}
+
+/** Returns the rows for the results so far, for every cell and by default for every outcome. */
+export function sweepRows(
+  plan: SweepPlan,
+  found: readonly BlockResult[],
+  outcomes: readonly string[] = Object.keys(plan.measure.outcomes),
+): readonly Row[] {
+  const byCell: BlockResult[][] = plan.cells.map(() => [])
+  for (const one of found) byCell[one.cell]?.push(one)
+  // Sum in trial order, so that rounding errors do not depend on the order of arrival.
+  for (const parts of byCell) parts.sort((a, b) => a.block - b.block)
+  return plan.cells.flatMap((cell, at) =>
+    outcomes.map((outcome) => rowOf(plan, cell, byCell[at] ?? [], outcome)),
+  )
+}
+
+function rowOf(
+  plan: SweepPlan,
+  { line, across, scenario }: Cell,
+  parts: readonly BlockResult[],
+  outcome: string,
+): Row {
+  const { unit, factor } = tableUnitOf(plan.measure.outcomes[outcome], scenario)
+  const all = parts.flatMap(({ values }) => values[outcome] ?? [])
+  const happened = all.filter((value) => value !== null)
+  const scaled = Float64Array.from(happened, (value) => value * factor)
+  const labels = { line, across, outcome, unit }
+  const counts = { trials: all.length, happened: happened.length }
+  if (happened.length === 0) return { ...labels, ...counts, ...NO_STATISTICS }
+  const { mean, sd, quantiles } = summarize(scaled)
+  const isRare = RARE.includes(plan.measure.outcomes[outcome] ?? 'ticks')
+  const interval = isRare ? intervalOfCounts(happened) : intervalOfMean(mean, sd, happened.length)
+  const scale = isRare ? factor : 1
+  const low = interval && rounded(interval.low * scale)
+  const high = interval && rounded(interval.high * scale)
+  return { ...labels, ...counts, mean, low, high, sd, ...quantiles }
+}
+
+/** Rare events, whose rate is not zero just because no trial saw one. */
+const RARE: readonly OutcomeUnit[] = ['alarms', 'pauses', 'pairs', 'missed']
+
+const NO_STATISTICS = { mean: null, low: null, high: null, sd: null, p05: null, p50: null, p95: null }
+
+function nameOf({ cell, block }: TrialBlock): string {
+  return `cell ${cell}, block ${block}`
+}
+
+const COLUMNS = [
+  ...(['line', 'across', 'outcome', 'unit', 'trials', 'happened'] as const),
+  ...(['mean', 'low', 'high', 'sd', 'p05', 'p50', 'p95'] as const),
+]
+
+/** Formats the rows as JSON, with the plan needed to reproduce them. */
+export function asJson(rows: readonly Row[], plan: string): string {
+  return JSON.stringify({ rules: RULES_EDITION, plan: JSON.parse(plan) as unknown, rows })
+}
+
+/** Formats the rows as CSV, followed by the plan needed to reproduce them. */
+export function asCsv(rows: readonly Row[], plan: string): string {
+  const quoted = (value: ParameterValue | null): string =>
+    typeof value === 'string' && /[",\n]/.test(value)
+      ? `"${value.replaceAll('"', '""')}"`
+      : String(value ?? '')
+  const lines = rows.map((row) => COLUMNS.map((name) => quoted(row[name])).join(','))
+  return [COLUMNS.join(','), ...lines, `# ${plan}`].join('\n')
+}
+
+/**
+ * The units of a table. Values are normalised per node and time, so that cells of different size and period
+ * compare.
+ */
+type TableUnit =
+  | 'ms'
+  | 'rounds'
+  | 'times'
+  | 'percent'
+  | 'messages/node'
+  | 'bytes/node'
+  | 'alarms/node/hour'
+  | 'messages/node/s'
+  | 'bytes/node/s'
+
+const MS_PER_HOUR = 3_600_000
+
+/** Returns an outcome's table unit and the factor that converts a trial's value to it. */
+export function tableUnitOf(
+  counted: OutcomeUnit | undefined,
+  { nodes, params }: Scenario,
+): { readonly unit: TableUnit; readonly factor: number } {
+  const { roundMs, ticksPerRound } = params
+  const nodeMs = nodes * STEADY_ROUNDS * roundMs
+  switch (counted) {
+    case 'alarms':
+      return { unit: 'alarms/node/hour', factor: MS_PER_HOUR / nodeMs }
+    case 'pairs':
+      return { unit: 'percent', factor: 100 / (nodes * (nodes - 1) * STEADY_ROUNDS) }
+    case 'missed':
+      return { unit: 'percent', factor: 100 / nodes }
+    case 'told':
+      return { unit: 'messages/node', factor: 1 / nodes }
+    case 'weight':
+      return { unit: 'bytes/node', factor: 1 / nodes }
+    case 'messages':
+      return { unit: 'messages/node/s', factor: 1000 / nodeMs }
+    case 'bytes':
+      return { unit: 'bytes/node/s', factor: 1000 / nodeMs }
+    case 'rounds':
+      return { unit: 'rounds', factor: 1 }
+    case 'pauses':
+      return { unit: 'times', factor: 1 }
+    default:
+      return { unit: 'ms', factor: roundMs / ticksPerRound }
+  }
+}

@@ -1,7 +1,0 @@
-/** Worker entry point for stepping through a script line by line. */
-import '../thread/bare-thread.ts'
-import { runFollower } from './follow-thread.ts'
-
-declare const self: DedicatedWorkerGlobalScope
-
-runFollower(self)

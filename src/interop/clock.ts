@@ -1,0 +1,49 @@
+/** Maps real time to scenario ticks. No other code that runs a node reads a clock or sets a timer. */
+import type { TimeBase } from '../sim/core/clock.ts'
+
+export interface RealClock {
+  /** Returns the current tick. */
+  tick(): number
+  /** Schedules a callback for a tick, replacing any earlier one. */
+  wakeAt(tick: number, action: () => void): void
+  stop(): void
+}
+
+/** The longest delay that Node's timers support. */
+const MAX_DELAY_MS = 2_147_483_647
+
+/** Creates a clock that starts now, at tick 0. */
+export function createClock({ roundMs, ticksPerRound }: TimeBase): RealClock {
+  const ms = createStopwatch()
+  let timer: NodeJS.Timeout | undefined
+  const wakeAt = (tick: number, action: () => void): void => {
+    clearTimeout(timer)
+    const waitMs = Math.ceil((tick * roundMs) / ticksPerRound - ms())
+    timer = setTimeout(
+      () => {
+        if (tickAt(ms()) >= tick) action()
+        else wakeAt(tick, action)
+      },
+      Math.min(MAX_DELAY_MS, Math.max(0, waitMs)),
+    )
+  }
+  const tickAt = (now: number): number => Math.floor((now * ticksPerRound) / roundMs)
+  return { tick: () => tickAt(ms()), wakeAt, stop: () => clearTimeout(timer) }
+}
+
+/** Returns a function that gives the milliseconds elapsed since this call. */
+export function createStopwatch(): () => number {
+  const startMs = performance.now()
+  return () => performance.now() - startMs
+}
+
+/** Calls `action` after `ms` milliseconds. Returns a function that cancels. */
+export function after(ms: number, action: () => void): () => void {
+  const timer = setTimeout(action, ms)
+  return () => clearTimeout(timer)
+}
+
+/** Returns the Unix time in milliseconds, which differs between successive processes on one machine. */
+export function epochMs(): number {
+  return Date.now()
+}

@@ -1,0 +1,97 @@
+/** Types that the message files of all languages share: the texts of a parameter, a protocol, a fault and so on. */
+
+import type { TimeBase } from '../sim/core/clock.ts'
+import type { Action } from '../sim/core/fault.ts'
+import type { Format } from './format.ts'
+
+/** Texts keyed by the name under which a thing is registered. */
+export type ByName<Text> = Readonly<Record<string, Text>>
+
+/** The texts of a parameter, or of a field of an action. */
+export interface ParameterText {
+  readonly label: string
+  /** What it does, in one line. */
+  readonly hint: string
+}
+
+export interface ProtocolText {
+  /** What it does, in one sentence. */
+  readonly sentence: string
+  /** Author and year, or the system. */
+  readonly source: string
+  /** What a class should watch for. */
+  readonly watch: string
+  readonly presets?: ByName<string>
+}
+
+export interface FaultText {
+  /** The label of the button that injects it. */
+  readonly name: string
+  /** A shorter label, for narrow buttons. */
+  readonly brief?: string
+  /** What it does, in one line. */
+  readonly does: string
+  /** What to watch for, in one line. */
+  readonly expect: string
+  /** Returns a short label for one action of this kind, including its target. */
+  of(action: Action, pace: TimeBase): string
+}
+
+export interface FaultFormat extends Format {
+  /** Formats a number of ticks as a duration. */
+  lasting(ticks: unknown): string
+}
+
+/** A fault as a message file writes it. Without `of`, an action's label is the fault's name and its target. */
+export interface FaultEntry extends Omit<FaultText, 'of'> {
+  of?(action: Action, format: FaultFormat): string
+}
+
+/** A glossary entry. */
+export interface GlossaryEntry {
+  readonly word: string
+  /** A regular expression that finds the term in a sentence. */
+  readonly finds: string
+  readonly means: string
+}
+
+/** The tooltip of a built-in or keyword of the teaching language. */
+export interface ReferenceEntry {
+  /** The signature or syntax. */
+  readonly written: string
+  readonly means: string
+}
+
+/** A lesson's entry in the list of lessons. */
+export interface LessonHeading {
+  readonly title: string
+  /** The question that the lesson answers. */
+  readonly asks: string
+}
+
+/** A find-the-bug task. */
+export interface TaskText {
+  readonly title: string
+  /** The symptom of the bug. */
+  readonly seen: string
+  readonly hint: string
+}
+
+export interface ChallengeText {
+  readonly title: string
+  readonly goal: string
+  readonly hint: string
+  /** Progress in figures; omitted where the graph shows it. */
+  readonly soFar?: string
+  /** Shown when the fault also defeats the protocol that should withstand it. */
+  readonly tooMuch?: string
+}
+
+/** How long after a failure the observers detected it, already formatted. */
+export interface DetectionDelays {
+  readonly first: string
+  readonly median: string
+  readonly last: string
+  /** How many observers share the earliest tick. */
+  readonly tied: number
+}

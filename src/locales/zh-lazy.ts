@@ -1,0 +1,64 @@
+/** All Chinese messages: those of the opening page plus those of the lazily loaded features. */
+
+import type { Messages } from './en-lazy.ts'
+import { faultNames } from './label.ts'
+import { zhChallenges } from './zh/challenges.ts'
+import { zhCodeErrors } from './zh/code-errors.ts'
+import { zhBuiltins, zhKeywords } from './zh/code-reference.ts'
+import { zhScriptTests, zhTasks } from './zh/code-tasks.ts'
+import { zhCodeView } from './zh/code-view.ts'
+import { zhCompare } from './zh/compare.ts'
+import { zhHeartbeats, zhMatrix, zhNode, zhSwim } from './zh/details.ts'
+import { zhErrors } from './zh/errors.ts'
+import { zhEvents } from './zh/events.ts'
+import { zhFaultMenu } from './zh/fault-menu.ts'
+import { zhFaultFields, zhFaults } from './zh/faults.ts'
+import { zhGlossary, zhGuide, zhHelp } from './zh/help.ts'
+import { zhLargeCluster } from './zh/large-cluster.ts'
+import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
+import { zhMeasure, zhTimeout } from './zh/measure.ts'
+import { zhProtocols } from './zh/protocols.ts'
+import { zhParameters, zhSettings } from './zh/settings.ts'
+import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
+import { zhSpread } from './zh/spread.ts'
+import { zh } from './zh.ts'
+
+const { format } = zh
+const faultWords = zhFaults(format)
+
+export const zhLazy: Messages = {
+  ...zh,
+  ...zhNode(format),
+  ...zhEvents(format),
+  ...zhMatrix(format),
+  ...zhSpread(format),
+  ...zhSettings(format),
+  ...zhHeartbeats(format),
+  ...zhEmbedding,
+  ...zhCompare,
+  ...zhMeasure(format),
+  ...zhTimeout(format),
+  faultWords,
+  faultFields: zhFaultFields,
+  faults: faultNames(faultWords),
+  acting: zhFaultMenu(format),
+  exports: zhExportNames,
+  recording: zhSharing(format),
+  lessons: zhLessons(format),
+  lessonTitles: zhLessonTitles,
+  challengeWords: zhChallenges,
+  taskWords: zhTasks,
+  help: zhHelp,
+  guide: zhGuide,
+  glossary: zhGlossary,
+  parameters: zhParameters,
+  problems: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
+  protocols: zhProtocols,
+  swim: zhSwim(format),
+  code: zhCodeErrors(format),
+  codeView: zhCodeView(format),
+  crowd: zhLargeCluster(format),
+  codeNames: zhBuiltins,
+  codeWords: zhKeywords,
+  ownText: zhScriptTests(format),
+}

@@ -1,8 +1,0 @@
-/**
- * The commands that are not needed for the first paint: editing the schedule, exporting and searching for
- * events. They load as one chunk afterwards.
- */
-
-export { createScheduleEditor } from './acting.ts'
-export { writeExport } from './exports/export.ts'
-export { backToNews, goToNews, nextMessage } from './player/search.ts'

@@ -1,0 +1,61 @@
+/** The commands that load a scenario or switch between branches. */
+import type { Result } from '../sim/core/result.ts'
+import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+import { updateBranch } from './branches.ts'
+import type { CommandContext } from './command-queue.ts'
+
+export interface BranchCommands {
+  /** Validates and opens an untrusted scenario. */
+  load(raw: unknown): Promise<Result<Scenario>>
+  /** Returns to the start and keeps the scheduled actions. Restarts the engine if it has failed. */
+  reset(): Promise<void>
+  /** Returns to the branch that the last reset or load replaced. */
+  restore(): Promise<void>
+  /** Switches to a branch, at the position where it was left. */
+  switchBranch(branch: number): Promise<void>
+  /**
+   * Keeps only the first `branches` branches and `steps` undo steps. The current branch must be among them.
+   */
+  forget(branches: number, steps: number): void
+  /** Names a branch, or clears its name with null. */
+  rename(branch: number, name: string | null): void
+}
+
+/** Creates the commands. Loading and switching cancel any long seek in progress. */
+export function createBranchCommands(parts: CommandContext): BranchCommands {
+  const { registry, store, recorder, switcher, reportError } = parts
+  const enqueue = <T>(work: () => Promise<T>): Promise<T> => {
+    recorder.cursor.cancelSeek()
+    return parts.enqueue(work)
+  }
+  return {
+    load(raw) {
+      const read = reportError(readScenario(raw, registry))
+      if (!read.ok) return Promise.resolve(read)
+      return enqueue(async () => reportError(await switcher.openScenario(read.value)))
+    },
+    reset: () =>
+      enqueue(async () => {
+        const { status, scenario } = store.get()
+        if (status === 'failed') reportError(await switcher.openScenario(scenario))
+        else await recorder.cursor.moveTo(0)
+      }),
+    restore: () =>
+      enqueue(async () => {
+        const { previous } = store.get()
+        if (previous !== null) await switcher.switchTo(previous)
+      }),
+    switchBranch: (branch) =>
+      enqueue(async () => {
+        if (branch === store.get().branch) return
+        switcher.pushUndo(null)
+        await switcher.switchTo(branch)
+      }),
+    forget(count, steps) {
+      const { branches, history } = store.get()
+      const kept = history.slice(0, steps).filter(({ branch }) => branch < count)
+      store.set({ branches: branches.slice(0, count), history: kept, previous: null })
+    },
+    rename: (branch, name) => store.set({ branches: updateBranch(store.get().branches, branch, { name }) }),
+  }
+}

@@ -1,0 +1,121 @@
+/** Switches which branch is on the page. A branch that is left remembers its position. */
+import { NEVER } from '../sim/core/clock.ts'
+import type { Fault } from '../sim/core/fault.ts'
+import { ok, type Result } from '../sim/core/result.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
+import {
+  type Branch,
+  checkBranchLimit,
+  isUntouched,
+  pushUndoStep,
+  renumberBranches,
+  rootBranch,
+  type ScheduleChange,
+  updateBranch,
+} from './branches.ts'
+import type { Recorder } from './recorder.ts'
+import type { RunState } from './state.ts'
+import type { Store } from './store.ts'
+import type { ViewStateStore } from './view-state.ts'
+
+export interface BranchSwitcherOptions {
+  readonly store: Store<RunState>
+  readonly viewState: ViewStateStore
+  readonly recorder: Recorder
+  readonly faults: readonly Fault[]
+}
+
+export interface BranchSwitcher {
+  /** Returns the branches, with the current one brought up to date. */
+  savedBranches(): readonly Branch[]
+  /** Pushes an undo step before a change. Pass null before switching branches. */
+  pushUndo(change: ScheduleChange | null): void
+  /** Switches to a branch, at the position where it was left. */
+  switchTo(branch: number): Promise<void>
+  /** Opens a validated scenario at its start. */
+  openScenario(scenario: Scenario): Promise<Result<Scenario>>
+  /**
+   * Opens saved branches, in addition to the existing ones or instead of them, at the start of branch
+   * `shown`.
+   */
+  openBranches(saved: readonly Branch[], shown: number, instead?: boolean): Result<Branch>
+}
+
+export function createBranchSwitcher({
+  store,
+  viewState,
+  recorder,
+  faults,
+}: BranchSwitcherOptions): BranchSwitcher {
+  const { cursor } = recorder
+
+  /** Shows a branch from its start. */
+  const open = (
+    { id, scenario, seenTick }: Branch,
+    branches: readonly Branch[],
+    previous: number | null,
+  ): void => {
+    viewState.leave()
+    const opened = { branches, branch: id, previous, scenario }
+    store.set({ ...opened, status: 'starting', crashes: [], problem: null })
+    recorder.begin(scenario, seenTick)
+  }
+  const savedBranches = (): readonly Branch[] => {
+    const { branches, branch, scenario } = store.get()
+    const { cursorTick } = cursor.store.get()
+    return updateBranch(branches, branch, { scenario, cursorTick, seenTick: cursor.seenTick })
+  }
+  /** The branches to keep when something else is opened. */
+  const keptBranches = (): readonly Branch[] => {
+    const branches = savedBranches()
+    return store.get().history.length === 0 && isUntouched(branches) ? [] : branches
+  }
+  const pushUndo = (change: ScheduleChange | null): void => {
+    const now = { ...store.get(), ...cursor.store.get(), ...viewState.get() }
+    store.set({ history: pushUndoStep(now, change) })
+  }
+  /** Opens a branch alongside the kept ones and records which one it replaced. */
+  const openBeside = (kept: readonly Branch[], branch: Branch, branches: readonly Branch[]): void => {
+    if (kept.length > 0) pushUndo(null)
+    open(branch, branches, kept.length > 0 ? store.get().branch : null)
+  }
+
+  return {
+    savedBranches,
+    pushUndo,
+    async switchTo(id) {
+      const { divergence } = await import('./divergence.ts')
+      const branches = savedBranches()
+      const selected = branches[id]
+      if (selected === undefined) return
+      const { scenario, seenTick, cursorTick } = selected
+      const tick = divergence(store.get().scenario, scenario, faults)
+      if (tick === -1) open(selected, branches, null)
+      else {
+        cursor.store.set({ playing: false })
+        store.set({ branches, branch: id, previous: null })
+        if (tick === null) cursor.rewind(NEVER, seenTick)
+        else await recorder.rewrite(scenario, tick, seenTick)
+      }
+      await cursor.moveTo(cursorTick)
+    },
+    async openScenario(scenario) {
+      const kept = keptBranches()
+      const capacity = checkBranchLimit(kept)
+      if (!capacity.ok) return capacity
+      const branch = rootBranch(kept.length, scenario)
+      openBeside(kept, branch, [...kept, branch])
+      await cursor.recording.settle(1)
+      return ok(scenario)
+    },
+    openBranches(saved, shown, instead = false) {
+      const kept = instead && store.get().history.length === 0 ? [] : keptBranches()
+      const capacity = checkBranchLimit(kept, saved.length)
+      if (!capacity.ok) return capacity
+      const branches = [...kept, ...renumberBranches(saved, kept.length)]
+      const branch = branches[kept.length + shown] as Branch
+      openBeside(kept, branch, branches)
+      return ok(branch)
+    },
+  }
+}

@@ -1,0 +1,37 @@
+/** Exports the member lists over time as CSV. */
+import { ABSENT, BELIEFS, UNKNOWN } from '../../sim/core/belief.ts'
+import { clockAt } from '../../sim/core/clock.ts'
+import type { ExportFormat } from './export.ts'
+
+/**
+ * One line per current or former entry, at the end of each round and at the cursor. Ages use the observer's
+ * clock: a timestamp's age follows from its value, any other stamp's from when it was learned.
+ */
+export const memberLists: ExportFormat = {
+  name: 'member-lists',
+  extension: 'csv',
+  mime: 'text/csv',
+  open({ scenario, protocol: { stamp: counts }, plan }) {
+    const { roundMs, ticksPerRound } = scenario.params
+    const isTime = counts === 'timestamp'
+    return {
+      head: `round,time_ms,observer,member,belief,${isTime ? 'timestamp_ms' : counts},age_ms\n`,
+      round(_words, { nodes, tick, beliefs, stamps, learnedTicks }) {
+        const round = Math.ceil(tick / ticksPerRound)
+        const timeMs = clockAt(tick, { roundMs, ticksPerRound })
+        const lines: string[] = []
+        for (let pair = 0; pair < nodes * nodes; pair++) {
+          const belief = beliefs[pair] as number
+          if (belief === UNKNOWN) continue
+          const observer = Math.floor(pair / nodes)
+          const stamp = stamps[pair] as number
+          const clock = isTime ? plan.clockOf(observer) : plan.monotonicOf(observer)
+          const sinceMs = isTime ? stamp : clock.at(learnedTicks[pair] as number)
+          const seen = stamp === ABSENT ? ',' : `${stamp},${clock.at(tick) - sinceMs}`
+          lines.push(`${round},${timeMs},n${observer},n${pair % nodes},${BELIEFS[belief]},${seen}\n`)
+        }
+        return lines.join('')
+      },
+    }
+  },
+}

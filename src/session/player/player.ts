@@ -1,0 +1,129 @@
+/** The player moves the cursor: by steps, to a position, to the next event, or continuously. */
+import { NEVER } from '../../sim/core/clock.ts'
+import type { InputError } from '../../sim/core/result.ts'
+import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
+import type { Enqueue } from '../command-queue.ts'
+import type { Watched } from '../store.ts'
+import type { Cursor } from './cursor.ts'
+import { createPlaybackLoop } from './playback-loop.ts'
+import type { EventFilter, PlayerState } from './player-state.ts'
+
+export interface Player {
+  readonly store: Watched<PlayerState>
+  /** Moves by whole rounds, backward if negative. Resolves when the cursor has arrived. */
+  step(rounds: number): Promise<void>
+  /** Advances by one round, animated slowly enough to follow. */
+  nextRound(): Promise<void>
+  /** Moves by delivered or lost messages in trace order, backward if negative. */
+  stepMessage(messages: number): Promise<void>
+  /** Moves to a position: a tick, or a point between two of its messages. */
+  seek(tick: number): Promise<void>
+  /** Sets the kind of event to jump to. */
+  setEventFilter(news: EventFilter): void
+  /** Moves to just after the next such event. Resolves to null if there is none within the search limit. */
+  runToEvent(): Promise<ClusterEvent | null>
+  /** Moves back to the previous such event. If there is none, moves to the start and resolves to null. */
+  backToEvent(): Promise<ClusterEvent | null>
+  /** Plays from the cursor, or from the target of a pending seek. Cancels a search. */
+  play(backward?: boolean): void
+  /** Plays once `work` succeeds, unless the player has received another command since. */
+  playAfter(work: Promise<{ readonly ok: boolean }>): Promise<void>
+  /** Pauses playback or a slow round, and cancels any seek in progress. */
+  pause(): void
+  setSpeed(roundsPerSecond: number): void
+  /** Limits the cursor to a tick. Null, or opening another run, lifts the limit. */
+  hold(lastTick: number | null): void
+  /** Makes playback wait at a tick until the comparison run has caught up. */
+  await(awaitedTick: number): void
+  /** Advances the drawn position. The page calls this on every animation frame. */
+  draw(elapsedMs: number, glides: boolean): void
+}
+
+/** Creates a player whose moves go through the session's command queue. */
+export function createPlayer(
+  cursor: Cursor,
+  enqueue: Enqueue,
+  onError: (problem: InputError) => void,
+): Player {
+  const { store } = cursor
+  /** The number of unfinished seeks. */
+  let pendingSeeks = 0
+  const { play, draw } = createPlaybackLoop(cursor, enqueue, () => pendingSeeks > 0)
+  /** Counters of all commands and of play commands, to detect newer ones. */
+  let requests = 0
+  let plays = 0
+  const request: Enqueue = (work) => {
+    requests++
+    return enqueue(work)
+  }
+  /**
+   * Queues a seek but stops playback at once. A `play` while it is queued then continues from the target, and
+   * a `pause` cancels it.
+   */
+  const startSeek = <T>(seek: (isWanted: () => boolean) => Promise<T>): Promise<T> => {
+    const isWanted = cursor.wanted()
+    store.set({ playing: false })
+    pendingSeeks++
+    return request(async () => {
+      try {
+        return await seek(isWanted)
+      } finally {
+        pendingSeeks--
+      }
+    })
+  }
+  const start = (backward: boolean): void => {
+    requests++
+    plays++
+    play(backward)
+  }
+  const step = (rounds: number, lastMove?: PlayerState['lastMove']): Promise<void> =>
+    startSeek((isWanted) => {
+      const { ticksPerRound } = cursor.recording.trace
+      const at = store.get().cursorTick / ticksPerRound
+      const round = (rounds < 0 ? Math.ceil(at) : Math.floor(at)) + rounds
+      return cursor.moveTo(Math.max(0, round * ticksPerRound), isWanted, lastMove)
+    })
+  return {
+    store,
+    step: (rounds) => step(rounds),
+    nextRound: () => step(1, 'slow-round'),
+    stepMessage: (messages) =>
+      startSeek(async (isWanted) => {
+        cursor.stopSlowRound()
+        const { nextMessage } = await import('../lazy-commands.ts')
+        for (let left = Math.abs(messages); left > 0 && isWanted(); left--)
+          await cursor.moveTo(await nextMessage(cursor, Math.sign(messages)), isWanted, 'message')
+      }),
+    seek: (tick) => startSeek((isWanted) => cursor.moveTo(Math.max(0, tick), isWanted)),
+    setEventFilter: (eventFilter) => store.set({ eventFilter }),
+    runToEvent() {
+      // Do not wait for a slow seek to finish.
+      if (store.get().computing) cursor.cancelSeek()
+      const isWanted = cursor.wanted()
+      const before = plays
+      return request(async (isLast) => {
+        const { goToNews } = await import('../lazy-commands.ts')
+        return goToNews(cursor, () => isWanted() && isLast() && before === plays, onError)
+      })
+    },
+    backToEvent: () =>
+      startSeek(async (isWanted) => (await import('../lazy-commands.ts')).backToNews(cursor, isWanted)),
+    play: (backward = false) => start(backward),
+    async playAfter(work) {
+      const mine = ++requests
+      const { ok } = await work
+      if (ok && mine === requests) start(false)
+    },
+    pause() {
+      requests++
+      cursor.cancelSeek()
+      cursor.stopSlowRound()
+      store.set({ playing: false })
+    },
+    setSpeed: (roundsPerSecond) => store.set({ roundsPerSecond }),
+    hold: (lastTick) => store.set({ lastTick: lastTick ?? NEVER }),
+    await: (awaitedTick) => store.set({ awaitedTick }),
+    draw,
+  }
+}

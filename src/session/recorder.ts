@@ -1,0 +1,88 @@
+/** Manages the current recording: starts a new one, or rewrites it from where the scenario changed. */
+import { type Registry, type Scenario, withAction } from '../sim/core/scenario.ts'
+import type { Crash } from '../sim/engine/engine.ts'
+import { type Cursor, createCursor } from './player/cursor.ts'
+import { createRecording, type Recording, type StartEngine } from './recording.ts'
+import type { RunState } from './state.ts'
+import type { Store } from './store.ts'
+import type { ViewStateStore } from './view-state.ts'
+
+export interface RecorderOptions {
+  readonly store: Store<RunState>
+  readonly viewState: ViewStateStore
+  readonly registry: Registry
+  readonly startEngine: StartEngine
+  /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
+  readonly budgetBytes: number | undefined
+}
+
+export interface Recorder {
+  readonly cursor: Cursor
+  /** Starts recording another scenario, which has been shown up to `seenTick`. */
+  begin(scenario: Scenario, seenTick: number): void
+  /** Switches to a scenario that differs from `tick` on. The cursor stays, up to `seenTick`. */
+  rewrite(scenario: Scenario, tick: number, seenTick: number): Promise<void>
+}
+
+/** Starts recording the store's scenario. */
+export function createRecorder({ store, viewState, ...options }: RecorderOptions): Recorder {
+  const recordCrash = (crash: Crash): void => {
+    let { scenario, crashes } = store.get()
+    if (!crash.recurs)
+      for (const node of crash.nodes) scenario = withAction(scenario, { at: crash.tick, kind: 'crash', node })
+    store.set({ scenario, crashes: [...crashes, crash] })
+  }
+  /** Starts a recording. Crashes before it becomes the current one are collected in `early`. */
+  const start = (scenario: Scenario, early: Crash[] = []): Recording => {
+    const isShown = (): boolean => cursor.recording === recording
+    const recording = createRecording({
+      ...options,
+      scenario,
+      listener: {
+        crashed: (crash) => (isShown() ? recordCrash(crash) : early.push(crash)),
+        failed() {
+          if (!isShown()) return
+          cursor.store.set({ playing: false })
+          store.set({ status: 'failed' })
+        },
+      },
+      onChange() {
+        if (!isShown()) return
+        cursor.store.set({ settledRounds: recording.trace.rounds })
+        store.set({ status: 'ready' })
+      },
+    })
+    return recording
+  }
+  const cursor = createCursor(start(store.get().scenario), (problem) => store.set({ problem }))
+
+  /** A new node count needs a new recording, which replaces the old one once it has caught up. */
+  const grow = async (scenario: Scenario, round: number, seenTick: number): Promise<void> => {
+    const early: Crash[] = []
+    const larger = start(scenario, early)
+    await larger.settle(Math.max(1, round))
+    cursor.recording.dispose()
+    viewState.fit(scenario.nodes)
+    cursor.continueIn(larger, seenTick)
+    store.set({ scenario, problem: null })
+    early.forEach(recordCrash)
+  }
+
+  return {
+    cursor,
+    begin(scenario, seenTick) {
+      cursor.recording.dispose()
+      cursor.open(start(scenario), seenTick)
+    },
+    async rewrite(scenario, tick, seenTick) {
+      const { recording, shownTick } = cursor
+      const { ticksPerRound, nodes } = recording.trace
+      const cursorTick = Math.min(Math.max(cursor.store.get().cursorTick, shownTick), seenTick)
+      const round = Math.ceil(cursorTick / ticksPerRound)
+      if (scenario.nodes !== nodes) return grow(scenario, round, seenTick)
+      store.set({ scenario, problem: null })
+      await recording.fork(scenario, tick, round)
+      cursor.rewind(tick, seenTick)
+    },
+  }
+}

@@ -1,0 +1,143 @@
+/**
+ * A recording connects a trace to the engine that writes it. It settles rounds on demand, replays evicted
+ * ones, and rewrites the trace when the scenario changes.
+ */
+import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
+import type { Registry, Scenario } from '../sim/core/scenario.ts'
+import { scheduleOf } from '../sim/core/schedule.ts'
+import type { Engine, EngineListener } from '../sim/engine/engine.ts'
+import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
+import { createTrace, type RoundSpan, type Trace, type TraceChunk } from '../sim/trace/trace.ts'
+import { createDetails, type Details } from './details.ts'
+
+export interface Recording {
+  readonly trace: Trace
+  /** Message contents and timers. */
+  readonly details: Details
+  /** The events so far. */
+  readonly events: readonly ClusterEvent[]
+  /**
+   * Settles the rounds before `round` in batches, notifying after each. Stops early if `wanted` returns
+   * false.
+   */
+  settle(round: number, wanted?: () => boolean): Promise<void>
+  /** Like `settle`, at background priority. */
+  settleInBackground(round: number): Promise<void>
+  /**
+   * Ensures that the rounds from just before `round` to `last` are in memory. Resolves to whether the
+   * replayed digests match.
+   */
+  ensureInMemory(round: number, wanted?: () => boolean, last?: number): Promise<boolean>
+  /** Switches to a scenario that differs from `tick` on, and recomputes the rounds before `round`. */
+  fork(scenario: Scenario, tick: number, round: number): Promise<void>
+  dispose(): void
+}
+
+export type StartEngine = (scenario: Scenario, listener: EngineListener) => Engine
+
+/** Rounds per request, so that a long seek shows progress and can be cancelled. */
+const BATCH_ROUNDS = 32
+
+export interface RecordingOptions {
+  readonly scenario: Scenario
+  readonly registry: Registry
+  readonly startEngine: StartEngine
+  readonly listener: EngineListener
+  /** Called whenever the trace has changed. */
+  onChange(): void
+  /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
+  readonly budgetBytes: number | undefined
+}
+
+/** Starts an engine with an empty trace. */
+export function createRecording(options: RecordingOptions): Recording {
+  const { scenario, registry, listener, onChange } = options
+  const protocol = scenarioDeclaration(scenario, registry)
+  let plan = scheduleOf(scenario, registry.faults)
+  const trace = createTrace({
+    nodes: scenario.nodes,
+    ticksPerRound: scenario.params.ticksPerRound,
+    notes: protocol.notes?.length,
+    absent: plan.absent,
+    budgetBytes: options.budgetBytes,
+  })
+  /** Read the events from the first round on, before a small budget can evict any. */
+  let readEvents: () => readonly ClusterEvent[] = () => []
+  const eventsLoaded = import('../sim/trace/queries/run-events.ts').then(
+    ({ createRunEventReader }) => {
+      const read = createRunEventReader(trace, protocol)
+      readEvents = () => read(plan)
+      readEvents()
+    },
+    // The cluster still runs if the event log fails to load.
+    () => undefined,
+  )
+  let disposed = false
+  const engine = options.startEngine(scenario, {
+    crashed(crash) {
+      details.cut(Math.floor(crash.tick / trace.ticksPerRound))
+      listener.crashed(crash)
+    },
+    failed(message) {
+      // A failed engine returns no rounds, so `settle` would loop forever.
+      disposed = true
+      listener.failed(message)
+    },
+  })
+
+  const append = (chunks: readonly TraceChunk[]): void => {
+    for (const chunk of chunks) trace.append(chunk)
+    onChange()
+  }
+  const settle = async (round: number, wanted: () => boolean = () => true, calmly = false): Promise<void> => {
+    while (!disposed && trace.rounds < round && wanted()) {
+      const chunks = await engine.advance(Math.min(round, trace.rounds + BATCH_ROUNDS), calmly)
+      await eventsLoaded
+      if (disposed) return
+      append(chunks)
+    }
+  }
+
+  /** Replays evicted rounds in batches, starting at a keyframe. */
+  const replay = async (span: RoundSpan, wanted: () => boolean = () => true): Promise<boolean> => {
+    let same = true
+    for (let missing = trace.missing(span); missing !== null && same; missing = trace.missing(span)) {
+      const chunks = await engine.recall(missing.from, Math.min(missing.to, missing.from + BATCH_ROUNDS))
+      if (disposed || !wanted()) return same
+      same = trace.recall(chunks, span)
+      onChange()
+    }
+    return same
+  }
+
+  const details = createDetails(trace, (round) => engine.inspect(round))
+
+  return {
+    trace,
+    details,
+    get events() {
+      return readEvents()
+    },
+    settle: (round, wanted) => settle(round, wanted),
+    settleInBackground: (round) => settle(round, undefined, true),
+    // A message on screen may have been sent this many rounds earlier.
+    ensureInMemory: (round, wanted, last = round) =>
+      replay({ from: round - 1 - plan.flightRounds, to: last + 1 }, wanted),
+    async fork(next, tick, round) {
+      plan = scheduleOf(next, registry.faults)
+      const from = await engine.fork(next, tick)
+      if (disposed) return
+      await replay({ from, to: from })
+      // Recompute the shown rounds before cutting the trace, so that there is always something to draw.
+      const chunks = await engine.advance(Math.max(round, from))
+      if (disposed) return
+      trace.cut(from)
+      details.cut(from)
+      append(chunks)
+    },
+    dispose() {
+      disposed = true
+      engine.dispose()
+    },
+  }
+}

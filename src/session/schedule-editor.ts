@@ -1,0 +1,116 @@
+/**
+ * Applies edits and undo to a run's schedule. Every edit changes the scenario, and the recording is
+ * recomputed from the first tick that differs.
+ */
+import { ok, type Result } from '../sim/core/result.ts'
+import type { Action, Scenario } from '../sim/core/scenario.ts'
+import { type Branch, checkBranchLimit, popUndoStep, rootBranch, type ScheduleChange } from './branches.ts'
+import type { CommandContext } from './command-queue.ts'
+import { firstDifference } from './divergence.ts'
+import { type ActionEdit, withEdits } from './edit-actions.ts'
+import { afterRevision, type Comparison, comparisonOf, readComparison } from './twin/comparison.ts'
+
+/** The schedule operations. They must be called from the command queue. */
+export interface ScheduleEditor {
+  /** Applies the edits and returns the actions that they added. */
+  perform(edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>>
+  /** Sets the comparison run, or removes it with null. */
+  compare(twin: object | null): void
+  /** Undoes the last step. */
+  undo(): Promise<void>
+}
+
+export function createScheduleEditor({
+  registry,
+  store,
+  viewState,
+  recorder,
+  switcher,
+  reportError,
+}: CommandContext): ScheduleEditor {
+  const { cursor } = recorder
+  /**
+   * Switches to another scenario. If the old one was already viewed past the change, it is kept as a branch.
+   */
+  const switchScenario = async (next: Scenario, { action, kind }: ScheduleChange): Promise<void> => {
+    const { branch, scenario } = store.get()
+    const tick = firstDifference(scenario, next, registry.faults)
+    if (tick === null) return
+    const { seenTick, shownTick } = cursor
+    let branches = switcher.savedBranches()
+    let now = { ...(branches[branch] as Branch), scenario: next }
+    let seen = seenTick
+    if (tick < seenTick) {
+      const root = rootBranch(branches.length, next)
+      now = { ...root, parent: branch, cause: action, change: kind }
+      branches = [...branches, now]
+      seen = Math.max(tick, shownTick, cursor.store.get().cursorTick)
+    }
+    store.set({ branches, branch: now.id })
+    await recorder.rewrite(next, tick, seen)
+  }
+
+  /** A fault on a node makes that node the focus member. */
+  const focusOn = ({ node }: Action): void => {
+    if (typeof node === 'number') viewState.set({ focus: node === viewState.get().selected ? null : node })
+  }
+
+  const comparisonIn = (twin: object | null): Comparison | null =>
+    readComparison(twin, store.get().scenario, registry)
+
+  return {
+    async perform(edits) {
+      const { scenario, branches } = store.get()
+      const edited = withEdits(scenario, edits, cursor.nowTick, registry)
+      if (!edited.ok) return reportError(edited)
+      const capacity = checkBranchLimit(branches)
+      if (!capacity.ok) return reportError(capacity)
+      const { added, scenario: after } = edited.value
+      const change = changeOf(edits, added)
+      if (change) {
+        switcher.pushUndo(change)
+        const comparison = comparisonIn(viewState.get().twin)
+        if (comparison)
+          viewState.set({
+            twin: afterRevision(comparison, { before: scenario, after, edits, added }, registry),
+          })
+        await switchScenario(after, change)
+        if (change.kind === 'act') focusOn(change.action)
+      }
+      return ok(added)
+    },
+    compare(twin) {
+      switcher.pushUndo(null)
+      viewState.set({ twin })
+    },
+    async undo() {
+      const { history, branch, branches, scenario } = store.get()
+      const step = history.at(-1)
+      if (step === undefined) return
+      const earlier = comparisonIn(step.twin)
+      viewState.set({ twin: earlier && comparisonOf(earlier, comparisonIn(viewState.get().twin) ?? earlier) })
+      if (step.branch === branch && step.scenario === scenario) {
+        store.set({ history: history.slice(0, -1) })
+        return
+      }
+      if (step.branch !== branch || step.change === null) {
+        await switcher.switchTo(step.branch)
+        store.set({ history: popUndoStep(history, branch, branch) })
+        return
+      }
+      if (!reportError(checkBranchLimit(branches)).ok) return
+      const { kind, action } = step.change
+      await switchScenario(step.scenario, { action, kind: kind === 'act' ? 'removal' : 'edit' })
+      store.set({ history: popUndoStep(history, branch, store.get().branch) })
+      await cursor.moveTo(step.cursorTick)
+    },
+  }
+}
+
+/** Describes a list of edits by its first; null if it is empty. */
+function changeOf(edits: readonly ActionEdit[], added: readonly Action[]): ScheduleChange | null {
+  const first = edits[0]
+  if (first === undefined) return null
+  if (first.next === null) return first.old && { action: first.old, kind: 'removal' }
+  return { action: added[0] as Action, kind: first.old === null ? 'act' : 'edit' }
+}

@@ -1,0 +1,118 @@
+/**
+ * The run file format: versioned JSON with everything that a link holds, plus all branches. Files are
+ * untrusted input.
+ */
+import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
+import { type Action, isRecord, type Registry, readAction, readScenario } from '../../sim/core/scenario.ts'
+import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES, rootBranch } from '../branches.ts'
+import { writeSpeed } from '../player/player-state.ts'
+import { readPosition, readShared, type SharedRun } from './link.ts'
+
+/** A file's contents. */
+export interface SavedRun extends SharedRun {
+  readonly branches: readonly Branch[]
+  /** The current branch. */
+  readonly branch: number
+}
+
+const FORMAT = 'gossip-playground'
+const VERSION = 1
+const MAXIMUM_CHARACTERS = 20_000_000
+const MAXIMUM_NAME_CHARACTERS = 80
+
+/**
+ * Serialises a run, or fails if the file would be too long to open again. The length is checked branch by
+ * branch, since JavaScript strings have a maximum. For compatibility, the format calls a branch a "take".
+ */
+export function serializeRunFile({
+  branches,
+  branch: take,
+  looks,
+  speed,
+  ...shared
+}: SavedRun): Result<string> {
+  const rest = { format: FORMAT, version: VERSION, ...shared, speed: writeSpeed(speed), ...looks, take }
+  const opening = `${JSON.stringify(rest).slice(0, -1)},"takes":[`
+  const closing = ']}\n'
+  const parts: string[] = []
+  // The first branch has no comma before it.
+  let length = opening.length + closing.length - 1
+  for (const one of branches) {
+    const part = JSON.stringify(one)
+    length += part.length + 1
+    if (length > MAXIMUM_CHARACTERS) return err('too-long-for-file', { maximum: MAXIMUM_CHARACTERS })
+    parts.push(part)
+  }
+  return ok(`${opening}${parts.join(',')}${closing}`)
+}
+
+/** Parses a file. Never throws. A bare scenario is accepted too. */
+export function parseRunFile(text: string, registry: Registry): Result<SavedRun> {
+  if (text.length > MAXIMUM_CHARACTERS) return err('too-long', { maximum: MAXIMUM_CHARACTERS })
+  let raw: unknown
+  try {
+    raw = JSON.parse(text)
+  } catch {
+    return err('not-json')
+  }
+  if (!isRecord(raw)) return err('not-a-scenario')
+  if (raw.format === undefined) return readPlainScenario(raw, registry)
+  if (raw.format !== FORMAT) return err('not-a-scenario')
+  if (raw.version !== VERSION) return err('unknown-version', { value: abbreviateValue(raw.version) })
+  const shared = readShared(raw, registry)
+  if (!shared.ok) return shared
+  const branches = readBranches(raw.takes, registry)
+  if (!branches.ok) return branches
+  const branch = branches.value.findIndex(({ id }) => id === raw.take)
+  if (branch < 0) return err('not-a-scenario')
+  return ok({ ...shared.value, branches: branches.value, branch })
+}
+
+function readPlainScenario(raw: object, registry: Registry): Result<SavedRun> {
+  const shared = readShared({ scenario: raw }, registry)
+  if (!shared.ok) return shared
+  return ok({ ...shared.value, branches: [rootBranch(0, shared.value.scenario)], branch: 0 })
+}
+
+function readBranches(raw: unknown, registry: Registry): Result<readonly Branch[]> {
+  if (!Array.isArray(raw)) return err('not-a-scenario')
+  if (raw.length > MAXIMUM_BRANCHES) return err('too-many-branches', { maximum: MAXIMUM_BRANCHES })
+  const branches: Branch[] = []
+  for (const item of raw) {
+    const branch = readBranch(item, branches, registry)
+    if (!branch.ok) return branch
+    branches.push(branch.value)
+  }
+  return ok(branches)
+}
+
+/** A parent must precede its children, which rules out cycles. */
+function readBranch(raw: unknown, earlier: readonly Branch[], registry: Registry): Result<Branch> {
+  if (!isRecord(raw)) return err('not-a-scenario')
+  const scenario = readScenario(raw.scenario, registry)
+  if (!scenario.ok) return scenario
+  let cause: Action | null = null
+  if (raw.cause !== null) {
+    const action = readAction(raw.cause, {
+      faults: registry.faults,
+      nodes: scenario.value.nodes,
+      // The cause may be a removed join, whose node is no longer in the scenario.
+      maxNodes: registry.maximumNodes,
+    })
+    if (!action.ok) return action
+    cause = action.value
+  }
+  const parent = earlier.find(({ id }) => id === raw.parent)?.id ?? null
+  const name = typeof raw.name === 'string' ? raw.name.slice(0, MAXIMUM_NAME_CHARACTERS) : null
+  const cursorTick = readPosition(raw.cursorTick, 0)
+  return ok({
+    id: earlier.length,
+    parent,
+    cause,
+    change: CHANGE_KINDS.find((change) => change === raw.change) ?? 'act',
+    scenario: scenario.value,
+    cursorTick,
+    seenTick: readPosition(raw.seenTick, cursorTick),
+    name,
+  })
+}

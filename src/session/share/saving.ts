@@ -1,0 +1,17 @@
+/** Saves a session to a file and opens one. Loaded on demand. */
+import type { Result } from '../../sim/core/result.ts'
+import type { Run } from '../session.ts'
+import { parseRunFile, type SavedRun, serializeRunFile } from './file.ts'
+
+/** Returns the run with all its branches as a file's text. Shows an error if it is too long to open again. */
+export function saveFile(run: Run): Result<string> {
+  return run.reportError(serializeRunFile(run.saved()))
+}
+
+/**
+ * Validates and opens a file, or shows an error. With `instead`, it replaces a run that has no undo history.
+ */
+export async function openFile(run: Run, text: string, instead = false): Promise<Result<SavedRun>> {
+  const read = run.reportError(parseRunFile(text, run.registry))
+  return read.ok ? run.openSaved(read.value, instead) : read
+}

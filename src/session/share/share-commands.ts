@@ -1,0 +1,83 @@
+/** The commands for links, files and exports. */
+
+import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
+import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { err, ok, type Result } from '../../sim/core/result.ts'
+import { scheduleOf } from '../../sim/core/schedule.ts'
+import type { CommandContext } from '../command-queue.ts'
+import type { ExportFormat } from '../exports/export.ts'
+import type { SavedRun } from './file.ts'
+import { checkSharedDigest, MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
+
+export interface ShareCommands {
+  /**
+   * Returns the fragment that opens this run at its cursor, with optional overrides. Fails if it is too long
+   * to be read back.
+   */
+  fragment(overrides?: Partial<SharedRun>): Result<string>
+  /** Returns the contents for a file, with all branches. */
+  saved(): SavedRun
+  /**
+   * Opens a parsed file and adds its branches. With `instead`, they replace a run that has no undo history.
+   */
+  openSaved(saved: SavedRun, instead?: boolean): Promise<Result<SavedRun>>
+  /** Exports the trace up to the cursor, in parts. */
+  export(to: ExportFormat): Promise<string[]>
+}
+
+/** Creates the commands, and `openShared`, which applies a link once its scenario is loaded. */
+export function createShareCommands(parts: CommandContext): ShareCommands & {
+  openShared(shared: SharedRun): Promise<void>
+} {
+  const { registry, store, viewState, recorder, switcher, enqueue, reportError } = parts
+  const { cursor } = recorder
+  const share = (): SharedRun => {
+    const { cursorTick: tick, roundsPerSecond: speed } = cursor.store.get()
+    return {
+      scenario: store.get().scenario,
+      tick,
+      speed,
+      // The goal belongs to the challenge, which is not shared.
+      looks: { ...viewState.get(), goal: null },
+      digest: cursor.digest(),
+      rules: RULES_EDITION,
+    }
+  }
+  /** Seeks to the shared position and reports a digest mismatch. */
+  const goTo = async (shared: SharedRun): Promise<void> => {
+    if (shared.speed !== undefined) cursor.store.set({ roundsPerSecond: shared.speed })
+    await cursor.moveTo(shared.tick, cursor.wanted())
+    reportError(checkSharedDigest(share(), shared))
+  }
+  return {
+    openShared(shared) {
+      viewState.open(shared.looks)
+      return enqueue(() => goTo(shared))
+    },
+    fragment(overrides) {
+      const fragment = writeFragment({ ...share(), ...overrides }, registry)
+      return fragment.length > MAXIMUM_CHARACTERS ? err('too-long-for-link') : ok(fragment)
+    },
+    saved: () => ({ ...share(), branches: switcher.savedBranches(), branch: store.get().branch }),
+    openSaved(saved, instead) {
+      cursor.cancelSeek()
+      cursor.store.set({ playing: false })
+      return enqueue(async () => {
+        const opened = reportError(switcher.openBranches(saved.branches, saved.branch, instead))
+        if (!opened.ok) return opened
+        await goTo({ ...saved, scenario: opened.value.scenario })
+        viewState.open(saved.looks)
+        return ok(saved)
+      })
+    },
+    export: (to) =>
+      enqueue(async () => {
+        const { writeExport } = await import('../lazy-commands.ts')
+        const { scenario } = store.get()
+        const protocol = scenarioDeclaration(scenario, registry)
+        const { faults } = registry
+        const writer = to.open({ scenario, protocol, faults, plan: scheduleOf(scenario, faults) })
+        return writeExport(cursor.recording, writer, cursor.store.get().cursorTick)
+      }),
+  }
+}

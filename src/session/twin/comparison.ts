@@ -1,0 +1,223 @@
+/**
+ * Describes a comparison run ("twin") by its differences from the main run. Everything else follows the main
+ * run, including later edits, at the same simulated time even if the tick length differs.
+ */
+
+import { err, ok, type Result } from '../../sim/core/result.ts'
+import {
+  type Action,
+  isRecord,
+  MAXIMUM_ACTIONS,
+  type Registry,
+  readAction,
+  readScenario,
+  type Scenario,
+  withAction,
+  withoutDefaults,
+} from '../../sim/core/scenario.ts'
+import {
+  type RawScenario,
+  rescaleAction,
+  type Variation,
+  withPreset,
+  withValue,
+} from '../../sim/core/scenario-variation.ts'
+import { type ActionEdit, pruneLateJoiners } from '../edit-actions.ts'
+import { recordKey, sameScenario, subtractActions } from '../equality.ts'
+
+export interface Comparison extends Difference {
+  /** Whether an action on one run applies to both. */
+  readonly both: boolean
+  /** The name of the comparison view. An unknown name selects the first. */
+  readonly picture: string
+}
+
+const MAX_CHANGES = 100
+
+/** Creates a comparison from a difference, with the display settings of `before`. */
+export function comparisonOf(difference: Difference, before: Comparison | null = null): Comparison {
+  const { both = true, picture = '' } = before ?? {}
+  return { ...difference, both, picture }
+}
+
+/** Reads a comparison from untrusted input, omitting invalid parts. */
+export function readComparison(
+  raw: object | null,
+  scenario: Scenario,
+  registry: Registry,
+): Comparison | null {
+  if (!isRecord(raw)) return null
+  const { name, value, changes, without, also, both, picture } = raw
+  // The original link format held a single change.
+  const isOld = typeof name === 'string'
+  if (isOld && value === null) return comparisonOf({ ...NO_DIFFERENCE, without: scenario.actions })
+  return {
+    changes: listOf(isOld ? [{ name, value }] : changes, MAX_CHANGES).flatMap(readChange),
+    without: readActions(without, registry),
+    also: readActions(also, registry),
+    both: both !== false,
+    picture: typeof picture === 'string' ? picture : '',
+  }
+}
+
+function readChange(raw: unknown): readonly Variation[] {
+  if (!isRecord(raw)) return []
+  const { name, value } = raw
+  const isValue = typeof value === 'number' || typeof value === 'boolean' || typeof value === 'string'
+  return typeof name === 'string' && isValue ? [{ name, value }] : []
+}
+
+function readActions(raw: unknown, { faults, maximumNodes }: Registry): readonly Action[] {
+  return listOf(raw, MAXIMUM_ACTIONS).flatMap((item) => {
+    const read = readAction(item, { faults, nodes: maximumNodes })
+    return read.ok ? [read.value] : []
+  })
+}
+
+function listOf(raw: unknown, limit: number): readonly unknown[] {
+  return Array.isArray(raw) ? raw.slice(0, limit) : []
+}
+
+/** An edit of the main run, to be carried over to the twin. */
+export interface Revision {
+  readonly before: Scenario
+  readonly after: Scenario
+  readonly edits: readonly ActionEdit[]
+  /** The actions that the edits added, in order. */
+  readonly added: readonly Action[]
+}
+
+/** Returns the comparison after an edit of the main run, which also applies to the twin if `both` is set. */
+export function afterRevision(
+  comparison: Comparison,
+  { before, after, edits, added }: Revision,
+  registry: Registry,
+): Comparison {
+  const twin = twinOf(before, comparison, registry)
+  if (!twin.ok) return comparison
+  const there = (action: Action | null): Action | null =>
+    action && translateAction(action, before, twin.value, registry)
+  let done = twin.value.actions
+  const additions = [...added]
+  for (const { old, next } of comparison.both ? edits : []) {
+    const put = next === null ? null : there(additions.shift() ?? null)
+    const at = old === null ? -1 : indexOfAction(done, there(old))
+    // An action that the twin omits stays omitted when it is edited.
+    if (old !== null && at < 0) continue
+    done = [...done.filter((_, i) => i !== at), ...(put ? [put] : [])]
+  }
+  return { ...comparison, ...diffActions(after, twin.value, done, registry) }
+}
+
+/** Returns the index of an equal action, or −1. */
+export function indexOfAction(actions: readonly Action[], wanted: Action | null): number {
+  return wanted === null ? -1 : actions.findIndex((action) => recordKey(action) === recordKey(wanted))
+}
+
+export interface Difference {
+  /** Applied in order. */
+  readonly changes: readonly Variation[]
+  /** The main run's actions that the twin omits. */
+  readonly without: readonly Action[]
+  /** The twin's own actions, in its own ticks. */
+  readonly also: readonly Action[]
+}
+
+export const NO_DIFFERENCE: Difference = { changes: [], without: [], also: [] }
+
+/** The name of a change that applies one of the protocol's presets. */
+export const PRESET = 'preset'
+
+/** The simulated length of a tick. Two runs' ticks are comparable only if this is equal. */
+export function msPerTick({ params }: Pick<Scenario, 'params'>): number {
+  return params.roundMs / params.ticksPerRound
+}
+
+/** Builds the twin's scenario. Actions on nodes that it lacks are dropped. */
+export function twinOf(
+  scenario: Scenario,
+  { changes, without, also }: Difference,
+  registry: Registry,
+): Result<Scenario> {
+  const kept = subtractActions(scenario.actions, without)
+  const compact = withoutDefaults(
+    pruneLateJoiners(scenario, { ...scenario, actions: kept }, registry.faults),
+    registry,
+  ) as RawScenario
+  let written = compact
+  for (const { name, value } of changes) {
+    const changed = name === PRESET ? withPreset(written, value, registry) : withValue(written, name, value)
+    if (changed === null) return err('not-a-choice', { name, choices: String(value) })
+    written = changed
+  }
+  const bare = readScenario({ ...written, actions: [] }, registry)
+  if (!bare.ok) return bare
+  const actions = (written.actions ?? []) as readonly unknown[]
+  const moved = actions.flatMap((raw) => translateAction(raw, scenario, bare.value, registry) ?? [])
+  return ok(
+    [...moved, ...also].reduce((twin, action) => withActionIfValid(twin, action, registry), bare.value),
+  )
+}
+
+/** Converts an action to the same time in another scenario. Returns null if it does not apply there. */
+export function translateAction(
+  raw: unknown,
+  from: Scenario,
+  to: Scenario,
+  { faults, maximumNodes }: Registry,
+): Action | null {
+  const read = readAction(raw, { faults, nodes: maximumNodes })
+  const fault = read.ok && faults.find(({ kind }) => kind === read.value.kind)
+  if (!read.ok || !fault) return null
+  const scale = msPerTick(from) / msPerTick(to)
+  // With another tick length, the two runs have no messages in common.
+  const isThere = scale === 1 || fault.strikes !== 'message'
+  return isThere ? rescaleAction(read.value, fault, scale) : null
+}
+
+/** Adds an action if it is valid for the scenario. The action may add a node. */
+function withActionIfValid(scenario: Scenario, action: Action, { faults, maximumNodes }: Registry): Scenario {
+  const read = readAction(action, { faults, nodes: scenario.nodes, maxNodes: maximumNodes })
+  return read.ok ? withAction(scenario, read.value) : scenario
+}
+
+/** Returns the difference that turns `scenario` into `twin`, omitting values that follow from others. */
+export function differenceOf(scenario: Scenario, twin: Scenario, registry: Registry): Difference {
+  const { protocol, seed, nodes, params } = twin
+  const actionDiff = diffActions(scenario, twin, twin.actions, registry)
+  let found: Difference = { changes: [], ...actionDiff }
+  for (const [name, value] of Object.entries({ protocol, seed, nodes, ...params })) {
+    const near = twinOf(scenario, found, registry)
+    const now = near.ok && { ...near.value, ...near.value.params }[name]
+    if (now !== value) found = { ...found, changes: [...found.changes, { name, value }] }
+  }
+  const made = twinOf(scenario, found, registry)
+  if (made.ok && sameScenario(made.value, twin)) return found
+  // If that does not reproduce the twin, as when actions are in another order, list everything.
+  const all = Object.entries({ protocol, seed, nodes, ...params }).map(([name, value]) => ({ name, value }))
+  return { changes: all, without: scenario.actions, also: twin.actions }
+}
+
+/** Returns the actions that only one of the runs has, given the twin's actions `done`. */
+export function diffActions(
+  scenario: Scenario,
+  twin: Scenario,
+  done: readonly Action[],
+  registry: Registry,
+): Pick<Difference, 'without' | 'also'> {
+  const pairs = scenario.actions.flatMap((action) => {
+    const there = translateAction(action, scenario, twin, registry)
+    return there ? [{ action, there }] : []
+  })
+  const missing = subtractActions(
+    pairs.map(({ there }) => there),
+    done,
+  )
+  return {
+    without: pairs.filter(({ there }) => missing.includes(there)).map(({ action }) => action),
+    also: subtractActions(
+      done,
+      pairs.map(({ there }) => there),
+    ),
+  }
+}

@@ -1,0 +1,86 @@
+/** Routes actions made in the comparison run's view to both runs, or to the comparison run alone. */
+import { ok, type Result } from '../../sim/core/result.ts'
+import type { Action, Scenario } from '../../sim/core/scenario.ts'
+import { type ActionEdit, withEdits } from '../edit-actions.ts'
+import { NO_ACTION, type ScheduleCommands } from '../schedule-commands.ts'
+import type { Run } from '../session.ts'
+import {
+  type Comparison,
+  diffActions,
+  indexOfAction,
+  msPerTick,
+  readComparison,
+  translateAction,
+} from './comparison.ts'
+
+/** Wraps the twin so that its edits are applied to the main run or stored in the comparison. */
+export function withTwinCommands(first: Run, twin: Run): Run {
+  /** Main-run ticks per twin tick. */
+  const scaleNow = (): number => msPerTick(twin.store.get().scenario) / msPerTick(first.store.get().scenario)
+  const comparisonNow = (): Comparison | null =>
+    readComparison(first.viewState.get().twin, first.store.get().scenario, first.registry)
+  const nowTick = (): number => Math.ceil(twin.player.store.get().cursorTick)
+
+  /** Returns the equivalent edit of the main run, or null if there is none. */
+  const toMainEdit = ({ old, next }: ActionEdit): ActionEdit | null => {
+    const { registry, store } = first
+    const { actions } = store.get().scenario
+    const [here, there] = [store.get().scenario, twin.store.get().scenario]
+    const at =
+      old === null
+        ? -1
+        : indexOfAction(
+            actions.map((one) => translateAction(one, here, there, registry) ?? one),
+            old,
+          )
+    if (old !== null && at < 0) return null
+    return { old: actions[at] ?? null, next: next && (translateAction(next, there, here, registry) ?? next) }
+  }
+  const revise = async (edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>> => {
+    const comparison = comparisonNow()
+    const { registry, store } = first
+    const edited = first.reportError(withEdits(twin.store.get().scenario, edits, nowTick(), registry))
+    if (!edited.ok || comparison === null) return edited.ok ? ok(edited.value.added) : edited
+    const { scenario, added } = edited.value
+    const others = comparison.both ? edits.map(toMainEdit) : []
+    const shared = others.filter((edit) => edit !== null)
+    if (shared.length > 0 && shared.length === edits.length) {
+      const done = await first.revise(shared)
+      return done.ok ? ok(added) : done
+    }
+    const apart = diffActions(store.get().scenario, scenario, scenario.actions, registry)
+    await first.compare({ ...comparison, ...apart })
+    return ok(added)
+  }
+  const act = async (raw: unknown): Promise<Result<Action>> => {
+    const done = await revise([{ old: null, next: raw }])
+    return done.ok ? ok(done.value[0] as Action) : done
+  }
+  const revised = async (edits: readonly ActionEdit[]): Promise<Result<Scenario>> => {
+    const done = await revise(edits)
+    return done.ok ? ok(twin.store.get().scenario) : done
+  }
+  const commands: ScheduleCommands = {
+    act,
+    async inject(raw) {
+      const result = await act(raw)
+      const { playing, cursorTick } = first.player.store.get()
+      const atTick = result.ok ? Math.ceil(result.value.at * scaleNow()) : 0
+      if (result.ok && !playing && cursorTick <= atTick) await first.player.seek(atTick + 1)
+      return result
+    },
+    edit: (index, raw) => {
+      const old = twin.store.get().scenario.actions[index] ?? NO_ACTION
+      return revised([{ old, next: raw }])
+    },
+    revise: revised,
+    reviseBy: (editsOf) => revised(editsOf(twin.store.get().scenario)),
+    compare: first.compare,
+    undo: first.undo,
+  }
+  // The main run owns the only cursor.
+  const { runToEvent, backToEvent } = first.player
+  const seek = (tick: number): Promise<void> => first.player.seek(Math.ceil(tick * scaleNow()))
+  const player = { ...twin.player, runToEvent, backToEvent, seek }
+  return Object.assign(Object.create(twin), { ...commands, player })
+}

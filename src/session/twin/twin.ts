@@ -1,0 +1,122 @@
+/**
+ * The comparison run ("twin"): a second cluster with its own workers, which shares the main run's cursor and
+ * selection.
+ */
+import { NEVER } from '../../sim/core/clock.ts'
+import type { Action, Scenario } from '../../sim/core/scenario.ts'
+import type { Engine } from '../../sim/engine/engine.ts'
+import { createWorkerEngine } from '../../sim/engine/workers/worker-engine.ts'
+import { recordKey, sameScenario, subtractActions } from '../equality.ts'
+import type { StartEngine } from '../recording.ts'
+import { createRun, type Run } from '../session.ts'
+import { msPerTick } from './comparison.ts'
+
+export interface Twin {
+  readonly run: Run
+  /** Switches to a scenario with different actions. Resolves to whether that succeeded. */
+  switchScenario(scenario: Scenario): Promise<boolean>
+  /** Moves towards the main run's drawn position. The page calls this on every animation frame. */
+  follow(): void
+  /** Terminates its workers. */
+  end(): void
+}
+
+/** The twin's speed range. The speed also sets how far it prefetches; see `createPlaybackLoop`. */
+const MIN_ROUNDS_PER_SECOND = 4
+const MAX_ROUNDS_PER_SECOND = 64
+
+/** Starts a comparison run with a validated scenario. */
+export function openTwin(
+  first: Run,
+  scenario: Scenario,
+  startEngine: StartEngine = createWorkerEngine,
+): Twin {
+  let engine: Engine | null = null
+  const run = createRun({
+    registry: first.registry,
+    scenario,
+    viewState: { ...first.viewState.get(), twin: null },
+    startEngine(started, listener) {
+      engine = startEngine(started, listener)
+      return engine
+    },
+  })
+  const unsubscribes = [
+    first.viewState.watch(syncSelection(first, run)),
+    run.viewState.watch(syncSelection(run, first)),
+  ]
+  const scaleNow = (): number => msPerTick(first.store.get().scenario) / msPerTick(run.store.get().scenario)
+  const { player } = run
+  let known = scenario
+  /** The target of the seek in progress, or null. */
+  let target: number | null = null
+
+  /** Plays on to the main run's position. Returns false unless that is just ahead. */
+  const playTo = (tick: number): boolean => {
+    const { playing, backward, roundsPerSecond } = first.player.store.get()
+    const rounds = ((backward ? -1 : 1) * (tick - run.shownTick)) / run.trace.ticksPerRound
+    if (!playing || target !== null || rounds < 0 || rounds > 1) return false
+    const speed = Math.min(Math.max(roundsPerSecond, MIN_ROUNDS_PER_SECOND), MAX_ROUNDS_PER_SECOND)
+    const now = player.store.get()
+    if (now.roundsPerSecond !== speed) player.setSpeed(speed)
+    if (!now.playing || now.backward !== backward) player.play(backward)
+    player.draw((rounds * 1000) / speed, true)
+    return true
+  }
+  const goTo = (tick: number): void => {
+    // Cancel a seek that has been overtaken by a move back.
+    if (target !== null && tick < target) player.pause()
+    const { playing, cursorTick } = player.store.get()
+    if (target === null && (playing || cursorTick !== tick)) {
+      target = tick
+      void player.seek(tick).finally(() => {
+        target = null
+      })
+    }
+    player.draw(0, false)
+  }
+
+  return {
+    run,
+    async switchScenario(next) {
+      const { actions } = run.store.get().scenario
+      const gone = subtractActions(known.actions, next.actions).map(recordKey)
+      const edits = [
+        ...actions.filter((old) => gone.includes(recordKey(old))).map((old) => ({ old, next: null })),
+        ...subtractActions(next.actions, known.actions).map((action: Action) => ({
+          old: null,
+          next: action,
+        })),
+      ]
+      known = next
+      player.pause()
+      const done = await run.revise(edits)
+      return done.ok && sameScenario(done.value, next)
+    },
+    follow() {
+      if (run.store.get().status === 'failed') return
+      const scale = scaleNow()
+      const tick = first.shownTick * scale
+      if (!playTo(tick)) goTo(tick)
+      // The main run waits for the twin, so that both always show the same time.
+      const { trace } = run
+      const readyTick = trace.heldTo(Math.floor(run.shownTick / trace.ticksPerRound)) * trace.ticksPerRound
+      first.player.await(readyTick / scale)
+    },
+    end() {
+      for (const end of unsubscribes) end()
+      first.player.await(NEVER)
+      engine?.dispose()
+    },
+  }
+}
+
+/** Returns a watcher that copies the selection from one run to the other, where the node exists. */
+function syncSelection(from: Run, to: Run): () => void {
+  return () => {
+    const { selected, muted, followed } = from.viewState.get()
+    const isThere = selected === null || selected < to.trace.nodes
+    const follows = followed === null || followed.member < to.trace.nodes
+    to.viewState.set({ muted, ...(isThere ? { selected } : {}), ...(follows ? { followed } : {}) })
+  }
+}

@@ -1,0 +1,259 @@
+/**
+ * The view state: selection, current view, caption and so on. One table of fields drives the store, the
+ * validation of untrusted values, and the encoding in links and files.
+ */
+import type { CallStep } from '../sim/trace/queries/handler-calls.ts'
+import { createStore, type Watched } from './store.ts'
+
+/** A member's stamp whose spread is being followed. */
+export interface Followed {
+  readonly member: number
+  readonly stamp: number
+  /** Follow the member's first stamp at or after this value. */
+  readonly next?: true
+}
+
+/** What one node believes of another: a cell of the matrix. */
+export interface Pair {
+  readonly observer: number
+  readonly subject: number
+}
+
+/** Validates a node index. Like all readers here, it returns undefined for invalid input. */
+export function readNode(raw: unknown, nodes: number): number | undefined {
+  return isWholeBelow(raw, nodes) ? raw : undefined
+}
+
+/** Validates a pair of node indices. */
+export function readPair(raw: unknown, nodes: number): Pair | undefined {
+  if (typeof raw !== 'object' || raw === null) return undefined
+  const { observer, subject } = raw as Partial<Record<keyof Pair, unknown>>
+  return isWholeBelow(observer, nodes) && isWholeBelow(subject, nodes) ? { observer, subject } : undefined
+}
+
+/** Validates a followed stamp. */
+export function readFollowed(raw: unknown, nodes: number): Followed | undefined {
+  if (typeof raw !== 'object' || raw === null) return undefined
+  const { member, stamp, next } = raw as Partial<Record<keyof Followed, unknown>>
+  if (!isWholeBelow(member, nodes) || typeof stamp !== 'number' || !Number.isSafeInteger(stamp))
+    return undefined
+  return { member, stamp, ...(next === true ? { next } : {}) }
+}
+
+/** Validates a call step, without checking that the call has that many. */
+function readCallStep(raw: unknown): CallStep | undefined {
+  if (typeof raw !== 'object' || raw === null) return undefined
+  const { position, step } = raw as Partial<Record<keyof CallStep, unknown>>
+  const isPosition = typeof position === 'number' && position >= 0 && position < Number.MAX_SAFE_INTEGER
+  return isPosition && isWholeBelow(step, Number.MAX_SAFE_INTEGER) ? { position, step } : undefined
+}
+
+/** Validates the form of a view's name. Only the page knows which views exist. */
+export function readView(raw: unknown): string | undefined {
+  return typeof raw === 'string' && /^[a-z-]{1,20}$/.test(raw) ? raw : undefined
+}
+
+/** More than the page has parts. The page ignores names that it does not know. */
+const MAX_HIDDEN_NAMES = 32
+
+/** Validates a list of hidden items and removes duplicates. */
+export function readHiddenNames(raw: unknown): readonly string[] | undefined {
+  if (!Array.isArray(raw) || raw.length > MAX_HIDDEN_NAMES) return undefined
+  return [...new Set(raw.filter((name) => typeof name === 'string' && /^[a-z][a-z -]{0,39}$/.test(name)))]
+}
+
+/** A caption is a line or two. */
+const MAX_CAPTION_LENGTH = 200
+
+/** Trims and truncates a presenter's caption. */
+function readCaption(raw: unknown): string | undefined {
+  return typeof raw === 'string' && raw.trim() !== '' ? raw.trim().slice(0, MAX_CAPTION_LENGTH) : undefined
+}
+
+/** Validates the form of a language code. Only the page knows which are supported. */
+export function readLanguage(raw: unknown): string | undefined {
+  return typeof raw === 'string' && /^[a-z]{2}$/.test(raw) ? raw : undefined
+}
+
+function readSwitch(raw: unknown): boolean | undefined {
+  return typeof raw === 'boolean' ? raw : undefined
+}
+
+/** What a presentation clicker's two keys step by. */
+export const CLICKER_STEPS = ['round', 'event'] as const
+type ClickerStep = (typeof CLICKER_STEPS)[number]
+
+function readClickerStep(raw: unknown): ClickerStep | undefined {
+  return CLICKER_STEPS.find((step) => step === raw)
+}
+
+/**
+ * Accepts a comparison in the current or the original link format. `readComparison` validates it when it is
+ * used.
+ */
+function readTwin(raw: unknown): object | undefined {
+  const { changes, name } = (raw ?? {}) as Readonly<Record<string, unknown>>
+  return changes || name ? (raw as object) : undefined
+}
+
+function readTick(raw: unknown): number | undefined {
+  return isWholeBelow(raw, Number.MAX_SAFE_INTEGER) ? raw : undefined
+}
+
+function isWholeBelow(value: unknown, bound: number): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < bound
+}
+
+/** One field of the view state. */
+interface Field<T> {
+  /** The default, which the page may override. */
+  readonly initial: T
+  /** Validates an untrusted value for a run of `nodes` nodes. Returns undefined if it is invalid. */
+  readonly read: (raw: unknown, nodes: number) => T | undefined
+  /** Whether the value is kept when another run is opened. */
+  readonly stays: boolean
+}
+
+/** One entry per field. Links and files list the fields in this order. */
+const TABLE = {
+  /** The selected node. */
+  selected: field<number | null>({ initial: null, read: readNode, stays: false }),
+  /** The main view. The page supplies the default, since only it knows the views. */
+  view: field({ initial: '', read: readView, stays: true }),
+  /** The secondary view in a split view; never the same as the main one. */
+  beside: field<string | null>({ initial: null, read: readView, stays: true }),
+  /** The selected belief: what the selected node believes about a member. */
+  pair: field<Pair | null>({ initial: null, read: readPair, stays: false }),
+  /** The node whose member list is shown in place of the actual state, or null. */
+  observer: field<number | null>({ initial: null, read: readNode, stays: false }),
+  /** The legend items that are hidden. */
+  muted: field<readonly string[]>({ initial: [], read: readHiddenNames, stays: true }),
+  /** The stamp whose spread is being followed. */
+  followed: field<Followed | null>({ initial: null, read: readFollowed, stays: false }),
+  /** The presenter's caption. */
+  caption: field<string | null>({ initial: null, read: readCaption, stays: false }),
+  /** The names of the hidden parts of the page. */
+  hide: field<readonly string[]>({ initial: [], read: readHiddenNames, stays: true }),
+  /** Presentation mode: only the view, in large type. */
+  present: field({ initial: false, read: readSwitch, stays: true }),
+  /** The language that the link asks for; null leaves it to the reader. */
+  language: field<string | null>({ initial: null, read: readLanguage, stays: true }),
+  /** What a presentation clicker steps by. */
+  clicker: field<ClickerStep>({ initial: 'round', read: readClickerStep, stays: true }),
+  /** The tick at which the goal of a challenge is marked. */
+  goal: field<number | null>({ initial: null, read: readTick, stays: false }),
+  /** The unvalidated comparison with a second run, or null. */
+  twin: field<object | null>({ initial: null, read: readTwin, stays: true }),
+  /** The highlighted line of the call at the cursor; null means the first that ran. */
+  step: field<CallStep | null>({ initial: null, read: readCallStep, stays: false }),
+  /** The member whose entry is highlighted in every list, if that is not the selected node; see `focusMember`. */
+  focus: field<number | null>({ initial: null, read: readNode, stays: false }),
+}
+
+type FieldName = keyof typeof TABLE
+
+/** Immutable plain data. */
+export type ViewState = { readonly [Name in FieldName]: (typeof TABLE)[Name]['initial'] }
+
+const FIELDS: { readonly [Name in FieldName]: Field<ViewState[Name]> } = TABLE
+const NAMES = Object.keys(TABLE) as FieldName[]
+
+export interface ViewStateStore extends Watched<ViewState> {
+  /** Merges a change, and clears fields that conflict with it. */
+  set(change: Partial<ViewState>): void
+  /** Applies the view state of a link or file. Omitted fields return to their defaults. */
+  open(viewState: Partial<ViewState>): void
+  /** Resets the fields that refer to nodes beyond `nodes`. */
+  fit(nodes: number): void
+  /** Resets the fields that belong to the run being closed. */
+  leave(): void
+}
+
+/** Creates the store. `page` overrides the defaults. */
+export function createViewState(page: Partial<ViewState> = {}): ViewStateStore {
+  const first = normalize({ ...(collect((name) => FIELDS[name].initial) as ViewState), ...page })
+  const store = createStore(first)
+  const set = (change: Partial<ViewState>): void => store.set(normalize({ ...store.get(), ...change }))
+  return {
+    get: store.get,
+    watch: store.watch,
+    set: (change) => set({ ...refocus(store.get(), change), ...change }),
+    open: (viewState) => set({ ...first, ...viewState }),
+    fit(nodes) {
+      const now = store.get()
+      set(collect((name) => (FIELDS[name].read(now[name], nodes) === undefined ? first[name] : undefined)))
+    },
+    leave: () => set(collect((name) => (FIELDS[name].stays ? undefined : first[name]))),
+  }
+}
+
+/** Reads the view state from untrusted input, omitting invalid fields. */
+export function readViewState(raw: object, nodes: number): Partial<ViewState> {
+  const given = raw as Partial<Record<FieldName, unknown>>
+  return collect((name) => FIELDS[name].read(given[name], nodes))
+}
+
+/** Omits the fields that have their default value, for links. */
+export function compactViewState(viewState: Partial<ViewState>): Partial<ViewState> {
+  const isDefault = (name: FieldName): boolean =>
+    JSON.stringify(viewState[name]) === JSON.stringify(FIELDS[name].initial)
+  return collect((name) => (isDefault(name) ? undefined : viewState[name]))
+}
+
+/** Selecting or following a node moves the focus to it, and it stays there when the node is deselected. */
+function refocus({ selected, focus }: ViewState, change: Partial<ViewState>): Partial<ViewState> {
+  if (change.followed) return { focus: change.followed.member === selected ? null : change.followed.member }
+  if (change.selected === undefined || change.selected === selected) return {}
+  return { focus: change.selected === null ? (focus ?? selected) : null }
+}
+
+/** Ensures that the two views differ and that the pair's observer is the selected node. */
+function normalize(viewState: ViewState): ViewState {
+  const { view, beside, selected, pair } = viewState
+  return {
+    ...viewState,
+    beside: beside === view ? null : beside,
+    pair: pair?.observer === selected ? pair : null,
+  }
+}
+
+/** Builds an object from `read`'s result for each field, omitting undefined. */
+function collect(
+  read: <Name extends FieldName>(name: Name) => ViewState[Name] | undefined,
+): Partial<ViewState> {
+  const viewState: { -readonly [Name in FieldName]?: ViewState[Name] } = {}
+  const put = <Name extends FieldName>(name: Name): void => {
+    const value = read(name)
+    if (value !== undefined) viewState[name] = value
+  }
+  for (const name of NAMES) put(name)
+  return viewState
+}
+
+function field<T>(definition: Field<T>): Field<T> {
+  return definition
+}
+
+/** Shows a view. If it is the secondary view, the two swap places. */
+export function showView(viewState: ViewStateStore, next: string): void {
+  const { view, beside } = viewState.get()
+  viewState.set(next === beside ? { view: next, beside: view } : { view: next })
+}
+
+/** Sets the secondary view, or closes it with null. If it is the main view, the two swap places. */
+export function showSecondaryView(viewState: ViewStateStore, next: string | null): void {
+  const { view, beside } = viewState.get()
+  if (next !== view) viewState.set({ beside: next })
+  else if (beside !== null) viewState.set({ view: beside, beside: view })
+}
+
+/** Selects an observer and its belief about a member. Null clears the pair. */
+export function selectPair(viewState: ViewStateStore, pair: Pair | null): void {
+  viewState.set(pair === null ? { pair } : { pair, selected: pair.observer })
+}
+
+/** Hides or shows one legend item. */
+export function setLegendItemHidden(viewState: ViewStateStore, what: string, muted: boolean): void {
+  const others = viewState.get().muted.filter((one) => one !== what)
+  viewState.set({ muted: muted ? [...others, what] : others })
+}

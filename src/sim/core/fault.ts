@@ -1,0 +1,214 @@
+/** Actions, and the types and shared fields with which faults are declared. */
+
+import { choice, type NumberParameter, number, type Parameter, type ParameterValues } from './parameter.ts'
+import type { Transport } from './protocol.ts'
+import type { Rng } from './rng.ts'
+
+/** A user's action on the run. It takes effect at tick `at`, before anything else in that tick. */
+export interface Action {
+  readonly at: number
+  readonly kind: string
+  readonly [field: string]: number | string | boolean
+}
+
+/** An action and the ticks in which it is active. The interval is empty for an instantaneous action. */
+export interface ActionInterval<Asked = Action> {
+  readonly action: Asked
+  readonly from: number
+  /** Exclusive. */
+  readonly until: number
+  /**
+   * The action's RNG key. It depends only on the target and the start tick, not on list position, duration or
+   * intensity. Adding another action therefore leaves its draws unchanged, and raising a loss from 10 to 20 %
+   * drops the same messages plus some more.
+   */
+  readonly key: number
+}
+
+/**
+ * A fault is data plus pure functions for one aspect of the run, named by `question`. Its action's fields are
+ * declared like parameters. An action with a `forTicks` field stays active for that many ticks or, with 0,
+ * until another action ends it.
+ */
+export type Fault<Fields extends AnyFields = AnyFields> = Declared<Fields> &
+  (
+    | ProcessFault<ActionOf<Fields>>
+    | SlowdownFault<ActionOf<Fields>>
+    | ClockFault<ActionOf<Fields>>
+    | PassageFault<ActionOf<Fields>>
+    | DelayFault<ActionOf<Fields>>
+    | CopyFault<ActionOf<Fields>>
+    | ContentFault<ActionOf<Fields>>
+    | MessageFault<ActionOf<Fields>>
+    | RecoveryFault
+  )
+
+type AnyFields = readonly Parameter[]
+
+/** The action of a fault with these fields. */
+export type ActionOf<Fields extends AnyFields> = Pick<Action, 'at' | 'kind'> & ParameterValues<Fields>
+
+/** Declares a fault, inferring its action's type from `fields`. */
+export function fault<Fields extends AnyFields>(declared: Fault<Fields>): Fault {
+  return declared
+}
+
+interface Declared<Fields extends AnyFields> {
+  readonly kind: string
+  /** What the user selects to inject it. */
+  readonly strikes: 'node' | 'link' | 'message' | 'cluster'
+  readonly fields: Fields
+  /** Two fields that must differ. */
+  readonly apart?: readonly [string, string]
+  /** Two fields of which the first must not exceed the second. */
+  readonly ordered?: readonly [string, string]
+  /**
+   * Whether the effect varies while the fault is active. The page then evaluates it at every tick, and reruns
+   * it when its end moves.
+   */
+  readonly unfolds?: boolean
+  /** The field that may name the next, not yet existing node. */
+  readonly newcomer?: string
+  /** Whether this action ends an earlier one. */
+  ends?(action: ActionOf<Fields>, earlier: Action, of: Fault): boolean
+}
+
+/** Starts, stops or pauses a process. */
+interface ProcessFault<A> {
+  readonly question: 'life'
+  change(action: A): ProcessChange
+}
+
+/** Slows a node down: it runs only on every `every`-th tick. */
+interface SlowdownFault<A> {
+  readonly question: 'pace'
+  node(action: A): number
+  every(action: A): number
+}
+
+/** Skews a node's wall clock by `aheadMs`, given the time since the fault began. */
+interface ClockFault<A> {
+  readonly question: 'clock'
+  node(action: A): number
+  aheadMs(action: A, elapsedMs: number): number
+  /** How much too fast the monotonic clock runs, in parts per thousand. Defaults to 0. */
+  drift?(action: A): number
+}
+
+/** Decides whether a message gets through. */
+interface PassageFault<A> {
+  readonly question: 'passage'
+  passes(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
+}
+
+/** Overrides a message's latency in ticks; null leaves it unchanged. */
+interface DelayFault<A> {
+  readonly question: 'delay'
+  ticks(span: ActionInterval<A>, flight: SentMessage, rng: Rng): number | null
+  /** Bounds on `ticks`. The `most` argument is the maximum latency without this fault. */
+  least(action: A): number
+  most(action: A, max: number): number
+}
+
+/** Decides whether a message is duplicated. */
+interface CopyFault<A> {
+  readonly question: 'copies'
+  doubles(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
+}
+
+/** Decides whether a bit of a message is flipped. */
+interface ContentFault<A> {
+  readonly question: 'content'
+  garbles(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
+}
+
+/** Acts on one in-flight message. */
+interface MessageFault<A> {
+  readonly question: 'flight'
+  touch(action: A): MessageOperation
+}
+
+/** Has no effect except to end other faults. */
+interface RecoveryFault {
+  readonly question: 'none'
+}
+
+/** The effect of a process fault. */
+export type ProcessChange =
+  | { readonly does: 'kill' | 'crash' | 'leave' | 'thaw'; readonly node: number }
+  /** Replaces the process, even a running one. With `memory` it resumes from the last process's state. */
+  | { readonly does: 'restart'; readonly node: number; readonly memory: boolean }
+  /** A new process joins knowing only `through`; a running one is told by an operator to contact it. */
+  | { readonly does: 'join'; readonly node: number; readonly through: number; readonly running?: boolean }
+  /** Starts or replaces a process with another member's name or address. */
+  | { readonly does: 'pose'; readonly node: number; readonly as: ClaimedIdentity }
+  | { readonly does: 'freeze'; readonly node: number; readonly forTicks: number }
+  /** An operator tells a running node to remove a member permanently. */
+  | { readonly does: 'remove'; readonly node: number; readonly member: number }
+
+/** The member whose name or address a misconfigured process claims. */
+export interface ClaimedIdentity {
+  readonly name?: number
+  readonly address?: number
+}
+
+/** A message as link faults see it when it is sent. */
+export interface SentMessage {
+  readonly from: number
+  readonly to: number
+  readonly seq: number
+  /** Index into the protocol's `messageKinds`. */
+  readonly kind: number
+  readonly sentTick: number
+  readonly transport: Transport
+  /** Its latency without faults. */
+  readonly ticks: number
+  /** The scenario's seed. */
+  readonly seed: number
+}
+
+/** An operation on one in-flight message, identified by its sender and sequence number. */
+export type MessageOperation = { readonly from: number; readonly seq: number } & (
+  | { readonly does: 'drop' }
+  | { readonly does: 'delay'; readonly ticks: number }
+  | { readonly does: 'deliver' }
+  | { readonly does: 'duplicate'; readonly ticks: number }
+  | { readonly does: 'flip'; readonly subject: number; readonly bit: number }
+)
+
+/** A field that names a member. */
+export function memberField<Name extends string>(name: Name): NumberParameter<Name> {
+  return number(name, { unit: 'member', default: 0, minimum: 0, maximum: 0 })
+}
+
+/** The node that a fault targets. */
+export const NODE_FIELD = memberField('node')
+
+/** Longer than any run. */
+const MAX_DURATION_TICKS = 1_000_000_000
+
+/** How long a fault stays active; 0 means until another action ends it. */
+export const FOR_TICKS = number('forTicks', {
+  unit: 'ticks',
+  default: 0,
+  minimum: 0,
+  maximum: MAX_DURATION_TICKS,
+})
+
+const TRANSPORTS = ['both', 'datagrams', 'streams'] as const
+
+/** The transports that a link fault affects. A fault without this field affects both. */
+export function transportField(defaultValue: (typeof TRANSPORTS)[number]) {
+  return choice('transport', TRANSPORTS, { default: defaultValue, rare: true })
+}
+
+/** Whether the action affects this transport. */
+export function affectsTransport(action: Action, transport: Transport): boolean {
+  const { transport: selected = 'both' } = action
+  return selected === 'both' || selected === `${transport}s`
+}
+
+/** Whether the fault has a duration. */
+export function hasDuration(fault: Fault): boolean {
+  return fault.fields.some(({ name }) => name === FOR_TICKS.name)
+}

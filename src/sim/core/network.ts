@@ -1,0 +1,162 @@
+/**
+ * Applies link faults to a message. The faults are part of the scenario, so the sender's host decides the
+ * outcome at send time. Among the active faults of one type, the first applicable one in action order wins.
+ */
+
+import type { ActiveFault } from './active-fault.ts'
+import { faultReasonCode, LINK_COPY } from './event.ts'
+import { type ActionInterval, affectsTransport, type Fault, type SentMessage } from './fault.ts'
+import { latencyTicks } from './latency.ts'
+import type { Transport } from './protocol.ts'
+import { createRng, type Rng } from './rng.ts'
+import type { Scenario } from './scenario.ts'
+
+/** What happens to a message in transit. */
+export interface Transit {
+  /** Its latency. */
+  readonly ticks: number
+  /** The reason code if it is lost, otherwise −1. */
+  readonly lost: number
+  /** The latency of its duplicate, or −1 if there is none. */
+  readonly copyTicks: number
+  /** The RNG that picks the bit to flip, if the message is corrupted. */
+  readonly garbling: Rng | null
+}
+
+/** Decides the outcome of each message. */
+export interface Network {
+  judge(from: number, to: number, seq: number, kind: number, sentTick: number, transport?: Transport): Transit
+}
+
+type FaultType = 'passage' | 'delay' | 'copies' | 'content'
+type FaultOfType<Q extends FaultType> = Fault & { readonly question: Q }
+
+/** An active fault, narrowed to one type. */
+interface ActiveOfType<Q extends FaultType> {
+  readonly span: ActiveFault
+  readonly fault: FaultOfType<Q>
+}
+
+/** Opening a stream costs one extra one-way latency. */
+export const HANDSHAKE = 1
+/** A stream retransmits lost data, and gives up after this many attempts. */
+const MAX_TRIES = 6
+
+/** Creates the network that all nodes of a scenario share. */
+export function createNetwork(scenario: Scenario, spans: readonly ActiveFault[]): Network {
+  const { seed } = scenario
+  const passages = activeOfType(spans, 'passage')
+  const delays = activeOfType(spans, 'delay')
+  const copies = activeOfType(spans, 'copies')
+  const contents = activeOfType(spans, 'content')
+  // Fast path for scenarios without link faults.
+  if (passages.length + delays.length + copies.length + contents.length === 0)
+    return {
+      judge: (from, to, seq, _kind, sentTick, transport) => ({
+        ticks: latencyTicks(scenario, from, sentTick, to, seq) * (transport === 'stream' ? 1 + HANDSHAKE : 1),
+        lost: -1,
+        copyTicks: -1,
+        garbling: null,
+      }),
+    }
+
+  const ticksOf = (flight: SentMessage): number =>
+    firstApplicable(delays, flight, ({ fault, span }, rng) => fault.ticks(span, flight, rng)) ?? flight.ticks
+  const copyTicksOf = (flight: SentMessage): number => {
+    const isDoubled = firstApplicable(copies, flight, ({ fault, span }, rng) =>
+      fault.doubles(span, flight, rng) ? true : null,
+    )
+    if (isDoubled === null) return -1
+    const seq = flight.seq + LINK_COPY
+    return ticksOf({
+      ...flight,
+      seq,
+      ticks: latencyTicks(scenario, flight.from, flight.sentTick, flight.to, seq),
+    })
+  }
+
+  /** A stream retransmits, so loss only delays it. It needs both directions and fails if either is cut. */
+  const streamTransit = (flight: SentMessage): Transit => {
+    const oneWayTicks = ticksOf(flight)
+    // The handshake's reply travels in the reverse direction.
+    let ticks = oneWayTicks + HANDSHAKE * ticksOf({ ...flight, from: flight.to, to: flight.from })
+    for (const { span } of passages) {
+      const losses = isActiveFor(span, flight) ? streamRetransmissions(span, flight) : 0
+      if (losses === Number.POSITIVE_INFINITY)
+        return { ticks, lost: faultReasonCode(span.fault.kind), copyTicks: -1, garbling: null }
+      ticks += losses * oneWayTicks
+    }
+    return { ticks, lost: -1, copyTicks: -1, garbling: null }
+  }
+
+  return {
+    judge(from, to, seq, kind, sentTick, transport = 'datagram') {
+      const flight = {
+        from,
+        to,
+        seq,
+        kind,
+        sentTick,
+        seed,
+        transport,
+        ticks: latencyTicks(scenario, from, sentTick, to, seq),
+      }
+      if (transport === 'stream') return streamTransit(flight)
+      const ticks = ticksOf(flight)
+      const lost = firstApplicable(passages, flight, ({ fault, span }, rng) =>
+        fault.passes(span, flight, rng) ? null : faultReasonCode(fault.kind),
+      )
+      if (lost !== null) return { ticks, lost, copyTicks: -1, garbling: null }
+      const garbling = firstApplicable(contents, flight, ({ fault, span }, rng) =>
+        fault.garbles(span, flight, rng) ? rng : null,
+      )
+      return { ticks, lost: -1, copyTicks: copyTicksOf(flight), garbling }
+    },
+  }
+}
+
+/**
+ * Returns how many retransmissions a fault causes on a stream, in both directions; Infinity if it blocks it.
+ */
+export function streamRetransmissions(span: ActiveFault, flight: SentMessage): number {
+  const { fault } = span
+  if (fault.question !== 'passage') return 0
+  let all = 0
+  for (const way of [flight, { ...flight, from: flight.to, to: flight.from }]) {
+    const rng = faultRng(span, way)
+    let losses = 0
+    while (!fault.passes(span, way, rng)) if (++losses === MAX_TRIES) return Number.POSITIVE_INFINITY
+    all += losses
+  }
+  return all
+}
+
+/** Returns the first non-null result among the faults that are active for the message. */
+function firstApplicable<Q extends FaultType, T>(
+  candidates: readonly ActiveOfType<Q>[],
+  flight: SentMessage,
+  evaluate: (one: ActiveOfType<Q>, rng: Rng) => T | null,
+): T | null {
+  for (const one of candidates) {
+    const result = isActiveFor(one.span, flight) ? evaluate(one, faultRng(one.span, flight)) : null
+    if (result !== null) return result
+  }
+  return null
+}
+
+function activeOfType<Q extends FaultType>(spans: readonly ActiveFault[], question: Q): ActiveOfType<Q>[] {
+  return spans.flatMap((span) =>
+    span.fault.question === question && span.until > span.from
+      ? [{ span, fault: span.fault as FaultOfType<Q> }]
+      : [],
+  )
+}
+
+function isActiveFor({ action, from, until }: ActionInterval, { sentTick, transport }: SentMessage): boolean {
+  return sentTick >= from && sentTick < until && affectsTransport(action, transport)
+}
+
+/** Returns the RNG for one fault and one message, independent of all other faults and messages. */
+export function faultRng({ fault, key }: ActiveFault, { seed, from, to, seq, sentTick }: SentMessage): Rng {
+  return createRng(seed, from, sentTick, fault.kind, key ^ to ^ (seq << 14))
+}

@@ -1,0 +1,39 @@
+/** One node's part of the schedule. It is a separate module because only workers need it. */
+
+import { createNetwork, type Network } from './network.ts'
+import type { MonotonicClock, NodeClock } from './node-clock.ts'
+import type { FaultSchedule } from './schedule.ts'
+import type { Slowdown } from './slow-node.ts'
+
+export interface NodeSchedule {
+  readonly clock: NodeClock
+  readonly monotonic: MonotonicClock
+  readonly slowdown: Slowdown | null
+  readonly network: Network
+  /** The node's initial contacts: the first few other nodes that are present from the start. */
+  readonly seeds: readonly number[]
+  /** The nodes that are absent at the start. */
+  readonly absent: ReadonlySet<number>
+}
+
+/** Returns the node's part of the schedule. */
+export function nodeScheduleOf(schedule: FaultSchedule, node: number): NodeSchedule {
+  const { scenario, activeFaults, absent } = schedule
+  return {
+    clock: schedule.clockOf(node),
+    monotonic: schedule.monotonicOf(node),
+    slowdown: schedule.slowdownOf(node),
+    network: createNetwork(scenario, activeFaults),
+    seeds: seedsOf(schedule, node),
+    absent,
+  }
+}
+
+/** Returns the node's initial contacts. */
+export function seedsOf({ scenario, absent }: FaultSchedule, node: number): readonly number[] {
+  const { nodes, params } = scenario
+  const first: number[] = []
+  for (let member = 0; first.length < params.seeds && member < nodes; member++)
+    if (member !== node && !absent.has(member)) first.push(member)
+  return first
+}

@@ -1,0 +1,245 @@
+/** The interface that every protocol implements, and the environment and messages that it works with. */
+
+import { isSuspectedOrFailed, LIVE, type Members } from './belief.ts'
+import type { ScenarioParams, SettingsOf } from './cluster-parameters.ts'
+import type { Parameter, Params } from './parameter.ts'
+import type { InputError, Result } from './result.ts'
+import type { Rng } from './rng.ts'
+import type { MessageEntry, SuspicionTimer } from './round-details.ts'
+
+type AnyParameters = readonly Parameter[]
+
+/**
+ * A protocol's static description, which is all that forms, links, checks and views need. Its functions
+ * receive the protocol's own and the shared parameter values.
+ */
+export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
+  readonly name: string
+  readonly parameters: Parameters
+  /** What its stamps are: clock readings, heartbeat counters, incarnation numbers or rumour ids. */
+  readonly stamp: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour'
+  /** Whether each node detects failures independently, purely by the timeout `tFailMs`. */
+  readonly bySilence?: true
+  /** The beliefs that a node can hold about a known member, from most to least optimistic. */
+  readonly beliefs: readonly number[]
+  /**
+   * Whether a node monitors only some members and trusts others for the rest, so an entry's age is
+   * meaningless.
+   */
+  readonly hearsSome?: true
+  /** Whether failed members stay listed until an operator removes them or a day has passed. */
+  readonly keepsDead?: true
+  /** The kinds of messages; a message carries an index into them. */
+  readonly messageKinds: readonly MessageKind[]
+  /** The indexes of the message kinds that can occur with these parameters. Defaults to all. */
+  kindsUnder?(params: SettingsOf<Parameters>): readonly number[]
+  /** The names of the extra per-member values in `Members.notes`. */
+  readonly notes?: readonly string[]
+  /** The name of the protocol-specific node panel. */
+  readonly panel?: string
+  /** What a member's row shows besides its state: a suspicion timer, or a count of failure reports. */
+  readonly evidence?: 'suspicion' | 'reports'
+  /** Whether some messages use streams. Defaults to false. */
+  streams?(params: SettingsOf<Parameters>): boolean
+  /** Whether an operator can remove a member. Defaults to false. */
+  removes?(params: SettingsOf<Parameters>): boolean
+  /**
+   * Whether members announce their own name and address, so that two processes can conflict. By default a
+   * member is identified by its node index.
+   */
+  names?(params: SettingsOf<Parameters>): boolean
+  /** Named sets of parameter values. */
+  readonly presets?: readonly { readonly name: string; readonly params: Params }[]
+  /** Parameter values that experiments use by default, to switch off what would distort a measurement. */
+  readonly measured?: Params
+  /** Validates constraints between parameters. */
+  check(params: SettingsOf<Parameters>): Result<SettingsOf<Parameters>>
+  /** Returns the timing assumption that these settings violate, if any. It is only a warning. */
+  premise?(params: SettingsOf<Parameters>): InputError | null
+  /**
+   * Whether handling a message can send one or bring `sendTick` forward. If not, the coordinator can use a
+   * longer lookahead.
+   */
+  answers(params: SettingsOf<Parameters>): boolean
+  /** The inputs of the false positive formula, or null if it does not apply. */
+  mistake?(params: SettingsOf<Parameters>): GossipTiming | null
+}
+
+/**
+ * Looks up the scenario's protocol or declaration. Throws if the registry lacks it, which cannot happen for a
+ * validated scenario.
+ */
+export function findProtocol<Found extends Declaration>(
+  { protocol: name }: { readonly protocol: string },
+  { protocols }: { readonly protocols: readonly Found[] },
+): Found {
+  const found = protocols.find((candidate) => candidate.name === name)
+  if (found === undefined) throw new Error(`no protocol is called ${name}`)
+  return found
+}
+
+/** Whether the protocol detects failures at all. If not, no detection results are shown. */
+export function detectsFailures({ beliefs }: Pick<Declaration, 'beliefs'>): boolean {
+  return beliefs.some(isSuspectedOrFailed)
+}
+
+/** Each node gossips to `fanout` others per round, and a member times out after `rounds` rounds. */
+export interface GossipTiming {
+  readonly fanout: number
+  readonly rounds: number
+}
+
+/**
+ * A protocol is sans-I/O: it receives the time and messages, mutates its plain state and returns the messages
+ * to send. The clocks and the RNG are injected.
+ */
+export interface Protocol<State extends NodeState, Parameters extends AnyParameters = AnyParameters>
+  extends Declaration<Parameters> {
+  start(env: Env<SettingsOf<Parameters>>): State
+  /**
+   * Returns the state of a process restarted with its memory: what persists, without anything in flight. By
+   * default the whole state is kept. May mutate `memory`.
+   */
+  resume?(memory: State, env: Env<SettingsOf<Parameters>>): State
+  /** Called at `wakeTick`, and earlier when the node's clock was set, so that it can recheck its timers. */
+  onTick(state: State, env: Env<SettingsOf<Parameters>>): readonly Outgoing[]
+  onMessage(state: State, message: Message, env: Env<SettingsOf<Parameters>>): readonly Outgoing[]
+  /**
+   * Tells an idle node that time has passed. Only needed if beliefs are derived from the clock and the node
+   * does not wake when they change.
+   */
+  elapse?(state: State, env: Env<SettingsOf<Parameters>>): void
+  /** Returns the messages of a graceful leave. By default the node just falls silent. */
+  onLeave?(state: State, env: Env<SettingsOf<Parameters>>): readonly Outgoing[]
+  /** An operator tells a running node to join through a member. By default that member becomes a seed. */
+  onJoin?(state: State, through: number, env: Env<SettingsOf<Parameters>>): readonly Outgoing[]
+  /** An operator tells a running node to remove a member permanently. By default it is unsupported. */
+  onRemove?(state: State, member: number, env: Env<SettingsOf<Parameters>>): readonly Outgoing[]
+  /**
+   * Returns a copy of the body with one bit of the subject's stamp flipped; a body that does not mention the
+   * subject is unaffected. Not needed if bodies are arrays of stamps by member index.
+   */
+  garble?(body: unknown, subject: number, bit: number): unknown
+  /** Decodes a body into entries. Not needed if bodies are arrays of stamps by member index. */
+  entries?(body: unknown, kind: number): readonly MessageEntry[]
+  /** The suspicion timers that are running, in a protocol that has any. */
+  timers?(state: State): Iterable<SuspicionTimer>
+  /** Projects the state onto the member list that all views and checks read. */
+  members(state: State, env: Env<SettingsOf<Parameters>>): Members
+  /** The same for one member, for protocols whose full projection is expensive. */
+  glance?(state: State, member: number, env: Env<SettingsOf<Parameters>>): MemberSummary
+}
+
+/** A node's view of one member. */
+export interface MemberSummary {
+  readonly belief: number
+  readonly stamp: number
+  /** How many members the node believes live, itself included. */
+  readonly live: number
+}
+
+/** A kind of message, drawn with a shape and a letter. */
+export interface MessageKind {
+  readonly name: string
+  /** `letter` is a one-way message, `ask` a request and `answer` a response. */
+  readonly shape: 'letter' | 'ask' | 'answer'
+  /** One capital letter. */
+  readonly letter: string
+  /** Whether the name comes from a custom protocol, and so is not translated. */
+  readonly isOwn?: true
+}
+
+/** Returns the message kinds that can occur with these parameters. */
+export function kindsInUse(
+  { messageKinds, kindsUnder }: Pick<Declaration, 'messageKinds' | 'kindsUnder'>,
+  params: ScenarioParams,
+): readonly MessageKind[] {
+  if (kindsUnder === undefined) return messageKinds
+  return kindsUnder(params).flatMap((kind) => messageKinds[kind] ?? [])
+}
+
+/** Plain data that structured clone can copy. */
+export interface NodeState {
+  /** The next tick at which the node wants `onTick`; after `onTick` it lies in the future. */
+  wakeTick: number
+  /** The next tick at which it may send unprompted; never before `wakeTick`. */
+  sendTick: number
+  /**
+   * The tick at which the process exits by itself, if any. It lies at least the minimum latency ahead, and is
+   * only set where a message could be sent.
+   */
+  quitTick?: number
+}
+
+/** Everything that a node may know about its environment. */
+export interface Env<Settings = ScenarioParams> {
+  /** The member that the process claims to be. */
+  readonly self: number
+  /** The node that the process runs on. Differs from `self` only in a name conflict. */
+  readonly nodeIndex: number
+  /** The node whose address the process advertises, normally its own. */
+  readonly advertisedNode: number
+  /** How many member indexes there are; lists have this length. */
+  readonly nodes: number
+  /** The node's initial contacts. */
+  readonly seeds: readonly number[]
+  /** The members that were absent at the start. */
+  readonly absent: ReadonlySet<number>
+  readonly params: Settings
+  readonly tick: number
+  /** The node's wall clock, which can be set. */
+  readonly clockMs: number
+  /** The node's monotonic clock, for measuring durations. */
+  readonly monotonicMs: number
+  /**
+   * Returns the generation of a process that starts now: the highest wall clock reading so far, as if kept on
+   * disk, plus the time since. Generations, and counters that start from them, never go back even if the
+   * clock does.
+   */
+  generation(): number
+  /** The first tick after this one at which the node starts a round. */
+  readonly nextRoundTick: number
+  /** The first tick at which the wall clock reads more than `ms`; it may have passed already. */
+  tickAfterClock(ms: number): number
+  /** The same for the monotonic clock. */
+  tickAfterMonotonic(ms: number): number
+  /** Returns the RNG for a purpose, at this node and tick. */
+  rng(purpose: string): Rng
+  /** Copies a list for sending. Provided only if it is faster than `slice`. */
+  copyOf?(list: Float64Array): Float64Array
+}
+
+/**
+ * A datagram may be lost, duplicated, corrupted or reordered. A stream is reliable, but costs a handshake,
+ * needs both directions and breaks when either process ends.
+ */
+export type Transport = 'datagram' | 'stream'
+
+/** A message that a protocol wants to send. */
+export interface Outgoing {
+  readonly to: number
+  /** Index into the protocol's `messageKinds`. */
+  readonly kind: number
+  /** Plain data; must not be mutated afterwards. */
+  readonly body: unknown
+  /** The message's size on a real network. */
+  readonly bytes: number
+  /** Defaults to a datagram. */
+  readonly transport?: Transport
+}
+
+/** An in-flight message. */
+export interface Message extends Outgoing {
+  readonly from: number
+  /** The sender's sequence number, which continues across restarts; (from, seq) identifies a message. */
+  readonly seq: number
+  readonly sentTick: number
+  readonly dueTick: number
+}
+
+/** Summarises one member from a full member list. */
+export function summarizeMember({ beliefs, stamps }: Members, member: number): MemberSummary {
+  let live = 0
+  for (const belief of beliefs) if (belief === LIVE) live++
+  return { belief: beliefs[member] as number, stamp: stamps[member] as number, live }
+}

@@ -1,0 +1,136 @@
+/**
+ * The schedule: a scenario's actions resolved into active faults, clocks and latency bounds. It is computed
+ * once and shared by the nodes, the coordinator and the views that show upcoming faults.
+ */
+
+import { type ActiveFault, activeFaultsOf } from './active-fault.ts'
+import type { TimeBase } from './clock.ts'
+import type { Action, Fault, ProcessChange } from './fault.ts'
+import { type LatencyBounds, latencyBounds } from './latency.ts'
+import { inMemberSet } from './member-set.ts'
+import { createMonotonicClock, createNodeClock, type MonotonicClock, type NodeClock } from './node-clock.ts'
+import type { Scenario } from './scenario.ts'
+import { createSlowdown, type Slowdown } from './slow-node.ts'
+
+export interface FaultSchedule {
+  readonly scenario: Scenario
+  /** The fault registry. */
+  readonly faults: readonly Fault[]
+  readonly timeBase: TimeBase
+  /** Every action with its start and end, in action order. */
+  readonly activeFaults: readonly ActiveFault[]
+  /** The nodes that are absent at the start. */
+  readonly absent: ReadonlySet<number>
+  /** Latency bounds, not counting actions on single messages. */
+  readonly latency: LatencyBounds
+  /** The most rounds that a message can be in flight. A slower one is not drawn to its end. */
+  readonly flightRounds: number
+  /** Returns the node's wall clock. */
+  clockOf(node: number): NodeClock
+  /** Returns the node's monotonic clock. */
+  monotonicOf(node: number): MonotonicClock
+  /** Returns the node's slowdown, or null if it is never slow. */
+  slowdownOf(node: number): Slowdown | null
+}
+
+const MAX_FLIGHT_ROUNDS = 256
+const NOBODY = -1
+
+const cache = new WeakMap<Scenario, FaultSchedule>()
+
+/** Returns the schedule of a validated scenario. Memoised per scenario and fault registry. */
+export function scheduleOf(scenario: Scenario, faults: readonly Fault[]): FaultSchedule {
+  const found = cache.get(scenario)
+  if (found?.faults === faults) return found
+  const schedule = createSchedule(scenario, faults)
+  cache.set(scenario, schedule)
+  return schedule
+}
+
+function createSchedule(scenario: Scenario, faults: readonly Fault[]): FaultSchedule {
+  const { params, actions } = scenario
+  const timeBase: TimeBase = params
+  const activeFaults = activeFaultsOf(actions, faults)
+  const absent = absentNodes(actions, faults)
+  const latency = latencyBounds(scenario, activeFaults)
+  const clocks: NodeClock[] = []
+  const monotonics: MonotonicClock[] = []
+  // Nodes without clock faults share one clock object, which is faster to read than thousands.
+  const faultyNodes = new Set(
+    activeFaults.map(({ fault, action }) => (fault.question === 'clock' ? fault.node(action) : NOBODY)),
+  )
+  const clockOwner = (node: number): number => (faultyNodes.has(node) ? node : NOBODY)
+  const clockOf = (node: number): NodeClock => {
+    const slot = clockOwner(node) + 1
+    clocks[slot] ??= createNodeClock(activeFaults, node, timeBase)
+    return clocks[slot]
+  }
+  const monotonicOf = (node: number): MonotonicClock => {
+    const slot = clockOwner(node) + 1
+    monotonics[slot] ??= createMonotonicClock(activeFaults, node, timeBase)
+    return monotonics[slot]
+  }
+  const slowdownOf = (node: number): Slowdown | null => createSlowdown(activeFaults, node)
+  return {
+    scenario,
+    faults,
+    timeBase,
+    activeFaults,
+    absent,
+    latency,
+    flightRounds: Math.min(
+      MAX_FLIGHT_ROUNDS,
+      1 + Math.ceil((latency.max + ticksAdded(activeFaults)) / timeBase.ticksPerRound),
+    ),
+    clockOf,
+    monotonicOf,
+    slowdownOf,
+  }
+}
+
+/** The total delay that actions on single messages add, in ticks. */
+function ticksAdded(spans: readonly ActiveFault[]): number {
+  let ticks = 0
+  for (const { action, fault } of spans) {
+    const touch = fault.question === 'flight' ? fault.touch(action) : null
+    if (touch && 'ticks' in touch) ticks += touch.ticks
+  }
+  return ticks
+}
+
+/**
+ * Returns the nodes that are absent at the start: those whose first action is a join. A join marked `running`
+ * does not count, since that node is already up.
+ */
+export function absentNodes(actions: readonly Action[], faults: readonly Fault[]): ReadonlySet<number> {
+  const absent = new Set<number>()
+  const known = new Set<number>()
+  const otherFaults: Action[] = []
+  for (const action of actions) {
+    const fault = faults.find(({ kind }) => kind === action.kind)
+    if (fault?.question !== 'life') {
+      if (fault) otherFaults.push(action)
+      continue
+    }
+    const change = fault.change(action)
+    const { node } = change
+    const startsNode = canAddNode(change) && action.running !== true
+    if (startsNode && !known.has(node) && !otherFaults.some((earlier) => mentions(earlier, node)))
+      absent.add(node)
+    known.add(node)
+  }
+  return absent
+}
+
+/** Whether the change can start a node that did not exist before. */
+export function canAddNode({ does }: ProcessChange): boolean {
+  return does === 'join' || does === 'pose'
+}
+
+/** Whether a link, clock or message action mentions the member. */
+function mentions({ node, members, from, to }: Action, member: number): boolean {
+  if (node === member || from === member || to === member) return true
+  return [members, from, to].some(
+    (some) => typeof some === 'string' && some !== '' && inMemberSet(some, member),
+  )
+}

@@ -1,0 +1,154 @@
+/** Round samples: what every node of a large cluster believes about one member at the end of a round. */
+import { ABSENT, UNKNOWN } from '../../core/belief.ts'
+import { shardRange } from '../../core/shards.ts'
+import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from './belief-blocks.ts'
+import type { FastEngine } from './fast-engine.ts'
+
+/**
+ * All beliefs about one member at the end of a round. Recording every pair would take megabytes per round.
+ */
+export interface RoundSample {
+  readonly round: number
+  readonly member: number
+  /** By node: 1 if it is up. */
+  readonly up: Uint8Array<ArrayBuffer>
+  /** By observer: an index into BELIEFS. */
+  readonly beliefs: Uint8Array<ArrayBuffer>
+  /** By observer: an index into `stamps`. */
+  readonly has: Uint16Array<ArrayBuffer>
+  /** The distinct timestamps held for the member, ascending. The first is ABSENT. */
+  readonly stamps: readonly number[]
+  /** The round's messages as (sender, receiver) pairs, sorted by sender. */
+  readonly calls: Uint16Array<ArrayBuffer>
+  /** By message: 1 if it was dropped. */
+  readonly lost: Uint8Array<ArrayBuffer>
+  /** The node that was selected when the sample was taken, or null. */
+  readonly close: number | null
+  /** The selected node's belief about each member; null if none is selected or it is down. */
+  readonly list: Uint8Array<ArrayBuffer> | null
+  /** The sampled belief matrix. It is slow to read, so it is present only on request. */
+  readonly blocks?: BeliefBlocks
+  /** The fraction of all beliefs that are live: 1 in a converged cluster without suspicions. */
+  readonly live: number
+}
+
+/** The messages sent in a round: (sender, receiver) pairs, and whether each was dropped. */
+export interface RoundSends {
+  readonly calls: number[]
+  readonly lost: number[]
+}
+
+const NO_SENDS: RoundSends = { calls: [], lost: [] }
+
+/** Reads a round sample from the nodes. */
+export function readRoundSample(
+  { hosts }: Pick<FastEngine, 'hosts'>,
+  member: number,
+  round: number,
+  close: number | null = null,
+  sends: RoundSends = NO_SENDS,
+): RoundSample {
+  const nodes = hosts.length
+  const up = new Uint8Array(nodes)
+  const beliefs = new Uint8Array(nodes).fill(UNKNOWN)
+  const known = new Float64Array(nodes).fill(ABSENT)
+  let live = 0
+  hosts.forEach((host, node) => {
+    if (!host) return
+    const glance = host.glance(member)
+    live += glance.live
+    up[node] = 1
+    beliefs[node] = glance.belief
+    known[node] = glance.stamp
+  })
+  const stamps = [...new Set([ABSENT, ...known])].sort((a, b) => a - b)
+  const stampIndexes = new Map(stamps.map((stamp, index) => [stamp, index]))
+  const has = Uint16Array.from(known, (stamp) => stampIndexes.get(stamp) as number)
+  return {
+    round,
+    member,
+    up,
+    beliefs,
+    has,
+    stamps,
+    ...bySender(sends, nodes),
+    close,
+    list: listOf(hosts[close ?? -1]),
+    live: live / (nodes * nodes),
+  }
+}
+
+/**
+ * Sorts by sender so that the order does not depend on the shard count. A counting sort, since there are tens
+ * of thousands.
+ */
+function bySender(sends: RoundSends, nodes: number): Pick<RoundSample, 'calls' | 'lost'> {
+  const [calls, lost] = [new Uint16Array(sends.calls.length), new Uint8Array(sends.lost.length)]
+  const ends = new Uint32Array(nodes)
+  for (let call = 0; call < lost.length; call++) {
+    const from = sends.calls[2 * call] as number
+    ends[from] = (ends[from] as number) + 1
+  }
+  for (let node = 1; node < nodes; node++) (ends[node] as number) += ends[node - 1] as number
+  for (let call = lost.length - 1; call >= 0; call--) {
+    const from = sends.calls[2 * call] as number
+    const place = (ends[from] as number) - 1
+    ends[from] = place
+    calls[2 * place] = from
+    calls[2 * place + 1] = sends.calls[2 * call + 1] as number
+    lost[place] = sends.lost[call] as number
+  }
+  return { calls, lost }
+}
+
+function listOf(host: FastEngine['hosts'][number] | undefined): Uint8Array<ArrayBuffer> | null {
+  return host ? Uint8Array.from(host.members().beliefs) : null
+}
+
+/**
+ * Combines the samples of all shards, in shard order, into the one that a single thread would have read. Each
+ * shard reports the other shards' nodes as down.
+ */
+export function joinRoundSamples(parts: readonly RoundSample[]): RoundSample {
+  const head = parts[0] as RoundSample
+  if (parts.length === 1) return head
+  const nodes = head.up.length
+  const stamps = [...new Set(parts.flatMap((part) => part.stamps))].sort((a, b) => a - b)
+  const stampIndexes = new Map(stamps.map((stamp, index) => [stamp, index]))
+  const [up, beliefs, has] = [new Uint8Array(nodes), new Uint8Array(nodes), new Uint16Array(nodes)]
+  const lost = new Uint8Array(parts.reduce((count, part) => count + part.lost.length, 0))
+  const calls = new Uint16Array(2 * lost.length)
+  let called = 0
+  for (const [shard, part] of parts.entries()) {
+    const { first, end } = shardRange(shard, nodes, parts.length)
+    const renumbered = part.stamps.map((stamp) => stampIndexes.get(stamp))
+    up.set(part.up.subarray(first, end), first)
+    beliefs.set(part.beliefs.subarray(first, end), first)
+    has.set(
+      part.has.subarray(first, end).map((index) => renumbered[index] as number),
+      first,
+    )
+    calls.set(part.calls, 2 * called)
+    lost.set(part.lost, called)
+    called += part.lost.length
+  }
+  const list = parts.find((part) => part.list !== null)?.list ?? null
+  // Sum integers: a sum of fractions would depend on how the nodes are split.
+  const pairs = nodes * nodes
+  const live = parts.reduce((sum, part) => sum + Math.round(part.live * pairs), 0) / pairs
+  const whole = { ...head, up, beliefs, has, stamps, calls, lost, list, live }
+  const blocks = parts.flatMap((part) => part.blocks ?? [])
+  return blocks.length === 0 ? whole : { ...whole, blocks: blocks.reduce(joinBlocks) }
+}
+
+/** An observer is down only if both shards report it as down. */
+function joinBlocks(one: BeliefBlocks, other: BeliefBlocks): BeliefBlocks {
+  return {
+    ...one,
+    counts: one.counts.map(
+      (count, at) =>
+        count + (other.counts[at] as number) - (at % BLOCK_KINDS === OBSERVER_DOWN ? one.asked : 0),
+    ),
+    pairs: one.pairs.map((kind, at) => (kind === OBSERVER_DOWN ? (other.pairs[at] as number) : kind)),
+  }
+}

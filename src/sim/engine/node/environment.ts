@@ -1,0 +1,74 @@
+/** Builds the `Env` that a protocol sees (identity, clocks and RNG) and lets the host advance it. */
+
+import type { ClaimedIdentity } from '../../core/fault.ts'
+import type { NodeSchedule } from '../../core/node-schedule.ts'
+import type { Env } from '../../core/protocol.ts'
+import { createRng } from '../../core/rng.ts'
+import type { Scenario } from '../../core/scenario.ts'
+
+/** The environment of one node at a time. */
+export interface NodeEnvironment {
+  readonly env: Env
+  /** The node's schedule. Replaced when the scenario changes. */
+  plan: NodeSchedule
+  /** Advances to a tick. The node's next round begins no earlier than `earliestRoundTick`. */
+  setTick(tick: number, earliestRoundTick: number): void
+  setSeeds(seeds: readonly number[]): void
+  /** Switches to another node with the same clocks and network. */
+  moveTo(node: number): void
+  /** Makes the process use another node's name or address. */
+  pose(guise: ClaimedIdentity): void
+}
+
+/** Creates a node's environment at tick 0. */
+export function createNodeEnvironment(scenario: Scenario, node: number, plan: NodeSchedule): NodeEnvironment {
+  const { params, nodes, seed } = scenario
+  const ticksPerRound = params.ticksPerRound
+  let phase = roundPhaseOf(scenario, node)
+  const env = {
+    self: node,
+    nodeIndex: node,
+    advertisedNode: node,
+    nodes,
+    seeds: [] as readonly number[],
+    absent: plan.absent,
+    params,
+    tick: 0,
+    clockMs: 0,
+    monotonicMs: 0,
+    nextRoundTick: phase,
+    tickAfterClock: (ms: number) => world.plan.clock.tickAfter(ms, env.tick),
+    tickAfterMonotonic: (ms: number) => world.plan.monotonic.tickAfter(ms, env.tick),
+    generation: () => world.plan.clock.latest(env.tick),
+    rng: (purpose: string) => createRng(seed, env.nodeIndex, env.tick, purpose),
+  }
+  const world: NodeEnvironment = {
+    env,
+    plan,
+    setTick(tick, earliestRoundTick) {
+      env.tick = tick
+      const { clock, monotonic } = world.plan
+      env.clockMs = clock.at(tick)
+      env.monotonicMs = monotonic.at(tick)
+      const waitTicks = (phase + ticksPerRound - (earliestRoundTick % ticksPerRound)) % ticksPerRound
+      env.nextRoundTick = earliestRoundTick + waitTicks
+    },
+    setSeeds(seeds) {
+      env.seeds = seeds
+    },
+    moveTo(next) {
+      env.self = env.nodeIndex = env.advertisedNode = next
+      phase = roundPhaseOf(scenario, next)
+    },
+    pose({ name = env.nodeIndex, address = env.nodeIndex }) {
+      env.self = name
+      env.advertisedNode = address
+    },
+  }
+  return world
+}
+
+/** Returns the tick within a round at which the node's own round begins. */
+export function roundPhaseOf({ params, seed }: Scenario, node: number): number {
+  return params.stagger ? createRng(seed, node, 0, 'phase').below(params.ticksPerRound) : 0
+}

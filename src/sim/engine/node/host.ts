@@ -1,0 +1,146 @@
+/**
+ * The host runs one node: it buffers incoming messages, runs the windows that the coordinator opens, and
+ * reports what the node learned, decided and sent. It is the same in a worker and on a single thread.
+ */
+import type { Members } from '../../core/belief.ts'
+import { NEVER } from '../../core/clock.ts'
+import type { ClaimedIdentity, Fault } from '../../core/fault.ts'
+import { nodeScheduleOf } from '../../core/node-schedule.ts'
+import type { MemberSummary, Message, NodeState, Protocol } from '../../core/protocol.ts'
+import type { Scenario } from '../../core/scenario.ts'
+import { scheduleOf } from '../../core/schedule.ts'
+import type { NodeOpening, StartOrder, TickWindow, WindowReport } from '../tick-window.ts'
+import { createNodeEnvironment } from './environment.ts'
+import { createInbox, createOutbox, type OutboxOptions } from './mailbox.ts'
+import { createNodeRecorder, type NodeRecorder } from './node-recorder.ts'
+import { createProcess, type Process } from './process.ts'
+import { glanceAt, resumeFrom } from './protocol-defaults.ts'
+
+export interface Host {
+  readonly node: number
+  receive(message: Message): void
+  /** Starts the node at a tick. `memory` is the previous process's state to resume from, or null. */
+  start(start: Omit<StartOrder, 'node' | 'memory'>, memory: NodeState | null): void
+  /** Runs the window's ticks. All messages due in it must have been received. */
+  open(window: Pick<TickWindow, 'from' | 'until'>, opening?: Omit<NodeOpening, 'node'>): HostReport
+  /** Lets idle time pass up to the end of a tick. */
+  elapse(tick: number): void
+  /** Switches to a scenario that agrees with the old one up to now. */
+  follow(scenario: Scenario): void
+  /** Returns the node's member list. The caller must not retain it. */
+  members(): Members
+  /** Returns the node's entry for one member. */
+  glance(member: number): MemberSummary
+  /** The bodies of the messages in its inbox and outbox. */
+  bodies(): readonly unknown[]
+  /** The process's current state, not copied. */
+  memory(): NodeState | null
+  /** Returns the node's state for a checkpoint. Copy or post it before the node runs again. */
+  snapshot(): HostSnapshot
+  restore(snapshot: HostSnapshot): void
+}
+
+/** The result of one window: the coordinator's report, plus the messages to deliver. */
+export interface HostReport extends WindowReport {
+  readonly messages: readonly Message[]
+  readonly posted: readonly number[]
+  /** The events in tick order, each tick starting with a tick event. Valid until the node is opened again. */
+  readonly words: Uint32Array<ArrayBuffer>
+}
+
+export interface HostSnapshot {
+  /** The last tick that the node ran. */
+  readonly tick: number
+  readonly state: NodeState
+  readonly inbox: readonly Message[]
+  readonly nextSeq: number
+  readonly seeds: readonly number[]
+  readonly guise: ClaimedIdentity
+}
+
+export interface HostOptions extends Pick<OutboxOptions, 'overhear'> {
+  readonly scenario: Scenario
+  readonly faults: readonly Fault[]
+  // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
+  readonly protocol: Protocol<any>
+  readonly node: number
+  /** Whether to record events. Experiments on large clusters do not. */
+  readonly records: boolean
+  /** A custom recorder to use instead. */
+  readonly record?: NodeRecorder
+}
+
+/** Creates a host without a process. Call `start` or `restore` next. */
+export function createHost(options: HostOptions): Host {
+  const { scenario, faults, protocol, node, records, overhear } = options
+  const { nodes } = scenario
+  const world = createNodeEnvironment(scenario, node, nodeScheduleOf(scheduleOf(scenario, faults), node))
+  const { env, setTick, setSeeds, pose } = world
+  const record = options.record ?? (records ? createNodeRecorder(node, nodes) : null)
+  const outbox = createOutbox({ protocol, node, nodes, world, record, overhear })
+  let inbox = createInbox()
+  let process: Process | null = null
+
+  /** Creates the process at the environment's current tick. */
+  const host = (state: NodeState): Process => {
+    process = createProcess({ protocol, node, world, inbox, outbox, record }, state)
+    return process
+  }
+  const running = (): Process => {
+    if (process === null) throw new Error(`node ${node} has no process`)
+    return process
+  }
+
+  return {
+    node,
+    receive: (message) => inbox.put(message),
+    start({ tick, firstSeq, through, guise }, memory) {
+      outbox.restart(firstSeq)
+      if (guise && protocol.names?.(scenario.params)) pose(guise)
+      setSeeds(through === undefined ? world.plan.seeds : [through])
+      // A node that starts on its phase begins its first round at once.
+      setTick(tick, tick)
+      const state = memory === null ? protocol.start(env) : resumeFrom(protocol, structuredClone(memory), env)
+      host(state).begin()
+    },
+    open(window, opening = {}) {
+      const { state, run } = running()
+      run(window, opening)
+      const { wakeTick, sendTick, quitTick = NEVER } = state
+      const { messages, posted } = outbox.take()
+      return { node, messages, posted, wakeTick, sendTick, quitTick, words: record?.take() ?? NO_WORDS }
+    },
+    elapse: (tick) => running().elapse(tick),
+    follow(next) {
+      world.plan = nodeScheduleOf(scheduleOf(next, faults), node)
+    },
+    members: () => protocol.members(running().state, env),
+    glance: (member) => glanceAt(protocol, running().state, member, env),
+    bodies: () => [...inbox.all(), ...outbox.messages].map(({ body }) => body),
+    memory: () => process?.state ?? null,
+    snapshot() {
+      const { state } = running()
+      const { nextSeq } = outbox
+      return {
+        tick: env.tick,
+        state,
+        inbox: inbox.all(),
+        nextSeq,
+        seeds: env.seeds,
+        guise: { name: env.self, address: env.advertisedNode },
+      }
+    },
+    restore(snapshot) {
+      const { tick, state, inbox: held, nextSeq, seeds, guise } = structuredClone(snapshot)
+      setSeeds(seeds)
+      pose(guise)
+      setTick(tick, tick + 1)
+      inbox = createInbox(held)
+      outbox.restart(nextSeq)
+      host(state)
+      record?.restart(protocol.members(state, env))
+    },
+  }
+}
+
+const NO_WORDS = new Uint32Array(0)

@@ -1,0 +1,159 @@
+/**
+ * The coordinator advances the nodes in lock step. It plans a window of ticks so short that no message sent
+ * in it can arrive in it, selects the nodes that have work there, and merges their reports into the trace in
+ * a fixed order. It counts messages but never carries one. It uses no threads or clocks, so a worker and a
+ * plain loop can both drive it.
+ */
+import { NEVER } from '../../core/clock.ts'
+import type { Digest } from '../../core/digest.ts'
+import { CRASHED } from '../../core/event.ts'
+import type { Fault } from '../../core/fault.ts'
+import type { Scenario } from '../../core/scenario.ts'
+import { scheduleOf } from '../../core/schedule.ts'
+import { thawTick } from '../../core/scheduled-events.ts'
+import type { TickWindow, WindowReport } from '../tick-window.ts'
+import { createLookahead } from './lookahead.ts'
+import { createMessageAccounting } from './message-accounting.ts'
+import { createRoster, type NodeStatus } from './roster.ts'
+import { createScheduledEvents } from './scheduled-events.ts'
+import { type Chunk, createTraceWriter } from './trace-writer.ts'
+import { createTraffic, type TrafficSnapshot } from './traffic.ts'
+
+export type { TickWindow, WindowReport } from '../tick-window.ts'
+export type { Chunk } from './trace-writer.ts'
+
+export interface Coordinator {
+  /** The first tick that is not settled yet. */
+  readonly now: number
+  isUp(node: number): boolean
+  /** The last tick that has elapsed for a node, whether or not it was active. */
+  lastTick(node: number): number
+  /** The next window before `limit`; null when all ticks before `limit` are settled. */
+  plan(limit: number): TickWindow | null
+  /** Marks nodes as crashed at the start of the current window, or of the next if none is running. */
+  markCrashed(nodes: readonly number[]): void
+  /**
+   * Settles a window with the reports of its nodes. A node without a report crashed at the window's start.
+   */
+  settle(window: TickWindow, accounts: readonly WindowReport[]): void
+  /** Writes the settled windows to the trace. `settle` does this itself unless `defersWrite` is set. */
+  write(): void
+  /** Returns the rounds completed since the last call. */
+  takeChunks(): Chunk[]
+  snapshot(): CoordinatorSnapshot
+}
+
+/** The coordinator's state as plain data. */
+export interface CoordinatorSnapshot {
+  readonly now: number
+  readonly digest: Digest
+  readonly nodes: readonly NodeStatus[]
+  readonly traffic: TrafficSnapshot
+}
+
+export interface CoordinatorOptions {
+  readonly scenario: Scenario
+  readonly faults: readonly Fault[]
+  /** Whether handling a message can itself send one. */
+  readonly answers: boolean
+  /**
+   * Set if the reports' words stay valid after their window, so that the next window can start before they
+   * are written.
+   */
+  readonly defersWrite?: boolean
+  readonly from?: CoordinatorSnapshot
+}
+
+/** Creates a coordinator at the start of a scenario, or from a snapshot. */
+export function createCoordinator({
+  scenario,
+  faults,
+  answers,
+  defersWrite,
+  from,
+}: CoordinatorOptions): Coordinator {
+  const plan = scheduleOf(scenario, faults)
+  const { ticksPerRound } = plan.timeBase
+  const writer = createTraceWriter(ticksPerRound, from)
+  const traffic = createTraffic(from?.traffic)
+  const roster = createRoster(scenario.nodes, writer, traffic, from?.nodes)
+  const { nodes, orders, pauses } = roster
+  const lookahead = createLookahead(plan, answers, roster, traffic)
+  const accounting = createMessageAccounting(roster, traffic, writer, lookahead)
+  let now = from?.now ?? 0
+  const breaks = createScheduledEvents(plan, roster, traffic, writer, now)
+  if (from) pauses.renew((node) => thawTick(plan, node, from.now))
+  let started = now > 0
+  let lost: readonly number[] = []
+  /** Whether a process may have ended in the last window with streams still in flight. */
+  let hasEnded = true
+
+  const begin = (): void => {
+    started = true
+    for (let node = 0; node < nodes.length; node++) if (!plan.absent.has(node)) roster.startProcess(node, 0)
+  }
+  const dropStreams = (): void => {
+    hasEnded = false
+    nodes.forEach(({ up }, node) => {
+      if (!up) roster.dropStreams(node, now)
+    })
+  }
+
+  return {
+    get now() {
+      return now
+    },
+    isUp: (node) => nodes[node]?.up === true,
+    lastTick: (node) => (pauses.isFrozen(node) ? (nodes[node] as NodeStatus).frozenFrom : now) - 1,
+
+    plan(limit) {
+      if (now >= limit) return null
+      if (!started) begin()
+      if (hasEnded) dropStreams()
+      const commanded = breaks.applyDue(now)
+      // Leaving and operator commands come first in their tick, in a window of length zero.
+      if (commanded !== null) return { from: now, until: now, ...orders.takeProcesses(), opens: [commanded] }
+      const { active, sends } = lookahead.horizon(now)
+      // A script error crashes its node at the window's start, which must not depend on the engine or on
+      // `limit`.
+      const roundEnd = scenario.code ? (Math.floor(now / ticksPerRound) + 1) * ticksPerRound : NEVER
+      const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + plan.latency.min)
+      const opens = active < until || orders.hasPending() ? lookahead.busyNodes(until, now) : []
+      return { from: now, until, ...orders.takeProcesses(), opens }
+    },
+
+    markCrashed(nodes) {
+      lost = [...lost, ...nodes]
+    },
+
+    settle(window, accounts) {
+      const { from: start, until, opens } = window
+      // Lost nodes come first, in the order in which their crashes were added to the scenario.
+      const unreported = new Set([
+        ...lost.filter((node) => nodes[node]?.up),
+        ...opens.map(({ node }) => node),
+      ])
+      lost = []
+      for (const account of accounts) {
+        accounting.record(account)
+        unreported.delete(account.node)
+      }
+      for (const node of unreported) roster.bringDown(node, CRASHED, start)
+      for (const { node, leaves } of opens) if (leaves && !unreported.has(node)) roster.markDown(node, start)
+      hasEnded ||= unreported.size > 0 || opens.some(({ leaves }) => leaves)
+      if (until > start) orders.clear()
+      accounting.closeWindow(window)
+      now = until
+      writer.enqueue(accounts, now)
+      if (!defersWrite) writer.write()
+    },
+
+    write: writer.write,
+    takeChunks: () => writer.takeChunks(),
+
+    snapshot() {
+      if (now % ticksPerRound !== 0) throw new Error('a checkpoint is taken between two rounds')
+      return structuredClone({ now, digest: writer.digest, nodes, traffic: traffic.snapshot() })
+    },
+  }
+}

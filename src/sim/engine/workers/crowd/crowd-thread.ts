@@ -1,0 +1,136 @@
+/**
+ * The worker side of a large cluster, or of one of its shards. It records no trace and responds to each
+ * request with a round sample.
+ */
+
+import type { Message } from '../../../core/protocol.ts'
+import { isRecord, type Scenario } from '../../../core/scenario.ts'
+import { type GossipMode, type SpreadTheory, spreadTheory } from '../../../core/spread-theory.ts'
+import { PUSH_PULL, PUSH_PULL_REPLY } from '../../../protocols/swim/messages.ts'
+import { WORKER_REGISTRY } from '../../browser-registry.ts'
+import { type BlockPosition, sampleBeliefBlocks } from '../../fast/belief-blocks.ts'
+import { type CrowdShard, createCrowdShard, type Neighbours } from '../../fast/crowd-shard.ts'
+import type { FastEngine, FastEngineOptions } from '../../fast/fast-engine.ts'
+import { createCrowdEngine, maxNodesThatFit } from '../../fast/large-cluster.ts'
+import { type RoundSample, type RoundSends, readRoundSample } from '../../fast/round-sample.ts'
+import type { Thread } from '../thread-messages.ts'
+import { neighboursFromPorts, type ShardPorts } from './channels.ts'
+
+/** A request to run until `rounds` rounds are complete. A large cluster never runs backwards. */
+export interface CrowdRequest {
+  /** Must agree with the previous request's scenario up to the current round. */
+  readonly scenario: Scenario
+  readonly rounds: number
+  /** The focus member. */
+  readonly member: number
+  /** The selected node, or null. */
+  readonly close: number | null
+  /** The selected block of the belief matrix, or null to skip the matrix. */
+  readonly block: BlockPosition | null
+}
+
+/**
+ * A request for the theoretical spread curve. It takes seconds for thousands of nodes, so it gets its own
+ * thread.
+ */
+export interface TheoryRequest {
+  readonly nodes: number
+  readonly manner: GossipMode
+}
+
+/** The requested nodes do not fit in memory; `fits` is a count that does. */
+export interface OutOfMemory {
+  readonly fits: number
+}
+
+/** A thread that first receives ports runs as a shard. */
+export type ToCrowd = CrowdRequest | TheoryRequest | { readonly ports: ShardPorts }
+
+/** After `thrown`, the thread is unusable. */
+export type CrowdResponse = RoundSample | SpreadTheory | OutOfMemory | { readonly thrown: string }
+
+/** Starts handling requests from the page. */
+export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
+  let engine: FastEngine | CrowdShard | null = null
+  let neighbours: Neighbours | null = null
+  let actionCount = 0
+  let reached = 0
+  let sends: RoundSends = { calls: [], lost: [] }
+  const begin = (scenario: Scenario): FastEngine | CrowdShard => {
+    const limit = createListLimit(
+      scenario.params.ticksPerRound,
+      MAX_SYNC_ENTRIES / (neighbours?.swaps.length ?? 1),
+    )
+    const overhear: FastEngineOptions['overhear'] = (message, isLost) => {
+      limit(message)
+      sends.calls.push(message.from, message.to)
+      sends.lost.push(isLost ? 1 : 0)
+    }
+    return neighbours
+      ? createCrowdShard(scenario, WORKER_REGISTRY, neighbours, overhear)
+      : createCrowdEngine(scenario, WORKER_REGISTRY, overhear)
+  }
+  const run = async ({ scenario, rounds, member, close, block }: CrowdRequest): Promise<RoundSample> => {
+    engine ??= begin(scenario)
+    if (scenario.actions.length > actionCount) engine.follow(scenario)
+    actionCount = scenario.actions.length
+    const { ticksPerRound } = scenario.params
+    if (rounds > reached) {
+      // Only the last round's messages are reported.
+      await engine.run((rounds - 1) * ticksPerRound)
+      sends = { calls: [], lost: [] }
+      await engine.run(rounds * ticksPerRound)
+      reached = rounds
+    }
+    const sample = readRoundSample(engine, member, rounds, close, sends)
+    return block ? { ...sample, blocks: sampleBeliefBlocks(engine, block) } : sample
+  }
+  const respond = async (request: CrowdRequest): Promise<void> => {
+    try {
+      const sample = await run(request)
+      thread.postMessage(sample, buffersOf(sample))
+    } catch (error) {
+      const isOutOfMemory = error instanceof RangeError && engine === null
+      thread.postMessage(
+        isOutOfMemory ? { fits: maxNodesThatFit(request.scenario.nodes) } : { thrown: String(error) },
+        [],
+      )
+    }
+  }
+  thread.onmessage = ({ data }) => {
+    if ('ports' in data) neighbours = neighboursFromPorts(data.ports)
+    else if ('manner' in data)
+      thread.postMessage(spreadTheory(data.nodes, data.manner.exchange, data.manner.fanout), [])
+    else void respond(data)
+  }
+}
+
+function buffersOf({ up, beliefs, has, calls, lost, list, blocks }: RoundSample): ArrayBuffer[] {
+  return [up, beliefs, has, calls, lost, list, blocks?.counts, blocks?.pairs].flatMap(
+    (row) => row?.buffer ?? [],
+  )
+}
+
+/** Per round. 10,000 nodes with distinct lists, syncing as often as memberlist does, send seven million. */
+const MAX_SYNC_ENTRIES = 12_000_000
+
+/**
+ * Returns a send listener that throws a RangeError when one round's SWIM push/pull messages exceed
+ * `maxEntries` entries, as when thousands join at once. Each entry is an object, and a browser kills the
+ * whole tab when a worker's heap fills up, so the run has to stop first.
+ */
+export function createListLimit(
+  ticksPerRound: number,
+  maxEntries: number,
+): (message: Pick<Message, 'kind' | 'body' | 'sentTick'>) => void {
+  let round = 0
+  let entries = 0
+  return ({ kind, body, sentTick }) => {
+    if ((kind !== PUSH_PULL && kind !== PUSH_PULL_REPLY) || !isRecord(body) || !Array.isArray(body.updates))
+      return
+    const now = Math.floor(sentTick / ticksPerRound)
+    entries = (now > round ? 0 : entries) + body.updates.length
+    round = now
+    if (entries > maxEntries) throw new RangeError('the lists of this round would fill the heap')
+  }
+}

@@ -1,0 +1,129 @@
+/** Link faults: loss, latency, reordering, duplication, corruption and cuts. */
+
+import { type Fault, FOR_TICKS, fault, memberField, type SentMessage, transportField } from '../core/fault.ts'
+import { inMemberSet } from '../core/member-set.ts'
+import { memberSet, type NumberParameter, number, type ParameterValues } from '../core/parameter.ts'
+import type { Rng } from '../core/rng.ts'
+
+// Fields shared by the network faults, and tests for the messages that they affect.
+
+/** The affected senders and receivers. Both default to all members. */
+const LINK_FIELDS = [memberSet('from'), memberSet('to')]
+
+/** One side of a partition: some members, but not all. */
+export const SIDE_FIELD = memberSet('members', true)
+
+/** The percentage of messages affected. */
+export function percentField(defaultValue: number): NumberParameter<'percent'> {
+  return number('percent', { unit: 'percent', default: defaultValue, minimum: 0, maximum: 100 })
+}
+
+/** A latency or delay, in ticks. */
+export function ticksField<Name extends string>(
+  name: Name,
+  defaultValue: number,
+  minimum = 1,
+): NumberParameter<Name> {
+  return number(name, { unit: 'ticks', default: defaultValue, minimum, maximum: 1000 })
+}
+
+/** Whether the message travels on one of the action's links. */
+function usesLink({ from, to }: ParameterValues<typeof LINK_FIELDS>, flight: SentMessage): boolean {
+  return inMemberSet(from, flight.from) && inMemberSet(to, flight.to)
+}
+
+/** Whether the message crosses between the action's members and the rest. */
+export function crossesBoundary({ members }: { readonly members: string }, flight: SentMessage): boolean {
+  return inMemberSet(members, flight.from) !== inMemberSet(members, flight.to)
+}
+
+/** Draws ticks from an inclusive range. A range of one value does not consume a random number. */
+export function ticksWithin(
+  { minTicks, maxTicks }: { readonly minTicks: number; readonly maxTicks: number },
+  rng: Rng,
+): number {
+  return maxTicks === minTicks ? minTicks : minTicks + rng.below(maxTicks - minTicks + 1)
+}
+
+export const LINK_FAULTS: readonly Fault[] = [
+  // Drops a percentage of messages. Streams retransmit, so they are only delayed.
+  fault({
+    kind: 'loss',
+    strikes: 'link',
+    fields: [...LINK_FIELDS, percentField(10), FOR_TICKS, transportField('datagrams')],
+    question: 'passage',
+    passes: ({ action }, flight, rng) => !usesLink(action, flight) || rng.below(100) >= action.percent,
+  }),
+  // Replaces the scenario's latency with a fixed value or a range.
+  fault({
+    kind: 'latency',
+    strikes: 'link',
+    fields: [...LINK_FIELDS, ticksField('minTicks', 10), ticksField('maxTicks', 10), FOR_TICKS],
+    ordered: ['minTicks', 'maxTicks'],
+    question: 'delay',
+    ticks: ({ action }, flight, rng) => (usesLink(action, flight) ? ticksWithin(action, rng) : null),
+    least: ({ minTicks }) => minTicks,
+    most: ({ maxTicks }, max) => Math.max(maxTicks, max),
+  }),
+  // Gives a percentage of messages a very high latency.
+  fault({
+    kind: 'spikes',
+    strikes: 'link',
+    fields: [...LINK_FIELDS, percentField(5), ticksField('ticks', 100), FOR_TICKS],
+    question: 'delay',
+    ticks: ({ action }, flight, rng) =>
+      usesLink(action, flight) && rng.below(100) < action.percent ? action.ticks : null,
+    least: ({ ticks }) => ticks,
+    most: ({ ticks }, max) => Math.max(ticks, max),
+  }),
+  // Delays a percentage of datagrams so that later ones overtake them. Streams keep their order.
+  fault({
+    kind: 'reorder',
+    strikes: 'link',
+    fields: [...LINK_FIELDS, percentField(25), ticksField('ticks', 20), FOR_TICKS],
+    question: 'delay',
+    ticks({ action }, flight, rng) {
+      if (flight.transport === 'stream' || !usesLink(action, flight)) return null
+      if (rng.below(100) >= action.percent) return null
+      return flight.ticks + 1 + rng.below(action.ticks)
+    },
+    // It never lowers the latency.
+    least: () => Number.POSITIVE_INFINITY,
+    most: ({ ticks }, max) => max + ticks,
+  }),
+  // Duplicates a percentage of datagrams. The copy has its own latency.
+  fault({
+    kind: 'duplicates',
+    strikes: 'link',
+    fields: [...LINK_FIELDS, percentField(10), FOR_TICKS],
+    question: 'copies',
+    doubles: ({ action }, flight, rng) => usesLink(action, flight) && rng.below(100) < action.percent,
+  }),
+  // Flips one bit of one stamp in a percentage of datagrams.
+  fault({
+    kind: 'garble',
+    strikes: 'link',
+    fields: [...LINK_FIELDS, percentField(1), FOR_TICKS],
+    question: 'content',
+    garbles: ({ action }, flight, rng) => usesLink(action, flight) && rng.below(100) < action.percent,
+  }),
+  // Cuts the link between two nodes in both directions.
+  fault({
+    kind: 'cut',
+    strikes: 'link',
+    fields: [memberField('from'), memberField('to'), FOR_TICKS, transportField('both')],
+    apart: ['from', 'to'],
+    question: 'passage',
+    passes: ({ action: { from, to } }, flight) =>
+      !(flight.from === from && flight.to === to) && !(flight.from === to && flight.to === from),
+  }),
+  // Cuts one direction only, so the two nodes disagree. No stream can be opened either way.
+  fault({
+    kind: 'one-way',
+    strikes: 'link',
+    fields: [memberField('from'), memberField('to'), FOR_TICKS, transportField('both')],
+    apart: ['from', 'to'],
+    question: 'passage',
+    passes: ({ action: { from, to } }, flight) => flight.from !== from || flight.to !== to,
+  }),
+]

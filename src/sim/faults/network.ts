@@ -1,0 +1,63 @@
+/** Cluster-wide network faults, and the heal that ends all network faults. */
+
+import { type Fault, FOR_TICKS, fault, transportField } from '../core/fault.ts'
+import { createRng } from '../core/rng.ts'
+import { crossesBoundary, percentField, SIDE_FIELD, ticksField, ticksWithin } from './links.ts'
+
+/** The fault types that `heal` ends. */
+export const NETWORK_FAULT_TYPES: ReadonlySet<Fault['question']> = new Set([
+  'passage',
+  'delay',
+  'copies',
+  'content',
+])
+
+export const NETWORK_FAULTS: readonly Fault[] = [
+  // Blocks all traffic between some members and the rest. Two partitions make up to four groups.
+  fault({
+    kind: 'partition',
+    strikes: 'cluster',
+    fields: [SIDE_FIELD, FOR_TICKS, transportField('both')],
+    question: 'passage',
+    passes: ({ action }, flight) => !crossesBoundary(action, flight),
+  }),
+  // Ends every network fault.
+  fault({
+    kind: 'heal',
+    strikes: 'cluster',
+    fields: [],
+    question: 'none',
+    ends: (_action, _earlier, of) => NETWORK_FAULT_TYPES.has(of.question),
+  }),
+  // Puts some members in a remote region, with high latency to and from the rest.
+  fault({
+    kind: 'region',
+    strikes: 'cluster',
+    fields: [SIDE_FIELD, ticksField('minTicks', 20), ticksField('maxTicks', 30), FOR_TICKS],
+    ordered: ['minTicks', 'maxTicks'],
+    question: 'delay',
+    ticks: ({ action }, flight, rng) => (crossesBoundary(action, flight) ? ticksWithin(action, rng) : null),
+    least: ({ minTicks }) => minTicks,
+    most: ({ maxTicks }, max) => Math.max(maxTicks, max),
+  }),
+  // Cuts a percentage of links one by one, then restores them in another order (FoundationDB's
+  // swizzle-clogging, which finds bugs that a clean partition does not). Each link is cut at a random tick in
+  // the first half of the duration and restored in the second.
+  fault({
+    kind: 'swizzle',
+    strikes: 'cluster',
+    fields: [percentField(50), { ...FOR_TICKS, default: 200, minimum: 2 }],
+    unfolds: true,
+    question: 'passage',
+    passes({ action: { percent, forTicks }, from, key }, flight) {
+      // Key the RNG by link, not by message, so that all messages agree on whether it is cut.
+      const [low, high] = flight.from < flight.to ? [flight.from, flight.to] : [flight.to, flight.from]
+      const rng = createRng(flight.seed, low, from, 'swizzle', key ^ high)
+      if (rng.below(100) >= percent) return true
+      const half = Math.floor(forTicks / 2)
+      const cutTick = from + rng.below(half)
+      const healTick = from + half + rng.below(forTicks - half)
+      return flight.sentTick < cutTick || flight.sentTick >= healTick
+    },
+  }),
+]

@@ -1,0 +1,15 @@
+import type { Fault } from '../core/fault.ts'
+import { CLOCK_FAULTS } from './clocks.ts'
+import { LINK_FAULTS } from './links.ts'
+import { MESSAGE_FAULTS } from './messages.ts'
+import { NETWORK_FAULTS } from './network.ts'
+import { PROCESS_FAULTS } from './process.ts'
+
+/** The fault registry. */
+export const FAULTS: readonly Fault[] = [
+  ...PROCESS_FAULTS,
+  ...CLOCK_FAULTS,
+  ...LINK_FAULTS,
+  ...NETWORK_FAULTS,
+  ...MESSAGE_FAULTS,
+]

@@ -1,0 +1,272 @@
+/**
+ * Invariants of the real systems (memberlist, Cassandra, Redis Cluster) and the heartbeat detectors that a
+ * simulation can easily miss.
+ */
+import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
+import { LINK_COPY } from '../core/event.ts'
+import {
+  assertAt,
+  type FinishedRun,
+  faultScheduleOf,
+  type Invariant,
+  impersonationsIn,
+  visitEvents,
+} from './invariant.ts'
+
+const carried: Invariant = {
+  name: 'carried',
+  sentence: 'a member list of memberlist travels by a stream, and no stream is doubled or garbled',
+  protocols: ['swim'],
+  check(run) {
+    const { params } = run.scenario
+    const kinds = run.protocol.messageKinds
+    const streams = new Set<string>()
+    const assertNotStream = (tick: number, from: number, seq: number): void =>
+      assertAt(!streams.has(`${from}/${seq % LINK_COPY}`), tick, () => `the stream ${from}/${seq} is touched`)
+    visitEvents(run, {
+      send(tick, from, seq, _to, _due, kind, _bytes, isStream) {
+        const isList = kinds[kind]?.name.startsWith('push-pull') === true
+        assertAt(
+          !isList || isStream === (params.dialect !== 'paper'),
+          tick,
+          () => `${from}/${seq} is misdirected`,
+        )
+        if (seq >= LINK_COPY) assertNotStream(tick, from, seq)
+        if (isStream) streams.add(`${from}/${seq}`)
+      },
+      copied: (tick, from, seq) => assertNotStream(tick, from, seq),
+      garbled: (tick, from, seq) => assertNotStream(tick, from, seq),
+    })
+  },
+}
+
+const aloof: Invariant = {
+  name: 'aloof',
+  sentence:
+    'in memberlist nobody calls whom he has removed, unless he is told to or means another at that address',
+  protocols: ['swim'],
+  check(run) {
+    if (run.scenario.params.dialect === 'paper') return
+    const removed = new Set<string>()
+    const joins = new Set(
+      faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) =>
+        fault.question === 'life' && fault.change(action).does === 'join'
+          ? [`${action.at}/${action.node}`]
+          : [],
+      ),
+    )
+    const shared = new Set(impersonationsIn(run).map(({ as }) => as.address))
+    visitEvents(run, {
+      up(_tick, node) {
+        for (const pair of [...removed]) if (pair.startsWith(`${node}/`)) removed.delete(pair)
+      },
+      judge(_tick, observer, subject, _from, to) {
+        if (to === REMOVED) removed.add(`${observer}/${subject}`)
+        else removed.delete(`${observer}/${subject}`)
+      },
+      send(tick, from, _seq, to, _due, kind) {
+        if (run.protocol.messageKinds[kind]?.name !== 'push-pull' || joins.has(`${tick}/${from}`)) return
+        if (shared.has(to)) return
+        assertAt(!removed.has(`${from}/${to}`), tick, () => `${from} calls ${to}, which it has removed`)
+      },
+    })
+  },
+}
+
+const patient: Invariant = {
+  name: 'patient',
+  sentence: 'nobody is given up before he was silent for T_fail, by a clock that nobody can set',
+  protocols: ['heartbeats', 'all-to-all'],
+  check(run) {
+    const { monotonicOf } = faultScheduleOf(run)
+    const lastHeardMs = new Map<string, number>()
+    const endedMs: number[] = []
+    /** What caused the current step: state restored at start, a timer or a message. */
+    let cause: 'memory' | 'clock' | 'message' = 'memory'
+    visitEvents(run, {
+      down(tick, node) {
+        endedMs[node] = monotonicOf(node).at(tick)
+      },
+      up(tick, node) {
+        cause = 'memory'
+        // The observer's downtime does not count as silence of the other members.
+        const awayMs = monotonicOf(node).at(tick) - (endedMs[node] ?? 0)
+        for (const [pair, ms] of lastHeardMs)
+          if (pair.startsWith(`${node}/`)) lastHeardMs.set(pair, ms + awayMs)
+      },
+      wake: () => {
+        cause = 'clock'
+      },
+      deliver: () => {
+        cause = 'message'
+      },
+      learn(tick, observer, subject) {
+        if (cause !== 'memory') lastHeardMs.set(`${observer}/${subject}`, monotonicOf(observer).at(tick))
+      },
+      judge(tick, observer, subject, from) {
+        // Only timeouts count. A member that leaves announces it in a message.
+        if (cause !== 'clock' || from !== LIVE) return
+        const silentMs = monotonicOf(observer).at(tick) - (lastHeardMs.get(`${observer}/${subject}`) ?? 0)
+        const isLong = silentMs > Number(run.scenario.params.tFailMs)
+        assertAt(isLong, tick, () => `${observer} gives ${subject} up after ${silentMs} ms`)
+      },
+    })
+  },
+}
+
+const ascending: Invariant = {
+  name: 'ascending',
+  sentence: 'the count of a member never goes back, not even in its next life',
+  protocols: ['all-to-all', 'ring', 'central', 'phi'],
+  check(run) {
+    const drifting = driftingNodes(run)
+    const counts: number[] = []
+    visitEvents(run, {
+      learn(tick, observer, subject, count) {
+        // A slow clock can fall behind the rounds already counted.
+        if (observer !== subject || drifting.has(subject)) return
+        assertAt(
+          count >= (counts[subject] ?? Number.NEGATIVE_INFINITY),
+          tick,
+          () => `${subject} goes back to ${count}`,
+        )
+        counts[subject] = count
+      },
+    })
+  },
+}
+
+const echoed: Invariant = {
+  name: 'echoed',
+  sentence: 'in the form of Cassandra nobody is live before he has answered an echo',
+  protocols: ['phi'],
+  check(run) {
+    if (run.scenario.params.form !== 'cassandra') return
+    const kinds = new Map<string, string | undefined>()
+    let answered = -1
+    visitEvents(run, {
+      send: (_tick, from, seq, _to, _due, kind) =>
+        kinds.set(`${from}/${seq}`, run.protocol.messageKinds[kind]?.name),
+      up: () => {
+        answered = -1
+      },
+      wake: () => {
+        answered = -1
+      },
+      deliver(_tick, from, seq) {
+        answered = kinds.get(`${from}/${seq % LINK_COPY}`) === 'echo-reply' ? from : -1
+      },
+      judge(tick, observer, subject, _from, to) {
+        const hasEchoed = observer === subject || subject === answered
+        assertAt(to !== LIVE || hasEchoed, tick, () => `${observer} believes ${subject} live without an echo`)
+      },
+    })
+  },
+}
+
+const quarantined: Invariant = {
+  name: 'quarantined',
+  sentence: 'in the form of Cassandra nobody hears of whom he has removed before the quarantine is over',
+  protocols: ['phi'],
+  check(run) {
+    const { form, quarantineMs } = run.scenario.params
+    if (form !== 'cassandra') return
+    const { monotonicOf } = faultScheduleOf(run)
+    const removedMs = new Map<string, number>()
+    visitEvents(run, {
+      up(_tick, node) {
+        for (const pair of [...removedMs.keys()]) if (pair.startsWith(`${node}/`)) removedMs.delete(pair)
+      },
+      judge(tick, observer, subject, _from, to) {
+        const pair = `${observer}/${subject}`
+        const nowMs = monotonicOf(observer).at(tick)
+        const sinceMs = nowMs - (removedMs.get(pair) ?? Number.NEGATIVE_INFINITY)
+        assertAt(
+          sinceMs > Number(quarantineMs),
+          tick,
+          () => `${observer} hears of ${subject} after ${sinceMs} ms`,
+        )
+        if (to === REMOVED) removedMs.set(pair, nowMs)
+        else removedMs.delete(pair)
+      },
+    })
+  },
+}
+
+function driftingNodes(run: FinishedRun): ReadonlySet<number> {
+  return new Set(
+    faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) =>
+      fault.question === 'clock' && fault.drift ? [fault.node(action)] : [],
+    ),
+  )
+}
+
+export const REAL_SYSTEM_INVARIANTS: readonly Invariant[] = [
+  carried,
+  aloof,
+  patient,
+  ascending,
+  echoed,
+  quarantined,
+]
+
+const voted: Invariant = {
+  name: 'voted',
+  sentence: 'in a Redis Cluster nobody is condemned before two have doubted him',
+  protocols: ['redis'],
+  check(run) {
+    const suspecters = Array.from({ length: run.scenario.nodes }, () => new Set<number>())
+    visitEvents(run, {
+      judge(tick, observer, subject, _from, to) {
+        if (to !== SUSPECT && to !== DEAD) return
+        const all = suspecters[subject]?.add(observer).size ?? 0
+        assertAt(to === SUSPECT || all > 1, tick, () => `${observer} condemns ${subject} by itself`)
+      },
+    })
+  },
+}
+
+const unique: Invariant = {
+  name: 'unique',
+  sentence: 'in memberlist nobody lists two processes of one name at once',
+  protocols: ['swim'],
+  check(run) {
+    if (run.scenario.params.dialect === 'paper') return
+    const conflicts = nameConflicts(run)
+    const listed = new Set<string>()
+    visitEvents(run, {
+      up(_tick, node) {
+        for (const pair of [...listed]) if (pair.startsWith(`${node}/`)) listed.delete(pair)
+      },
+      judge(tick, observer, subject, _from, to) {
+        if (to === LIVE || to === SUSPECT) listed.add(`${observer}/${subject}`)
+        else listed.delete(`${observer}/${subject}`)
+        for (const [one, other] of conflicts)
+          assertAt(
+            observer === one ||
+              observer === other ||
+              !(listed.has(`${observer}/${one}`) && listed.has(`${observer}/${other}`)),
+            tick,
+            () => `${observer} lists ${one} and ${other}, which have one name`,
+          )
+      },
+    })
+  },
+}
+
+/**
+ * Returns [newcomer, owner] pairs: a node that first started under the name of one that was never renamed.
+ */
+function nameConflicts(run: FinishedRun): readonly (readonly [number, number])[] {
+  const { absent } = faultScheduleOf(run)
+  const guises = impersonationsIn(run)
+  const isRenamed = (node: number): boolean => guises.some((guise) => guise.node === node)
+  const timesOf = (node: number): number => guises.filter((guise) => guise.node === node).length
+  return guises.flatMap(({ node, as: { name } }) =>
+    name !== undefined && absent.has(node) && timesOf(node) === 1 && !isRenamed(name)
+      ? [[node, name] as const]
+      : [],
+  )
+}
+
+export const AGREEMENT_INVARIANTS: readonly Invariant[] = [voted, unique]

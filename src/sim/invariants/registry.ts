@@ -1,0 +1,14 @@
+import { BELIEF_INVARIANTS } from './beliefs.ts'
+import type { Invariant } from './invariant.ts'
+import { MESSAGE_INVARIANTS } from './messages.ts'
+import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from './real-systems.ts'
+import { TIMESTAMP_INVARIANTS } from './timestamps.ts'
+
+/** All invariants that can be checked on a single run. */
+export const INVARIANTS: readonly Invariant[] = [
+  ...MESSAGE_INVARIANTS,
+  ...BELIEF_INVARIANTS,
+  ...TIMESTAMP_INVARIANTS,
+  ...REAL_SYSTEM_INVARIANTS,
+  ...AGREEMENT_INVARIANTS,
+]

@@ -1,0 +1,134 @@
+/**
+ * Centralised heartbeating, as in load balancers and the masters of many systems. Each round every process
+ * calls the monitor, node 0, which replies with its list. The monitor alone declares a member dead, after
+ * more than T_fail of silence, and the others adopt its list. It takes 2 (n − 1) messages per round, all
+ * through one node. Everyone learns of a failure within T_fail plus a round plus three latencies; the next
+ * round makes up for a lost message.
+ *
+ * Assumes that T_fail exceeds a round plus the latency.
+ *
+ * Not guaranteed: anything after the monitor fails. Neither its failure nor any later one is detected, and a
+ * restarted monitor knows nothing of earlier failures. A member that only the monitor cannot reach is dead to
+ * all.
+ */
+import { ABSENT, DEAD, LIVE, STALE } from '../core/belief.ts'
+import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
+import { ok } from '../core/result.ts'
+import { stampEntries } from '../core/round-details.ts'
+import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
+import {
+  BASELINE_PARAMETERS,
+  type BaselineEnv,
+  type HeartbeatState,
+  incrementHeartbeat,
+  markLeft,
+  mergeCounter,
+  resumeHeartbeats,
+  scheduleHeartbeat,
+  singleCounterList,
+  startHeartbeats,
+  sweepCounters,
+} from './parts/counters.ts'
+
+/** The monitor's node index. */
+export const MONITOR = 0
+const REQUEST = 0
+const REPLY = 1
+const FAREWELL = 2
+const BEAT_BYTES = 8
+const BYTES_PER_ENTRY = 9
+
+export const centralDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
+  name: 'central',
+  parameters: BASELINE_PARAMETERS,
+  stamp: 'heartbeat',
+  beliefs: [LIVE, DEAD],
+  messageKinds: [
+    { name: 'request', shape: 'ask', letter: 'Q' },
+    { name: 'reply', shape: 'answer', letter: 'A' },
+    { name: 'farewell', shape: 'letter', letter: 'F' },
+  ],
+
+  check: ok,
+  premise: checkTimeoutAssumption,
+  answers: () => true,
+}
+
+export const central: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {
+  ...centralDeclaration,
+
+  start: (env) => startHeartbeats(env, env.generation()),
+
+  resume: (memory, env) => resumeHeartbeats(memory, env, env.generation()),
+
+  onTick(state, env) {
+    // Only the monitor receives heartbeats, so only it has a deadline.
+    if (env.monotonicMs > state.deadlineMs) declareDead(state, env)
+    const outgoing = env.tick >= state.roundTick ? beginRound(state, env) : []
+    scheduleHeartbeat(state, env)
+    return outgoing
+  },
+
+  onMessage(state, { from, kind, body }, env) {
+    const list = body as Float64Array
+    if (kind === REPLY) adoptList(state, list, env)
+    else mergeCounter(state, from, list[from] as number, env.params, env)
+    if (kind === FAREWELL && markLeft(state, from, list[from] as number, env.params, env))
+      state.beliefs[from] = DEAD
+    scheduleHeartbeat(state, env)
+    return kind === REQUEST ? [reply(state, from)] : []
+  },
+
+  onLeave: (state, env) => (env.self === MONITOR ? [] : [call(state, FAREWELL, env)]),
+  entries(body, kind) {
+    const list = body as Float64Array
+    if (kind !== REPLY) return stampEntries(list)
+    const nodes = list.length / 2
+    return stampEntries(list, nodes).map((entry) => ({
+      ...entry,
+      belief: list[nodes + entry.member] as number,
+    }))
+  },
+  members: (state) => state,
+}
+
+/** Declares the timed-out members dead. */
+function declareDead(state: HeartbeatState, env: BaselineEnv): void {
+  sweepCounters(state, env.params, env)
+  state.beliefs.forEach((belief, member) => {
+    if (belief === STALE) state.beliefs[member] = DEAD
+  })
+}
+
+function beginRound(state: HeartbeatState, env: Env): Outgoing[] {
+  incrementHeartbeat(state, env)
+  return env.self === MONITOR ? [] : [call(state, REQUEST, env)]
+}
+
+/** Sends the node's counter to the monitor. */
+function call(state: HeartbeatState, kind: number, { self }: Env): Outgoing {
+  return { to: MONITOR, kind, body: singleCounterList(self, state), bytes: BEAT_BYTES }
+}
+
+/** The monitor's reply: all counters, followed by its beliefs. */
+function reply({ stamps, beliefs }: HeartbeatState, to: number): Outgoing {
+  const nodes = stamps.length
+  const body = new Float64Array(2 * nodes)
+  body.set(stamps)
+  body.set(beliefs, nodes)
+  const entries = stamps.reduce((sum, stamp) => sum + (stamp === ABSENT ? 0 : 1), 0)
+  return { to, kind: REPLY, body, bytes: entries * BYTES_PER_ENTRY }
+}
+
+/** Adopts the monitor's list, except the node's own entry. A reordered, older list is ignored. */
+function adoptList(state: HeartbeatState, list: Float64Array, { self }: Env): void {
+  const { stamps, beliefs } = state
+  const nodes = stamps.length
+  if ((list[MONITOR] as number) < (stamps[MONITOR] as number)) return
+  for (let member = 0; member < nodes; member++) {
+    const count = list[member] as number
+    if (member === self || count === ABSENT || count < (stamps[member] as number)) continue
+    stamps[member] = count
+    beliefs[member] = list[nodes + member] as number
+  }
+}

@@ -1,0 +1,75 @@
+/** Derives a node's beliefs from the stamps in its list and its clock. */
+import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
+import type { Env, MemberSummary, NodeState } from '../../core/protocol.ts'
+import type { TimestampsSettings } from '../timestamps.ts'
+import type { Lists } from './lists.ts'
+import { FORGOTTEN, NEVER_HEARD, type Numbering } from './timestamp-ranks.ts'
+
+export interface CompactState extends NodeState {
+  /** The tick of the node's next round. */
+  roundTick: number
+  /** The last clock reading that the node observed. */
+  clockMs: number
+  /** How many members it believed live at the start of its last round, itself included. */
+  live: number
+}
+
+export type CompactEnv = Env<TimestampsSettings>
+
+export interface Beliefs {
+  /** Returns a node's belief about a member at the given clock reading. */
+  of(node: number, member: number, clockMs: number, settings: TimestampsSettings): number
+  /** Sets the node's own entry to its clock, unless it has already announced a later time. */
+  stampSelf(env: CompactEnv): void
+  /** Records the clock reading. If the clock was set back, removed members stay removed. */
+  observeClock(state: CompactState, env: CompactEnv): void
+  glance(state: CompactState, member: number, env: CompactEnv): MemberSummary
+  members(state: CompactState, env: CompactEnv): Members
+}
+
+export function createBeliefs(lists: Lists, numbering: Numbering): Beliefs {
+  const of: Beliefs['of'] = (node, member, clockMs, settings) => {
+    const number = lists.at(node)[member] as number
+    if (member === node) return LIVE
+    if (number === NEVER_HEARD) return UNKNOWN
+    if (number === FORGOTTEN) return REMOVED
+    const ageMs = clockMs - numbering.stampMsOf(member, number)
+    if (ageMs > settings.tCleanupMs) return REMOVED
+    return ageMs > settings.tFailMs ? STALE : LIVE
+  }
+  const stampOf = (node: number, member: number, belief: number): number =>
+    belief === UNKNOWN || belief === REMOVED
+      ? ABSENT
+      : numbering.stampMsOf(member, lists.at(node)[member] as number)
+  return {
+    of,
+    stampSelf({ nodeIndex, clockMs }) {
+      const own = lists.at(nodeIndex)[nodeIndex] as number
+      const announcedMs = own === NEVER_HEARD ? clockMs : numbering.stampMsOf(nodeIndex, own)
+      // Compute the rank first, since that may shift the ranks in the list.
+      const number = numbering.numberOf(nodeIndex, Math.max(clockMs, announcedMs))
+      lists.at(nodeIndex)[nodeIndex] = number
+    },
+    observeClock(state, { nodeIndex, clockMs, params }) {
+      if (clockMs < state.clockMs) {
+        const list = lists.at(nodeIndex)
+        for (let member = 0; member < list.length; member++)
+          if (of(nodeIndex, member, state.clockMs, params) === REMOVED) list[member] = FORGOTTEN
+      }
+      state.clockMs = clockMs
+    },
+    glance(state, member, { nodeIndex, params }) {
+      const belief = of(nodeIndex, member, state.clockMs, params)
+      return { belief, stamp: stampOf(nodeIndex, member, belief), live: state.live }
+    },
+    members(state, { nodeIndex, params }) {
+      const beliefs = Uint8Array.from(lists.at(nodeIndex), (_, member) =>
+        of(nodeIndex, member, state.clockMs, params),
+      )
+      return {
+        beliefs,
+        stamps: Float64Array.from(beliefs, (belief, member) => stampOf(nodeIndex, member, belief)),
+      }
+    },
+  }
+}

@@ -1,0 +1,168 @@
+/** Sending and merging timestamp lists in compact form. */
+import { REMOVED, UNKNOWN } from '../../core/belief.ts'
+import { flipBit } from '../../core/event.ts'
+import type { Outgoing } from '../../core/protocol.ts'
+import { pickIndexes, pickSome } from '../../core/rng.ts'
+import { BYTES_PER_ENTRY, PUSH, REPLY, REQUEST } from '../timestamps.ts'
+import type { Lists } from './lists.ts'
+import type { Beliefs, CompactEnv, CompactState } from './timestamp-beliefs.ts'
+import { FORGOTTEN, type Numbering } from './timestamp-ranks.ts'
+
+/** A message body that holds only the sender's own timestamp. */
+interface Introduction {
+  readonly member: number
+  readonly stampMs: number
+}
+
+interface SentList<Body = number> {
+  readonly body: Body
+  readonly bytes: number
+}
+
+export interface CompactCalls {
+  /** Starts a round: sends the list or, in pull mode, only the node's own timestamp. */
+  begin(state: CompactState, env: CompactEnv): readonly Outgoing[]
+  /** Returns the reply to a request. */
+  reply(to: number, env: CompactEnv): Outgoing
+  /** Discards the snapshot of a restarting node. */
+  forget(node: number): void
+}
+
+interface Options {
+  readonly lists: Lists
+  readonly numbering: Numbering
+  readonly beliefs: Beliefs
+  /** The lists in use besides the nodes' own and those in flight. */
+  readonly held: Set<number>
+  /** A list for temporary results. */
+  readonly scratch: number
+  oldestFor(ms: number): number
+}
+
+export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFor }: Options): CompactCalls {
+  /** By node: the list as of the round's start, if replies are to carry that. */
+  const snapshots = new Map<number, SentList>()
+
+  const forget = (node: number): void => {
+    held.delete(snapshots.get(node)?.body ?? -1)
+    snapshots.delete(node)
+  }
+  const remember = (node: number, sent: SentList): void => {
+    forget(node)
+    snapshots.set(node, sent)
+    held.add(sent.body)
+  }
+
+  /** Copies the node's list into `to`, without the entries that are stale by its clock. */
+  const copyLive = ({ nodeIndex, clockMs, params }: CompactEnv, to: number): SentList => {
+    let entries = lists.copy(nodeIndex, to, oldestFor(clockMs - params.tFailMs))
+    const sent = lists.at(to)
+    if (sent[nodeIndex] === 0) {
+      sent[nodeIndex] = lists.at(nodeIndex)[nodeIndex] as number
+      entries++
+    }
+    return { body: to, bytes: entries * BYTES_PER_ENTRY }
+  }
+  const introduce = ({ nodeIndex }: CompactEnv): SentList<Introduction> => {
+    const stampMs = numbering.stampMsOf(nodeIndex, lists.at(nodeIndex)[nodeIndex] as number)
+    return { body: { member: nodeIndex, stampMs }, bytes: BYTES_PER_ENTRY }
+  }
+
+  /** Picks gossip partners among the live members and the seeds that the node does not list. */
+  const choose = (live: SentList, env: CompactEnv): readonly number[] => {
+    const { nodeIndex, clockMs, params, seeds } = env
+    const list = lists.at(live.body)
+    const own = list[nodeIndex] as number
+    const unlistedSeeds = seeds.filter((seed) =>
+      [UNKNOWN, REMOVED].includes(beliefs.of(nodeIndex, seed, clockMs, params)),
+    )
+    const count = live.bytes / BYTES_PER_ENTRY - 1 + unlistedSeeds.length
+    if (count === 0) return pickSome(seeds, 1, env.rng('seed'))
+    list[nodeIndex] = 0
+    for (const seed of unlistedSeeds) list[seed] = FORGOTTEN
+    const indexes =
+      params.spread === 'broadcast'
+        ? Array.from({ length: count }, (_, before) => before)
+        : pickIndexes(count, params.fanout, env.rng('target'))
+    const selected = indexes.map((before) => lists.nth(live.body, before))
+    for (const seed of unlistedSeeds) list[seed] = 0
+    list[nodeIndex] = own
+    return selected
+  }
+
+  return {
+    forget,
+    begin(state, env) {
+      const { exchange, snapshot } = env.params
+      const live = copyLive(env, exchange === 'pull' && !snapshot ? scratch : lists.take())
+      state.live = live.bytes / BYTES_PER_ENTRY
+      if (snapshot) remember(env.nodeIndex, live)
+      const kind = exchange === 'push' ? PUSH : REQUEST
+      const sent = exchange === 'pull' ? introduce(env) : live
+      return choose(live, env).map((to) => ({ to, kind, ...sent }))
+    },
+    reply: (to, env) => ({
+      to,
+      kind: REPLY,
+      ...(snapshots.get(env.nodeIndex) ?? copyLive(env, lists.take())),
+    }),
+  }
+}
+
+// Merges a received list or single timestamp.
+
+/** The id of an in-flight list, or the sender's own timestamp. */
+export type CompactBody = number | Introduction
+
+export interface Merging {
+  /** Merges by maximum, skipping entries that are stale or too far ahead by the receiver's clock. */
+  merge(body: CompactBody, env: CompactEnv): void
+  /** Returns the body with one bit of the subject's timestamp flipped. */
+  garble(body: CompactBody, subject: number, bit: number): CompactBody
+}
+
+/**
+ * `scratch` is a list for temporary results; `oldestFor` returns the lowest ranks that are not older than a
+ * time.
+ */
+export function createMerging(
+  lists: Lists,
+  numbering: Numbering,
+  scratch: number,
+  oldestFor: (ms: number) => number,
+): Merging {
+  const listOf = ({ member, stampMs }: Introduction): number => {
+    const number = numbering.numberOf(member, stampMs)
+    lists.at(scratch).fill(0)
+    lists.at(scratch)[member] = number
+    return scratch
+  }
+  const withoutFuture = (list: number, newestMs: number): number => {
+    const numbers = lists.at(scratch)
+    numbers.set(lists.at(list))
+    for (let member = 0; member < numbers.length; member++)
+      if ((numbers[member] as number) >= numbering.boundOf(member, newestMs + 1)) numbers[member] = 0
+    return scratch
+  }
+  return {
+    merge(body, { nodeIndex, clockMs, params }) {
+      const { tFailMs, maxFutureMs } = params
+      const list = typeof body === 'number' ? body : listOf(body)
+      const received = maxFutureMs > 0 ? withoutFuture(list, clockMs + maxFutureMs) : list
+      const own = lists.at(nodeIndex)[nodeIndex] as number
+      lists.merge(nodeIndex, received, oldestFor(clockMs - tFailMs))
+      lists.at(nodeIndex)[nodeIndex] = own
+    },
+    garble(body, subject, bit) {
+      if (typeof body !== 'number')
+        return body.member === subject ? { ...body, stampMs: flipBit(body.stampMs, bit) } : body
+      const number = lists.at(body)[subject] as number
+      if (number === 0) return body
+      const flipped = numbering.numberOf(subject, flipBit(numbering.stampMsOf(subject, number), bit))
+      const copy = lists.take()
+      lists.at(copy).set(lists.at(body))
+      lists.at(copy)[subject] = flipped
+      return copy
+    },
+  }
+}

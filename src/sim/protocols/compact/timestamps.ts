@@ -1,0 +1,67 @@
+/**
+ * The timestamps protocol for large clusters: the same messages as `../timestamps.ts`, with lists of 16-bit
+ * ranks. Beliefs are derived from the stamp and the clock instead of stored, so no sweep is needed when an
+ * entry goes stale.
+ */
+import { LIVE } from '../../core/belief.ts'
+import type { Message, Protocol } from '../../core/protocol.ts'
+import { REQUEST, timestampsDeclaration } from '../timestamps.ts'
+import type { Lists } from './lists.ts'
+import { type CompactState, createBeliefs } from './timestamp-beliefs.ts'
+import { type CompactBody, createCalls, createMerging } from './timestamp-exchange.ts'
+import { createBounds, NEVER_HEARD, type Numbering } from './timestamp-ranks.ts'
+
+/** Creates the protocol over `lists`. It registers in `held` the extra lists that it keeps in use. */
+export function createCompactTimestamps(
+  lists: Lists,
+  numbering: Numbering,
+  held: Set<number>,
+): Protocol<CompactState, typeof timestampsDeclaration.parameters> {
+  const oldestFor = createBounds(lists, numbering, held)
+  const scratch = lists.take()
+  held.add(scratch)
+  const beliefs = createBeliefs(lists, numbering)
+  const calls = createCalls({ lists, numbering, beliefs, held, scratch, oldestFor })
+  const { merge, garble } = createMerging(lists, numbering, scratch, oldestFor)
+
+  return {
+    ...timestampsDeclaration,
+
+    start(env) {
+      // At tick 0 the lists are still zero, and writing to them would page in their memory.
+      if (env.tick > 0) lists.at(env.nodeIndex).fill(NEVER_HEARD)
+      calls.forget(env.nodeIndex)
+      beliefs.stampSelf(env)
+      const { nextRoundTick: roundTick, clockMs } = env
+      return { wakeTick: roundTick, sendTick: roundTick, roundTick, clockMs, live: 1 }
+    },
+
+    onTick(state, env) {
+      const begins = env.tick >= state.roundTick
+      if (begins) {
+        beliefs.stampSelf(env)
+        state.roundTick = env.nextRoundTick
+      }
+      beliefs.observeClock(state, env)
+      const outgoing = begins ? calls.begin(state, env) : []
+      state.wakeTick = state.roundTick
+      state.sendTick = state.roundTick
+      return outgoing
+    },
+
+    onMessage(state, { from, kind, body }: Message, env) {
+      const asks = kind === REQUEST && env.params.exchange === 'pull'
+      // A pull request only adds its sender if the receiver does not believe it live.
+      const isKnown = asks && beliefs.of(env.nodeIndex, from, state.clockMs, env.params) === LIVE
+      // An entry that expires in this very tick does so after all messages are read.
+      if (env.clockMs < state.clockMs) beliefs.observeClock(state, env)
+      if (!isKnown) merge(body as CompactBody, env)
+      return kind === REQUEST ? [calls.reply(from, env)] : []
+    },
+
+    elapse: beliefs.observeClock,
+    garble: (body, subject, bit) => garble(body as CompactBody, subject, bit),
+    glance: beliefs.glance,
+    members: beliefs.members,
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * Heartbeat counters: the gossip-style failure detector of van Renesse, Minsky and Hayden 1998. Each round a node counts
+ * its own heartbeat one up and sends its list of counters to a random member; the receiver merges by maximum. A counter
+ * that grew was heard *now*, by the receiver's own clock, which alone is used: no two clocks are ever compared. A member
+ * whose counter has not grown for more than T_fail is failed, here called stale, and after more than T_cleanup it is
+ * forgotten.
+ *
+ * Forgotten too early, the dead come back: whoever still lists the old counter sends it, and to whoever forgot it, it is
+ * news. The paper therefore forgets later than it fails, at twice T_fail. That is only enough when a failed entry is
+ * withheld from the lists that are sent, of which the paper says nothing; with `withhold` off the dead become zombies
+ * that wander from list to list for ever.
+ *
+ * Taken for granted: that T_fail is longer than a round and a message together.
+ *
+ * Not promised: that a death is noticed within any fixed time, for the last heartbeat may reach somebody late; that
+ * nobody healthy is failed, which has the probability of sim/core/false-positive.ts; that the two sides of a healed partition find
+ * each other soon, since nobody gossips to the failed: only who has forgotten a seed calls it again (the paper's recovery
+ * broadcast is not built). A process that was restarted counts from zero and is ignored until it has caught up with its
+ * former self or was forgotten; with `generation` its count begins at its clock's reading instead, as Cassandra's
+ * generations do.
+ */
+import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
+import type { SettingsOf } from '../core/cluster-parameters.ts'
+import { number, onOrOff, type Params, valueIn } from '../core/parameter.ts'
+import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
+import { err, ok } from '../core/result.ts'
+import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
+import {
+  type HeartbeatState,
+  incrementHeartbeat,
+  mergeCounter,
+  resumeHeartbeats,
+  scheduleHeartbeat,
+  startHeartbeats,
+  sweepCounters,
+} from './parts/counters.ts'
+import { MAX_FUTURE } from './parts/max-skew.ts'
+import { gossipCandidates, pickPartners } from './parts/partners.ts'
+
+const BYTES_PER_ENTRY = 8
+
+const T_FAIL = number('tFailMs', { unit: 'ms', default: 5000, minimum: 1, maximum: 1_000_000_000 })
+
+const GENERATION = onOrOff('generation', { default: false })
+
+const PARAMETERS = [
+  number('fanout', { unit: 'count', default: 1, minimum: 1, maximum: 64 }),
+  T_FAIL,
+  number('tCleanupMs', {
+    unit: 'ms',
+    default: (earlier) => 2 * valueIn(earlier, T_FAIL),
+    minimum: 1,
+    maximum: 2_000_000_000,
+  }),
+  onOrOff('withhold', { default: true }),
+  GENERATION,
+  { ...MAX_FUTURE, applies: (earlier: Params) => valueIn(earlier, GENERATION) },
+]
+
+type Settings = SettingsOf<typeof PARAMETERS>
+
+export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
+  name: 'heartbeats',
+  parameters: PARAMETERS,
+  stamp: 'heartbeat',
+  bySilence: true,
+  beliefs: [LIVE, STALE, REMOVED],
+  messageKinds: [{ name: 'push', shape: 'letter', letter: 'L' }],
+  presets: [
+    { name: 'withheld', params: {} },
+    { name: 'zombies', params: { withhold: false } },
+  ],
+
+  check(params) {
+    return params.tCleanupMs < params.tFailMs
+      ? err('out-of-order', { low: 'tFailMs', high: 'tCleanupMs' })
+      : ok(params)
+  },
+
+  premise: checkTimeoutAssumption,
+  answers: () => false,
+
+  mistake: ({ fanout, tFailMs, roundMs }) => ({ fanout, rounds: tFailMs / roundMs }),
+}
+
+export const heartbeats: Protocol<HeartbeatState, typeof PARAMETERS> = {
+  ...heartbeatsDeclaration,
+
+  start: (env) => startHeartbeats(env, firstCount(env)),
+  resume: (memory, env) => resumeHeartbeats(memory, env, firstCount(env)),
+
+  onTick(state, env) {
+    const settings = env.params
+    if (env.monotonicMs > state.deadlineMs) sweepCounters(state, settings, env)
+    const outgoing = env.tick >= state.roundTick ? beginRound(state, settings, env) : []
+    scheduleHeartbeat(state, env)
+    return outgoing
+  },
+
+  onMessage(state, message, env) {
+    const settings = env.params
+    const list = message.body as Float64Array
+    for (let member = 0; member < list.length; member++)
+      mergeCounter(state, member, list[member] as number, settings, env)
+    scheduleHeartbeat(state, env)
+    return []
+  },
+
+  members: (state) => state,
+}
+
+function firstCount(env: Env<Settings>): number {
+  return env.params.generation ? env.generation() : 0
+}
+
+/** Increments the node's heartbeat and gossips its list. */
+function beginRound(state: HeartbeatState, settings: Settings, env: Env): Outgoing[] {
+  const { stamps, beliefs } = state
+  incrementHeartbeat(state, env)
+  const body = env.copyOf?.(stamps) ?? stamps.slice()
+  let entries = 0
+  for (let member = 0; member < body.length; member++) {
+    if (settings.withhold && beliefs[member] !== LIVE) body[member] = ABSENT
+    if (body[member] !== ABSENT) entries++
+  }
+  return pickPartners(gossipCandidates(beliefs, env), settings.fanout, env).map((to) => ({
+    to,
+    kind: 0,
+    body,
+    bytes: entries * BYTES_PER_ENTRY,
+  }))
+}

@@ -1,0 +1,265 @@
+/**
+ * The φ accrual failure detector (Hayashibara et al. 2004) as in Apache Pekko, Apache Cassandra and chitchat;
+ * sim/core/phi.ts defines φ for each. A node increments its heartbeat each round, and the counter travels in one
+ * of two ways:
+ * - By gossip (Cassandra, chitchat). Lists are exchanged with random members, and a counter that grew counts
+ *   as an arrival, so φ learns gossip's irregular intervals. With Cassandra's probability, a round also
+ *   contacts a failed member.
+ * - Directly (Pekko), to every known member each round; gossip then only spreads membership. Pekko has at
+ *   most nine monitors per member and gossips their findings. That is not modelled: everyone monitors
+ *   everyone.
+ *
+ * φ depends on the time, so a node exposes the mean and sd of the intervals instead. It evaluates φ once per
+ * round, like the real systems' periodic tasks, and on each arrival. phi/removal.ts covers how failed members
+ * are forgotten. As in Cassandra, a counter starts at the process's generation, so a restart is not mistaken
+ * for old heartbeats. Cassandra rejects a generation more than a year ahead unless the member is unknown:
+ * such a member is admitted and then convicted, because its later heartbeats are rejected.
+ *
+ * In the Cassandra and Pekko forms, a node that was paused for more than five rounds convicts no one for five
+ * rounds, and a leaving node says so. In Cassandra's, a member is live only after answering an echo. In
+ * chitchat's, the first counter seen is not an arrival, and a failed member's window is cleared.
+ *
+ * Assumes that the normal heartbeat interval is short enough to be recorded.
+ *
+ * Not guaranteed: a bound on detection time, or no false positives. The threshold trades one for the other.
+ */
+
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
+import { exceedsPhiThreshold } from '../core/phi.ts'
+import type { Declaration, Outgoing, Protocol } from '../core/protocol.ts'
+import { err, ok } from '../core/result.ts'
+import { pickSome } from '../core/rng.ts'
+import { stampEntries } from '../core/round-details.ts'
+import { maxAcceptedStamp } from './parts/max-skew.ts'
+import { gossipCandidates, pickPartners } from './parts/partners.ts'
+import {
+  type Arrivals,
+  clearIntervals,
+  mayConvict,
+  meanMs,
+  phiAt,
+  recordArrival,
+  sdMs,
+} from './phi/arrivals.ts'
+import {
+  BEAT,
+  directHeartbeats,
+  ECHO,
+  ECHO_REPLY,
+  echoTo,
+  FAREWELL,
+  LIST,
+  listFor,
+  PHI_MESSAGES,
+  REMOVAL,
+  REPLY,
+  REQUEST,
+  removalsFor,
+} from './phi/messages.ts'
+import {
+  applyTombstone,
+  convict,
+  forgetAfterGrace,
+  isQuarantined,
+  isRemoved,
+  isTombstoned,
+} from './phi/removal.ts'
+import { initialPhiState, PHI_SETTINGS, type PhiEnv, type PhiState } from './phi/state.ts'
+
+const US_PER_MS = 1000
+const MAX_NOTE = 2_147_483_647
+/** Cassandra's five seconds, at its one gossip a second. */
+const MAX_LOCAL_PAUSE_ROUNDS = 5
+
+export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
+  name: 'phi',
+  parameters: PHI_SETTINGS,
+  stamp: 'heartbeat',
+  beliefs: [LIVE, STALE, REMOVED],
+  keepsDead: true,
+  messageKinds: PHI_MESSAGES,
+  notes: ['meanUs', 'sdUs'],
+  panel: 'phi',
+  presets: [
+    { name: 'pekko', params: { carrier: 'direct', roundMs: 1000, window: 1000 } },
+    { name: 'cassandra', params: { form: 'cassandra', roundMs: 1000, window: 1000 } },
+    { name: 'chitchat', params: { form: 'chitchat', roundMs: 1000, fanout: 3, window: 1000 } },
+  ],
+
+  check: ok,
+  premise: ({ form, maxIntervalMs, roundMs }) =>
+    form !== 'pekko' && maxIntervalMs < roundMs
+      ? err('intervals-too-long', { name: 'maxIntervalMs', neededMs: roundMs }).problem
+      : null,
+  removes: ({ form }) => form === 'cassandra',
+  answers: ({ exchange, form }) => exchange === 'push-pull' || form === 'cassandra',
+  kindsUnder: ({ carrier, exchange, form }) => [
+    ...(exchange === 'push-pull' ? [REQUEST, REPLY] : [LIST]),
+    ...(carrier === 'direct' ? [BEAT] : []),
+    ...(form === 'chitchat' ? [] : [FAREWELL]),
+    ...(form === 'cassandra' ? [ECHO, ECHO_REPLY, REMOVAL] : []),
+  ],
+}
+
+export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
+  ...phiDeclaration,
+
+  start: initialPhiState,
+
+  resume(memory, env) {
+    // The downtime does not count as anyone's silence.
+    const awayMs = env.monotonicMs - memory.checkedMs
+    for (const arrivals of memory.arrivals) if (arrivals.lastMs !== null) arrivals.lastMs += awayMs
+    for (const times of [memory.goneMs, memory.removedMs])
+      times.forEach((ms, member) => {
+        times[member] = ms + awayMs
+      })
+    const { stamps, beliefs } = memory
+    if (env.params.form === 'cassandra') beliefs.fill(UNKNOWN)
+    beliefs[env.self] = LIVE
+    stamps[env.self] = Math.max(env.generation(), stamps[env.self] as number)
+    const roundTick = env.nextRoundTick
+    Object.assign(memory, { checkedMs: env.monotonicMs, pausedMs: Number.NEGATIVE_INFINITY, roundTick })
+    scheduleWake(memory)
+    return memory
+  },
+
+  onTick(state, env) {
+    if (env.tick < state.roundTick) {
+      scheduleWake(state)
+      return []
+    }
+    state.roundTick = env.nextRoundTick
+    scheduleWake(state)
+    state.stamps[env.self] = (state.stamps[env.self] as number) + 1
+    checkMembers(state, env)
+    return sendRound(state, env)
+  },
+
+  onMessage(state, message, env) {
+    const { form, carrier } = env.params
+    const { from, kind } = message
+    const list = message.body as Float64Array
+    if (kind === ECHO) return [echoTo(from, ECHO_REPLY)]
+    if (kind === ECHO_REPLY && state.stamps[from] !== ABSENT) state.beliefs[from] = LIVE
+    if (kind === REMOVAL) {
+      applyRemovals(state, list, env)
+      return []
+    }
+    const newest = maxAcceptedStamp(env.params, env)
+    const replies: Outgoing[] = []
+    let isOutdated = false
+    for (let member = 0; member < list.length; member++) {
+      const count = list[member] as number
+      if (isTombstoned(state, member, count)) {
+        isOutdated = true
+        continue
+      }
+      const isUnknown = state.stamps[member] === ABSENT
+      const isAcceptable = count <= newest || (form === 'cassandra' && isUnknown)
+      const grown = count > (state.stamps[member] as number) && isAcceptable
+      // With direct heartbeats, a gossiped counter only introduces a member.
+      const counts = carrier === 'gossip' || kind === BEAT || kind === FAREWELL
+      if (member === env.self || !grown || !(counts || isUnknown)) continue
+      if (isQuarantined(state, member, env)) continue
+      recordHeartbeat(state, member, count, env)
+      if (form === 'cassandra' && state.beliefs[member] !== LIVE) replies.push(echoTo(member, ECHO))
+    }
+    // Ignore the leave message if a newer process is known.
+    if (kind === FAREWELL && list[from] === state.stamps[from]) convict(state, from, env)
+    if (isOutdated) replies.push(removalsFor(from, state))
+    return kind === REQUEST ? [...replies, listFor(from, REPLY, state, env)] : replies
+  },
+
+  onLeave(state, env) {
+    if (env.params.form === 'chitchat') return []
+    return directHeartbeats(state, env).map((beat) => ({ ...beat, kind: FAREWELL }))
+  },
+
+  onRemove(state, member, env) {
+    // Cassandra tells the operator to decommission a member that is up.
+    if (env.params.form === 'cassandra' && state.beliefs[member] === STALE)
+      applyTombstone(state, member, Math.max(env.generation(), state.stamps[member] as number), env)
+    return []
+  },
+
+  entries: (body, kind) =>
+    stampEntries(body as Float64Array).map((entry) =>
+      kind === REMOVAL ? { ...entry, belief: REMOVED } : entry,
+    ),
+
+  members: (state) => state,
+}
+
+/** The node only acts unprompted once per round. */
+function scheduleWake(state: PhiState): void {
+  state.wakeTick = state.roundTick
+  state.sendTick = state.roundTick
+}
+
+/** Records an arrival for a member whose counter has grown. */
+function recordHeartbeat(state: PhiState, member: number, count: number, env: PhiEnv): void {
+  const arrivals = state.arrivals[member] as Arrivals
+  const isFirst = state.stamps[member] === ABSENT
+  state.stamps[member] = count
+  if (!isFirst || env.params.form !== 'chitchat') recordArrival(arrivals, env.monotonicMs, env.params)
+  evaluatePhi(state, member, env)
+  updateNotes(state, member, env)
+}
+
+/** Applies gossiped removals, except the node's own. */
+function applyRemovals(state: PhiState, removals: Float64Array, env: PhiEnv): void {
+  const newest = maxAcceptedStamp(env.params, env)
+  removals.forEach((upTo, member) => {
+    if (member !== env.self && upTo <= newest) applyTombstone(state, member, upTo, env)
+  })
+}
+
+function evaluatePhi(state: PhiState, member: number, env: PhiEnv): void {
+  const { form } = env.params
+  const arrivals = state.arrivals[member] as Arrivals
+  if (exceedsPhiThreshold(phiAt(arrivals, env.monotonicMs, env.params), env.params)) {
+    if (form === 'chitchat') clearIntervals(arrivals)
+    convict(state, member, env)
+  }
+  // In Cassandra only an echo reply makes a member live.
+  else if (form !== 'cassandra') state.beliefs[member] = LIVE
+}
+
+function updateNotes({ arrivals, notes }: PhiState, member: number, { params }: PhiEnv): void {
+  const of = arrivals[member] as Arrivals
+  const inUs = (ms: number): number => Math.min(MAX_NOTE, Math.floor(ms * US_PER_MS + 0.5))
+  notes[0][member] = inUs(meanMs(of, params))
+  if (params.form === 'pekko') notes[1][member] = inUs(sdMs(of))
+}
+
+/** Evaluates φ for all members, unless the node itself was just paused. */
+function checkMembers(state: PhiState, env: PhiEnv): void {
+  const { form, roundMs } = env.params
+  const canConvict = mayConvict(state, env.monotonicMs, MAX_LOCAL_PAUSE_ROUNDS * roundMs)
+  if (form !== 'chitchat' && !canConvict) return
+  for (let member = 0; member < state.stamps.length; member++) {
+    if (member === env.self || state.stamps[member] === ABSENT) continue
+    // Only an arrival can bring a failed member back.
+    if (state.beliefs[member] === LIVE) evaluatePhi(state, member, env)
+    forgetAfterGrace(state, member, env)
+    updateNotes(state, member, env)
+  }
+}
+
+function sendRound(state: PhiState, env: PhiEnv): Outgoing[] {
+  const { carrier, exchange, fanout } = env.params
+  const kind = exchange === 'push' ? LIST : REQUEST
+  // A removed member no longer counts as a seed.
+  const callees = gossipCandidates(state.beliefs, env).filter((member) => !isRemoved(state, member))
+  const partners = pickPartners(callees, fanout, env)
+  const lists = [...partners, ...pickFailed(state, env)].map((to) => listFor(to, kind, state, env))
+  return carrier === 'direct' ? [...lists, ...directHeartbeats(state, env)] : lists
+}
+
+/** Sometimes picks a failed member, more often the more there are, so that a partition can heal. */
+function pickFailed({ beliefs }: PhiState, env: PhiEnv): readonly number[] {
+  const failed = [...beliefs.keys()].filter((member) => beliefs[member] === STALE)
+  const live = beliefs.reduce((sum, belief) => sum + (belief === LIVE ? 1 : 0), 0)
+  return env.rng('gone').below(live + 1) < failed.length ? pickSome(failed, 1, env.rng('which')) : []
+}

@@ -1,0 +1,229 @@
+/**
+ * Ring heartbeating: each round every process sends its heartbeat to its successor (the next live member by
+ * id) and monitors its predecessor. After more than T_fail of silence it declares the predecessor dead, tells
+ * everyone including the accused, and monitors the one before. It takes n messages per round, plus n per
+ * failure.
+ *
+ * A node that starts, or hears that it was declared dead, sends a hello to everyone: all mark it live, and
+ * its successor tells it who is dead. A successor that gets a heartbeat from a dead member announces that it
+ * is back. All addresses are known in advance, and members are live until declared dead. Counters start at
+ * the process's generation, so a restart is not mistaken for old heartbeats. A leaving node announces itself
+ * dead.
+ *
+ * Assumes that T_fail exceeds a round plus the latency.
+ *
+ * Not guaranteed: accuracy, since one slow or cut link makes everyone believe a healthy member dead, if only
+ * until its next heartbeat. Adjacent failures are detected one after another, T_fail apart. Announcements are
+ * sent once: a node that misses one keeps its old belief, accuses its next neighbour, and is corrected by
+ * that node's hello or never. The sides of a healed partition stay apart; a single isolated node returns when
+ * an operator rejoins it.
+ */
+import { ABSENT, DEAD, LIVE } from '../core/belief.ts'
+import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
+import { ok } from '../core/result.ts'
+import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
+import {
+  BASELINE_PARAMETERS,
+  type BaselineEnv,
+  type HeartbeatState,
+  incrementHeartbeat,
+  resumeHeartbeats,
+  startHeartbeats,
+} from './parts/counters.ts'
+import { maxAcceptedStamp } from './parts/max-skew.ts'
+
+export interface RingState extends HeartbeatState {
+  /** Whether to send a hello to everyone in the next round. */
+  greets: boolean
+  /** The predecessor, or the node itself if it believes that no one else is left. */
+  watched: number
+}
+
+const BEAT = 0
+const HELLO = 1
+const GONE = 2
+const BACK = 3
+const BYTES_PER_ENTRY = 8
+const MENTIONED = 1
+
+export const ringDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
+  name: 'ring',
+  parameters: BASELINE_PARAMETERS,
+  stamp: 'heartbeat',
+  beliefs: [LIVE, DEAD],
+  hearsSome: true,
+  messageKinds: [
+    { name: 'beat', shape: 'letter', letter: 'B' },
+    { name: 'hello', shape: 'ask', letter: 'H' },
+    { name: 'gone', shape: 'letter', letter: 'G' },
+    { name: 'back', shape: 'letter', letter: 'K' },
+  ],
+
+  check: ok,
+  premise: checkTimeoutAssumption,
+  answers: () => true,
+}
+
+export const ring: Protocol<RingState, typeof BASELINE_PARAMETERS> = {
+  ...ringDeclaration,
+
+  start(env) {
+    const state: RingState = {
+      ...startHeartbeats(env, env.generation()),
+      greets: true,
+      watched: env.self,
+    }
+    state.beliefs.fill(LIVE)
+    watch(state, env)
+    scheduleWake(state, env)
+    return state
+  },
+
+  resume(memory, env) {
+    const state = resumeHeartbeats(memory, env, env.generation())
+    state.greets = true
+    scheduleWake(state, env)
+    return state
+  },
+
+  onTick(state, env) {
+    const announcements = env.monotonicMs > state.deadlineMs ? [...declareGone(state, env)] : []
+    const outgoing = env.tick >= state.roundTick ? beginRound(state, env) : []
+    scheduleWake(state, env)
+    return [...announcements, ...outgoing]
+  },
+
+  onMessage(state, message, env) {
+    const outgoing = handle(state, message, env)
+    watch(state, env)
+    scheduleWake(state, env)
+    return outgoing
+  },
+
+  onLeave: (state, env) => toEveryone(state, GONE, env.self, env),
+  // As at the start: assume that all are live and send a hello to everyone.
+  onJoin(state, _through, env) {
+    state.beliefs.fill(LIVE)
+    state.greets = true
+    state.roundTick = env.tick
+    watch(state, env)
+    return []
+  },
+  entries(body, kind) {
+    const list = Array.from(body as Float64Array)
+    const nodes = list.length / 2
+    const belief = kind === GONE ? DEAD : LIVE
+    return list
+      .slice(0, nodes)
+      .flatMap((stamp, member) => (list[nodes + member] === MENTIONED ? [{ member, stamp, belief }] : []))
+  },
+  members: (state) => state,
+}
+
+/**
+ * Returns the next live member from the live member `of` in `direction` (+1 or −1), or `of` if there is no
+ * other.
+ */
+function neighbour({ beliefs }: RingState, of: number, direction: number): number {
+  const nodes = beliefs.length
+  let member = of
+  do member = (member + direction + nodes) % nodes
+  while (beliefs[member] !== LIVE)
+  return member
+}
+
+/** Monitors the current predecessor. A new one gets a full timeout. */
+function watch(state: RingState, env: BaselineEnv): void {
+  const watched = neighbour(state, env.self, -1)
+  if (watched === state.watched && state.deadlineMs !== Number.POSITIVE_INFINITY) return
+  state.watched = watched
+  state.deadlineMs = watched === env.self ? Number.POSITIVE_INFINITY : env.monotonicMs + env.params.tFailMs
+}
+
+/** Declares the predecessor dead. */
+function declareGone(state: RingState, env: BaselineEnv): Outgoing[] {
+  const gone = state.watched
+  state.beliefs[gone] = DEAD
+  watch(state, env)
+  return toEveryone(state, GONE, gone, env)
+}
+
+function beginRound(state: RingState, env: Env): Outgoing[] {
+  const { self } = env
+  incrementHeartbeat(state, env)
+  if (state.greets) {
+    state.greets = false
+    return toEveryone(state, HELLO, self, env)
+  }
+  const successor = neighbour(state, self, 1)
+  return successor === self ? [] : [messageAbout(successor, BEAT, [self], state)]
+}
+
+function handle(state: RingState, { from, kind, body }: Message, env: BaselineEnv): Outgoing[] {
+  const list = body as Float64Array
+  if (kind === BEAT || kind === HELLO)
+    return handleHeartbeat(state, from, list[from] as number, kind === HELLO, env)
+  for (let member = 0; member < env.nodes; member++) {
+    if (list[env.nodes + member] !== MENTIONED) continue
+    // A node that hears of its own death refutes it with a hello.
+    if (member === env.self) state.greets ||= kind === GONE
+    else if ((list[member] as number) <= maxAcceptedStamp(env.params, env))
+      believe(state, member, list[member] as number, kind === GONE ? DEAD : LIVE)
+  }
+  return []
+}
+
+/** Applies an announcement. The higher counter wins; on a tie, dead wins. */
+function believe({ stamps, beliefs }: RingState, member: number, count: number, belief: number): void {
+  const known = stamps[member] as number
+  if (count < known || (count === known && belief === LIVE)) return
+  stamps[member] = count
+  beliefs[member] = belief
+}
+
+function handleHeartbeat(
+  state: RingState,
+  from: number,
+  count: number,
+  isHello: boolean,
+  env: BaselineEnv,
+): Outgoing[] {
+  const { stamps, beliefs } = state
+  if (!(count > (stamps[from] as number)) || count > maxAcceptedStamp(env.params, env)) return []
+  const wasLive = beliefs[from] === LIVE
+  believe(state, from, count, LIVE)
+  if (from === state.watched) state.deadlineMs = env.monotonicMs + env.params.tFailMs
+  // Only the sender's successor responds.
+  if (neighbour(state, from, 1) !== env.self) return []
+  if (isHello) return sendDeadList(state, from)
+  return wasLive ? [] : toEveryone(state, BACK, from, env)
+}
+
+/** Answers a hello with the list of dead members. */
+function sendDeadList(state: RingState, to: number): Outgoing[] {
+  const dead = [...state.beliefs.keys()].filter((member) => state.beliefs[member] === DEAD)
+  return dead.length === 0 ? [] : [messageAbout(to, GONE, dead, state)]
+}
+
+function toEveryone(state: RingState, kind: number, about: number, env: Env): Outgoing[] {
+  const others = [...state.beliefs.keys()].filter((to) => to !== env.self)
+  return others.map((to) => messageAbout(to, kind, [about], state))
+}
+
+/**
+ * Builds a message about some members: their counters, followed by a mask, since a counter may be unknown.
+ */
+function messageAbout(to: number, kind: number, about: readonly number[], { stamps }: RingState): Outgoing {
+  const body = new Float64Array(2 * stamps.length).fill(ABSENT)
+  for (const member of about) {
+    body[member] = stamps[member] as number
+    body[stamps.length + member] = MENTIONED
+  }
+  return { to, kind, body, bytes: about.length * BYTES_PER_ENTRY }
+}
+
+/** Schedules the next wake-up: the next round or the predecessor's timeout. */
+function scheduleWake(state: RingState, env: Env): void {
+  state.wakeTick = Math.min(state.roundTick, env.tickAfterMonotonic(state.deadlineMs))
+  state.sendTick = state.wakeTick
+}

@@ -1,0 +1,309 @@
+/**
+ * SWIM: scalable weakly consistent infection-style process group membership (Das, Gupta and Motivala, DSN
+ * 2002). In each protocol period a member pings one other. Without a timely ack it sends a ping-req to k
+ * others. Without any ack by the end of the period it suspects the target, and declares it dead when the
+ * suspicion times out. A member refutes a suspicion by raising its incarnation number, which only it may do:
+ * alive in a newer incarnation overrides suspect in an older one. Updates are piggybacked on pings and acks,
+ * so the load per member is independent of the cluster size.
+ *
+ * The `memberlist` dialect follows hashicorp/memberlist 0.2.2: dedicated gossip, periodic push-pull over
+ * streams, dead members kept for a while, and a fallback ping over a stream (`tcpPing`). The three parts of
+ * Lifeguard (Dadgar, Phillips and Currey 2017) are the switches `awareness` (LHA-Probe), `dynamicSuspicion`
+ * (LHA-Suspicion) and `buddy`. They follow the Lifeguard paper in the `paper` dialect and memberlist's code
+ * otherwise. The `serf` dialect is what Serf and Consul run: memberlist plus swim/reconnect.ts and
+ * swim/serf.ts.
+ *
+ * Where the paper is silent: suspects remain ping targets; a ping from an unlisted member adds it; a node
+ * joins by asking a seed for its list; an isolated member asks a seed again (in memberlist only an operator
+ * can rejoin it). A process starts at incarnation 0, or 1 in memberlist, whatever its predecessor had
+ * reached.
+ *
+ * The paper covers neither name nor address conflicts. For names see swim/name-conflicts.ts and swim/serf.ts.
+ * If a process advertises another's address, that node gets its messages and ignores pings not meant for it.
+ * The process is then declared dead, hears of it over a stream and refutes, over and over.
+ *
+ * Assumes that acks arrive in time; swim/timing.ts has the exact conditions.
+ *
+ * Not guaranteed: that all members agree at any moment; that a healthy member is never suspected, or declared
+ * dead if it is slow or cut off beyond the suspicion timeout; that a partition longer than that heals, since
+ * dead members are not contacted; that a dead or forgotten member's incarnation never goes back, since a new
+ * process may reuse its name. swim/precedence.ts lists memberlist's known gaps.
+ */
+import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
+import { NEVER } from '../core/clock.ts'
+import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
+import { err, ok } from '../core/result.ts'
+import { durationTicks, tickIn } from '../core/timer.ts'
+import { applyUpdate } from './swim/apply-update.ts'
+import { at } from './swim/by-member.ts'
+import { gossip, nextTickerTick } from './swim/gossip.ts'
+import { pushPullScale, retransmitLimit } from './swim/limits.ts'
+import { isAliveOrSuspect } from './swim/member-list.ts'
+import {
+  ACK,
+  ANYWHERE,
+  byStream,
+  concatMessages,
+  entriesIn,
+  GOSSIP,
+  garble,
+  messageTo,
+  NACK,
+  NO_MESSAGES,
+  PING,
+  PING_REQ,
+  PUSH_PULL,
+  PUSH_PULL_REPLY,
+  SWIM_MESSAGES,
+  type SwimBody,
+  VOTE,
+  withPiggyback,
+} from './swim/messages.ts'
+import { membersByNode } from './swim/name-conflicts.ts'
+import {
+  advanceProbe,
+  beginProbe,
+  completeProbe,
+  forwardAck,
+  handlePingReq,
+  sendNacks,
+} from './swim/probe.ts'
+import { joinSeed, mergeRemoteState, pushPull, pushPullReply, pushPullRequest } from './swim/push-pull.ts'
+import { reconnect } from './swim/reconnect.ts'
+import { answerConflictQuery, closeVote, countVote, forceLeave } from './swim/serf.ts'
+import { SWIM_PARAMETERS, SWIM_PRESETS, type SwimSettings } from './swim/settings.ts'
+import { restoreMembers, startMember } from './swim/start.ts'
+import { initialSwimState, memberCount, nodeAt, type PlainState, type SwimState } from './swim/state.ts'
+import { dueAt, firstDeadline } from './swim/suspicion.ts'
+import { checkProbeTiming } from './swim/timing.ts'
+import { accusationUpdate, aliveUpdate } from './swim/update.ts'
+
+export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
+  name: 'swim',
+  parameters: SWIM_PARAMETERS,
+  stamp: 'incarnation',
+  beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
+  messageKinds: SWIM_MESSAGES,
+  notes: ['confirmations', 'health', 'conflicts'],
+  evidence: 'suspicion',
+  presets: SWIM_PRESETS,
+  // Push-pull every thirty periods occasionally spreads a failure by a second route, and the real clusters
+  // used for comparison pinged over datagrams only.
+  measured: { pushPullMs: 0, tcpPing: false },
+
+  check(params) {
+    return params.probeTimeoutMs > params.roundMs
+      ? err('out-of-order', { low: 'probeTimeoutMs', high: 'roundMs' })
+      : ok(params)
+  },
+
+  premise: checkProbeTiming,
+
+  kindsUnder: ({ indirectChecks, awareness, dialect }) => {
+    const asked = indirectChecks === 0 ? [] : awareness ? [PING_REQ, NACK] : [PING_REQ]
+    const votes = dialect === 'serf' ? [VOTE] : []
+    return [PING, ...asked, ACK, GOSSIP, PUSH_PULL, PUSH_PULL_REPLY, ...votes].sort((a, b) => a - b)
+  },
+  answers: () => true,
+  removes: ({ dialect }) => dialect === 'serf',
+  streams: ({ dialect }) => dialect !== 'paper',
+  names: ({ dialect }) => dialect !== 'paper',
+}
+
+/** The protocol's behaviour, independent of how its lists are stored. */
+const rules: Omit<Protocol<SwimState, typeof SWIM_PARAMETERS>, 'start' | 'resume' | 'members'> = {
+  ...swimDeclaration,
+
+  onTick(state, env) {
+    const settings = env.params
+    closeVote(state, env)
+    if (state.quitTick !== undefined) {
+      Object.assign(state, { wakeTick: NEVER, sendTick: NEVER })
+      return []
+    }
+    let outgoing = concatMessages(expire(state, settings, env), gossipIfDue(state, settings, env))
+    const { probe } = state
+    if (probe !== null) outgoing = concatMessages(outgoing, advanceProbe(state, probe, settings, env))
+    if (env.tick >= state.roundTick) {
+      state.isDue = true
+      state.roundTick = env.nextRoundTick
+      outgoing = concatMessages(outgoing, joinSeed(state, settings, env))
+    }
+    if (state.isDue && state.probe === null) {
+      state.isDue = false
+      outgoing = concatMessages(outgoing, beginProbe(state, settings, env))
+    }
+    scheduleWake(state, settings, env)
+    state.wakeTick = Math.max(state.wakeTick, env.tick + 1)
+    state.sendTick = state.wakeTick
+    return toOthers(outgoing, env)
+  },
+
+  onMessage(state, message, env) {
+    const settings = env.params
+    const body = message.body as SwimBody
+    const { address, updates } = body
+    if (state.quitTick !== undefined) return []
+    if (address >= 0 && address !== at(state.addresses, env.self)) return []
+    let outgoing = handleMessage(state, message, settings, env)
+    if (message.kind === PUSH_PULL || message.kind === PUSH_PULL_REPLY)
+      mergeRemoteState(state, body, settings, env)
+    else for (const update of updates) applyUpdate(state, update, settings, env)
+    for (const update of updates)
+      if (update.word === 'whose')
+        outgoing = concatMessages(outgoing, answerConflictQuery(state, update, settings, env))
+    scheduleWake(state, settings, env)
+    return toOthers(outgoing, env)
+  },
+
+  onLeave(state, env) {
+    const settings = env.params
+    const { self } = env
+    state.isLeaving = true
+    applyUpdate(state, accusationUpdate('dead', self, at(state.incarnations, self), self), settings, env)
+    // The leave update is sent as often as any other, and then the process exits.
+    const limit = retransmitLimit(settings.retransmitMult, memberCount(state), settings)
+    return toOthers(gossip(state, limit, settings, env), env)
+  },
+
+  onRemove(state, member, env) {
+    if (env.params.dialect === 'serf') forceLeave(state, member, env.params, env)
+    return []
+  },
+
+  onJoin: (state, through, env) => [pushPullRequest(state, through, ANYWHERE, env.params, env)],
+
+  garble: (body, subject, bit) => garble(body as SwimBody, subject, bit),
+
+  entries: (body) => entriesIn(body as SwimBody),
+
+  timers: ({ suspicions }) => [...suspicions.keys()].flatMap((member) => suspicions.get(member) ?? []),
+}
+
+/** Builds the protocol on a storage layout. `stateFor` returns the empty state of a new process. */
+export function swimWith<State extends SwimState>(
+  stateFor: (env: Env<SwimSettings>) => State,
+  members: Protocol<State>['members'],
+) {
+  return {
+    ...rules,
+    start: (env: Env<SwimSettings>) => startMember(stateFor(env), env),
+    resume(memory: SwimState, env: Env<SwimSettings>) {
+      const state = startMember(stateFor(env), env)
+      restoreMembers(state, memory, env.params, env)
+      return state
+    },
+    members,
+  }
+}
+
+export const swim = swimWith<PlainState>(initialSwimState, membersByNode)
+
+/** Handles the message itself. The reply is built before its piggybacked updates are applied. */
+function handleMessage(
+  state: SwimState,
+  message: Message,
+  settings: SwimSettings,
+  env: Env,
+): readonly Outgoing[] {
+  const { from, kind } = message
+  const body = message.body as SwimBody
+  switch (kind) {
+    case PING:
+      // The ping was meant for an earlier process with another name.
+      if (body.target !== env.self) return NO_MESSAGES
+      admitSender(state, from, body, settings, env)
+      if (message.transport === 'stream')
+        return [byStream(messageTo(state, from, ACK, { ping: body.ping }, [], settings))]
+      return [withPiggyback(state, replyTo(message), ACK, { ping: body.ping }, settings)]
+    case PING_REQ:
+      return body.target === env.self
+        ? NO_MESSAGES
+        : handlePingReq(state, replyTo(message), body, settings, env)
+    case ACK: {
+      if (state.probe?.ping !== body.ping) return forwardAck(state, body.ping, settings, env)
+      if (message.transport === 'stream') {
+        state.probe.isReached = true
+        return NO_MESSAGES
+      }
+      completeProbe(state, settings, env)
+      return NO_MESSAGES
+    }
+    case NACK:
+      if (state.probe?.ping === body.ping) state.probe.nacks++
+      return NO_MESSAGES
+    case VOTE:
+      countVote(state, body.ping, body.target, env)
+      return NO_MESSAGES
+    case PUSH_PULL:
+      return [pushPullReply(state, from, settings, env)]
+    default:
+      return NO_MESSAGES
+  }
+}
+
+/** Drops messages to oneself, which occur when two members share an address. Such a ping gets no ack. */
+function toOthers(outgoing: readonly Outgoing[], { nodeIndex }: Env): readonly Outgoing[] {
+  for (const { to } of outgoing)
+    if (to === nodeIndex) return outgoing.filter((other) => other.to !== nodeIndex)
+  return outgoing
+}
+
+/** Returns where to reply to a datagram: the address that its sender advertises. */
+function replyTo({ from, body }: Message): number {
+  const other = nodeAt((body as SwimBody).sender)
+  return other < 0 ? from : other
+}
+
+/** In the paper's dialect, a ping from an unlisted member adds it. */
+function admitSender(state: SwimState, from: number, body: SwimBody, settings: SwimSettings, env: Env): void {
+  if (settings.dialect !== 'paper') return
+  if (isAliveOrSuspect(at(state.statuses, from))) return
+  applyUpdate(state, aliveUpdate(from, body.incarnation, body.sender, 0), settings, env)
+}
+
+/** Runs all expired timers except the probe's. */
+function expire(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
+  const { tick, self } = env
+  for (const member of dueAt(state.suspicions, tick)) {
+    const incarnation = at(state.incarnations, member)
+    applyUpdate(state, accusationUpdate('dead', member, incarnation, self), settings, env)
+  }
+  const outgoing = concatMessages(sendNacks(state, settings, env), reconnect(state, settings, env))
+  if (settings.pushPullMs === 0 || tick < state.pushPullTick) return outgoing
+  state.pushPullTick = tickIn(settings.pushPullMs * pushPullScale(memberCount(state)), env)
+  return concatMessages(outgoing, pushPull(state, settings, env))
+}
+
+function gossipIfDue(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
+  const { gossipIntervalMs, gossipNodes } = settings
+  if (gossipIntervalMs === 0 || env.tick < state.gossipTick) return NO_MESSAGES
+  state.gossipTick = nextTickerTick(state.gossipTick, durationTicks(gossipIntervalMs, env), env.tick + 1)
+  return gossip(state, gossipNodes, settings, env)
+}
+
+/** Schedules the next wake-up: the next protocol period or the earliest timer. */
+function scheduleWake(state: SwimState, settings: SwimSettings, env: Env): void {
+  const { probe, queue, suspicions, relays, vote } = state
+  let first = Math.min(
+    state.roundTick,
+    state.reconnectTick,
+    vote?.endTick ?? NEVER,
+    firstDeadline(suspicions),
+  )
+  if (probe !== null) first = Math.min(first, probe.timeoutTick, probe.endTick)
+  for (const { nackTick } of relays) first = Math.min(first, nackTick)
+  if (settings.pushPullMs > 0) first = Math.min(first, state.pushPullTick)
+  if (settings.gossipIntervalMs > 0 && queue.updates.length > 0) {
+    // The ticker was not advanced while the queue was empty.
+    state.gossipTick = nextTickerTick(
+      state.gossipTick,
+      durationTicks(settings.gossipIntervalMs, env),
+      env.tick,
+    )
+    first = Math.min(first, state.gossipTick)
+  }
+  // A pending period starts its probe as soon as the previous one ends.
+  state.wakeTick = state.isDue && probe === null ? env.tick : first
+  state.sendTick = state.wakeTick
+}

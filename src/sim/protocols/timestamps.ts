@@ -1,0 +1,266 @@
+/**
+ * Timestamp gossip: the protocol of the original system, a Go process with an id, an address, a port and a
+ * member list (id → timestamp). Each round a node writes its clock into its list, disregards entries older
+ * than T_fail, picks `fanout` random live members (selectRandomNode), calls them (Call) and sends its list
+ * (Gossip); the receiver merges by maximum (Receive). Broadcast (UpdateMemberList) sends the list to every
+ * live member. The reply, empty in the original, carries the receiver's list in pull and push-pull (Demers et
+ * al. 1987).
+ *
+ * Three rules matter. "Older than" is strict. An entry that is stale by the observer's clock is neither sent
+ * nor accepted (the implicit assumption of van Renesse, Minsky and Hayden 1998, section 2); otherwise slower
+ * peers would keep reviving the dead. And a node with no live peer calls a seed, where the original crashed,
+ * while unknown or removed seeds stay candidates; otherwise a partition longer than T_cleanup would never
+ * heal.
+ *
+ * Assumes that T_fail exceeds a round plus the latency.
+ *
+ * Not guaranteed: no false positives, which grow likelier as T_fail shrinks relative to the cluster size
+ * (core/false-positive.ts); that partitioned sides meet before they have removed each other; correct clocks,
+ * since a member's timestamp is trusted unless `maxFutureMs` rejects it.
+ */
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
+import type { SettingsOf } from '../core/cluster-parameters.ts'
+import { choice, number, onOrOff, valueIn } from '../core/parameter.ts'
+import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
+import { err, ok } from '../core/result.ts'
+import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
+import { MAX_FUTURE, maxAcceptedStamp } from './parts/max-skew.ts'
+import { gossipCandidates, pickAnyPartners, pickPartners } from './parts/partners.ts'
+
+export interface TimestampsState extends NodeState {
+  /** The tick of the node's next round. */
+  roundTick: number
+  /** No entry becomes stale or is due for removal before the clock reads more than this. */
+  deadlineMs: number
+  /** The clock reading at the last `onTick`, to detect a clock that was set back. */
+  clockMs: number
+  readonly stamps: Float64Array
+  readonly beliefs: Uint8Array
+  /** How many members it believes live, itself included. */
+  live: number
+  /** The list as of the round's start, if replies are to carry that. */
+  snapshot: OutgoingList | null
+}
+
+/** A list to send, and its size. */
+interface OutgoingList {
+  readonly body: Float64Array
+  readonly bytes: number
+}
+
+export const PUSH = 0
+export const REQUEST = 1
+export const REPLY = 2
+export const BYTES_PER_ENTRY = 8
+
+export const SPREAD = choice('spread', ['gossip', 'broadcast'], { default: 'gossip' })
+export const EXCHANGE = choice('exchange', ['push', 'pull', 'push-pull'], { default: 'push' })
+export const FANOUT = number('fanout', { unit: 'count', default: 1, minimum: 1, maximum: 64 })
+export const SNAPSHOT = onOrOff('snapshot', { default: false, rare: true })
+const T_FAIL = number('tFailMs', { unit: 'ms', default: 5000, minimum: 1, maximum: 1_000_000_000 })
+
+const PARAMETERS = [
+  SPREAD,
+  EXCHANGE,
+  FANOUT,
+  T_FAIL,
+  number('tCleanupMs', {
+    unit: 'ms',
+    default: (earlier) => 2 * valueIn(earlier, T_FAIL),
+    minimum: 1,
+    maximum: 2_000_000_000,
+  }),
+  MAX_FUTURE,
+  SNAPSHOT,
+]
+
+export type TimestampsSettings = SettingsOf<typeof PARAMETERS>
+
+export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
+  name: 'timestamps',
+  parameters: PARAMETERS,
+  stamp: 'timestamp',
+  bySilence: true,
+  beliefs: [LIVE, STALE, REMOVED],
+  messageKinds: [
+    { name: 'push', shape: 'letter', letter: 'L' },
+    { name: 'request', shape: 'ask', letter: 'Q' },
+    { name: 'reply', shape: 'answer', letter: 'A' },
+  ],
+
+  check(params) {
+    return params.tCleanupMs < params.tFailMs
+      ? err('out-of-order', { low: 'tFailMs', high: 'tCleanupMs' })
+      : ok(params)
+  },
+
+  premise: checkTimeoutAssumption,
+  kindsUnder: (params) => (params.exchange === 'push' ? [PUSH] : [REQUEST, REPLY]),
+  answers: (params) => params.exchange !== 'push',
+
+  // A pushed timestamp spreads like a heartbeat counter and ages from when it was taken. Other modes have no
+  // formula.
+  mistake: ({ spread, exchange, fanout, tFailMs, roundMs }) =>
+    spread === 'gossip' && exchange === 'push' ? { fanout, rounds: tFailMs / roundMs } : null,
+}
+
+export const timestamps: Protocol<TimestampsState, typeof PARAMETERS> = {
+  ...timestampsDeclaration,
+
+  start(env) {
+    const state: TimestampsState = {
+      wakeTick: env.nextRoundTick,
+      sendTick: env.nextRoundTick,
+      roundTick: env.nextRoundTick,
+      deadlineMs: Number.POSITIVE_INFINITY,
+      clockMs: env.clockMs,
+      stamps: new Float64Array(env.nodes).fill(ABSENT),
+      beliefs: new Uint8Array(env.nodes).fill(UNKNOWN),
+      live: 1,
+      snapshot: null,
+    }
+    stampSelf(state, env)
+    return state
+  },
+
+  onTick(state, env) {
+    const settings = env.params
+    const begins = env.tick >= state.roundTick
+    if (begins) {
+      stampSelf(state, env)
+      state.roundTick = env.nextRoundTick
+    }
+    // Beliefs only change when a timeout expires or the clock is set back, so most rounds need no sweep.
+    if (env.clockMs < state.clockMs || env.tickAfterClock(state.deadlineMs) < state.roundTick)
+      sweep(state, settings, env)
+    state.clockMs = env.clockMs
+    const outgoing = begins ? callOthers(state, settings, env) : []
+    scheduleWake(state, env)
+    return outgoing
+  },
+
+  onMessage(state, message, env) {
+    const settings = env.params
+    const reply = receive(state, message, settings, env)
+    scheduleWake(state, env)
+    return reply
+  },
+
+  members: (state) => state,
+}
+
+/** Reclassifies all members as live, stale or removed by the node's clock. */
+export function sweep(state: TimestampsState, settings: TimestampsSettings, env: Env): void {
+  const { stamps, beliefs } = state
+  const { tFailMs, tCleanupMs } = settings
+  const { self, clockMs } = env
+  let deadlineMs = Number.POSITIVE_INFINITY
+  let live = 1
+  for (let member = 0; member < stamps.length; member++) {
+    const stampMs = stamps[member] as number
+    if (member === self || stampMs === ABSENT) continue
+    const ageMs = clockMs - stampMs
+    if (ageMs > tCleanupMs) {
+      beliefs[member] = REMOVED
+      stamps[member] = ABSENT
+    } else {
+      const stale = ageMs > tFailMs
+      beliefs[member] = stale ? STALE : LIVE
+      if (!stale) live++
+      deadlineMs = Math.min(deadlineMs, stampMs + (stale ? tCleanupMs : tFailMs))
+    }
+  }
+  state.deadlineMs = deadlineMs
+  state.live = live
+}
+
+/** Merges a list by maximum, skipping entries that are stale or too far ahead by the receiver's clock. */
+export function merge(
+  state: TimestampsState,
+  list: Float64Array,
+  settings: TimestampsSettings,
+  env: Env,
+): void {
+  const { stamps, beliefs } = state
+  const { tFailMs } = settings
+  const { self, clockMs } = env
+  const oldestMs = clockMs - tFailMs
+  const newestMs = maxAcceptedStamp(settings, env)
+  for (let member = 0; member < stamps.length; member++) {
+    const stampMs = list[member] as number
+    if (stampMs > (stamps[member] as number) && stampMs >= oldestMs && stampMs <= newestMs) {
+      if (member === self) continue
+      stamps[member] = stampMs
+      // A live member's timeout only moves later, so the deadline stays valid.
+      if (beliefs[member] === LIVE) continue
+      beliefs[member] = LIVE
+      state.live++
+      state.deadlineMs = Math.min(state.deadlineMs, stampMs + tFailMs)
+    }
+  }
+}
+
+function stampSelf(state: TimestampsState, env: Env): void {
+  // The node's own stamp must not go back, even if its clock does.
+  state.stamps[env.self] = Math.max(env.clockMs, state.stamps[env.self] as number)
+  state.beliefs[env.self] = LIVE
+}
+
+function callOthers(state: TimestampsState, settings: TimestampsSettings, env: Env): Outgoing[] {
+  const live = liveList(state, settings, env)
+  if (settings.snapshot) state.snapshot = live
+  const { body, bytes } = settings.exchange === 'pull' ? introduction(state, env) : live
+  const kind = settings.exchange === 'push' ? PUSH : REQUEST
+  return chooseCalled(state, settings, env).map((to) => ({ to, kind, body, bytes }))
+}
+
+function chooseCalled(state: TimestampsState, settings: TimestampsSettings, env: Env): readonly number[] {
+  if (state.live === env.nodes && settings.spread === 'gossip') return pickAnyPartners(settings.fanout, env)
+  const candidates = gossipCandidates(state.beliefs, env)
+  const everyone = settings.spread === 'broadcast' && candidates.length > 0
+  return everyone ? candidates : pickPartners(candidates, settings.fanout, env)
+}
+
+function receive(
+  state: TimestampsState,
+  message: Message,
+  settings: TimestampsSettings,
+  env: Env,
+): readonly Outgoing[] {
+  const list = message.body as Float64Array
+  // A pull request is not merged, unless the receiver does not believe its sender live: no one would ever
+  // learn of that node otherwise.
+  const asks = message.kind === REQUEST && settings.exchange === 'pull'
+  if (!asks || state.beliefs[message.from] !== LIVE) merge(state, list, settings, env)
+  if (message.kind !== REQUEST) return []
+  const { body, bytes } = state.snapshot ?? liveList(state, settings, env)
+  return [{ to: message.from, kind: REPLY, body, bytes }]
+}
+
+/** Returns the node's list without the entries that are stale by its clock. */
+function liveList(state: TimestampsState, settings: TimestampsSettings, env: Env): OutgoingList {
+  const body = env.copyOf?.(state.stamps) ?? state.stamps.slice()
+  const oldestMs = env.clockMs - settings.tFailMs
+  // Fast path: all members are live and no timeout has expired.
+  if (state.live === env.nodes && env.clockMs <= state.deadlineMs)
+    return { body, bytes: env.nodes * BYTES_PER_ENTRY }
+  const { self } = env
+  let entries = 0
+  for (let member = 0; member < body.length; member++) {
+    if ((body[member] as number) >= oldestMs || member === self) entries++
+    else body[member] = ABSENT
+  }
+  return { body, bytes: entries * BYTES_PER_ENTRY }
+}
+
+function introduction(state: TimestampsState, env: Env): OutgoingList {
+  const body = new Float64Array(env.nodes).fill(ABSENT)
+  body[env.self] = state.stamps[env.self] as number
+  return { body, bytes: BYTES_PER_ENTRY }
+}
+
+/** Schedules the next wake-up: the next round or the earliest timeout, so beliefs change exactly on time. */
+function scheduleWake(state: TimestampsState, env: Env): void {
+  state.wakeTick = Math.min(state.roundTick, env.tickAfterClock(state.deadlineMs))
+  state.sendTick = state.roundTick
+}

@@ -1,0 +1,229 @@
+/** The teaching language's built-in functions. Those whose work grows with their input use fuel per entry. */
+
+import { exp, ln, log10 } from '../core/math.ts'
+import { pickSome } from '../core/rng.ts'
+import { tickIn } from '../core/timer.ts'
+import { MAX_MESSAGES } from './limits.ts'
+import { allocate, type Machine, rngFor, spend } from './machine.ts'
+import { fieldOf } from './member-access.ts'
+import { fail, type SourceRange } from './script-error.ts'
+import {
+  copyValue,
+  expectInteger,
+  expectList,
+  expectNumber,
+  expectString,
+  expectTable,
+  isTable,
+  rejectNaN,
+  type Value,
+} from './value.ts'
+
+/** A built-in function of the teaching language. */
+interface Builtin {
+  /** The minimum and maximum number of arguments. */
+  readonly arity: readonly [number, number]
+  run(given: readonly Value[], machine: Machine, at: SourceRange): Value
+}
+
+// List builtins.
+
+/** log₂ of the maximum list length: the cost of sorting, per entry. */
+const HALVINGS = 15
+
+const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
+  /** The integers from 0 to `count − 1`. */
+  range: {
+    arity: [1, 1],
+    run([count = null], machine, at) {
+      const length = expectInteger(count, 0, Number.MAX_SAFE_INTEGER, at)
+      allocate(machine, length, at)
+      const numbers: number[] = []
+      for (let i = 0; i < length; i++) numbers.push(i)
+      return numbers
+    },
+  },
+  /** A table with the same number for each member. */
+  perMember: {
+    arity: [1, 1],
+    run([value = null], machine, at) {
+      allocate(machine, machine.env.nodes, at)
+      return new Float64Array(machine.env.nodes).fill(expectNumber(value, at))
+    },
+  },
+  /** Concatenates two tables. */
+  join: {
+    arity: [2, 2],
+    run([one = null, other = null], machine, at) {
+      const [first, second] = [expectTable(one, at), expectTable(other, at)]
+      allocate(machine, first.length + second.length, at)
+      const joined = new Float64Array(first.length + second.length)
+      joined.set(first)
+      joined.set(second, first.length)
+      return joined
+    },
+  },
+  mean: { arity: [1, 1], run: ([list = null], machine, at) => meanOf(list, machine, at) },
+  /** The standard deviation. */
+  deviation: {
+    arity: [1, 1],
+    run([list = null], machine, at) {
+      const mean = meanOf(list, machine, at)
+      const square = meanOf(list, machine, at, (one) => one * one)
+      // Rounding can make the difference slightly negative.
+      return Math.sqrt(Math.max(0, square - mean * mean))
+    },
+  },
+  /** The indexes at which a list holds a value; for a per-member table, the members. */
+  having: {
+    arity: [2, 2],
+    run([list = null, value = null], machine, at) {
+      const entries = isTable(list) ? list : expectList(list, at)
+      allocate(machine, entries.length, at)
+      const found: number[] = []
+      for (let i = 0; i < entries.length; i++) if (entries[i] === value) found.push(i)
+      return found
+    },
+  },
+  /** Sorts records by a numeric field, stably. */
+  sorted: {
+    arity: [2, 2],
+    run([list = null, field = null], machine, at) {
+      const from = expectList(list, at)
+      const name = expectString(field, at)
+      allocate(machine, from.length, at)
+      spend(machine, HALVINGS * from.length, at)
+      const keys = from.map((one) => expectNumber(fieldOf(one, name, at), at))
+      return [...keys.keys()]
+        .sort((a, b) => (keys[a] as number) - (keys[b] as number))
+        .map((i) => from[i] as Value)
+    },
+  },
+}
+
+/** Returns the mean of a list, optionally mapped. An empty list is an error. */
+function meanOf(list: Value, machine: Machine, at: SourceRange, made = (one: number): number => one): number {
+  const entries = isTable(list) ? list : expectList(list, at)
+  spend(machine, entries.length, at)
+  let sum = 0
+  for (let i = 0; i < entries.length; i++) sum += made(expectNumber(entries[i] ?? null, at))
+  return rejectNaN(sum / entries.length, at)
+}
+
+// Arithmetic builtins, with identical results in every JavaScript engine.
+
+const ANY_COUNT = 100
+
+const ARITHMETIC: Readonly<Record<string, Builtin>> = {
+  min: numeric((args) => args.reduce((min, one) => Math.min(min, one)), ANY_COUNT),
+  max: numeric((args) => args.reduce((max, one) => Math.max(max, one)), ANY_COUNT),
+  floor: numeric(([value = 0]) => Math.floor(value)),
+  ceil: numeric(([value = 0]) => Math.ceil(value)),
+  abs: numeric(([value = 0]) => Math.abs(value)),
+  sqrt: numeric(([value = 0]) => Math.sqrt(value)),
+  exp: numeric(([value = 0]) => exp(value)),
+  /** The natural logarithm. */
+  log: numeric(([value = 0]) => ln(value)),
+  log10: numeric(([value = 0]) => log10(value)),
+}
+
+function numeric(compute: (args: readonly number[]) => number, max = 1): Builtin {
+  return {
+    arity: [1, max],
+    run: (args, _, at) => rejectNaN(compute(args.map((value) => expectNumber(value, at))), at),
+  }
+}
+
+const BYTES_PER_NUMBER = 8
+/** The largest bound that `random` accepts. */
+const MAX_RANDOM_BOUND = 4294967296
+
+/** The fuel cost of one random draw. */
+const DRAW_STEPS = 8
+/** The longest delay that `after` accepts. */
+const MAX_DELAY_MS = 1_000_000_000_000
+/** The largest message size that `send` accepts. */
+const MAX_BYTES = 1_000_000_000
+
+export const BUILTINS: Readonly<Record<string, Builtin>> = {
+  ...ARITHMETIC,
+  ...LIST_BUILTINS,
+  /** The node's wall clock in ms, which can be set or wrong. */
+  now: { arity: [0, 0], run: (_, { env }) => env.clockMs },
+  /** The node's monotonic clock in ms. */
+  elapsed: { arity: [0, 0], run: (_, { env }) => env.monotonicMs },
+  /** The current tick, which no clock fault affects. */
+  tick: { arity: [0, 0], run: (_, { env }) => env.tick },
+  /** The tick at which the monotonic clock will have advanced by the given ms, at its current rate. */
+  after: {
+    arity: [1, 1],
+    run: ([ms = null], { env }, at) => tickIn(expectInteger(ms, 0, MAX_DELAY_MS, at), env),
+  },
+  /** The node's current round number. Nodes may start their rounds at different ticks. */
+  round: { arity: [0, 0], run: (_, { env }) => Math.floor(env.nextRoundTick / env.params.ticksPerRound) },
+  /** Starts a round immediately. */
+  beginRound: {
+    arity: [0, 0],
+    run(_, machine) {
+      machine.isRoundDue = true
+      return null
+    },
+  },
+  /** A generation number above all earlier ones, even if the clock was set back. */
+  newGeneration: { arity: [0, 0], run: (_, { env }) => env.generation() },
+  copy: {
+    arity: [1, 1],
+    run: ([value = null], machine, at) => copyValue(value, at, (entries) => allocate(machine, entries, at)),
+  },
+
+  /** `send(to, kind, body, bytes?, transport?)` */
+  send: { arity: [3, 5], run: send },
+
+  /** A uniform integer below a bound. Each purpose has an independent stream. */
+  random: {
+    arity: [1, 2],
+    run([sides = null, purpose = 'dice'], machine, at) {
+      return rngFor(machine, expectString(purpose, at)).below(expectInteger(sides, 1, MAX_RANDOM_BOUND, at))
+    },
+  },
+  /** `count` distinct random entries of a list, or all of them if there are fewer. */
+  pick: {
+    arity: [2, 3],
+    run([list = null, count = null, purpose = 'dice'], machine, at) {
+      const from = expectList(list, at)
+      allocate(machine, from.length, at)
+      const wanted = expectInteger(count, 0, Number.MAX_SAFE_INTEGER, at)
+      // Each pick takes one random draw.
+      spend(machine, DRAW_STEPS * Math.min(wanted, from.length), at)
+      return pickSome(from, wanted, rngFor(machine, expectString(purpose, at)))
+    },
+  },
+}
+
+function send(args: readonly Value[], machine: Machine, at: SourceRange): null {
+  const [to = null, kind = null, content = null, size, transport = 'datagram'] = args
+  const { env, kinds, outgoing } = machine
+  const receiver = expectInteger(to, 0, env.nodes - 1, at)
+  if (receiver === env.self) fail(at, 'to-itself')
+  const index = kinds.indexOf(expectString(kind, at))
+  if (index < 0) fail(at, 'unknown-kind', { name: String(kind), kinds: kinds.join(', ') })
+  if (outgoing.length >= MAX_MESSAGES) fail(at, 'too-large', { what: 'messages', maximum: MAX_MESSAGES })
+  const body = copyValue(content, at, (entries) => allocate(machine, entries, at))
+  const bytes =
+    size === undefined ? defaultBodyBytes(body, machine, at) : expectInteger(size, 0, MAX_BYTES, at)
+  if (transport !== 'datagram' && transport !== 'stream')
+    fail(at, 'unknown-transport', { name: expectString(transport, at) })
+  const message = { to: receiver, kind: index, body, bytes }
+  outgoing.push(transport === 'stream' ? { ...message, transport } : message)
+  return null
+}
+
+/** Returns a body's default size in bytes: eight for each finite number. */
+export function defaultBodyBytes(body: Value, machine: Machine, at: SourceRange): number {
+  if (typeof body === 'number') return Number.isFinite(body) ? BYTES_PER_NUMBER : 0
+  if (typeof body === 'string') return body.length
+  if (typeof body !== 'object' || body === null) return 1
+  const parts = Object.values(body)
+  spend(machine, parts.length, at)
+  return parts.reduce((bytes: number, part: Value) => bytes + defaultBodyBytes(part, machine, at), 0)
+}

@@ -1,0 +1,84 @@
+/** Parses a script into a syntax tree. The source is never passed to `eval`. */
+import { type AnyNode, type Program, parse, type Token } from 'acorn'
+import { MAX_SCRIPT_LENGTH } from '../core/custom-protocol.ts'
+import type { DiagnosticCode } from '../core/diagnostic.ts'
+import { syntaxHintAt } from './hints.ts'
+import { MAX_TREE_DEPTH } from './limits.ts'
+import { fail, NO_RANGE, ScriptError } from './script-error.ts'
+
+export type { AnyNode } from 'acorn'
+
+const OPTIONS = { ecmaVersion: 2022, sourceType: 'module' } as const
+
+/** Parses a script. Throws a ScriptError if it is too long, too deeply nested or syntactically invalid. */
+export function parseScript(text: string): Program {
+  if (text.length > MAX_SCRIPT_LENGTH)
+    fail({ start: MAX_SCRIPT_LENGTH, end: MAX_SCRIPT_LENGTH }, 'too-long', { maximum: MAX_SCRIPT_LENGTH })
+  const tree = parseSafely(text)
+  if (tree === null || depthOf(tree) > MAX_TREE_DEPTH) fail(NO_RANGE, 'too-deep', { maximum: MAX_TREE_DEPTH })
+  return tree
+}
+
+const OPENS = new Set(['(', '[', '{'])
+const CLOSES = new Set([')', ']', '}'])
+const SIGNS = new Set(['+/-', '++/--', '!/~'])
+
+class TooDeep extends Error {}
+
+/**
+ * Returns a token callback that limits the nesting of brackets and prefix operators, some of which leave no
+ * trace in the tree. It throws before the parser recurses too deeply.
+ */
+function createDepthWatch(): (token: Token) => void {
+  let depth = 0
+  let signs = 0
+  return ({ type: { label } }) => {
+    if (OPENS.has(label)) depth++
+    else if (CLOSES.has(label)) depth--
+    signs = SIGNS.has(label) ? signs + 1 : 0
+    if (depth + signs > MAX_TREE_DEPTH) throw new TooDeep()
+  }
+}
+
+/** Returns the syntax tree, or null if it is so deep that the parser could overflow the stack. */
+function parseSafely(text: string): Program | null {
+  try {
+    return parse(text, { ...OPTIONS, onToken: createDepthWatch() })
+  } catch (error) {
+    if (!(error instanceof SyntaxError) || error.message.startsWith('Not enough stack')) return null
+    const { pos = 0 } = error as { readonly pos?: number }
+    const found = /^(\w+|\S)/.exec(text.slice(pos))?.[0] ?? ''
+    const at = { start: pos, end: pos + found.length }
+    const code = codeOf(error)
+    const otherwise = code === 'syntax' ? syntaxHintAt(text, pos) : null
+    if (otherwise) throw new ScriptError(at, 'otherwise', { ...otherwise })
+    throw new ScriptError(at, found === 'else' ? 'lonely-else' : code, { name: found })
+  }
+}
+
+/** The parser's messages are English only, so those that help a beginner are mapped to error codes. */
+function codeOf({ message }: SyntaxError): DiagnosticCode {
+  if (message.startsWith('Unterminated')) return 'no-end'
+  return message.includes('already been declared') ? 'taken-name' : 'syntax'
+}
+
+/** Returns a node's direct children. */
+export function childrenOf(node: AnyNode): AnyNode[] {
+  // Every worker calls this for every syntax node, and `flat` is several times slower.
+  const none: readonly unknown[] = []
+  return none
+    .concat(...Object.values(node))
+    .filter((child): child is AnyNode => typeof child === 'object' && child !== null && 'type' in child)
+}
+
+/** Returns a node's depth, itself included. Counting stops one past the limit. */
+export function depthOf(node: AnyNode): number {
+  let depth = 0
+  for (
+    let level: AnyNode[] = [node];
+    level.length > 0 && depth <= MAX_TREE_DEPTH;
+    level = level.flatMap(childrenOf)
+  )
+    depth++
+  return depth
+}

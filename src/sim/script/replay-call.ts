@@ -1,0 +1,143 @@
+/**
+ * Replays one hook call line by line. Nothing is recorded while the cluster runs: the caller supplies the
+ * node's state before the call and its environment.
+ */
+import { type Diagnostic, unpackDiagnostic } from '../core/diagnostic.ts'
+import type { Env, Message, Protocol } from '../core/protocol.ts'
+import { createLineRecorder, type Recorded } from './line-recorder.ts'
+import { compile } from './program.ts'
+import { type BaseProtocol, type ScriptState, scriptProtocol } from './script-protocol.ts'
+
+/** A call into a node. */
+export type Invocation =
+  | { readonly does: 'start' | 'resume' | 'tick' | 'leave' }
+  | { readonly does: 'message'; readonly message: Message }
+  | { readonly does: 'join' | 'remove'; readonly member: number }
+
+export interface ReplayedCall extends Recorded {
+  /** The error that ended the program, if any. */
+  readonly complaint: Diagnostic | null
+}
+
+/**
+ * Replays one call. `state` is a copy of the node's state before it, and is mutated; it is null before the
+ * start.
+ */
+export function replayCall(
+  text: string,
+  base: BaseProtocol,
+  call: Invocation,
+  state: ScriptState | null,
+  env: Env,
+): ReplayedCall {
+  const recording = createLineRecorder(text)
+  const compiled = compile(text, base, recording)
+  if (!compiled.ok)
+    return { steps: [], globals: [], isWhole: true, complaint: compiled.complaints[0] ?? null }
+  recording.begin(compiled.program.names, state?.globals ?? [])
+  const diagnostic = catchDiagnostic(() =>
+    invoke(scriptProtocol(compiled.program, base), call, state, { ...env, rng: recording.recordingRng(env) }),
+  )
+  return { ...recording.end(), complaint: diagnostic }
+}
+
+/** Replays a call and returns whether the watched line ran. Mutates `state`. */
+export type Watch = (call: Invocation, state: ScriptState | null, env: Env) => boolean
+
+/** Watches one 1-based line without recording anything else, so that many calls can be searched. */
+export function watchLine(text: string, base: BaseProtocol, line: number): Watch {
+  const lines = text.split('\n')
+  const from = lines.slice(0, line - 1).reduce((length, one) => length + one.length + 1, 0)
+  const to = from + (lines[line - 1]?.length ?? 0)
+  let runs = false
+  const compiled = compile(text, base, {
+    step({ at }) {
+      runs ||= at.start >= from && at.start <= to
+    },
+  })
+  if (!compiled.ok) return () => false
+  const protocol = scriptProtocol(compiled.program, base)
+  return (call, state, env) => {
+    runs = false
+    catchDiagnostic(() => invoke(protocol, call, state, env))
+    return runs
+  }
+}
+
+function catchDiagnostic(act: () => void): Diagnostic | null {
+  try {
+    act()
+    return null
+  } catch (error) {
+    const diagnostic = unpackDiagnostic(String(error))
+    if (diagnostic === null) throw error
+    return diagnostic
+  }
+}
+
+function invoke(
+  protocol: Protocol<ScriptState>,
+  call: Invocation,
+  state: ScriptState | null,
+  env: Env,
+): void {
+  if (call.does === 'start' || state === null) protocol.start(env)
+  else if (call.does === 'resume') protocol.resume?.(state, env)
+  else if (call.does === 'tick') protocol.onTick(state, env)
+  else if (call.does === 'message') protocol.onMessage(state, call.message, env)
+  else if (call.does === 'leave') protocol.onLeave?.(state, env)
+  else if (call.does === 'join') protocol.onJoin?.(state, call.member, env)
+  else if (call.does === 'remove') protocol.onRemove?.(state, call.member, env)
+}
+
+// Intercepts each call into a node before it runs, so that it can be replayed.
+
+/** `state` and `env` are only valid during the callback. Copy the state to keep or change it. */
+export type CallListener = (call: Invocation, state: ScriptState | null, env: Env) => void
+
+/** Wraps a protocol so that `listener` sees each call before it runs and can replay it. */
+export function interceptCalls(
+  protocol: Protocol<ScriptState>,
+  listener: CallListener,
+): Protocol<ScriptState> {
+  const { resume, onLeave, onJoin, onRemove } = protocol
+  return {
+    ...protocol,
+    start(env) {
+      listener({ does: 'start' }, null, env)
+      return protocol.start(env)
+    },
+    onTick(state, env) {
+      listener({ does: 'tick' }, state, env)
+      return protocol.onTick(state, env)
+    },
+    onMessage(state, message, env) {
+      listener({ does: 'message', message }, state, env)
+      return protocol.onMessage(state, message, env)
+    },
+    ...(resume && {
+      resume(memory: ScriptState, env: Env) {
+        listener({ does: 'resume' }, memory, env)
+        return resume(memory, env)
+      },
+    }),
+    ...(onLeave && {
+      onLeave(state: ScriptState, env: Env) {
+        listener({ does: 'leave' }, state, env)
+        return onLeave(state, env)
+      },
+    }),
+    ...(onJoin && {
+      onJoin(state: ScriptState, member: number, env: Env) {
+        listener({ does: 'join', member }, state, env)
+        return onJoin(state, member, env)
+      },
+    }),
+    ...(onRemove && {
+      onRemove(state: ScriptState, member: number, env: Env) {
+        listener({ does: 'remove', member }, state, env)
+        return onRemove(state, member, env)
+      },
+    }),
+  }
+}

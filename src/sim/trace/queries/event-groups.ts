@@ -1,0 +1,87 @@
+/**
+ * Groups events into log lines. Between two major events, false positives share a line, and so do recoveries,
+ * so a partition of twelve nodes is one expandable line instead of 72. Events about one node, or by one node,
+ * get their own line. Suspicions across a cut link are not false positives and are grouped separately.
+ */
+
+import { type ClusterEvent, isMajorEvent } from './cluster-event.ts'
+import type { FaultEvent } from './fault-events.ts'
+
+/** Any event in the log. */
+export type LogEvent = ClusterEvent | FaultEvent
+
+/** An event that can occur in large numbers. */
+export type MinorEvent = Extract<ClusterEvent, { readonly kind: 'false-alarm' | 'declared' | 'recovered' }>
+
+/** An observer's belief about a node changed. */
+export type BeliefEvent = Pick<MinorEvent, 'tick' | 'node' | 'observer'>
+
+/** One log line: a non-empty list of events in tick order. */
+export type EventGroup = readonly [LogEvent, ...LogEvent[]]
+
+type MinorLine = readonly [MinorEvent, ...MinorEvent[]]
+
+/** Groups events into lines, ordered by their first events. */
+export function groupEvents(
+  items: readonly LogEvent[],
+  isCutOff: (judgement: BeliefEvent) => boolean = () => false,
+): readonly EventGroup[] {
+  const lines: EventGroup[] = []
+  let minor: MinorEvent[] = []
+  const close = (): void => {
+    const recoveries = minor.filter(({ kind }) => kind === 'recovered')
+    const doubts = minor.filter(({ kind }) => kind !== 'recovered')
+    const apart = new Set(doubts.filter(isCutOff))
+    const alarms = doubts.filter((item) => !apart.has(item))
+    // Sort by index, since many events can share a tick.
+    const indexOf = ([first]: MinorLine): number => minor.indexOf(first)
+    const grouped = [[...apart], alarms, recoveries].flatMap(group)
+    lines.push(...grouped.sort((a, b) => indexOf(a) - indexOf(b)))
+    minor = []
+  }
+  for (const item of items) {
+    if (isMinorEvent(item)) minor.push(item)
+    else {
+      close()
+      lines.push([item])
+    }
+  }
+  close()
+  return lines
+}
+
+/** Whether an event may share its line. */
+export function isMinorEvent(item: LogEvent): item is MinorEvent {
+  return 'observer' in item && !isMajorEvent(item)
+}
+
+/** More lines than this are collapsed into one. */
+const MAX_LINES = 2
+
+/** Groups events of one kind by node or by observer, or into a single line if that needs too many. */
+function group(items: readonly MinorEvent[]): readonly MinorLine[] {
+  const lines: MinorLine[] = []
+  let rest = items
+  while (rest.length > 0 && lines.length < MAX_LINES) {
+    const { whose, node } = mostShared(rest)
+    lines.push(...lineOf(rest.filter((item) => item[whose] === node)))
+    rest = rest.filter((item) => item[whose] !== node)
+  }
+  return rest.length === 0 ? lines : lineOf(items)
+}
+
+/** Returns the most frequent subject or observer; the first on a tie. */
+function mostShared(items: readonly MinorEvent[]): { whose: 'node' | 'observer'; node: number } {
+  let most = { whose: 'node' as 'node' | 'observer', node: -1, count: 0 }
+  for (const whose of ['node', 'observer'] as const) {
+    const counts = new Map<number, number>()
+    for (const item of items) counts.set(item[whose], (counts.get(item[whose]) ?? 0) + 1)
+    for (const [node, count] of counts) if (count > most.count) most = { whose, node, count }
+  }
+  return most
+}
+
+function lineOf(items: readonly MinorEvent[]): readonly MinorLine[] {
+  const [first, ...more] = items
+  return first === undefined ? [] : [[first, ...more]]
+}

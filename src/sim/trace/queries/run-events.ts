@@ -1,0 +1,54 @@
+/** Adjusts the event log for what the trace alone does not know: cut links and the protocol's purpose. */
+
+import { type Declaration, detectsFailures } from '../../core/protocol.ts'
+import type { FaultSchedule } from '../../core/schedule.ts'
+import type { Trace } from '../trace.ts'
+import type { ClusterEvent } from './cluster-event.ts'
+import { cutSidesIn } from './cut-then.ts'
+import { clusterEventsOf } from './event-log.ts'
+import { sideSizes } from './sides.ts'
+
+/**
+ * Returns the events under a schedule. A partitioned cluster has not converged even if no belief is wrong
+ * yet, so that event moves to the end of the partition if it still holds. Protocols that detect no failures
+ * never converge.
+ */
+function eventsUnder(
+  trace: Trace,
+  plan: FaultSchedule,
+  protocol: Pick<Declaration, 'beliefs'>,
+): readonly ClusterEvent[] {
+  const events = clusterEventsOf(trace)
+  if (!detectsFailures(protocol)) return events.filter(({ kind }) => kind !== 'agreed')
+  const cuts = plan.activeFaults.filter(({ fault }) => fault.question === 'passage')
+  if (cuts.length === 0) return events
+  const sidesAt = cutSidesIn(events, plan)
+  const isCut = (tick: number): boolean => sideSizes(sidesAt(tick)).length > 1
+  const endTick = trace.rounds * trace.ticksPerRound
+  const healed = [...new Set(cuts.map(({ until }) => until))].filter(
+    (tick) => tick > 0 && tick < endTick && isCut(tick - 1) && !isCut(tick),
+  )
+  const late = events.flatMap((item) =>
+    item.kind === 'agreed'
+      ? healed.filter((tick) => item.tick < tick && tick < item.untilTick).map((tick) => ({ ...item, tick }))
+      : [],
+  )
+  const kept = events.filter((item) => item.kind !== 'agreed' || !isCut(item.tick))
+  return late.length === 0 ? kept : [...late, ...kept].sort((a, b) => a.tick - b.tick)
+}
+
+/** Returns a memoised reader for use on every frame. It recomputes when the trace or the schedule changes. */
+export function createRunEventReader(
+  trace: Trace,
+  protocol: Pick<Declaration, 'beliefs'>,
+): (plan: FaultSchedule) => readonly ClusterEvent[] {
+  let known: { readonly plan: FaultSchedule; readonly news: readonly ClusterEvent[] } | null = null
+  const forget = (): void => {
+    known = null
+  }
+  trace.listen({ append: forget, cut: forget })
+  return (plan) => {
+    if (known?.plan !== plan) known = { plan, news: eventsUnder(trace, plan, protocol) }
+    return known.news
+  }
+}

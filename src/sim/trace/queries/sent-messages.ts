@@ -1,0 +1,114 @@
+/** Lists the messages sent in a range of rounds, with their later delays, duplicates and losses. */
+import { MANUAL_COPY } from '../../core/event.ts'
+import { createRoundIndex, perTrace } from '../derived.ts'
+import { stepListener } from '../position.ts'
+import { messageKey, readEvents } from '../reader.ts'
+import type { Trace } from '../trace.ts'
+import type { InFlightMessage } from './in-flight-message.ts'
+
+/** Returns the messages sent from round `first` to `last` inclusive, in sending order. */
+export function messagesSentBetween(trace: Trace, first: number, last: number): readonly InFlightMessage[] {
+  const flights: InFlightMessage[] = []
+  const changes: MessageChange[] = []
+  for (const round of traffic(trace).between(first, last)) {
+    flights.push(...round.flights)
+    changes.push(...round.mishaps)
+  }
+  return changes.length === 0 ? flights : applyChanges(flights, changes, trace.nodes)
+}
+
+/** Returns a round's messages as they were sent, without later changes. */
+export function messagesSentIn(words: Uint32Array): readonly InFlightMessage[] {
+  return readTraffic(words).flights
+}
+
+/** A view needs only a few rounds, and each holds many messages. */
+const MAX_ROUNDS = 16
+
+const traffic = perTrace((trace) => createRoundIndex(trace, readTraffic, MAX_ROUNDS))
+
+/** The messages sent in a round, and the changes to any in-flight message. */
+interface Traffic {
+  readonly flights: readonly InFlightMessage[]
+  readonly mishaps: readonly MessageChange[]
+}
+
+/** An in-flight message was rescheduled, duplicated or lost. */
+interface MessageChange {
+  readonly does: 'move' | 'copy' | 'lose'
+  readonly from: number
+  readonly seq: number
+  readonly tick: number
+  /** The new due tick, or the drop reason. */
+  readonly value: number
+}
+
+function readTraffic(words: Uint32Array): Traffic {
+  const flights: InFlightMessage[] = []
+  const changes: MessageChange[] = []
+  const note = (
+    does: MessageChange['does'],
+    tick: number,
+    from: number,
+    seq: number,
+    value: number,
+  ): void => {
+    changes.push({ does, tick, from, seq, value })
+  }
+  readEvents(words, {
+    send(sentTick, from, seq, to, dueTick, kind, bytes, isStream) {
+      const unharmed = { bornTick: sentTick, moves: [], loss: null }
+      flights.push({ from, to, seq, kind, bytes, isStream, sentTick, dueTick, ...unharmed })
+    },
+    moved: (tick, from, seq, _to, dueTick) => note('move', tick, from, seq, dueTick),
+    copied: (tick, from, seq, _to, dueTick) => note('copy', tick, from, seq, dueTick),
+    drop: (tick, from, seq, _to, reason) => note('lose', tick, from, seq, reason),
+  })
+  return { flights, mishaps: changes }
+}
+
+/** Applies the changes to the messages and appends the duplicates. */
+function applyChanges(
+  flights: readonly InFlightMessage[],
+  changes: readonly MessageChange[],
+  nodes: number,
+): readonly InFlightMessage[] {
+  const indexes = new Map<number, number>()
+  const all = [...flights]
+  all.forEach(({ from, seq }, at) => {
+    indexes.set(messageKey(nodes, from, seq), at)
+  })
+  for (const { does, from, seq, tick, value } of changes) {
+    const index = indexes.get(messageKey(nodes, from, does === 'copy' ? seq - MANUAL_COPY : seq))
+    const flight = index === undefined ? undefined : all[index]
+    // The message was sent before these rounds.
+    if (index === undefined || flight === undefined) continue
+    if (does === 'lose') all[index] = { ...flight, loss: { tick, reason: value } }
+    else {
+      const moves = [...flight.moves, { tick, dueTick: value }]
+      if (does === 'move') all[index] = { ...flight, moves }
+      else {
+        indexes.set(messageKey(nodes, from, seq), all.length)
+        all.push({ ...flight, seq, moves, bornTick: tick })
+      }
+    }
+  }
+  return all
+}
+
+/** The position right after the step in which a message was sent; null if its round is no longer in memory. */
+export function sendPosition(trace: Trace, { from, seq, sentTick }: InFlightMessage): number | null {
+  const round = Math.floor(sentTick / trace.ticksPerRound)
+  if (trace.missing({ from: round, to: round + 1 }) !== null) return null
+  let steps = 0
+  let sentIn = 0
+  readEvents(trace.wordsOf(round), {
+    ...stepListener((_kind, tick) => {
+      if (tick === sentTick) steps++
+    }),
+    send(_tick, sender, number) {
+      if (sender === from && number === seq % MANUAL_COPY) sentIn = steps
+    },
+  })
+  return sentIn === 0 ? null : sentTick + sentIn / steps
+}

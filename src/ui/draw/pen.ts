@@ -1,0 +1,125 @@
+/** Adds shapes in a local coordinate system, so that a table is laid out once and drawn at any place and size. */
+import type { Box, Point } from './geometry.ts'
+import type { Ink, Label, Rect, Shape } from './shape.ts'
+import { widthInEms } from './text-width.ts'
+
+export interface TextStyle {
+  readonly size: number
+  readonly ink?: Ink
+  readonly bold?: boolean
+  readonly anchor?: 'start' | 'middle' | 'end'
+  /** Wider text is scaled down to fit. */
+  readonly maxWidth?: number
+  readonly struck?: boolean
+}
+
+export type RectStyle = Partial<Pick<Rect, 'fill' | 'ink' | 'line' | 'radius' | 'dash' | 'opacity'>>
+
+export interface Pen {
+  /** Writes a line of text whose middle is at height `y`, and returns its width. */
+  text(text: string, x: number, y: number, style: TextStyle): number
+  rect(box: Box, style: RectStyle): void
+  /** Adds line segments of one style: x1, y1, x2, y2 for each. */
+  strokes(points: readonly number[], ink: Ink, width: number, dash?: readonly number[]): void
+  /** A triangle that points along a unit vector. */
+  triangle(at: Point, direction: Point, size: number, ink: Ink): void
+}
+
+/** The widest common fallback font, DejaVu Sans, is this much wider than the estimate. */
+const REGULAR_WIDTH = 1.05
+const BOLD_WIDTH = 1.17
+/** From the middle of a digit to its baseline, in ems. */
+const BASELINE = 0.36
+
+/** An upper estimate of a text's width. */
+export function textWidth(text: string, size: number, bold = false): number {
+  return widthInEms(text) * size * (bold ? BOLD_WIDTH : REGULAR_WIDTH)
+}
+
+/** Estimates a label's bounding box. */
+export function boxOfLabel({ x, y, text, size, weight, anchor }: Label): Box {
+  const width = textWidth(text, size, weight > 400)
+  const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2
+  return { x: left, y: y - size * 0.85, width, height: size * 1.05 }
+}
+
+/** A pen that adds to `shapes`. Its (0, 0) lies at `origin`, and its unit is `scale` pixels. */
+export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
+  const toScene = (points: readonly number[]): number[] =>
+    points.map((value, i) => (i % 2 === 0 ? origin.x : origin.y) + value * scale)
+  const strokes: Pen['strokes'] = (points, ink, width, dash = []) => {
+    if (points.length === 0) return
+    const dashes = dash.map((length) => length * scale)
+    shapes.push({
+      shape: 'strokes',
+      points: toScene(points),
+      ink,
+      width: width * scale,
+      opacity: 1,
+      dash: dashes,
+    })
+  }
+  return {
+    strokes,
+    text(text, x, y, { size: requested, ink = 'ink', bold = false, anchor = 'start', maxWidth, struck }) {
+      if (text === '') return 0
+      const size =
+        requested * Math.min(1, (maxWidth ?? Number.POSITIVE_INFINITY) / textWidth(text, requested, bold))
+      const width = textWidth(text, size, bold)
+      shapes.push({
+        shape: 'label',
+        x: origin.x + x * scale,
+        y: origin.y + (y + size * BASELINE) * scale,
+        text,
+        size: size * scale,
+        weight: bold ? 650 : 400,
+        ink,
+        ...(anchor !== 'middle' && { anchor }),
+        ...(struck && { struck }),
+      })
+      return width
+    },
+    rect({ x, y, width, height }, { fill = null, ink = null, line = 1, radius = 0, dash = [], opacity = 1 }) {
+      shapes.push({
+        shape: 'rect',
+        x: origin.x + x * scale,
+        y: origin.y + y * scale,
+        width: width * scale,
+        height: height * scale,
+        radius: Math.min(radius, width / 2, height / 2) * scale,
+        fill,
+        opacity,
+        ink,
+        line,
+        dash,
+      })
+    },
+    triangle({ x, y }, { x: dx, y: dy }, size, ink) {
+      const [along, across] = [size * 0.55, size * 0.6]
+      const [backX, backY] = [x - dx * along, y - dy * along]
+      const tip = [x + dx * along, y + dy * along]
+      const corners = [backX - dy * across, backY + dx * across, backX + dy * across, backY - dx * across]
+      shapes.push({
+        shape: 'triangles',
+        points: toScene([...tip, ...corners]),
+        ink,
+        opacity: 1,
+        hollow: false,
+      })
+    },
+  }
+}
+
+/** Wraps text to `width`, breaking at spaces or between CJK characters. */
+export function wrapText(text: string, size: number, width: number): string[] {
+  const lines: string[] = []
+  let line = ''
+  for (const [piece] of text.matchAll(/[\u2e80-\uffff][，。：；）]?|[^ \u2e80-\uffff]+ ?| /g)) {
+    if (line !== '' && textWidth((line + piece).trimEnd(), size) > width) {
+      lines.push(line.trimEnd())
+      line = ''
+    }
+    line += piece
+  }
+  return [...lines, line.trimEnd()]
+}

@@ -1,0 +1,73 @@
+/** Lazy loading of components and of the messages that they need. */
+import { type ComponentType, useEffect, useReducer, useState } from 'react'
+import { getAllMessages, loadAllMessages } from '../locales/index.ts'
+import { MessagesContext, useMessages } from './messages.ts'
+
+/** The loader of every lazy component, in order of registration. */
+const loaders: (() => Promise<void>)[] = []
+
+/**
+ * Wraps a component that is loaded when it is first rendered, together with the full set of messages, which it provides
+ * to its subtree. Renders `Fallback`, or nothing, until then. If loading fails, it shows an error with a retry button
+ * and the rest of the page keeps working.
+ */
+export function lazy<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  Fallback?: ComponentType,
+): ComponentType<Props> {
+  let Component: ComponentType<Props> | null = null
+  const loadComponent = async (): Promise<void> => {
+    Component ??= await load()
+  }
+  loaders.push(loadComponent)
+  return function Lazy(props: Props) {
+    const { language, later: loading } = useMessages()
+    const messages = getAllMessages(language)
+    const isLoaded = Component !== null && messages !== null
+    const [attempt, setAttempt] = useState(0)
+    const [, rerender] = useReducer((times: number) => times + 1, 0)
+    const [failed, setFailed] = useState(false)
+    // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt must load again.
+    useEffect(() => {
+      if (isLoaded) return
+      let isCurrent = true
+      Promise.all([loadComponent(), loadAllMessages(language)]).then(
+        () => isCurrent && rerender(),
+        () => isCurrent && setFailed(true),
+      )
+      return () => {
+        isCurrent = false
+      }
+    }, [attempt, language])
+    if (Component && messages)
+      return (
+        <MessagesContext value={messages}>
+          <Component {...props} />
+        </MessagesContext>
+      )
+    if (!failed) return Fallback ? <Fallback /> : null
+    return (
+      <p className="note" role="alert">
+        {loading.failed}{' '}
+        <button
+          type="button"
+          onClick={() => {
+            setFailed(false)
+            setAttempt(attempt + 1)
+          }}
+        >
+          {loading.again}
+        </button>
+      </p>
+    )
+  }
+}
+
+/**
+ * Prefetches all lazy components, one at a time. The page calls this once it has opened. A component that fails to load
+ * now is retried when it is rendered.
+ */
+export async function prefetchLazyComponents(): Promise<void> {
+  // Loading a component can register more loaders; the loop picks them up.
+  for (const loadComponent of loaders) await loadComponent().catch(() => undefined)
+}

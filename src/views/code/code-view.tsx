@@ -1,0 +1,85 @@
+/** The code view: shows the protocol's script, to step through or to edit. */
+import { useState } from 'react'
+import { parameterLabel, protocolName } from '../../locales/label.ts'
+import { readDraft } from '../../session/drafts.ts'
+import type { Run } from '../../session/session.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { type ProtocolListing, protocolListingOf } from '../../sim/script/listings/registry.ts'
+import { lazy } from '../../ui/lazy.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { useRun } from '../use-run.ts'
+import { ScriptDebugger } from './reading/debugger.tsx'
+import './code.css'
+
+const EditPane = lazy(async () => (await import('./editor/edit-pane.tsx')).EditPane)
+
+interface Props {
+  readonly run: Run
+}
+
+/** Shows the protocol's script, in the debugger or in the editor. */
+export function CodeView({ run }: Props) {
+  const scenario = useRun(run, (state) => state.scenario)
+  const [isEditing, setEditing] = useState(false)
+  /** The editor's line (1-based), the source that editing started from, and the current source. */
+  const [cursor, setCursor] = useState({ line: 1, from: '', text: '' })
+  const text = listingFor(scenario)
+  // Drafts are keyed by the original source, so another script or another run has its own.
+  const began = scenario.code?.text ?? scenario.protocol
+  if (isEditing) {
+    const close = (): void => setEditing(false)
+    // Keep the line when the edited script is run and edited again. Another script starts at line 1.
+    const line = began === cursor.from || began === cursor.text ? cursor.line : 1
+    const moveTo = (to: number, source: string): void => setCursor({ line: to, from: began, text: source })
+    return <EditPane key={began} run={run} began={began} line={line} moveTo={moveTo} close={close} />
+  }
+  const edit = (from: number): void => {
+    setCursor({ line: from, from: began, text: began })
+    setEditing(true)
+  }
+  const draft = readDraft(began)
+  return text === null ? (
+    <NoListing scenario={scenario} edit={() => edit(1)} />
+  ) : (
+    <ScriptDebugger run={run} text={text} hasDraft={draft !== null && draft !== text} edit={edit} />
+  )
+}
+
+interface NoListingProps {
+  readonly scenario: Scenario
+  edit(): void
+}
+
+/** Explains why there is no listing, and offers to write a script. */
+function NoListing({ scenario, edit }: NoListingProps) {
+  const { codeView, format, parameters, protocolNames } = useMessages()
+  const teaching = protocolListingOf(scenario.protocol)
+  return (
+    <div className="code-untold">
+      <p>
+        {teaching
+          ? codeView.leavesOut(
+              format.list(
+                unsupportedParameters(scenario, teaching).map((name) => parameterLabel(parameters, name)),
+              ),
+            )
+          : codeView.untold(protocolName(protocolNames, scenario.protocol))}
+      </p>
+      <button type="button" onClick={edit}>
+        {codeView.writeOwn}
+      </button>
+    </div>
+  )
+}
+
+/** Returns the scenario's custom script or its protocol's listing. Null if no listing matches. */
+function listingFor(scenario: Scenario): string | null {
+  if (scenario.code) return scenario.code.text
+  const teaching = protocolListingOf(scenario.protocol)
+  return teaching && unsupportedParameters(scenario, teaching).length === 0 ? teaching.text : null
+}
+
+/** Returns the parameters that the scenario sets but the listing does not model. */
+function unsupportedParameters({ params }: Scenario, { without }: ProtocolListing): readonly string[] {
+  return Object.keys(without).filter((name) => params[name] !== without[name])
+}

@@ -1,0 +1,154 @@
+/** The script debugger: steps through the nodes' handler calls line by line and describes each step. */
+import { useRef, useState } from 'react'
+import { nodeName } from '../../../locales/node-name.ts'
+import type { Run } from '../../../session/session.ts'
+import type { LineStep } from '../../../sim/script/line-recorder.ts'
+import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
+import type { ReplayedCall } from '../../../sim/script/replay-call.ts'
+import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { useRun } from '../../use-run.ts'
+import { InlineCode } from '../inline-code.tsx'
+import { useScrollIntoView } from '../scroll-into-view.ts'
+import { TasksButton } from '../tasks-button.tsx'
+import { LineGlossary } from '../token-help.tsx'
+import { describeCall, formatScriptValue } from './format.ts'
+import { ORIGINAL, ORIGINAL_OF } from './go-original.ts'
+import { Listing } from './listing.tsx'
+import { stepEffects } from './step-effects.ts'
+import { CallBar, StepBar } from './toolbars.tsx'
+import { useCall, useCallReplay } from './use-call.ts'
+import { useStepper } from './use-stepper.ts'
+import { Variables } from './variables.tsx'
+
+interface Props {
+  readonly run: Run
+  readonly text: string
+  /** Whether there are edits that have not been run. */
+  readonly hasDraft: boolean
+  /** Opens the editor at a line. */
+  edit(line: number): void
+}
+
+/** Steps through the nodes' handler calls line by line. */
+export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
+  const { codeView } = useMessages()
+  const calls = useCall(run)
+  const following = useCallReplay(run, text, calls.call)
+  const { shown } = following
+  const walk = useStepper(run, following, calls)
+  const scenario = useRun(run, (state) => state.scenario)
+  // Next to an edited script, the Go would look like a target to reach.
+  const hasOriginal = scenario.protocol === ORIGINAL_OF && !scenario.code
+  const [showsOriginal, showOriginal] = useState(false)
+  const followed = calls.call === null ? null : (shown?.followed ?? null)
+  const steps = followed?.steps ?? []
+  const line = steps[walk.at]?.line ?? 1
+  const withOriginal = hasOriginal && showsOriginal
+  const lines = useRef<HTMLDivElement>(null)
+  const aside = useRef<HTMLDivElement>(null)
+  useScrollIntoView(aside, '.pointed', steps[walk.at])
+  /** Replaying a distant call takes a moment. */
+  const isLoading = calls.call !== null && shown?.call.position !== calls.call.position
+  return (
+    <section className={withOriginal ? 'code with-original' : 'code'} aria-busy={isLoading}>
+      <CallBar run={run} calls={calls} shown={shown?.call ?? null} toLines={() => lines.current?.focus()}>
+        <button type="button" className="quiet" onClick={() => edit(line)}>
+          {hasDraft ? codeView.goOn : codeView.change}
+        </button>
+        {hasOriginal && (
+          <button
+            type="button"
+            className="quiet"
+            aria-pressed={showsOriginal}
+            onClick={() => showOriginal(!showsOriginal)}
+          >
+            {codeView.original}
+          </button>
+        )}
+        <TasksButton />
+      </CallBar>
+      {(hasDraft || walk.missed !== null) && (
+        <p className="code-unrun" role="status">
+          {walk.missed === null ? codeView.unrun : codeView.missed(walk.missed)}
+        </p>
+      )}
+      <Listing
+        text={text}
+        steps={steps}
+        walk={walk}
+        params={scenario.params}
+        rule={protocolListingOf(scenario.protocol)?.rule}
+        original={withOriginal ? ORIGINAL : []}
+        place={lines}
+      />
+      {shown && followed && steps.length > 0 && (
+        <>
+          <div className="code-aside" ref={aside}>
+            <StepSummary text={text} followed={followed} at={walk.at} next={calls.next} />
+            <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={scenario.params} />
+            {!withOriginal && <Variables followed={followed} at={walk.at} node={shown.call.node} />}
+          </div>
+          <StepBar walk={walk} steps={steps.length} />
+        </>
+      )}
+      {shown && calls.call && steps.length === 0 && <p className="note code-silent">{codeView.silent}</p>}
+    </section>
+  )
+}
+
+interface StepSummaryProps {
+  readonly text: string
+  readonly followed: ReplayedCall
+  readonly at: number
+  /** The next call, if known. */
+  readonly next: Call | null
+}
+
+/** Describes the effects of the current line, in a live region. */
+function StepSummary({ text, followed, at, next }: StepSummaryProps) {
+  const words = useMessages()
+  const { codeView } = words
+  const { steps, complaint, isWhole } = followed
+  const step = steps[at] as LineStep
+  const caller = steps[step.caller]
+  const { named, kept, rng, sent, calls, ends } = stepEffects(followed, at)
+  const assigned = [...named, ...kept]
+  const effects = [
+    ...(step.answer === undefined ? [] : [codeView.answered(formatScriptValue(step.answer, '', words))]),
+    ...rng.map(({ result, sides }) => codeView.threw(result, sides)),
+    ...(sent.length > 0 ? [codeView.sends(words.format.list(sent.map(({ to }) => nodeName(to))))] : []),
+    ...(calls === null ? [] : [codeView.thenCalls(calls)]),
+    ...(ends && step.routine !== '' ? [codeView.ends(step.routine)] : []),
+  ]
+  const isLast = at === steps.length - 1
+  return (
+    <div className="code-now" aria-live="polite">
+      <h2>{codeView.lineOf(step.line, step.routine)}</h2>
+      <code className="unseen">{text.slice(step.start, step.end)}</code>
+      <ul>
+        {assigned.map(({ path, value }) => (
+          <li key={path}>
+            <code>
+              {path} = <b>{formatScriptValue(value, path, words)}</b>
+            </code>
+          </li>
+        ))}
+        {effects.map((one) => (
+          <li key={one}>{one}</li>
+        ))}
+        {assigned.length + effects.length === 0 && <li className="note">{codeView.nothing}</li>}
+      </ul>
+      {isLast && complaint && (
+        <p className="refused">
+          <InlineCode>{words.code.complaint(complaint)}</InlineCode>
+        </p>
+      )}
+      {isLast && !isWhole && <p className="note">{codeView.cut(steps.length)}</p>}
+      <p className="note">
+        {caller ? codeView.calledFrom(caller.line, caller.routine) : codeView.calledOutside}
+      </p>
+      {isLast && next && <p className="note">{codeView.next(describeCall(next, words))}</p>}
+    </div>
+  )
+}

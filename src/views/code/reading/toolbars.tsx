@@ -1,0 +1,84 @@
+/** The debugger's toolbars, which step between handler calls and between lines. */
+import type { ReactNode } from 'react'
+import type { Run } from '../../../session/session.ts'
+import { clockAt, roundOf } from '../../../sim/core/clock.ts'
+import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { runTimeBase } from '../../actual-state.ts'
+import { describeCall } from './format.ts'
+import type { CallNavigation } from './use-call.ts'
+import type { Stepper } from './use-stepper.ts'
+
+interface Props {
+  readonly run: Run
+  readonly calls: CallNavigation
+  /** The call being shown, or null. */
+  readonly shown: Call | null
+  /** Moves the focus to the code. */
+  toLines(): void
+  readonly children: ReactNode
+}
+
+/** Shows the current call, with buttons for the previous and next one. */
+export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, toLines, children }: Props) {
+  const words = useMessages()
+  const { codeView, transport } = words
+  const call = current && (shown ?? current)
+  const begin = (): void => {
+    // The button is about to unmount, which would lose the focus.
+    toLines()
+    void go(1)
+  }
+  return (
+    <div className="code-bar">
+      <RoundButton icon="back" label={codeView.lastCall} disabled={!call} onClick={() => void go(-1)} />
+      <RoundButton icon="step" label={codeView.nextCall} disabled={isPlaying} onClick={() => void go(1)} />
+      {call ? (
+        <p>
+          <strong>{describeCall(call, words)}</strong>{' '}
+          <span className="note">
+            {transport.positionOf(roundOf(call.tick, runTimeBase(run)), clockAt(call.tick, runTimeBase(run)))}
+          </span>
+        </p>
+      ) : (
+        <p>
+          <button type="button" onClick={() => (isPlaying ? run.player.pause() : begin())}>
+            {isPlaying ? codeView.pause : codeView.begin}
+          </button>
+        </p>
+      )}
+      {children}
+    </div>
+  )
+}
+
+interface StepBarProps {
+  readonly walk: Stepper
+  readonly steps: number
+}
+
+/** Shows the position within the call, with controls to step between lines. */
+export function StepBar({ walk, steps }: StepBarProps) {
+  const { codeView } = useMessages()
+  const positionLabel = codeView.stepOf(walk.at + 1, steps)
+  return (
+    <div className="code-steps">
+      <RoundButton icon="up" label={codeView.lastLine} onClick={() => walk.line(-1)} />
+      <RoundButton icon="down" label={codeView.nextLine} onClick={() => walk.line(1)} />
+      <input
+        type="range"
+        min={0}
+        max={steps - 1}
+        value={walk.at}
+        aria-label={codeView.step}
+        aria-valuetext={positionLabel}
+        onChange={({ currentTarget }) => walk.goTo(currentTarget.valueAsNumber)}
+      />
+      <span className="note figure">{positionLabel}</span>
+      <button type="button" title={codeView.nextChangeTitle} onClick={() => walk.change(1)}>
+        {codeView.nextChange}
+      </button>
+    </div>
+  )
+}

@@ -1,0 +1,107 @@
+/** Explains the built-in names and operators of a script, in a tooltip and in a list for the current line. */
+
+import { type PointerEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import type { Messages } from '../../locales/index.ts'
+import type { ReferenceEntry } from '../../locales/types.ts'
+import type { Params } from '../../sim/core/parameter.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { showTooltip } from '../../ui/tooltip.ts'
+import { tokenizeLine } from './tokens.ts'
+import '../../ui/explained.css'
+
+interface Props {
+  readonly line: string
+  readonly params: Params
+}
+
+/** Lists the meanings of a line's tokens, for keyboard and touch users. */
+export function LineGlossary({ line, params }: Props) {
+  const words = useMessages()
+  const meanings = meaningsIn(line, params, words)
+  return (
+    <details className="code-line-words">
+      <summary>{words.codeView.wordsOfLine}</summary>
+      {meanings.length === 0 && <p className="note">{words.codeView.noWords}</p>}
+      <dl className="code-names">
+        {meanings.map(({ written, means }) => (
+          <div key={written}>
+            <dt>
+              <code>{written}</code>
+            </dt>
+            <dd>{means}</dd>
+          </div>
+        ))}
+      </dl>
+    </details>
+  )
+}
+
+interface HoveredToken {
+  readonly word: Element
+  readonly meaning: ReferenceEntry
+}
+
+interface TokenTooltip {
+  /** Event handlers for the element around the code. */
+  readonly pointing: {
+    onPointerMove(event: PointerEvent): void
+    onPointerDown(event: PointerEvent): void
+    onPointerLeave(): void
+  }
+  /** The tooltip, to render inside that element. */
+  readonly tip: ReactNode
+}
+
+/** Shows the meaning of the hovered token. `LineGlossary` offers the same to keyboard users. */
+export function useTokenTooltip(params: Params): TokenTooltip {
+  const words = useMessages()
+  const [hovered, setHovered] = useState<HoveredToken | null>(null)
+  const box = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (hovered && box.current) showTooltip(box.current, hovered.word.getBoundingClientRect())
+    else box.current?.togglePopover(false)
+  }, [hovered])
+  const updateHover = ({ clientX, clientY }: PointerEvent): void => {
+    // The editor's textarea may cover the tokens.
+    const under = document.elementsFromPoint(clientX, clientY)
+    const word = under.find((element) => element.matches('.code-text code span'))
+    if (word === hovered?.word) return
+    const meaning = word ? meaningOf(word.textContent ?? '', params, words) : null
+    setHovered(word && meaning ? { word, meaning } : null)
+  }
+  const tip = (
+    <div ref={box} popover="manual" role="tooltip" className="meaning">
+      <code>{hovered?.meaning.written}</code>
+      <br />
+      {hovered?.meaning.means}
+    </div>
+  )
+  return {
+    pointing: {
+      onPointerMove: updateHover,
+      onPointerDown: updateHover,
+      onPointerLeave: () => setHovered(null),
+    },
+    tip,
+  }
+}
+
+/**
+ * Returns a token's meaning, or null for names that the script defines. `params` are the run's parameters.
+ */
+export function meaningOf(word: string, params: Params, words: Messages): ReferenceEntry | null {
+  const { codeNames, codeWords, format, parameters } = words
+  for (const table of [codeNames, codeWords])
+    if (Object.hasOwn(table, word)) return (table[word] as ReferenceEntry) ?? null
+  const value = Object.hasOwn(params, word) ? params[word] : undefined
+  if (value === undefined) return null
+  const { label = word, hint = '' } = (Object.hasOwn(parameters, word) && parameters[word]) || {}
+  const written = `${word} = ${typeof value === 'number' ? format.number(value) : value}`
+  return { written, means: words.codeView.setting(label, hint) }
+}
+
+/** Returns the meanings of a line's distinct tokens, in order. */
+export function meaningsIn(line: string, params: Params, words: Messages): readonly ReferenceEntry[] {
+  const found = new Set(tokenizeLine(line).map(({ text }) => text))
+  return [...found].flatMap((word) => meaningOf(word, params, words) ?? [])
+}

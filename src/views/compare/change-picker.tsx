@@ -1,0 +1,189 @@
+/** Lets the user choose how the twin differs: one-click suggestions, or a form for any setting. */
+
+import { useId, useState } from 'react'
+import type { Run } from '../../session/session.ts'
+import type { Difference } from '../../session/twin/comparison.ts'
+import { parametersOf } from '../../sim/core/cluster-parameters.ts'
+import { number, type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameter.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { LOSS } from '../../sim/core/steady-loss.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { formatRounds, isTickDuration, parseRounds } from '../rounds-input.ts'
+import { useRun } from '../use-run.ts'
+import { compareWith } from './commands.ts'
+import {
+  describeDifference,
+  formatSettingValue,
+  PRESET,
+  PROTOCOL,
+  settingLabel,
+  unitOf,
+} from './describe-change.ts'
+import { MAX_COMPARED_NODES } from './twin-manager.ts'
+
+interface Props {
+  readonly run: Run
+  /** Called after a difference has been selected. */
+  close(): void
+}
+
+const NOTHING: Difference = { changes: [], without: [], also: [] }
+
+/** Offers common differences as buttons, and a form for the rest. */
+export function ChangePicker({ run, close }: Props) {
+  const words = useMessages()
+  const scenario = useRun(run, (state) => state.scenario)
+  return (
+    <div className="compare-start">
+      <h2>{words.compare.try}</h2>
+      <ul>
+        {suggestedDifferences(scenario, run).map((difference) => {
+          const name = describeDifference(difference, run, words)
+          return (
+            <li key={name}>
+              <button
+                type="button"
+                onClick={() => {
+                  void compareWith(run, difference)
+                  close()
+                }}
+              >
+                {name}
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+      <ChangeForm run={run} close={close} />
+    </div>
+  )
+}
+
+/** The differences that a class asks about first: seed, fanout, message loss, another protocol, no faults. */
+function suggestedDifferences(
+  { seed, params, protocol, actions }: Scenario,
+  run: Run,
+): readonly Difference[] {
+  const { fanout } = params
+  const rival = run.registry.protocols.find(
+    ({ name }) => name === (protocol === 'swim' ? 'timestamps' : 'swim'),
+  )
+  return [
+    { ...NOTHING, changes: [{ name: 'seed', value: seed + 1 }] },
+    ...(typeof fanout === 'number' ? [{ ...NOTHING, changes: [{ name: 'fanout', value: fanout + 1 }] }] : []),
+    { ...NOTHING, changes: [{ name: LOSS.name, value: 20 }] },
+    ...(rival ? [{ ...NOTHING, changes: [{ name: 'protocol', value: rival.name }] }] : []),
+    ...(actions.length > 0 ? [{ ...NOTHING, without: actions }] : []),
+  ]
+}
+
+interface ChangeFormProps {
+  readonly run: Run
+  /** Called after the form is submitted. */
+  close(): void
+}
+
+const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 4294967295 })
+const NODES = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: MAX_COMPARED_NODES })
+
+/** The form that selects the one setting to change in the twin. */
+function ChangeForm({ run, close }: ChangeFormProps) {
+  const words = useMessages()
+  const { compare } = words
+  const scenario = useRun(run, (state) => state.scenario)
+  const parameters = [
+    SEED,
+    NODES,
+    LOSS,
+    ...parametersOf(run.protocol).filter(({ applies }) => applies?.(scenario.params) ?? true),
+  ]
+  const presets = (run.protocol.presets ?? []).length > 1 ? [PRESET] : []
+  const [name, setName] = useState<string>(SEED.name)
+  const [input, setInput] = useState<string | null>(null)
+  const parameter = parameters.find((one) => one.name === name)
+  const suggested = suggestedValue(name, parameter, run)
+  const { ticksPerRound, roundMs } = scenario.params
+  const inRounds = isTickDuration(parameter)
+  const value = input ?? (inRounds ? formatRounds(Number(suggested), ticksPerRound) : String(suggested ?? ''))
+  const ticks = inRounds ? parseRounds(value, ticksPerRound) : null
+  const choices = choicesOf(name, parameter, run)
+  const id = useId()
+  return (
+    <form
+      className="compare-form"
+      onSubmit={(event) => {
+        event.preventDefault()
+        void compareWith(run, { changes: [{ name, value: ticks ?? parseInput(value, suggested) }] })
+        close()
+      }}
+    >
+      <label htmlFor={`${id}-name`}>{compare.what}</label>
+      <select
+        id={`${id}-name`}
+        value={name}
+        onChange={(event) => {
+          setName(event.target.value)
+          setInput(null)
+        }}
+      >
+        {[SEED.name, PROTOCOL, ...presets, ...parameters.slice(1).map((one) => one.name)].map((one) => (
+          <option key={one} value={one}>
+            {settingLabel(one, words)}
+          </option>
+        ))}
+      </select>
+      {choices ? (
+        <select aria-label={compare.value} value={value} onChange={(event) => setInput(event.target.value)}>
+          {choices.map((choice) => (
+            <option key={choice} value={choice}>
+              {formatSettingValue(name, parseInput(choice, suggested), scenario.protocol, words)}
+            </option>
+          ))}
+        </select>
+      ) : (
+        <input
+          type="number"
+          step={inRounds ? 'any' : undefined}
+          aria-label={compare.value}
+          value={value}
+          onChange={(event) => setInput(event.target.value)}
+        />
+      )}
+      <span>
+        {inRounds ? words.time.rounds : unitOf(parameter, words)}
+        {ticks !== null && ticks > 0 && ` = ${words.format.exactSeconds((ticks * roundMs) / ticksPerRound)}`}
+      </span>
+      <button type="submit" className="prime">
+        {compare.start}
+      </button>
+    </form>
+  )
+}
+
+/** Suggests a value that differs from the current one. */
+function suggestedValue(name: string, parameter: Parameter | undefined, run: Run): ParameterValue | null {
+  const { scenario } = run.store.get()
+  if (name === SEED.name) return scenario.seed + 1
+  if (name === NODES.name) return Math.min(MAX_COMPARED_NODES, scenario.nodes * 2)
+  if (name === LOSS.name) return 10
+  if (parameter?.kind !== 'number') return choicesOf(name, parameter, run)?.[0] ?? null
+  return Math.max(parameter.minimum, Math.round(valueIn(scenario.params, parameter) / 2))
+}
+
+/** Returns the alternative values of a non-numeric setting, or null for a numeric one. */
+function choicesOf(name: string, parameter: Parameter | undefined, run: Run): readonly string[] | null {
+  const { scenario } = run.store.get()
+  if (name === PROTOCOL)
+    return run.registry.protocols.map((one) => one.name).filter((one) => one !== scenario.protocol)
+  if (name === PRESET) return (run.protocol.presets ?? []).map((one) => one.name)
+  if (parameter?.kind === 'choice')
+    return parameter.choices.filter((one) => one !== scenario.params[parameter.name])
+  if (parameter?.kind === 'switch') return [String(scenario.params[parameter.name] !== true)]
+  return null
+}
+
+/** Parses the input as the same type as the suggested value. */
+function parseInput(input: string, suggested: ParameterValue | null): ParameterValue {
+  if (typeof suggested === 'number') return input.trim() === '' ? Number.NaN : Number(input)
+  return input === 'true' ? true : input === 'false' ? false : input
+}

@@ -1,0 +1,29 @@
+/** Commands that start a comparison, from anywhere on the page. */
+
+import type { Run } from '../../session/session.ts'
+import {
+  type Comparison,
+  comparisonOf,
+  type Difference,
+  differenceOf,
+  NO_DIFFERENCE,
+  readComparison,
+} from '../../session/twin/comparison.ts'
+import { showView } from '../../session/view-state.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+
+/** Returns the current comparison, or null. */
+export function currentComparison(run: Run): Comparison | null {
+  return readComparison(run.viewState.get().twin, run.store.get().scenario, run.registry)
+}
+
+/** Starts a comparison with a twin that differs only by `difference`. */
+export async function compareWith(run: Run, difference: Partial<Difference>): Promise<void> {
+  await run.compare(comparisonOf({ ...NO_DIFFERENCE, ...difference }, currentComparison(run)))
+  showView(run.viewState, 'compare')
+}
+
+/** Starts a comparison with another scenario, which must already be validated. */
+export function compareWithScenario(run: Run, scenario: Scenario): Promise<void> {
+  return compareWith(run, differenceOf(run.store.get().scenario, scenario, run.registry))
+}

@@ -1,0 +1,77 @@
+/** Describes how a twin differs from its run: setting names, values, units and actions. */
+
+import type { Messages } from '../../locales/index.ts'
+import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
+import type { Run } from '../../session/session.ts'
+import { type Difference, PRESET } from '../../session/twin/comparison.ts'
+import { parametersOf } from '../../sim/core/cluster-parameters.ts'
+import type { Parameter, ParameterValue } from '../../sim/core/parameter.ts'
+import type { Variation } from '../../sim/core/scenario-variation.ts'
+import { LOSS } from '../../sim/core/steady-loss.ts'
+import { runTimeBase } from '../actual-state.ts'
+import { isTickDuration } from '../rounds-input.ts'
+
+/** Further differences are only counted. */
+const MAX_NAMED = 2
+
+/** Describes one change, with its unit. */
+export function describeChange({ name, value }: Variation, run: Run, words: Messages): string {
+  const parameter = [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name)
+  if (isTickDuration(parameter) && typeof value === 'number') {
+    const { ticksPerRound, roundMs } = runTimeBase(run)
+    return words.compare.is(settingLabel(name, words), words.time.duration(value / ticksPerRound, roundMs))
+  }
+  const unit = unitOf(parameter, words)
+  // A seed is an identifier, so it has no thousands separators.
+  const formatted =
+    name === 'seed'
+      ? String(value)
+      : formatSettingValue(name, value, run.store.get().scenario.protocol, words)
+  return words.compare.is(settingLabel(name, words), `${formatted} ${unit}`.trim())
+}
+
+/** Describes all differences, for the twin's heading. */
+export function describeDifference(difference: Difference, run: Run, words: Messages): string {
+  const { compare, faultWords } = words
+  const { changes, without, also } = difference
+  const { actions, params } = run.store.get().scenario
+  const isNothingDone = without.length > 1 && without.length === actions.length
+  const named = [
+    ...changes.map((change) => describeChange(change, run, words)),
+    ...(isNothingDone
+      ? [compare.noFaults]
+      : without.map((action) => compare.without(actionLabel(faultWords, action, params)))),
+    ...also.map((action) => compare.with(actionLabel(faultWords, action, params))),
+  ]
+  if (named.length === 0) return compare.nothing
+  const rest = named.length - MAX_NAMED
+  return (rest > 1 ? [...named.slice(0, MAX_NAMED), compare.more(rest)] : named).join(' · ')
+}
+
+export { PRESET }
+
+/** The setting name that stands for the protocol itself. */
+export const PROTOCOL = 'protocol'
+
+/** Returns a parameter's unit label, or an empty string. */
+export function unitOf(parameter: Parameter | undefined, words: Messages): string {
+  return parameter?.kind === 'number' ? lookUpLabel(words.units, parameter.unit) : ''
+}
+
+export function settingLabel(name: string, words: Messages): string {
+  if (name === PRESET) return words.settings.presets
+  return name === PROTOCOL ? words.settings.protocol : parameterLabel(words.parameters, name)
+}
+
+/** Formats a setting's value. `protocol` is needed to name a preset. */
+export function formatSettingValue(
+  name: string,
+  value: ParameterValue,
+  protocol: string,
+  words: Messages,
+): string {
+  if (typeof value === 'number') return words.format.number(value)
+  if (typeof value === 'boolean') return value ? words.settings.on : words.settings.off
+  if (name === PRESET) return lookUpLabel(words.protocols[protocol]?.presets ?? {}, value)
+  return name === PROTOCOL ? lookUpLabel(words.protocolNames, value) : choiceLabel(words.choices, name, value)
+}

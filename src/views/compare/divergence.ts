@@ -1,0 +1,130 @@
+/** Finds and describes the point where a run and its twin diverge. */
+
+import type { Messages } from '../../locales/index.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { msPerTick } from '../../session/twin/comparison.ts'
+import { BELIEFS } from '../../sim/core/belief.ts'
+import {
+  findTraceDivergence,
+  type PlainEvent,
+  type TraceDivergence,
+} from '../../sim/trace/queries/divergence.ts'
+import { withTies } from '../../sim/trace/queries/event-log.ts'
+import { sharedDeliveries } from '../../sim/trace/queries/shared-messages.ts'
+import { runTimeBase } from '../actual-state.ts'
+import { countDifferingBeliefs } from '../belief-diff.ts'
+import { beliefName } from '../beliefs.ts'
+
+/** The maximum number of nodes to list by name. */
+const MAX_NAMED = 4
+
+/** Whether both runs show the same time. The twin may still be catching up. */
+export function areInSync(run: Run, twin: Run): boolean {
+  const [here, there] = [run, twin].map((one) => one.frame.tick * msPerTick(one.store.get().scenario))
+  return Math.abs((there ?? 0) - (here ?? 0)) < msPerTick(run.store.get().scenario)
+}
+
+/** Whether both runs have the same tick length, so that their events can be compared. */
+export function haveSameTimeBase(run: Run, twin: Run): boolean {
+  const [here, there] = [run.store.get().scenario.params, twin.store.get().scenario.params]
+  return here.roundMs === there.roundMs && here.ticksPerRound === there.ticksPerRound
+}
+
+/** Returns the first event that the runs do not share, up to the cursor, or null. */
+export function currentDivergence(run: Run, twin: Run): TraceDivergence | null {
+  return haveSameTimeBase(run, twin)
+    ? findTraceDivergence(run.trace, twin.trace, Math.min(run.frame.tick, twin.frame.tick))
+    : null
+}
+
+/** Describes when the runs diverge and by which event. */
+export function describeDivergence(
+  run: Run,
+  twin: Run,
+  divergence: TraceDivergence,
+  words: Messages,
+): string {
+  const { compare } = words
+  const { tick, first, second } = divergence
+  const timeBase = runTimeBase(run)
+  const when =
+    tick === 0
+      ? compare.atOnce
+      : compare.part(words.time.moment(tick / timeBase.ticksPerRound, timeBase.roundMs))
+  const [here, there] = [tieOnlyIn(run, twin, first, words), tieOnlyIn(twin, run, second, words)]
+  if (here !== null) return `${when} ${compare.onlyHere(here)}`
+  if (there !== null) return `${when} ${compare.onlyThere(there)}`
+  return `${when} ${describeFirstDifference(first, second, words)}`.trim()
+}
+
+/**
+ * Describes the tied detection that an event belongs to. Null if there is none, or if the other run detects
+ * the failure at the same tick.
+ */
+function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: Messages): string | null {
+  if (event?.kind !== 'judge') return null
+  const detectionIn = ({ trace, events }: Run) =>
+    withTies(trace, events)
+      .filter((item) => item.kind === 'first-noticed' || item.kind === 'declared')
+      .find(({ tick, node, to }) => tick === event.tick && node === event.other && to === event.detail)
+  const tied = detectionIn(run)?.tied
+  return tied && !detectionIn(other)
+    ? words.happened.tie(tied.length, event.other, beliefName(event.detail))
+    : null
+}
+
+function describeFirstDifference(here: PlainEvent | null, there: PlainEvent | null, words: Messages): string {
+  const { compare } = words
+  if (here === null) return there === null ? '' : compare.onlyThere(describePlainEvent(there, words))
+  if (there === null) return compare.onlyHere(describePlainEvent(here, words))
+  const [one, other] = [describePlainEvent(here, words), describePlainEvent(there, words)]
+  const isCall = here.kind === 'send' && there.kind === 'send' && here.node === there.node
+  if (!isCall) return one === other ? compare.otherwise(one) : compare.each(one, other)
+  const [node, called, instead] = [here.node, there.other, here.other].map(nodeName) as [
+    string,
+    string,
+    string,
+  ]
+  if (called !== instead) return compare.instead(node, called, instead)
+  if (here.detail === there.detail) return compare.otherwise(one)
+  return compare.takes(node, called, there.detail > here.detail)
+}
+
+/** Describes an event in a few words. */
+export function describePlainEvent(
+  { kind, node, other, detail }: PlainEvent,
+  { compare, views }: Messages,
+): string {
+  return kind === 'judge'
+    ? views.believes[BELIEFS[detail] ?? 'unknown'](node, other)
+    : compare.deeds[kind](nodeName(node), nodeName(other))
+}
+
+/** Describes what the runs share: events before the divergence, and deliveries after it. */
+export function describeSimilarity(
+  run: Run,
+  twin: Run,
+  divergence: TraceDivergence,
+  words: Messages,
+): string {
+  const { compare, format } = words
+  const position = Math.min(run.frame.tick, twin.frame.tick)
+  const share = sharedDeliveries(run.trace, twin.trace, divergence.tick, position)
+  return [
+    divergence.alike === null || divergence.tick === 0
+      ? null
+      : compare.before(format.number(divergence.alike), divergence.alike === 1),
+    share === null ? null : compare.after(format.percent(share)),
+  ]
+    .filter((part) => part !== null)
+    .join(compare.comma)
+}
+
+/** Names the members about which beliefs differ at the cursor, matching the badges in both views. */
+export function describeBeliefDifferences(run: Run, twin: Run, { compare }: Messages): string {
+  const counts = Array.from(run.frame.up.keys(), (node) => countDifferingBeliefs(run.frame, twin.frame, node))
+  const nodes = counts.flatMap((count, node) => (count > 0 ? [nodeName(node)] : []))
+  const all = counts.reduce((sum, count) => sum + count, 0)
+  return all === 0 ? '' : compare.differ(all, nodes.slice(0, MAX_NAMED), nodes.length > MAX_NAMED)
+}

@@ -1,0 +1,146 @@
+/** The table that compares the metrics of a run and its twin. */
+import type { Run } from '../../session/session.ts'
+import { type Comparison, msPerTick } from '../../session/twin/comparison.ts'
+import { countUp } from '../../sim/trace/frame.ts'
+import { summarizeRun } from '../../sim/trace/queries/summary.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { runTimeBase } from '../actual-state.ts'
+import { experimentRequest } from '../experiment-request.ts'
+import { roundsToReach, spreadCurve } from '../spread/curve.ts'
+import { useRefresh } from '../use-refresh.ts'
+import { areInSync } from './divergence.ts'
+import '../../ui/table.css'
+
+interface Props {
+  readonly run: Run
+  readonly twin: Run
+  readonly comparison: Comparison
+}
+
+const METRICS: readonly RunMetric[] = [
+  ...([
+    'noticed',
+    'noticingFirst',
+    'noticing',
+    'declaring',
+    'doubts',
+    'messages',
+    'bytes',
+    'spread',
+  ] as const),
+]
+const TIMES: readonly RunMetric[] = ['noticingFirst', 'noticing', 'declaring']
+
+const NOT_YET = Object.fromEntries(METRICS.map((name) => [name, null])) as Readonly<Record<RunMetric, null>>
+
+/**
+ * Shows both runs' metrics, their signed difference, and a button that repeats the comparison over many
+ * seeds.
+ */
+export function MetricsTable({ run, twin, comparison }: Props) {
+  useRefresh(run)
+  useRefresh(twin)
+  const { compare, format, time } = useMessages()
+  const here = runMetrics(run)
+  // Metrics taken at different times are not comparable.
+  const there = areInSync(run, twin) ? runMetrics(twin) : NOT_YET
+  // Hide metrics that neither run has.
+  const figures = METRICS.filter((name) => here[name] !== null || there[name] !== null)
+  const [roundMs, twinRoundMs] = [runTimeBase(run).roundMs, runTimeBase(twin).roundMs]
+  const formatMetric = (name: RunMetric, value: number | null, perRoundMs: number | null): string => {
+    if (value === null) return '–'
+    if (!TIMES.includes(name)) return format.number(roundToThreeDigits(value))
+    return perRoundMs === null ? format.exactSeconds(value) : time.duration(value / perRoundMs, perRoundMs)
+  }
+  const formatDifference = (name: RunMetric): string => {
+    const [one, other] = [here[name], there[name]]
+    if (one === null || other === null) return '–'
+    if (one === other) return compare.same
+    // Rounds of different lengths cannot be subtracted, so the difference is then in seconds only.
+    const amount = formatMetric(name, Math.abs(other - one), roundMs === twinRoundMs ? roundMs : null)
+    return `${other > one ? '+' : '−'}${amount}`
+  }
+  const { changes, without, also } = comparison
+  const [change = null, ...others] = changes
+  const isSingleChange = others.length + without.length + also.length === 0 && change?.name !== 'seed'
+  return (
+    <div className="compare-figures">
+      <table className="twin">
+        <thead>
+          <tr>
+            <td />
+            {figures.map((name) => (
+              <th key={name} scope="col">
+                {compare.rows[name]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {[
+            { heading: compare.here, say: (name: RunMetric) => formatMetric(name, here[name], roundMs) },
+            {
+              heading: compare.there,
+              say: (name: RunMetric) => formatMetric(name, there[name], twinRoundMs),
+            },
+            { heading: compare.difference, say: formatDifference },
+          ].map(({ heading, say }) => (
+            <tr key={heading}>
+              <th scope="row">{heading}</th>
+              {figures.map((name) => (
+                <td key={name}>{say(name)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="hint">
+        {compare.lit} {compare.oneSeed}{' '}
+        <button
+          type="button"
+          className="small"
+          onClick={() => experimentRequest.set({ wish: { change: isSingleChange ? change : null } })}
+        >
+          {compare.measure}
+        </button>
+      </p>
+    </div>
+  )
+}
+
+/** A single run does not justify more than three significant digits. */
+function roundToThreeDigits(value: number): number {
+  const unit = value >= 100 ? 1 : value >= 10 ? 10 : 100
+  return Math.round(value * unit) / unit
+}
+
+export interface RunMetrics {
+  readonly noticed: number
+  /** Times are in ms, because the tick length can differ between the runs. */
+  readonly noticingFirst: number | null
+  readonly noticing: number | null
+  readonly declaring: number | null
+  readonly doubts: number
+  readonly messages: number
+  readonly bytes: number
+  /** Rounds until the followed update reached every node. Null if it has not, or if none is followed. */
+  readonly spread: number | null
+}
+
+type RunMetric = keyof RunMetrics
+
+/** Returns the run's metrics up to the cursor. */
+function runMetrics(run: Run): RunMetrics {
+  const { trace, frame, store, viewState } = run
+  const { firstTicks, noticingTicks, declaringTicks, ...counts } = summarizeRun(trace, frame.tick)
+  const toMs = (ticks: number | null): number | null => ticks && ticks * msPerTick(store.get().scenario)
+  const { followed } = viewState.get()
+  const curve = followed && spreadCurve(trace, followed, frame.tick)
+  return {
+    ...counts,
+    noticingFirst: toMs(firstTicks),
+    noticing: toMs(noticingTicks),
+    declaring: toMs(declaringTicks),
+    spread: curve && roundsToReach(curve, countUp(frame)),
+  }
+}

@@ -1,0 +1,150 @@
+/**
+ * The caption below the graph: it describes a merge, the phase of a stepped round, or the focus member's
+ * status.
+ */
+
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import { LEFT, NOT_YET } from '../../sim/core/event.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { detectionCountsOf } from '../../sim/trace/queries/detection.ts'
+import { isInFlight } from '../../sim/trace/queries/in-flight-message.ts'
+import { informedIn } from '../../sim/trace/queries/metrics.ts'
+import { readEvents } from '../../sim/trace/reader.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { focusMember } from '../lists/focus.ts'
+import { type Merge, mergeOf } from '../lists/merge.ts'
+import { readMemberLists } from '../lists/rows.ts'
+import { useRefresh } from '../use-refresh.ts'
+import { usePlayer } from '../use-run.ts'
+import { recentFlights } from './scene-reader.ts'
+
+export type Phase = 'pick' | 'send' | 'merge' | 'reply'
+
+export interface GraphCaption {
+  readonly phase: Phase | null
+  readonly text: string
+}
+
+export function graphCaption(run: Run, words: Messages): GraphCaption {
+  const merge = mergeOf(run, words)
+  if (merge) return { phase: null, text: mergeInWords(merge, words) }
+  const { lastMove, cursorTick } = run.player.store.get()
+  const phase = lastMove === 'slow-round' && run.shownTick < cursorTick ? phaseOf(run, words) : null
+  return phase ?? { phase: null, text: focusInWords(run, words) }
+}
+
+function mergeInWords(merge: Merge, { narration }: Messages): string {
+  const { flight, kind, isLost, rows, merged, changes, changed } = merge
+  const { from, to } = flight
+  if (isLost) return narration.lost(from, to, merged.frame.up[to] !== 1)
+  if (merged.drains && rows !== null && rows.length > 0) {
+    // A receiver may ignore a newer entry: one in a pull request, or one that is too old or too far ahead.
+    const newer = rows.filter(({ isNew }) => isNew).map(({ member }) => member)
+    const ignored = newer.filter((member) => !changed.includes(member)).length
+    if (ignored > 0) return narration.ignored(from, to, kind, newer.length, ignored)
+    if (newer.length === changed.length) return narration.merged(from, to, changed.length)
+  }
+  const [member] = changed
+  const old = member === undefined ? null : changes(to, member)
+  if (changed.length !== 1 || old === null) return narration.received(from, to, kind, changed.length)
+  const row = merged.row(to, old.member)
+  const isState = old.state !== row.state
+  return narration.updated(
+    from,
+    to,
+    kind,
+    old.member,
+    isState ? old.state : old.value,
+    isState ? row.state : row.value,
+  )
+}
+
+/** What the tick that is being drawn is about; null if nothing happens in it. */
+function phaseOf(run: Run, { narration }: Messages): GraphCaption | null {
+  const { trace, shownTick, frame, protocol } = run
+  const now = Math.floor(shownTick)
+  const senders = new Set<number>()
+  const updated = new Set<string>()
+  let deliveries = 0
+  let isDelivery = false
+  const update = (tick: number, observer: number, member: number): void => {
+    if (tick === now && isDelivery) updated.add(`${observer} ${member}`)
+  }
+  const actAlone = (): void => {
+    isDelivery = false
+  }
+  readEvents(trace.wordsOf(Math.floor(now / trace.ticksPerRound)), {
+    tick: (tick) => tick <= now,
+    up: actAlone,
+    wake: actAlone,
+    deliver(tick) {
+      isDelivery = true
+      if (tick === now) deliveries++
+    },
+    send(tick, from) {
+      if (tick === now && !isDelivery) senders.add(from)
+    },
+    learn: update,
+    judge: update,
+  })
+  if (deliveries > 0) return { phase: 'merge', text: narration.merging(deliveries, updated.size) }
+  if (senders.size > 0) return { phase: 'pick', text: narration.picking(senders.size) }
+  const flights = recentFlights(run).filter((flight) => isInFlight(flight, frame, shownTick))
+  if (flights.length === 0) return null
+  return flights.every(({ kind }) => protocol.messageKinds[kind]?.shape === 'answer')
+    ? { phase: 'reply', text: narration.replying(flights.length) }
+    : { phase: 'send', text: narration.sending(flights.length) }
+}
+
+function focusInWords(run: Run, words: Messages): string {
+  const { frame, protocol } = run
+  const { narration } = words
+  const running = [...frame.up.keys()].filter((node) => isRunning(frame, node))
+  if (frame.tick === 0) return narration.start
+  if (!detectsFailures(protocol)) return narration.informed(informedIn(frame), running.length)
+  const focus = focusMember(run)
+  const lists = readMemberLists(run, words)
+  const others = running.filter((node) => node !== focus)
+  const { truth, believers, detected, observers } = detectionCountsOf(frame, focus)
+  if (truth === 'down' && frame.reason[focus] === NOT_YET) return narration.notJoined(focus)
+  if (truth === 'down' && frame.reason[focus] === LEFT) return narration.left(focus, believers, observers)
+  if (truth !== 'up') {
+    const waits = others.flatMap((node) =>
+      frame.beliefs[node * frame.nodes + focus] === LIVE ? (lists.row(node, focus).leftMs ?? []) : [],
+    )
+    const nextMs = waits.length > 0 ? Math.min(...waits) : null
+    return narration.failed({
+      node: focus,
+      isFrozen: truth === 'frozen',
+      believers,
+      noticed: detected,
+      observers,
+      nextMs,
+    })
+  }
+  const own = frame.stamps[focus * frame.nodes + focus] as number
+  if (detected > 0) return narration.falsePositive(focus, detected, observers)
+  if (protocol.stamp === 'incarnation' || own === ABSENT) return narration.listed(focus, believers, observers)
+  const held = others.map((node) => frame.stamps[node * frame.nodes + focus] as number)
+  const stamp = words.stamps[protocol.stamp].of(own)
+  // After a restart, a clock jump or a flipped bit.
+  const higher = held.filter((value) => value > own).length
+  if (higher > 0) return narration.outdone(focus, stamp, higher, observers)
+  return narration.spread(focus, stamp, held.filter((value) => value === own).length, observers)
+}
+
+/** One line under the graph that says what is happening in it. Only a step by message is announced. */
+export function Caption({ run }: { readonly run: Run }) {
+  useRefresh(run)
+  const words = useMessages()
+  const isAnnounced = usePlayer(run, (state) => state.lastMove === 'message')
+  const { phase, text } = graphCaption(run, words)
+  return (
+    <p className="graph-caption" aria-live={isAnnounced ? 'polite' : 'off'}>
+      {phase && <b>{words.narration.phases[phase]}</b>} {text}
+    </p>
+  )
+}

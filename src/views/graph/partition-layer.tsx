@@ -1,0 +1,140 @@
+/** The overlay on which the user draws a line through the graph to partition the cluster. */
+
+import { polygonContains } from 'd3'
+import { type PointerEvent, type RefObject, useState } from 'react'
+import type { Point } from '../../ui/draw/geometry.ts'
+import { type PartitionDraft, toggleSide } from '../partition-draft.ts'
+import type { GraphRenderer } from './renderer.ts'
+import './partition-layer.css'
+
+interface Props {
+  readonly cutting: PartitionDraft
+  readonly picture: RefObject<GraphRenderer | null>
+}
+
+/** Smaller movements count as a click. */
+const SLACK_PX = 6
+/** Points closer than this are merged. */
+const STEP_PX = 3
+
+/** Captures the line that partitions the cluster. A click on a node moves it to the other side. */
+export function PartitionLayer({ cutting, picture }: Props) {
+  const [line, setLine] = useState<readonly Point[]>([])
+  const [drawing, setDrawing] = useState(false)
+  const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent<Element>): Point => {
+    const box = currentTarget.getBoundingClientRect()
+    return { x: clientX - box.left, y: clientY - box.top }
+  }
+  const begin = (event: PointerEvent<SVGSVGElement>): void => {
+    if (event.button !== 0 || !event.isPrimary) return
+    event.currentTarget.setPointerCapture(event.pointerId)
+    setDrawing(true)
+    setLine([pointOf(event)])
+  }
+  const draw = (event: PointerEvent<SVGSVGElement>): void => {
+    const last = line.at(-1)
+    const next = pointOf(event)
+    if (drawing && last && Math.hypot(next.x - last.x, next.y - last.y) >= STEP_PX) setLine([...line, next])
+  }
+  const end = (): void => {
+    const first = line[0]
+    const current = picture.current
+    if (!drawing || !first || !current) return
+    setDrawing(false)
+    const isLine = line.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) > SLACK_PX)
+    const target = current.targetAt(first, 'mouse')
+    if (isLine) {
+      const side = splitByLine(line, current.input.places)
+      cutting.setSideA(new Set(side))
+    } else {
+      setLine([])
+      if (target.kind === 'node') cutting.setSideA(toggleSide(cutting.sideA, target.node))
+    }
+  }
+  // Clear the line when the page resets the partition.
+  const shown = drawing || cutting.sideA !== null ? line : []
+  return (
+    <svg
+      className="cut-layer"
+      aria-hidden="true"
+      onPointerDown={begin}
+      onPointerMove={draw}
+      onPointerUp={end}
+      onPointerCancel={() => setDrawing(false)}
+    >
+      <polyline points={shown.map(({ x, y }) => `${x},${y}`).join(' ')} />
+    </svg>
+  )
+}
+
+/** An end is extended in the direction of its last this many pixels. */
+const DIRECTION_PX = 24
+/** A line whose ends are this close is a closed loop. */
+const CLOSED_PX = 40
+const CLOSED_SHARE = 0.2
+/** The number of segments in the arc that closes an open line. */
+const ROUND_STEPS = 16
+
+/** Returns the nodes on the smaller side of the line, or null if all are on one side. */
+export function splitByLine(line: readonly Point[], places: readonly Point[]): readonly number[] | null {
+  const around = isClosed(line) ? line : prolonged(line, places)
+  if (around === null) return null
+  const polygon = around.map(({ x, y }): [number, number] => [x, y])
+  const inside = places.flatMap(({ x, y }, node) => (polygonContains(polygon, [x, y]) ? [node] : []))
+  if (inside.length === 0 || inside.length === places.length) return null
+  if (inside.length <= places.length / 2) return inside
+  return places.flatMap((_, node) => (inside.includes(node) ? [] : [node]))
+}
+
+function isClosed(line: readonly Point[]): boolean {
+  const first = line[0]
+  const last = line.at(-1)
+  if (!first || !last || line.length < 3) return false
+  let length = 0
+  for (let i = 1; i < line.length; i++) length += distance(line[i - 1] as Point, line[i] as Point)
+  return distance(first, last) < Math.min(CLOSED_PX, CLOSED_SHARE * length)
+}
+
+/**
+ * Closes an open line into a polygon, by extending both ends and joining them with an arc around the graph.
+ */
+function prolonged(line: readonly Point[], places: readonly Point[]): readonly Point[] | null {
+  const first = line[0]
+  const last = line.at(-1)
+  if (!first || !last) return null
+  const all = [...line, ...places]
+  const centre = { x: mean(all.map(({ x }) => x)), y: mean(all.map(({ y }) => y)) }
+  const far = 4 * (1 + Math.max(...all.map((point) => distance(point, centre))))
+  const start = outward(first, line, far)
+  const end = outward(last, [...line].reverse(), far)
+  if (start === null || end === null) return null
+  return [start, ...line, end, ...wayRound(end, start, centre)]
+}
+
+/** Extends an end of the line outwards by `far`. */
+function outward(end: Point, line: readonly Point[], far: number): Point | null {
+  const from = line.find((point) => distance(point, end) >= DIRECTION_PX) ?? line.at(-1)
+  const length = from ? distance(from, end) : 0
+  if (!from || length === 0) return null
+  return { x: end.x + ((end.x - from.x) / length) * far, y: end.y + ((end.y - from.y) / length) * far }
+}
+
+/** Returns points on a circle that encloses everything, from one point's angle to the other's. */
+function wayRound(from: Point, to: Point, centre: Point): readonly Point[] {
+  const start = Math.atan2(from.y - centre.y, from.x - centre.x)
+  const end = Math.atan2(to.y - centre.y, to.x - centre.x)
+  const turn = (end - start + 2 * Math.PI) % (2 * Math.PI)
+  const radius = Math.max(distance(from, centre), distance(to, centre))
+  return Array.from({ length: ROUND_STEPS + 1 }, (_, step) => {
+    const angle = start + (turn * step) / ROUND_STEPS
+    return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) }
+  })
+}
+
+function distance(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y)
+}
+
+function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length
+}

@@ -1,0 +1,68 @@
+/**
+ * Links the two views of a comparison, so that they share their options and scales. A single view has its
+ * own.
+ */
+import { createContext, useContext, useEffect, useMemo } from 'react'
+import type { Run } from '../session/session.ts'
+import { createStore, type Store } from '../session/store.ts'
+import { useStore } from '../ui/use-store.ts'
+import type { MatrixSort } from './matrix/input.ts'
+import type { DiagramViewport } from './space-time/layout.ts'
+
+interface ViewOptions {
+  /** How the matrix is sorted. */
+  readonly sort: MatrixSort
+  /**
+   * The visible range of the space-time diagram, in the primary run's ticks. Null while it follows the
+   * cursor.
+   */
+  readonly pane: DiagramViewport | null
+  readonly allLanes: boolean
+}
+
+type Extents = Readonly<Record<string, number>>
+
+export interface LinkedView {
+  readonly choices: Store<ViewOptions>
+  /** The extent that each side needs for each scale. */
+  readonly extents: Store<Extents>
+  readonly side: 'here' | 'there'
+  /** The primary run. */
+  readonly first: Run | null
+}
+
+/** Null outside a comparison. */
+export const LinkedViewContext = createContext<LinkedView | null>(null)
+
+/** Creates the shared state for both sides of a comparison. */
+export function createLinkedViews(first: Run | null = null): readonly [LinkedView, LinkedView] {
+  const choices = createStore<ViewOptions>({ sort: 'id', pane: null, allLanes: false })
+  const extents = createStore<Extents>({})
+  return [
+    { choices, extents, first, side: 'here' },
+    { choices, extents, first, side: 'there' },
+  ]
+}
+
+/** Returns the store of view options, which is shared in a comparison. */
+export function useViewOptionsStore(): Store<ViewOptions> {
+  const common = useContext(LinkedViewContext)
+  const own = useMemo(() => createLinkedViews()[0].choices, [])
+  return common?.choices ?? own
+}
+
+/** Returns the run that drives the time axis: the primary run in a comparison, otherwise `run`. */
+export function usePrimaryRun(run: Run): Run {
+  return useContext(LinkedViewContext)?.first ?? run
+}
+
+/** Returns a scale's extent: the larger of what this view and the linked view need. */
+export function useSharedExtent(name: string, needed: number): number {
+  const common = useContext(LinkedViewContext)
+  const own = useMemo(() => createLinkedViews()[0].extents, [])
+  const extents = common?.extents ?? own
+  const [mine, others] = common?.side === 'there' ? ['there', 'here'] : ['here', 'there']
+  const other = useStore(extents, (all) => all[`${name} ${others}`] ?? 0)
+  useEffect(() => extents.set({ [`${name} ${mine}`]: needed }), [extents, name, mine, needed])
+  return Math.max(needed, other)
+}

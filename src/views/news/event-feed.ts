@@ -1,0 +1,114 @@
+/** The feed of the event log: a run's events and faults, and the sentences that describe them. */
+import { useMemo } from 'react'
+import type { Messages } from '../../locales/index.ts'
+import { actionLabel } from '../../locales/label.ts'
+import type { Run } from '../../session/session.ts'
+import type { ClusterEvent, Judged, Tied } from '../../sim/trace/queries/cluster-event.ts'
+import {
+  type EventGroup,
+  groupEvents,
+  isMinorEvent,
+  type LogEvent,
+  type MinorEvent,
+} from '../../sim/trace/queries/event-groups.ts'
+import { faultEventsOf, mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { exitReasonKey, runTimeBase } from '../actual-state.ts'
+import { beliefName } from '../beliefs.ts'
+import { usePlan } from '../use-run.ts'
+import { createPartitionCheck } from './partition-check.ts'
+import { useSeenEvents } from './seen-events.ts'
+
+export interface EventFeed {
+  /** In tick order, up to the furthest tick shown. */
+  readonly items: readonly LogEvent[]
+  /** Groups items into log lines. */
+  lines(items: readonly LogEvent[]): readonly EventGroup[]
+  /** Describes a line as a sentence, without the full stop. */
+  describe(line: EventGroup): string
+}
+
+/**
+ * Returns the feed so far, refreshed a few times a second. The timeline does not use it, because its lanes
+ * show the faults.
+ */
+export function useEventFeed(run: Run): EventFeed {
+  const words = useMessages()
+  const { news, horizonTick } = useSeenEvents(run)
+  const { activeFaults } = usePlan(run)
+  const faults = useMemo(() => faultEventsOf(activeFaults), [activeFaults])
+  const begun = faults.filter(({ tick }) => tick < horizonTick)
+  const isCutOff = createPartitionCheck(run)
+  const describe = (line: EventGroup): string => {
+    const [item] = line
+    const passing = line.filter(isMinorEvent)
+    if (isSome(passing)) return describeTransientEvents(passing, passing.every(isCutOff), words)
+    if (!('span' in item)) return describeEvent(item, words)
+    const what = actionLabel(words.faultWords, item.span.action, runTimeBase(run))
+    return item.kind === 'fault-begun' ? what : words.happened.over(what)
+  }
+  return { items: mergeFaultEvents(begun, news), lines: (items) => groupEvents(items, isCutOff), describe }
+}
+
+function isSome<Item>(items: readonly Item[]): items is readonly [Item, ...Item[]] {
+  return items.length > 0
+}
+
+/** Describes an event as a sentence, without the full stop. */
+function describeEvent(item: ClusterEvent, { happened, views }: Messages): string {
+  switch (item.kind) {
+    case 'down':
+      return happened[exitReasonKey(item.reason)](item.node)
+    case 'up':
+      return happened.restarted(item.node)
+    case 'froze':
+      return happened.froze(item.node)
+    case 'goes-on':
+      return happened.goesOn(item.node)
+    case 'first-noticed':
+      return describeFirstDetection(item, happened)
+    case 'all-noticed':
+    case 'all-declared':
+      return happened.byAll(item.node, item.to === null ? null : beliefName(item.to))
+    case 'declared':
+      return item.wrongly
+        ? happened.falseAlarm(views.believes[beliefName(item.to)](item.observer, item.node))
+        : describeFirstDetection(item, happened)
+    case 'false-alarm':
+    case 'recovered':
+      return describeTransientEvents([item], false, { happened, views })
+    case 'agreed':
+      return happened.agreed
+  }
+}
+
+function describeFirstDetection(
+  { node, observer, to, tied }: Judged & Tied,
+  happened: Messages['happened'],
+): string {
+  return tied
+    ? happened.tie(tied.length, node, beliefName(to))
+    : happened.isFirst[beliefName(to)](observer, node)
+}
+
+/**
+ * Describes a group of false positives, or their retractions, in one sentence. Suspicion across a partition
+ * is not called a false positive.
+ */
+export function describeTransientEvents(
+  items: readonly [MinorEvent, ...MinorEvent[]],
+  isCut: boolean,
+  { happened, views }: Pick<Messages, 'happened' | 'views'>,
+): string {
+  const [{ kind, node, observer, to }] = items
+  const { again, doubted, falseAlarm, cutOff } = happened
+  const nodes = new Set(items.map((item) => item.node)).size
+  const observers = new Set(items.map((item) => item.observer)).size
+  const phrase = (one: string, { by, of, all }: typeof doubted): string => {
+    if (nodes === 1) return observers === 1 ? one : of(observers, node)
+    return observers === 1 ? by(observer, nodes) : all(nodes)
+  }
+  if (kind === 'recovered') return phrase(again.one(observer, node), again)
+  const what = phrase(views.believes[beliefName(to)](observer, node), doubted)
+  return isCut ? cutOff(what) : falseAlarm(what)
+}

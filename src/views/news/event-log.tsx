@@ -1,0 +1,185 @@
+/** The event log: a filterable list of what happened, newest first. */
+import { useState } from 'react'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { clockAt, roundOf } from '../../sim/core/clock.ts'
+import type { EventGroup, LogEvent } from '../../sim/trace/queries/event-groups.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { LazyIcon } from '../../ui/lazy-icon.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { runTimeBase } from '../actual-state.ts'
+import { type EventFeed, useEventFeed } from './event-feed.ts'
+import {
+  EVENT_CATEGORIES,
+  type EventCategory,
+  type EventLogFilter,
+  eventIcon,
+  eventPage,
+} from './event-filter.ts'
+import './event-log.css'
+
+interface Props {
+  readonly run: Run
+}
+
+/** The number of lines shown at first, and added on each request. */
+const PAGE_SIZE = 40
+
+const EVERYTHING: EventLogFilter = { groups: new Set(EVENT_CATEGORIES), node: null }
+
+/** The event list under its heading. Renders nothing until the cursor has passed an event. */
+export function EventLogSection({ run }: Props) {
+  const { events } = useMessages().views
+  const feed = useEventFeed(run)
+  if (!hasEvents(feed, run)) return null
+  return (
+    <section className="news-list">
+      <h2>{events.heading}</h2>
+      <EventList run={run} feed={feed} />
+    </section>
+  )
+}
+
+/** The event list alone, for a view that would otherwise be blank. */
+export function EventLog({ run }: Props) {
+  const { newsList } = useMessages()
+  const feed = useEventFeed(run)
+  return hasEvents(feed, run) ? <EventList run={run} feed={feed} /> : <p className="note">{newsList.none}</p>
+}
+
+function hasEvents({ items: [first] }: EventFeed, { frame }: Run): boolean {
+  return first !== undefined && first.tick < frame.tick
+}
+
+/** The events up to the cursor, newest first. Each one links to its moment. */
+function EventList({ run, feed: { items, lines, describe } }: Props & { readonly feed: EventFeed }) {
+  const { newsList } = useMessages()
+  const [filter, setFilter] = useState(EVERYTHING)
+  const [pages, setPages] = useState(1)
+  const { latest, older, ahead, next } = eventPage(items, run.frame.tick, filter, pages * PAGE_SIZE, lines)
+  const change = (nextFilter: EventLogFilter): void => {
+    setFilter(nextFilter)
+    setPages(1)
+  }
+  const goTo = (item: LogEvent): void => void run.player.seek(item.tick + 1)
+  return (
+    <>
+      <EventFilterBar nodes={run.trace.nodes} wish={filter} change={change} />
+      {next !== null && (
+        <button type="button" className="quiet ahead" title={newsList.aheadTitle} onClick={() => goTo(next)}>
+          <Icon name="up" /> {newsList.ahead(ahead)}
+        </button>
+      )}
+      {latest.length + ahead === 0 && <p className="note">{newsList.noneSuch}</p>}
+      <ol>
+        {latest.map((line) => (
+          <EventRow key={eventKey(line[0])} run={run} line={line} say={describe} goTo={goTo} />
+        ))}
+      </ol>
+      {older > 0 && (
+        <button type="button" className="quiet" onClick={() => setPages(pages + 1)}>
+          {newsList.older(older)}
+        </button>
+      )}
+    </>
+  )
+}
+
+interface EventFilterBarProps {
+  readonly nodes: number
+  readonly wish: EventLogFilter
+  change(filter: EventLogFilter): void
+}
+
+/** Filters the log by event category and by node. */
+function EventFilterBar({ nodes, wish: filter, change }: EventFilterBarProps) {
+  const { newsList } = useMessages()
+  const toggle = (group: EventCategory): void => {
+    const groups = new Set(filter.groups)
+    if (!groups.delete(group)) groups.add(group)
+    change({ ...filter, groups })
+  }
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: the filter is not a form.
+    <div className="news-filter" role="group" aria-label={newsList.filter}>
+      {EVENT_CATEGORIES.map((group) => (
+        <button
+          key={group}
+          type="button"
+          className="filter"
+          aria-pressed={filter.groups.has(group)}
+          onClick={() => toggle(group)}
+        >
+          {newsList.kinds[group]}
+        </button>
+      ))}
+      <select
+        aria-label={newsList.node}
+        value={filter.node ?? ''}
+        onChange={(event) =>
+          change({ ...filter, node: event.target.value === '' ? null : Number(event.target.value) })
+        }
+      >
+        <option value="">{newsList.everyNode}</option>
+        {Array.from({ length: nodes }, (_, node) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
+          <option key={node} value={node}>
+            {nodeName(node)}
+          </option>
+        ))}
+      </select>
+    </div>
+  )
+}
+
+interface EventRowProps {
+  readonly run: Run
+  readonly line: EventGroup
+  say(line: EventGroup): string
+  goTo(item: LogEvent): void
+}
+
+/** An expanded line lists at most this many events, since they are all alike. */
+const MAX_ITEMS = 100
+
+/** One log line. A click seeks to its event or, if the line groups several, expands it. */
+function EventRow({ run, line, say, goTo }: EventRowProps) {
+  const { format, newsList, news, transport } = useMessages()
+  const [open, setOpen] = useState(false)
+  const [item] = line
+  const timeBase = runTimeBase(run)
+  const round = transport.round(roundOf(item.tick, timeBase))
+  const seconds = format.roughly(clockAt(item.tick, timeBase))
+  const several = line.length > 1
+  return (
+    <li className={item.kind}>
+      <button
+        type="button"
+        className="bare"
+        title={several ? undefined : newsList.seek(round, seconds)}
+        aria-expanded={several ? open : undefined}
+        onClick={() => (several ? setOpen(!open) : goTo(item))}
+      >
+        <LazyIcon name={several && open ? 'up' : eventIcon(item)} />
+        <span className="what">{say(line)}</span>
+        <span className="when">
+          {round} <small>{seconds}</small>
+        </span>
+      </button>
+      {several && open && (
+        <ol>
+          {line.slice(0, MAX_ITEMS).map((one) => (
+            <EventRow key={eventKey(one)} run={run} line={[one]} say={say} goTo={goTo} />
+          ))}
+          {line.length > MAX_ITEMS && <li className="note">{news.more(line.length - MAX_ITEMS)}</li>}
+        </ol>
+      )}
+    </li>
+  )
+}
+
+/** Returns a unique React key for an event. */
+function eventKey(item: LogEvent): string {
+  if ('span' in item) return `${item.kind} ${item.index}`
+  return Object.values(item).join(' ')
+}

@@ -1,0 +1,9 @@
+import type { Run } from '../../session/session.ts'
+import { lazy } from '../../ui/lazy.tsx'
+
+interface Props {
+  readonly run: Run
+}
+
+/** The event list under its heading, loaded on demand. */
+export const LazyEventLog = lazy<Props>(async () => (await import('./event-log.tsx')).EventLogSection)

@@ -1,0 +1,21 @@
+import type { Run } from '../../session/session.ts'
+import { cutSidesIn } from '../../sim/trace/queries/cut-then.ts'
+import type { BeliefEvent } from '../../sim/trace/queries/event-groups.ts'
+import { isAnyCut } from '../../sim/trace/queries/partitions.ts'
+import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
+
+/**
+ * Returns a test for whether an observer was partitioned from the member that it suspected. Such a suspicion
+ * is not a false positive.
+ */
+export function createPartitionCheck({
+  plan,
+  events,
+}: Pick<Run, 'plan' | 'events'>): (judgement: BeliefEvent) => boolean {
+  const sidesAt = cutSidesIn(events, plan)
+  return ({ tick, node, observer }) => {
+    if (!isAnyCut(plan, tick)) return false
+    const sides = sidesAt(tick)
+    return sides[node] !== NO_SIDE && sides[observer] !== NO_SIDE && sides[node] !== sides[observer]
+  }
+}

@@ -1,0 +1,31 @@
+/** Limits a run's events to those that the user has seen. The simulation runs ahead of the cursor. */
+import type { Run } from '../../session/session.ts'
+import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
+import { withTies } from '../../sim/trace/queries/event-log.ts'
+import { markShown } from '../../sim/trace/queries/furthest-shown.ts'
+import { useRefresh } from '../use-refresh.ts'
+
+export interface SeenEvents {
+  readonly news: readonly ClusterEvent[]
+  /** The furthest tick shown so far. Events simulated beyond it stay hidden. */
+  readonly horizonTick: number
+}
+
+/** Returns the events seen so far, refreshed a few times a second. */
+export function useSeenEvents(run: Run): SeenEvents {
+  useRefresh(run)
+  const horizonTick = furthestTickShown(run)
+  return { news: withTies(run.trace, eventsBefore(run.events, horizonTick)), horizonTick }
+}
+
+/** Returns the furthest tick that the cursor has reached. */
+export function furthestTickShown({ trace, frame }: Run): number {
+  return markShown(trace, frame.tick)
+}
+
+/** Searches from the end, because events are in tick order and few lie ahead. */
+function eventsBefore(news: readonly ClusterEvent[], tick: number): readonly ClusterEvent[] {
+  let end = news.length
+  while (end > 0 && (news[end - 1] as ClusterEvent).tick >= tick) end--
+  return end === news.length ? news : news.slice(0, end)
+}

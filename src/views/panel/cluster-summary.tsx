@@ -1,0 +1,206 @@
+/** The side panel's cluster summary: how well the nodes' beliefs match the actual state. */
+
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { selectPair } from '../../session/view-state.ts'
+import { LEFT } from '../../sim/core/event.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
+import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
+import {
+  type Condition,
+  informedIn,
+  lastUnknownPair,
+  type Metrics,
+  metricsOf,
+  oldestTrusted,
+} from '../../sim/trace/queries/metrics.ts'
+import { believedSidesOf, sideSizes } from '../../sim/trace/queries/sides.ts'
+import { Icon, type IconName } from '../../ui/icon.tsx'
+import { lazy } from '../../ui/lazy.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { clockSkewMs, slowdownOf } from '../actual-state.ts'
+import { actualSides } from '../sides.ts'
+import { hasMeaningfulAge, stampAges } from '../stamp.ts'
+import { useRefresh } from '../use-refresh.ts'
+import './cluster-summary.css'
+
+const LastAcked = lazy(async () => (await import('./last-acked.tsx')).LastAcked)
+
+interface Props {
+  readonly run: Run
+}
+
+const ICONS: Readonly<Record<Condition, IconName>> = {
+  converged: 'check',
+  waiting: 'pause',
+  split: 'columns',
+  healing: 'alarm',
+  overlooked: 'eye',
+  meeting: 'more',
+}
+
+/** Shows convergence, undetected failures and false positives for the whole cluster. */
+export function ClusterSummary({ run }: Props) {
+  useRefresh(run)
+  const { format, views } = useMessages()
+  const { truth } = views
+  const { frame, protocol } = run
+  const sides = actualSides(run)
+  const isCut = sideSizes(sides).length > 1
+  const metrics = metricsOf(frame, isCut ? sides : null)
+  const detects = detectsFailures(protocol)
+  const condition = detects ? metrics.condition : null
+  const nodes = [...frame.up.keys()].filter((node) => frame.up[node] === 1)
+  const slow = nodes.filter((node) => slowdownOf(run, node) > 1).length
+  const wrongClocks = nodes.filter((node) => clockSkewMs(run, node) !== 0).length
+  return (
+    <section className="belief-truth">
+      <h2>{truth.heading}</h2>
+      <p className={`condition ${condition ?? ''}`}>
+        {condition !== null && (
+          <strong>
+            <Icon name={ICONS[condition]} /> {truth.conditions[condition]}
+          </strong>
+        )}{' '}
+        <span>
+          {metrics.condition !== null && !detects
+            ? truth.heard(informedIn(frame), metrics.up)
+            : describeCondition(condition, frame, isCut ? sides : believedSidesOf(frame), isCut, truth)}
+        </span>
+      </p>
+      <dl>
+        <div>
+          <dt>{truth.up(metrics.frozen, slow, wrongClocks)}</dt>
+          <dd>{truth.upOf(metrics.up, frame.nodes)}</dd>
+        </div>
+        <div>
+          <dt>{truth.right}</dt>
+          <dd>{truth.rightOf(metrics.right, metrics.pairs)}</dd>
+        </div>
+        {detects && (
+          <>
+            <div className={metrics.unnoticed > 0 ? 'alarm' : 'calm'}>
+              <dt>{truth.unnoticed}</dt>
+              <dd>{format.number(metrics.unnoticed)}</dd>
+            </div>
+            <div className={metrics.falseAlarms > 0 ? 'warn' : 'calm'}>
+              <dt>{truth.falseAlarms}</dt>
+              <dd>{format.number(metrics.falseAlarms)}</dd>
+            </div>
+          </>
+        )}
+        {isCut && metrics.acrossCut > 0 && (
+          <div>
+            <dt>{truth.acrossCut}</dt>
+            <dd>{format.number(metrics.acrossCut)}</dd>
+          </div>
+        )}
+        {hasMeaningfulAge(protocol) && <OldestLiveStamp run={run} />}
+        {protocol.stamp === 'incarnation' && <LastAcked run={run} />}
+      </dl>
+      {detects && <DetectionList metrics={metrics} frame={frame} />}
+    </section>
+  )
+}
+
+function describeCondition(
+  condition: Condition | null,
+  frame: Frame,
+  sides: Int32Array,
+  isCut: boolean,
+  truth: Messages['views']['truth'],
+): string {
+  if (condition === null) return truth.nobody
+  if (condition === 'split') return (isCut ? truth.cut : truth.split)(sideSizes(sides))
+  const unmet = condition === 'meeting' ? lastUnknownPair(frame) : null
+  return unmet ? truth.unmet(...unmet) : truth[condition]
+}
+
+interface DetectionListProps {
+  readonly metrics: Metrics
+  /** The frame that the metrics describe. */
+  readonly frame: Frame
+}
+
+/** Declaring a frozen node dead is a false positive, however many observers agree. */
+function iconOf({ truth, detected, declaredDead, observers }: DetectionCounts): 'alarm' | 'check' | 'cross' {
+  if (truth === 'frozen' && declaredDead > 0) return 'alarm'
+  return detected === observers ? 'check' : 'cross'
+}
+
+/** A graceful leave is not a failure. */
+function hasLeft({ node, truth }: DetectionCounts, { reason }: Frame): boolean {
+  return truth === 'down' && reason[node] === LEFT
+}
+
+/** Further lines are only counted. */
+const MAX_DETECTION_LINES = 4
+
+/**
+ * Lists the down or frozen nodes with how many observers have detected them, then the running nodes that are
+ * suspected.
+ */
+function DetectionList({ metrics, frame }: DetectionListProps) {
+  const { truth } = useMessages().views
+  const { silent, alarms } = metrics
+  const lines = [
+    ...silent.map((notice) => ({
+      key: `silent ${notice.node}`,
+      icon: iconOf(notice),
+      text: truth.noticed(hasLeft(notice, frame) ? { ...notice, truth: 'left' } : notice),
+    })),
+    ...alarms.map(({ node, detected }) => ({
+      key: `alarm ${node}`,
+      icon: 'alarm' as const,
+      text: truth.alarm(node, detected),
+    })),
+  ]
+  if (lines.length === 0) return null
+  return (
+    <ul className="notices">
+      {lines.slice(0, MAX_DETECTION_LINES).map(({ key, icon, text }) => (
+        <li key={key} className={icon}>
+          <Icon name={icon} /> {text}
+        </li>
+      ))}
+      {lines.length > MAX_DETECTION_LINES && <li>{truth.more(lines.length - MAX_DETECTION_LINES)}</li>}
+    </ul>
+  )
+}
+
+interface OldestLiveStampProps {
+  readonly run: Run
+}
+
+/**
+ * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
+ */
+function OldestLiveStamp({ run }: OldestLiveStampProps) {
+  const { views, format } = useMessages()
+  const { frame, protocol } = run
+  const oldest = oldestTrusted(frame, stampAges(run))
+  return (
+    <div className={oldest === null ? 'calm' : 'oldest'}>
+      <dt>{views.truth.oldest[protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat']}</dt>
+      <dd>
+        {oldest === null ? (
+          views.truth.noneTrusted
+        ) : (
+          <>
+            {format.seconds(oldest.age)}{' '}
+            <button
+              type="button"
+              className="quiet"
+              onClick={() =>
+                selectPair(run.viewState, { observer: oldest.observer, subject: oldest.subject })
+              }
+            >
+              {views.truth.oldestOf(oldest.observer, oldest.subject)}
+            </button>
+          </>
+        )}
+      </dd>
+    </div>
+  )
+}

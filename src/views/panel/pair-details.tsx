@@ -1,0 +1,87 @@
+/** The details of a matrix cell: a belief and the messages that led to it. */
+import './panel-head.css'
+import './pair-details.css'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { type Pair, selectPair } from '../../session/view-state.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import { clockAt } from '../../sim/core/clock.ts'
+import { type Hop, pathIn } from '../../sim/trace/queries/gossip-path.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { RoundButton } from '../../ui/round-button.tsx'
+import { runTimeBase } from '../actual-state.ts'
+import { describeCell } from '../beliefs.ts'
+import { useRefresh } from '../use-refresh.ts'
+
+interface Props {
+  readonly run: Run
+  readonly pair: Pair
+}
+
+/** Shows what an observer believes about a member, and the chain of messages that brought the stamp. */
+export function PairDetails({ run, pair }: Props) {
+  useRefresh(run)
+  const words = useMessages()
+  const { answer } = words
+  const { observer, subject } = pair
+  const { frame, trace } = run
+  const stamp = frame.stamps[observer * frame.nodes + subject] as number
+  const path = observer === subject ? null : pathIn(trace, frame, observer, subject)
+  const timeOf = (tick: number): string => words.format.seconds(clockAt(tick, runTimeBase(run)))
+  return (
+    <section className="pair-answer" aria-label={answer.heading(observer, subject)}>
+      <div className="panel-head">
+        <h3>{answer.heading(observer, subject)}</h3>
+        <RoundButton icon="close" label={answer.close} onClick={() => selectPair(run.viewState, null)} />
+      </div>
+      <p>{describeCell(run, pair, words)}.</p>
+      {path !== null && (
+        <>
+          <p className="note">{answer.chain(path.hops.length)}</p>
+          <ol className="chain">
+            <li>
+              <span className="what">
+                {path.end === 'whole' ? answer.origin(path.origin) : answer.lost[path.end](path.origin)}
+              </span>
+              {path.originTick >= 0 && <span className="when">{timeOf(path.originTick)}</span>}
+            </li>
+            {path.hops.map((hop) => (
+              <HopRow key={`${hop.from} ${hop.seq}`} run={run} hop={hop} timeOf={timeOf} />
+            ))}
+          </ol>
+        </>
+      )}
+      {stamp !== ABSENT && (
+        <button type="button" onClick={() => run.viewState.set({ followed: { member: subject, stamp } })}>
+          {answer.follow(subject)}
+        </button>
+      )}
+    </section>
+  )
+}
+
+interface HopProps {
+  readonly run: Run
+  readonly hop: Hop
+  timeOf(tick: number): string
+}
+
+/** One message of the chain. A click seeks to its delivery. */
+function HopRow({ run, hop, timeOf }: HopProps) {
+  const { answer } = useMessages()
+  const sent = hop.sentTick < 0 ? null : timeOf(hop.sentTick)
+  const read = timeOf(hop.deliveredTick)
+  return (
+    <li>
+      <button
+        type="button"
+        className="quiet"
+        title={answer.seek}
+        onClick={() => void run.player.seek(hop.deliveredTick + 1)}
+      >
+        <span className="what">{answer.hop(nodeName(hop.from), nodeName(hop.to))}</span>
+        <span className="when">{sent === null ? read : answer.times(sent, read)}</span>
+      </button>
+    </li>
+  )
+}

@@ -1,0 +1,203 @@
+/** The diagram's steps as text: the caption of the selected step, and the table alternative. */
+import type { RefObject } from 'react'
+import type { Messages } from '../../locales/index.ts'
+import { kindName as nameOfKind } from '../../locales/label.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { UNKNOWN } from '../../sim/core/belief.ts'
+import { clockAt, roundOf } from '../../sim/core/clock.ts'
+import { type NodeStep, type Posted, sendingOf, stepOf } from '../../sim/trace/queries/lanes.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { RoundButton } from '../../ui/round-button.tsx'
+import { exitReasonKey, runTimeBase } from '../actual-state.ts'
+import { beliefName } from '../beliefs.ts'
+import { furthestTickShown } from '../news/seen-events.ts'
+import { useRefresh } from '../use-refresh.ts'
+import { useViewState } from '../use-run.ts'
+import { diagramContent } from './content.ts'
+import { BELIEF_SYMBOLS } from './marks.ts'
+import type { SpaceTimeRenderer } from './renderer.ts'
+import type { DiagramControls } from './use-controls.ts'
+import '../../ui/table.css'
+
+interface Props {
+  readonly run: Run
+  readonly stepChoices: DiagramControls
+  readonly picture: RefObject<SpaceTimeRenderer | null>
+}
+
+/** Describes the selected step, or shows the legend if none is selected. */
+export function StepCaption({ run, stepChoices, picture }: Props) {
+  useRefresh(run)
+  const words = useMessages()
+  const { spaceTime } = words
+  const { chosen } = stepChoices.options
+  const step = chosen && stepOf(run.trace, chosen)
+  const cone = step && picture.current?.cone(stepChoices.options)
+  return (
+    <div className="space-time-caption" aria-live="polite">
+      {step ? (
+        <>
+          <p>
+            <strong>{stepTime(run, step, words)}</strong> {describeStep(run, step, words)}.{' '}
+            {cone && <span className="note">{spaceTime.cone(cone.past.size, cone.future.size)}</span>}
+          </p>
+          <button type="button" className="quiet" onClick={() => void run.player.seek(step.tick + 1)}>
+            {spaceTime.goTo}
+          </button>
+          <RoundButton icon="close" label={spaceTime.clear} onClick={() => stepChoices.select(null)} />
+        </>
+      ) : (
+        <SymbolLegend run={run} />
+      )}
+    </div>
+  )
+}
+
+function SymbolLegend({ run }: { readonly run: Run }) {
+  const words = useMessages()
+  const { legend } = words.spaceTime
+  const { params } = run.store.get().scenario
+  const beliefs = run.protocol.beliefs.filter((belief) => belief !== UNKNOWN)
+  const symbols = [
+    ['▲', legend.news],
+    ['△', legend.old],
+    ...(run.protocol.streams?.(params) ? ([['═', words.legend.stream]] as const) : []),
+    ['✕', legend.lost],
+    ['K', words.ends.killed],
+    ['C', words.ends.crashed],
+    ['X', words.ends.left],
+    ...(run.protocol.names?.(params) ? ([['Q', words.ends.quit]] as const) : []),
+    ['U', legend.up],
+    ['F', legend.frozen],
+    ...beliefs.map((belief) => [BELIEF_SYMBOLS[belief]?.letter ?? '', words.beliefs[beliefName(belief)]]),
+    ['!', legend.wrong],
+    ['×2', legend.several],
+  ] as const
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
+    <ul className="space-time-signs" tabIndex={0}>
+      {symbols.map(([symbol, text]) => (
+        <li key={text}>
+          <b aria-hidden="true">{symbol}</b> {text}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+interface StepTableProps {
+  readonly run: Run
+  readonly stepChoices: DiagramControls
+  readonly picture: RefObject<SpaceTimeRenderer | null>
+}
+
+/** Only the latest rows are shown. */
+const MAX_ROWS = 120
+
+/** The diagram's table alternative: the visible steps of the selected node, or of all nodes, oldest first. */
+export function StepTable({ run, stepChoices, picture }: StepTableProps) {
+  useRefresh(run)
+  const words = useMessages()
+  const { table } = words.spaceTime
+  const selected = useViewState(run, (viewState) => viewState.selected)
+  const pane = picture.current?.pane(stepChoices.options)
+  if (!pane) return null
+  const { trace, events } = run
+  const toTick = Math.min(pane.fromTick + pane.spanTicks, furthestTickShown(run))
+  const { steps } = diagramContent({ trace, news: events, fromTick: pane.fromTick, toTick, flightRounds: 0 })
+  const all = steps.filter(({ step }) => step.tick < toTick && (selected === null || step.node === selected))
+  const rows = all.slice(-MAX_ROWS)
+  const { chosen } = stepChoices.options
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
+    <div className="space-time-table" tabIndex={0}>
+      <table className="twin">
+        <caption>
+          {table.caption(selected === null ? null : nodeName(selected), rows.length, all.length)}
+        </caption>
+        <thead>
+          <tr>
+            <th scope="col">{table.time}</th>
+            <th scope="col">{table.what}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ round, order, step }) => (
+            <tr key={`${round} ${order}`} aria-selected={chosen?.round === round && chosen.order === order}>
+              <th scope="row">
+                <button type="button" className="quiet" onClick={() => stepChoices.select({ round, order })}>
+                  {stepTime(run, step, words)}
+                </button>
+              </th>
+              <td>{describeStep(run, step, words)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+/** Further belief changes or receivers are only counted. */
+const MAX_NAMED = 4
+
+/** Formats a step's round and time. */
+function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, words: Messages): string {
+  const timeBase = runTimeBase(run)
+  return words.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))
+}
+
+/** Describes what a step did, without a final full stop. */
+function describeStep(run: Run, step: NodeStep, words: Messages): string {
+  const { spaceTime } = words
+  const judged = step.judged.map(({ subject, to }) =>
+    words.views.believes[beliefName(to)](step.node, subject),
+  )
+  const parts = [
+    describeTrigger(run, step, words),
+    step.learned > 0 ? spaceTime.learns(step.learned) : null,
+    ...truncateList(judged, spaceTime.more),
+    ...describeSends(run, step.sent, words),
+  ]
+  return spaceTime.joined(parts.filter((part) => part !== null))
+}
+
+function describeTrigger(run: Run, step: NodeStep, words: Messages): string {
+  const name = nodeName(step.node)
+  const { spaceTime } = words
+  switch (step.kind) {
+    case 'up':
+      return step.tick === 0 ? spaceTime.starts(name) : spaceTime.startsAgain(name)
+    case 'down':
+      return words.happened[exitReasonKey(step.reason)](step.node)
+    case 'wake':
+      return spaceTime.wakes(name)
+    case 'deliver': {
+      const round = roundOf(step.tick, runTimeBase(run))
+      const sending = sendingOf(run.trace, round, step)
+      if (!sending) return spaceTime.readsUnknown(name, nodeName(step.from))
+      const kind = kindName(run, sending.posted, words)
+      return spaceTime.reads(name, kind, nodeName(step.from), stepTime(run, sending, words))
+    }
+  }
+}
+
+function describeSends(run: Run, sent: readonly Posted[], words: Messages): string[] {
+  const byKind = new Map<string, string[]>()
+  for (const posted of sent) {
+    const kind = kindName(run, posted, words)
+    byKind.set(kind, [...(byKind.get(kind) ?? []), nodeName(posted.to)])
+  }
+  return [...byKind].map(([kind, receivers]) =>
+    words.spaceTime.sends(kind, words.format.list(truncateList(receivers, words.spaceTime.more))),
+  )
+}
+
+function kindName(run: Run, { kind }: Posted, { messageKinds }: Messages): string {
+  return nameOfKind(messageKinds, run.protocol.messageKinds[kind])
+}
+
+function truncateList(all: readonly string[], more: (count: number) => string): string[] {
+  return all.length <= MAX_NAMED + 1 ? [...all] : [...all.slice(0, MAX_NAMED), more(all.length - MAX_NAMED)]
+}

@@ -1,0 +1,88 @@
+/**
+ * Decides whether the epidemic model applies to a spread. It assumes that all nodes gossip simultaneously,
+ * send what they knew at the start of the round, and pick peers uniformly. Otherwise no band is drawn.
+ */
+
+import type { ActiveFault } from '../../sim/core/active-fault.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { EXCHANGES, type GossipMode, type SpreadTheory, spreadTheory } from '../../sim/core/spread-theory.ts'
+import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
+import { convergedCountAt } from '../../sim/trace/queries/convergence.ts'
+import type { Trace } from '../../sim/trace/trace.ts'
+
+/** The reason why the model does not apply. */
+export type TheoryMismatch =
+  | 'protocol'
+  | 'stagger'
+  | 'late'
+  | 'replies'
+  | 'strangers'
+  | 'disturbed'
+  | 'let-go'
+
+export interface TheoryApplicability {
+  readonly theory: SpreadTheory | null
+  readonly lack: TheoryMismatch | null
+}
+
+export interface ApplicabilityOptions {
+  readonly scenario: Scenario
+  readonly spans: readonly ActiveFault[]
+  readonly trace: Trace
+  readonly news: readonly ClusterEvent[]
+  /** The tick at which the stamp was created. */
+  readonly madeTick: number
+  /** The end of the observed interval. */
+  readonly tick: number
+}
+
+/** Returns the model for a stamp's spread, or the reason why none applies. */
+export function theoryForSpread(options: ApplicabilityOptions): TheoryApplicability {
+  const { scenario, trace, madeTick } = options
+  const mismatch = gossipModeMismatch(scenario) ?? (isDisturbed(options) ? 'disturbed' : null)
+  if (mismatch !== null) return { theory: null, lack: mismatch }
+  const nodes = convergedCountAt(trace, madeTick)
+  if (nodes === null) return { theory: null, lack: 'let-go' }
+  if (nodes === 0) return { theory: null, lack: 'strangers' }
+  const { exchange, fanout } = gossipModeOf(scenario, nodes)
+  return { theory: spreadTheory(nodes, exchange, fanout), lack: null }
+}
+
+/** Returns the gossip mode if the model covers it, assuming full membership and no faults. Otherwise null. */
+export function modelledGossipMode(scenario: Scenario): GossipMode | null {
+  return gossipModeMismatch(scenario) === null ? gossipModeOf(scenario, scenario.nodes) : null
+}
+
+/** Returns the model for a converged, fault-free cluster, or the reason why none applies. */
+export function theoryForScenario(scenario: Scenario): TheoryApplicability {
+  const mismatch = gossipModeMismatch(scenario) ?? (scenario.actions.length > 0 ? 'disturbed' : null)
+  if (mismatch !== null) return { theory: null, lack: mismatch }
+  const { exchange, fanout } = gossipModeOf(scenario, scenario.nodes)
+  return { theory: spreadTheory(scenario.nodes, exchange, fanout), lack: null }
+}
+
+/** Returns the scenario's exchange direction and fanout. */
+function gossipModeOf({ params }: Scenario, nodes: number): GossipMode {
+  const exchange = EXCHANGES.find((each) => each === params.exchange) ?? 'push'
+  return { exchange, fanout: params.spread === 'broadcast' ? nodes - 1 : Number(params.fanout) }
+}
+
+/** Returns the assumption that the scenario's gossip settings violate, or null. */
+function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | null {
+  if (protocol !== 'timestamps' && protocol !== 'heartbeats') return 'protocol'
+  if (params.stagger === true) return 'stagger'
+  const { ticksPerRound: round, latencyMinTicks: minLatency, latencyMaxTicks: maxLatency } = params
+  const hasReplies = params.exchange === 'pull' || params.exchange === 'push-pull'
+  // Every message of a round, including its reply, must arrive before the next round starts.
+  if ((hasReplies ? 2 : 1) * maxLatency >= round) return 'late'
+  if (!hasReplies || params.snapshot === true) return null
+  // A reply must not carry anything received during the round, whether from its own request or from other
+  // replies.
+  return params.exchange === 'push-pull' || maxLatency >= 2 * minLatency ? 'replies' : null
+}
+
+/** Whether a fault was active or a member was suspected during the spread. */
+function isDisturbed({ spans, news, madeTick, tick }: ApplicabilityOptions): boolean {
+  const hasFault = spans.some(({ from, until }) => from < tick && (from >= madeTick || until > madeTick))
+  return hasFault || news.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
+}

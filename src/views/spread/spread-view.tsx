@@ -1,0 +1,50 @@
+/** The spread view: charts of dissemination, failure detection and traffic. */
+import '../../ui/table.css'
+import './spread.css'
+import type { Run } from '../../session/session.ts'
+import { SUSPECT } from '../../sim/core/belief.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { outagesAt } from '../../sim/trace/queries/outages.ts'
+import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
+import { useWidth } from '../../ui/use-width.ts'
+import { runTimeBase } from '../actual-state.ts'
+import { useRefresh } from '../use-refresh.ts'
+import { CurveSection } from './curve-section.tsx'
+import { BelievedSection, TrafficSection } from './history-sections.tsx'
+import { OutagesSection } from './outages-section.tsx'
+
+interface Props {
+  readonly run: Run
+}
+
+/** The number of recent rounds that fit in a chart. */
+const MAX_ROUNDS = 80
+
+/** Shows how a stamp spreads compared with theory, when outages were detected, and the traffic. */
+export function SpreadView({ run }: Props) {
+  useRefresh(run)
+  const [ref, width] = useWidth<HTMLDivElement>()
+  const { trace, frame } = run
+  const timeBase = runTimeBase(run)
+  const recent = roundStatsBefore(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-MAX_ROUNDS)
+  return (
+    <div className="spread" ref={ref}>
+      <CurveSection run={run} width={width} />
+      {width > 0 && (
+        <>
+          {detectsFailures(run.protocol) && (
+            <OutagesSection
+              outages={outagesAt(trace, frame.tick)}
+              pace={timeBase}
+              tick={frame.tick}
+              width={width}
+              suspects={run.protocol.beliefs.includes(SUSPECT)}
+            />
+          )}
+          <BelievedSection rounds={recent} roundMs={timeBase.roundMs} nodes={trace.nodes} width={width} />
+          <TrafficSection rounds={recent} roundMs={timeBase.roundMs} width={width} />
+        </>
+      )}
+    </div>
+  )
+}

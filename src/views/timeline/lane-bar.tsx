@@ -1,0 +1,128 @@
+/** A scheduled action's bar on the timeline's lanes. */
+import type { KeyboardEvent, MouseEvent } from 'react'
+import { actionLabel } from '../../locales/label.ts'
+import type { ActiveFault } from '../../sim/core/active-fault.ts'
+import type { TimeBase } from '../../sim/core/clock.ts'
+import { LazyIcon } from '../../ui/lazy-icon.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { elementCentre } from '../context-menu.ts'
+import { faultIcon } from '../fault-icon.ts'
+import type { PlacedBar } from './lane-layout.ts'
+import {
+  describeScheduledAction,
+  describeTimeRange,
+  type Grip,
+  isOpenEnded,
+  isResizable,
+} from './scheduled-action.ts'
+import type { BarGrab, Reschedule } from './use-reschedule.ts'
+
+interface Props {
+  /** The action as scheduled or, during a drag, as it would be if dropped now. */
+  readonly span: ActiveFault
+  readonly bar: PlacedBar
+  readonly isMoving: boolean
+  readonly isCurrent: boolean
+  readonly pace: TimeBase
+  readonly hint: string
+  readonly reschedule: Reschedule
+  /** Opens the action's menu at a viewport position. */
+  open(at: { readonly x: number; readonly y: number }): void
+  remove(): void
+  becomeCurrent(): void
+}
+
+/** With less space a label would show only a letter or two, so only the icon is drawn. */
+const MIN_LABEL_PX = 36
+/** The tooltip's approximate width. Closer to the left edge, it goes after the bar. */
+const TIP_PX = 190
+const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 }
+
+/** A bar that can be moved, resized, opened and removed. */
+export function LaneBar(props: Props) {
+  const { span, bar, isMoving, isCurrent, pace, hint, reschedule } = props
+  const words = useMessages()
+  const hold = (grip: Grip): BarGrab => ({ key: bar.key, span, grip })
+  const canResize = isResizable(span)
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const rounds = ROUNDS[event.key]
+    if (rounds !== undefined && !event.ctrlKey && !event.metaKey) {
+      reschedule.nudge(hold(gripOf(event)), rounds)
+    } else if (event.key === 'Delete' || event.key === 'Backspace') props.remove()
+    else if (event.key === 'Enter' && isMoving) reschedule.commit()
+    else return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  const openMenu = (event: MouseEvent<HTMLElement>): void => {
+    event.preventDefault()
+    // A click made with Enter has no position. Only a primary-button click can be the end of a drag.
+    if (event.detail === 0) props.open(elementCentre(event.currentTarget))
+    else if (event.button !== 0 || !reschedule.wasDrag()) props.open({ x: event.clientX, y: event.clientY })
+  }
+  const grip = (end: 'start' | 'end') => (
+    <span
+      className={`grip ${end}`}
+      aria-hidden="true"
+      onPointerDown={(event) => {
+        event.stopPropagation()
+        reschedule.grab(event, hold(end))
+      }}
+      onPointerMove={reschedule.drag}
+      onPointerUp={reschedule.release}
+      onPointerCancel={reschedule.cancel}
+    />
+  )
+  const classes = [
+    'lane-bar',
+    canResize ? 'lasting' : 'once',
+    isOpenEnded(span) ? 'open' : '',
+    isMoving ? 'moving' : '',
+  ]
+  return (
+    <div
+      className={classes.filter(Boolean).join(' ')}
+      style={{
+        transform: `translateX(${bar.x}px)`,
+        width: `${bar.width}px`,
+        top: `calc(${bar.row} * var(--lane))`,
+      }}
+    >
+      <button
+        type="button"
+        tabIndex={isCurrent ? 0 : -1}
+        aria-label={describeScheduledAction(span, pace, words)}
+        aria-describedby={hint}
+        title={describeScheduledAction(span, pace, words)}
+        onFocus={props.becomeCurrent}
+        onBlur={reschedule.commit}
+        onKeyDown={onKeyDown}
+        onClick={openMenu}
+        onContextMenu={openMenu}
+        onPointerDown={(event) => reschedule.grab(event, hold('whole'))}
+        onPointerMove={reschedule.drag}
+        onPointerUp={reschedule.release}
+        onPointerCancel={reschedule.cancel}
+      >
+        <LazyIcon name={faultIcon(span.fault)} />
+        {bar.labelWidth >= MIN_LABEL_PX && (
+          <span className="label" style={{ maxWidth: `${bar.labelWidth}px` }}>
+            {actionLabel(words.faultWords, span.action, pace)}
+          </span>
+        )}
+      </button>
+      {canResize && grip('start')}
+      {canResize && grip('end')}
+      {isMoving && (
+        <output className={bar.x < TIP_PX ? 'lane-tip behind' : 'lane-tip'}>
+          {describeTimeRange(span, pace, words)}
+        </output>
+      )}
+    </div>
+  )
+}
+
+function gripOf({ shiftKey, altKey }: KeyboardEvent): Grip {
+  if (shiftKey) return 'end'
+  return altKey ? 'start' : 'whole'
+}

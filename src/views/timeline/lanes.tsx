@@ -1,0 +1,239 @@
+/** The lanes below the timeline, which show the scheduled actions as editable bars. */
+import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
+import { actionLabel } from '../../locales/label.ts'
+import type { Run } from '../../session/session.ts'
+import { type ActiveFault, activeFaultsOf } from '../../sim/core/active-fault.ts'
+import type { TimeBase } from '../../sim/core/clock.ts'
+import { labelWidth } from '../../ui/draw/label-width.ts'
+import { Icon } from '../../ui/icon.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { runTimeBase } from '../actual-state.ts'
+import { useOpenMenu } from '../context-menu.ts'
+import { usePlan } from '../use-run.ts'
+import { LaneBar } from './lane-bar.tsx'
+import { createLaneEdits, createLaneKeys, type LaneKeys } from './lane-edits.ts'
+import { type LaneItem, layoutLanes, type PlacedBar, type PlacedGroup } from './lane-layout.ts'
+import { isResizable } from './scheduled-action.ts'
+import { type Reschedule, useReschedule } from './use-reschedule.ts'
+import './lanes.css'
+
+interface Props {
+  readonly run: Run
+  readonly spanRounds: number
+  readonly width: number
+}
+
+/** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
+export function Lanes({ run, spanRounds, width }: Props) {
+  const words = useMessages()
+  const hint = useId()
+  const list = useRef<HTMLDivElement>(null)
+  const { activeFaults, scenario } = usePlan(run)
+  const [keys] = useState(createLaneKeys)
+  const edits = useMemo(() => createLaneEdits(run, keys), [run, keys])
+  const openMenu = useOpenMenu()
+  const [all, setAll] = useState(false)
+  const [current, setCurrent] = useState<number | null>(null)
+  const { ticksPerRound } = run.trace
+  const lastTick = spanRounds * ticksPerRound
+  const pxPerTick = width / lastTick
+  const reschedule = useReschedule(edits, { pxPerTick, ticksPerRound, lastTick })
+  const lanes = useLanes(run, keys, { width, pxPerTick, all }, reschedule.nextOf)
+
+  if (width === 0 || activeFaults.length === 0) return null
+  const open = async (key: number, { x, y }: { readonly x: number; readonly y: number }): Promise<void> => {
+    reschedule.commit()
+    const action = await edits.actionOf(key)
+    if (action) openMenu({ target: { kind: 'action', action }, x, y })
+  }
+  const remove = (key: number): void => {
+    reschedule.cancel()
+    focusAdjacent(list.current, 1)
+    void edits.edit(key, null)
+  }
+  const tabbed = lanes.bars.some(({ bar }) => bar.key === current) ? current : lanes.bars[0]?.bar.key
+  const showAll = (isExpanded: boolean) => () => setAll(isExpanded)
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not a form.
+    <div
+      className="lanes"
+      data-walked
+      role="group"
+      aria-label={words.acting.lanes.label}
+      ref={list}
+      onKeyDown={(event) => handleArrowKey(event, list.current)}
+    >
+      <div className="lane-rows" style={{ height: `calc(${lanes.rows} * var(--lane))` }}>
+        {lanes.bars.map(({ bar, span }) => (
+          <LaneBar
+            key={bar.key}
+            span={span}
+            bar={bar}
+            isMoving={reschedule.draft?.key === bar.key}
+            isCurrent={bar.key === tabbed}
+            pace={scenario.params}
+            hint={hint}
+            reschedule={reschedule}
+            open={(at) => void open(bar.key, at)}
+            remove={() => remove(bar.key)}
+            becomeCurrent={() => setCurrent(bar.key)}
+          />
+        ))}
+        {lanes.groups.map(({ group, members }) => (
+          <LaneGroupButton
+            key={group.keys[0]}
+            group={group}
+            spans={members}
+            pace={runTimeBase(run)}
+            open={showAll(true)}
+          />
+        ))}
+      </div>
+      {all && (
+        <button type="button" className="quiet fewer-lanes" onClick={showAll(false)}>
+          {words.acting.lanes.fewer} <Icon name="up" />
+        </button>
+      )}
+      <span className="unseen" id={hint}>
+        {words.acting.lanes.keys}
+      </span>
+    </div>
+  )
+}
+
+const DIRECTIONS: Readonly<Record<string, 1 | -1>> = { ArrowUp: -1, ArrowDown: 1 }
+
+function handleArrowKey(event: KeyboardEvent, list: HTMLElement | null): void {
+  const direction = DIRECTIONS[event.key]
+  if (direction === undefined || event.altKey || event.ctrlKey || event.metaKey) return
+  event.preventDefault()
+  event.stopPropagation()
+  focusAdjacent(list, direction)
+}
+
+/** Focuses the next or previous bar, in time order. */
+function focusAdjacent(list: HTMLElement | null, direction: 1 | -1): void {
+  const buttons = [...(list?.querySelectorAll<HTMLElement>('.lane-bar > button, .lane-group') ?? [])]
+  const now = buttons.indexOf(document.activeElement as HTMLElement)
+  buttons[now + direction]?.focus()
+}
+
+interface GroupProps {
+  readonly group: PlacedGroup
+  readonly spans: readonly ActiveFault[]
+  readonly pace: TimeBase
+  open(): void
+}
+
+/** A button that stands for several overlapping actions. */
+function LaneGroupButton({ group, spans, pace, open }: GroupProps) {
+  const { format, acting, time } = useMessages()
+  const { ticksPerRound, roundMs } = pace
+  const from = Math.min(...spans.map((span) => span.from)) / ticksPerRound
+  const until = Math.max(...spans.map((span) => span.from)) / ticksPerRound
+  const name = acting.lanes.many(spans.length, time.range(from, until, roundMs))
+  return (
+    <button
+      type="button"
+      className="lane-group"
+      style={{
+        transform: `translateX(${group.x}px)`,
+        width: `${group.width}px`,
+        top: `calc(${group.row} * var(--lane))`,
+      }}
+      aria-label={name}
+      title={name}
+      onClick={open}
+    >
+      <Icon name="more" />
+      <span className="label">{format.number(spans.length)}</span>
+    </button>
+  )
+}
+
+interface LaneOptions {
+  readonly width: number
+  readonly pxPerTick: number
+  /** Whether to use as many rows as needed. */
+  readonly all: boolean
+}
+
+interface DrawnLanes {
+  readonly rows: number
+  /** In time order. A bar being dragged keeps its index, and therefore the focus. */
+  readonly bars: readonly { readonly bar: PlacedBar; readonly span: ActiveFault }[]
+  readonly groups: readonly { readonly group: PlacedGroup; readonly members: readonly ActiveFault[] }[]
+}
+
+const WIDE_PX = 520
+const BAR_PX = 22
+const THUMB_PX = 40
+const ALL_ROWS = 1000
+const ICON_PX = 24
+
+/** Lays out the scheduled actions. */
+function useLanes(
+  run: Run,
+  keys: LaneKeys,
+  { width, pxPerTick, all }: LaneOptions,
+  nextOf: Reschedule['nextOf'],
+): DrawnLanes {
+  const words = useMessages()
+  const { activeFaults, faults, scenario } = usePlan(run)
+  const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
+
+  const byKey = useMemo(
+    () => new Map(activeFaults.map((span) => [keys.of(span.action), span])),
+    [activeFaults, keys],
+  )
+  const lanes = useMemo(() => {
+    const items = [...byKey].map(([key, span]): LaneItem => {
+      const label = ICON_PX + labelWidth(actionLabel(words.faultWords, span.action, scenario.params))
+      return { key, ...extentOf(span, pxPerTick, width), label }
+    })
+    const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
+    return layoutLanes(items, { width, rows, minWidth })
+  }, [byKey, words, pxPerTick, width, minWidth, all, scenario.params])
+
+  /** The bar being dragged is drawn at its new position; the others stay in place. */
+  const shown = (key: number, span: ActiveFault): ActiveFault => {
+    const next = nextOf(key)
+    if (next === undefined) return span
+    const after = scenario.actions.map((action) => (action === span.action ? next : action))
+    return activeFaultsOf(after, faults).find(({ action }) => action === next) ?? span
+  }
+  const drawn = (bar: PlacedBar, span: ActiveFault): PlacedBar => {
+    if (nextOf(bar.key) === undefined) return bar
+    const { x, width: wide } = extentOf(span, pxPerTick, width)
+    const long = Math.max(wide, minWidth)
+    return {
+      ...bar,
+      x: isResizable(span) ? x : x - minWidth / 2,
+      width: long,
+      labelWidth: Math.max(bar.labelWidth, long),
+    }
+  }
+  const inTime = [...lanes.bars].sort((a, b) => a.x - b.x)
+  return {
+    rows: lanes.rows,
+    bars: inTime.flatMap((bar) => {
+      const scheduled = byKey.get(bar.key)
+      if (!scheduled) return []
+      const span = shown(bar.key, scheduled)
+      return { bar: drawn(bar, span), span }
+    }),
+    groups: lanes.groups.map((group) => ({
+      group,
+      members: group.keys.flatMap((key) => byKey.get(key) ?? []),
+    })),
+  }
+}
+
+function extentOf(
+  { from, until }: ActiveFault,
+  pxPerTick: number,
+  width: number,
+): { readonly x: number; readonly width: number } {
+  const x = Math.min(from * pxPerTick, width)
+  return { x, width: Math.max(0, Math.min(until * pxPerTick, width) - x) }
+}

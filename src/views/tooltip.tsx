@@ -1,0 +1,38 @@
+/** The tooltip of the canvas views. */
+import './tooltip.css'
+import { useLayoutEffect, useRef } from 'react'
+
+/** The tooltip's anchor, in the view's pixels. */
+export interface TooltipAnchor {
+  readonly x: number
+  readonly top: number
+  readonly bottom: number
+}
+
+interface Props extends TooltipAnchor {
+  readonly children: string
+}
+
+const GAP_PX = 6
+
+/**
+ * Shows a line of text above the anchor, or below if it does not fit. Hidden from screen readers, which get
+ * the same text from the target's accessible name.
+ */
+export function ViewTooltip({ x, top, bottom, children: text }: Props) {
+  const tip = useRef<HTMLDivElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the text determines the width.
+  useLayoutEffect(() => {
+    const box = tip.current
+    const container = box?.offsetParent
+    if (!box || !container) return
+    const left = Math.max(0, Math.min(x - box.offsetWidth / 2, container.clientWidth - box.offsetWidth))
+    const above = top - box.offsetHeight - GAP_PX
+    box.style.transform = `translate(${left}px, ${above < 0 ? bottom + GAP_PX : above}px)`
+  }, [x, top, bottom, text])
+  return (
+    <div className="tip" ref={tip} aria-hidden="true">
+      {text}
+    </div>
+  )
+}

@@ -1,0 +1,80 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { runLink } from '../../../src/app/api/api.ts'
+import { syncUrl } from '../../../src/app/browser/url-sync.ts'
+import { SharePanel } from '../../../src/app/playground/share/share-panel.tsx'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { readFragment } from '../../../src/session/share/link.ts'
+import { PAGE_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { MessagesContext } from '../../../src/ui/messages.ts'
+import { openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const REST_MS = 1000
+const actions = (count: number) =>
+  Array.from({ length: count }, (_, at) => ({ at, kind: 'freeze', node: 1, forTicks: 3 + (at % 7) }))
+
+describe('the URL', () => {
+  const page = { hash: '', href: 'https://page.test/' }
+
+  beforeEach(() => {
+    vi.useFakeTimers()
+    page.hash = ''
+    vi.stubGlobal('location', page)
+    vi.stubGlobal('history', {
+      replaceState(_state: unknown, _title: string, to: string) {
+        page.hash = to
+      },
+    })
+  })
+  afterEach(() => {
+    vi.useRealTimers()
+    vi.unstubAllGlobals()
+  })
+
+  test('stays readable after a reload, even when the run is too long for a link', async () => {
+    const run = openLocalRun(scenarioOf({ nodes: 4 }))
+    const stop = syncUrl(run, { isRestored: () => true, recordFormerUrl: () => undefined })
+    await run.player.seek(30)
+    vi.advanceTimersByTime(REST_MS)
+    const before = page.hash
+    expect(readFragment(before, PAGE_REGISTRY)).toMatchObject({ value: { tick: 30 } })
+    await run.load({ nodes: 4, actions: actions(3300) })
+    vi.advanceTimersByTime(REST_MS)
+    expect(page.hash).toBe(before)
+    await run.load({ nodes: 4, actions: actions(500) })
+    vi.advanceTimersByTime(REST_MS)
+    expect(readFragment(page.hash, PAGE_REGISTRY)).toMatchObject({ value: { scenario: { nodes: 4 } } })
+    expect(page.hash).not.toBe(before)
+    stop()
+  })
+
+  test('is refused, with a reason, when a link to such a run is requested', () => {
+    expect(runLink(openLocalRun(scenarioOf({})))).toMatchObject({ ok: true })
+    const long = openLocalRun(scenarioOf({ actions: actions(3300) }))
+    expect(runLink(long)).toEqual({ ok: false, problem: { code: 'too-long-for-link', values: {} } })
+  })
+
+  test.each([enLazy, zhLazy])(
+    'is not offered in the share panel for such a run, which suggests a file instead',
+    (words) => {
+      const panelOf = (count: number): string =>
+        renderToStaticMarkup(
+          <MessagesContext value={words}>
+            <SharePanel
+              run={openLocalRun(scenarioOf({ actions: actions(count) }))}
+              learn={() => undefined}
+              close={() => undefined}
+            />
+          </MessagesContext>,
+        )
+      const reason = words.problems['too-long-for-link']({})
+      const [short, long] = [panelOf(5), panelOf(3300)]
+      expect(short).toContain('#run=')
+      expect(short).not.toContain(reason)
+      expect(long).not.toContain('#run=')
+      expect(long).toContain(reason)
+    },
+  )
+})

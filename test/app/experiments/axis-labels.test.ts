@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { describeSweepCluster } from '../../../src/app/experiments/axis-labels.ts'
+import { readPlan } from '../../../src/experiments/sweep/plan.ts'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+
+const inWords = (across: object): string => {
+  const scenario = { protocol: 'swim', nodes: 16 }
+  const plan = readPlan({ measure: 'calm', scenario, across }, LOCAL_REGISTRY)
+  if (!plan.ok) throw new Error(plan.problem.code)
+  return describeSweepCluster(plan.value, enLazy)
+}
+
+test('a linked measurement describes its cluster, except for the swept parameters', () => {
+  expect(inWords({ name: 'loss', values: [0, 5] })).toBe('Protocol: SWIM · Nodes: 16')
+  expect(inWords({ name: 'nodes', values: [8, 16] })).toBe('Protocol: SWIM')
+  expect(inWords({ name: 'protocol', values: ['swim', 'timestamps'] })).toBe('Nodes: 16')
+})
+
+test('long durations are shown in minutes', () => {
+  expect(enLazy.measure.left(90_400)).toMatch(/^about 91\ss left$/)
+  expect(enLazy.measure.left(1_142_000)).toBe('about 20 minutes left')
+})

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest'
+import { expectedValuesOf } from '../../../src/app/experiments/theory.ts'
+import { blocksOf } from '../../../src/experiments/sweep/block.ts'
+import { readPlan } from '../../../src/experiments/sweep/plan.ts'
+import { sweepRows } from '../../../src/experiments/sweep/table.ts'
+import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { IS_FULL, measured, PATIENCE_MS } from '../../support/cases.ts'
+
+const expected = (raw: object, outcome = 'allKnow') => {
+  const across = { name: 'nodes', values: [2, 3] }
+  const plan = readPlan({ measure: 'spreading', across, ...raw }, LOCAL_REGISTRY)
+  if (!plan.ok) throw new Error(plan.problem.code)
+  return expectedValuesOf(plan.value, outcome)
+}
+
+test('theory gives the rounds to full spread where it applies, and otherwise the reason why not', () => {
+  const { values, theory, lack } = expected({})
+  // Among three the first tells one, and then the third is missed by both with probability 1/4.
+  expect(values).toEqual([1, expect.closeTo(1 + 1 / (1 - 1 / 4), 9)])
+  expect([theory, lack]).toEqual(['spread', null])
+  expect(expected({ scenario: { params: { stagger: true } } })).toEqual({
+    values: [null, null],
+    theory: null,
+    lack: 'stagger',
+  })
+  expect(expected({ scenario: { actions: [{ at: 0, kind: 'loss', percent: 10 }] } }).lack).toBe('disturbed')
+})
+
+test('theory gives nothing for other outcomes', () => {
+  const nothing = { values: [null, null], theory: null, lack: null }
+  expect(expected({}, 'halfKnow')).toEqual(nothing)
+  expect(expected({ measure: 'calm', scenario: { protocol: 'swim' } }, 'bytes')).toEqual(nothing)
+})
+
+/** What was found in each cluster of a plan, beside what theory says of it. */
+const held = (raw: object, ...outcomes: readonly string[]) => {
+  const plan = readPlan(raw, LOCAL_REGISTRY)
+  if (!plan.ok) throw new Error(plan.problem.code)
+  const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
+  return outcomes.flatMap((outcome) => {
+    const { values } = expectedValuesOf(plan.value, outcome)
+    return sweepRows(plan.value, found, [outcome]).map(({ mean, sd, trials }, cell) => {
+      const error = (sd ?? 0) / Math.sqrt(trials)
+      return { outcome, found: mean ?? Number.NaN, error, wanted: values[cell] ?? Number.NaN }
+    })
+  })
+}
+
+test('the cost of a list follows from its entries, in every exchange mode', () => {
+  for (const exchange of ['push-pull', 'push', 'pull']) {
+    const across = { name: 'nodes', values: IS_FULL ? [4, 16] : [4, 8] }
+    const plan = { measure: 'calm', trials: 2, across, scenario: { params: { exchange, fanout: 2 } } }
+    for (const { outcome, found, wanted } of held(plan, 'messages', 'bytes'))
+      expect(found / wanted, `${exchange}, ${outcome}`).toBeCloseTo(1, 2)
+  }
+})
+
+test('false positives stay below the theoretical bound, and close to it where they occur', () => {
+  const across = { name: 'tFailMs', values: [1500, 2000, 2500] }
+  const params = { latencyMinTicks: 1, latencyMaxTicks: 1, tCleanupMs: 60_000 }
+  const rates = held(
+    { measure: 'calm', trials: IS_FULL ? 20 : 10, across, scenario: { nodes: 10, params } },
+    'falseAlarms',
+  )
+  for (const { found, error, wanted } of rates) {
+    expect(found).toBeLessThan(wanted + 3 * error)
+    expect(found).toBeGreaterThan(wanted / 4)
+  }
+})
+
+measured(
+  'SWIM notices a death as soon as theory says',
+  () => {
+    const across = { name: 'nodes', values: [2, 4, 8] }
+    const plan = { measure: 'noticing', trials: 400, across, scenario: { protocol: 'swim' } }
+    for (const { found, error, wanted } of held(plan, 'firstSuspicion'))
+      expect(Math.abs(found - wanted)).toBeLessThan(3 * error)
+  },
+  PATIENCE_MS,
+)

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { curveStartOf } from '../../../../src/app/playground/crowd/summary.ts'
+import type { CrowdState } from '../../../../src/session/crowd/crowd.ts'
+import { scenarioOf } from '../../../support/play.ts'
+
+const scenario = scenarioOf({
+  nodes: 8,
+  actions: [
+    { at: 70, kind: 'kill', node: 4 },
+    { at: 120, kind: 'restart', node: 4 },
+  ],
+})
+
+test.each([
+  [3, 4, 1, { round: 0, newsRound: 1 }],
+  [6, 4, 1, { round: 5, newsRound: 6 }],
+  // The last news of whoever ends is followed, and the first of whoever comes back, or goes on.
+  [8, 4, 0, { round: 7, newsRound: 7 }],
+  [8, 3, 1, { round: 7, newsRound: 8 }],
+  [13, 4, 1, { round: 12, newsRound: 13 }],
+  [21, 4, 1, { round: 20, newsRound: 21 }],
+])('in round %i the curve of member %i starts at the most recent action', (round, member, isUp, since) => {
+  const state = { scenario, marks: [0, 5, 20] } as unknown as CrowdState
+  const up = new Uint8Array(8).fill(1)
+  up[member] = isUp
+  expect(curveStartOf(state, { round, member, up })).toEqual(since)
+})

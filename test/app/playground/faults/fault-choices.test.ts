@@ -1,0 +1,41 @@
+/** The fault menu offers only faults that have an effect. */
+import { expect, test } from 'vitest'
+import {
+  appliesToStream,
+  type FaultContext,
+  faultChoicesFor,
+} from '../../../../src/app/playground/faults/fault-choices.ts'
+
+const moment: FaultContext = {
+  pace: { roundMs: 250, ticksPerRound: 10 },
+  nodes: 3,
+  mostNodes: 256,
+  truths: ['up', 'up', 'up'] as const,
+  streams: true,
+  removes: false,
+  names: false,
+  inForce: [],
+}
+const kinds = (choices: ReturnType<typeof faultChoicesFor>): string[] =>
+  choices.map(({ fault }) => fault.kind)
+
+test('a stream message cannot be duplicated or corrupted', () => {
+  const choices = faultChoicesFor({ kind: 'message', from: 0, to: 1, seq: 7 }, moment)
+  const all = kinds(choices)
+  const fit = kinds(choices.filter(appliesToStream))
+  expect(all.filter((kind) => !fit.includes(kind))).toEqual(['duplicate', 'flip'])
+  expect(fit).toContain('drop')
+})
+
+test('removal is offered only if the protocol has that command', () => {
+  const offered = (removes: boolean) =>
+    kinds(faultChoicesFor({ kind: 'node', node: 1 }, { ...moment, removes }))
+  expect(offered(true)).toContain('remove')
+  expect(offered(false)).not.toContain('remove')
+})
+
+test('a name conflict is offered only if the protocol has names', () => {
+  const offered = (names: boolean) => kinds(faultChoicesFor({ kind: 'cluster' }, { ...moment, names }))
+  expect(offered(true)).toContain('conflict')
+  expect(offered(false)).not.toContain('conflict')
+})

@@ -1,0 +1,157 @@
+/** Checks detection times against the SWIM paper and a real memberlist 0.2.2 cluster. */
+import { describe, expect, test } from 'vitest'
+import type { DetectReport } from '../../src/experiments/detect.ts'
+import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
+import { IS_FULL, measured, PATIENCE_MS } from '../support/cases.ts'
+import { cli } from '../support/cli.ts'
+
+const detect = async (line: string): Promise<DetectReport> => {
+  const { stdout, stderr } = await cli(`detect ${line}`)
+  expect(stderr).toBe('')
+  return JSON.parse(stdout) as DetectReport
+}
+/** `npm test` has time for few trials; their mean is allowed some standard errors more. */
+const slack = ({ sd = 0 } = {}, trials: number, wanted: number): number =>
+  IS_FULL ? 0 : (100 * 3 * sd) / Math.sqrt(trials) / wanted
+const within = (found: number | undefined, wanted: number, percent: number): void => {
+  expect(found).toBeGreaterThan(wanted * (1 - percent / 100))
+  expect(found).toBeLessThan(wanted * (1 + percent / 100))
+}
+
+describe('a simulated memberlist cluster detects failures like a real one', () => {
+  measured(
+    'of eight members: the first after 2.07 periods, all after 6.22',
+    async () => {
+      const trials = IS_FULL ? 400 : 40
+      const { firstSuspicion, allDead, unfinished } = await detect(
+        `--protocol swim --nodes 8 --trials ${trials} --seed 1 --param dialect=memberlist --quiet-rounds 1`,
+      )
+      within(firstSuspicion?.mean, 2.07, 10 + slack(firstSuspicion ?? {}, trials, 2.07))
+      within(allDead?.mean, 6.22, 10 + slack(allDead ?? {}, trials, 6.22))
+      // One trial of the real cluster had a standard deviation of 0.71 in both.
+      for (const { sd } of [firstSuspicion, allDead] as { sd: number }[]) {
+        expect(sd).toBeGreaterThan(0.5)
+        expect(sd).toBeLessThan(1.1)
+      }
+      expect(unfinished).toBe(0)
+    },
+    PATIENCE_MS,
+  )
+
+  test(
+    'with three nodes, where none can confirm, the suspicion timeout is the minimum',
+    async () => {
+      const { firstSuspicion, firstDead } = await detect(
+        `--protocol swim --nodes 3 --trials ${IS_FULL ? 60 : 12} --param dialect=memberlist --quiet-rounds 1`,
+      )
+      expect((firstDead?.mean ?? 0) - (firstSuspicion?.mean ?? 0)).toBeCloseTo(4, 2)
+    },
+    PATIENCE_MS,
+  )
+})
+
+describe('SWIM with lock-step periods and random targets', () => {
+  for (const [nodes, periods] of [
+    [4, 1.421],
+    [8, 1.515],
+    [32, 1.567],
+  ] as const)
+    measured(
+      `notices a death among ${nodes} in the ${periods}th period on average`,
+      async () => {
+        const trials = IS_FULL ? 2000 : Math.round(320 / nodes)
+        const { firstDetection } = await detect(
+          `--protocol swim --nodes ${nodes} --trials ${trials} --rounds 9 --quiet-rounds 1`,
+        )
+        within(firstDetection?.mean, periods, 3 + slack(firstDetection ?? {}, trials, periods))
+      },
+      3 * PATIENCE_MS,
+    )
+
+  test(
+    'costs each member two messages per period, whatever the cluster size and the number of indirect probes',
+    async () => {
+      for (const nodes of [4, 16, 32])
+        for (const helpers of [1, 3]) {
+          const line = `--protocol swim --nodes ${nodes} --trials 1 --param indirectChecks=${helpers}`
+          const { messagesPerNodePeriod, falseAlarmsPerNodeHour } = await detect(
+            `${line} --rounds 1 --quiet-rounds ${IS_FULL ? 200 : 40}`,
+          )
+          expect(messagesPerNodePeriod).toEqual({ sent: 2, received: 2 })
+          expect(falseAlarmsPerNodeHour).toBe(0)
+        }
+    },
+    PATIENCE_MS,
+  )
+
+  test(
+    'sets the suspicion timeout to three periods per unit of the logarithm',
+    async () => {
+      const { firstSuspicion, firstDead } = await detect(
+        `--protocol swim --nodes 8 --trials ${IS_FULL ? 20 : 5} --quiet-rounds 1 --param suspicionMult=3`,
+      )
+      // ⌈ln 9⌉ = 3.
+      expect((firstDead?.mean ?? 0) - (firstSuspicion?.mean ?? 0)).toBeCloseTo(9, 2)
+    },
+    PATIENCE_MS,
+  )
+})
+
+describe('the detect experiment', () => {
+  test(
+    'works with every protocol',
+    async () => {
+      for (const { name, beliefs } of PROTOCOLS) {
+        const report = await detect(`--protocol ${name} --nodes 5 --trials 2 --quiet-rounds 20`)
+        expect(report, name).toMatchObject({ protocol: name, nodes: 5, trials: 2, seed: 1 })
+        const notices = beliefs.length > 1
+        expect(report.firstSuspicion === null, name).toBe(!notices)
+        // Who is only ever doubted is found out when all doubt; of a rumour nobody finds out anything.
+        expect(report.unfinished, name).toBe(notices ? 0 : 2)
+        expect(report.messagesPerNodePeriod.sent, name).toBeGreaterThanOrEqual(notices ? 1 : 0)
+      }
+    },
+    PATIENCE_MS,
+  )
+
+  test('matches T_fail and T_cleanup when nothing else matters', async () => {
+    const { firstSuspicion, allSuspicion, allDead } = await detect(
+      '--protocol timestamps --nodes 5 --trials 20 --param tFailMs=2500 --quiet-rounds 1',
+    )
+    // The last timestamp is half a period old when its node dies, at a random moment.
+    expect(firstSuspicion?.mean).toBeCloseTo(10 - 0.5, 0)
+    expect(allSuspicion?.mean).toBe(firstSuspicion?.mean)
+    expect(allDead?.mean).toBeCloseTo(20 - 0.5, 0)
+  })
+
+  test('finds false positives under message loss', async () => {
+    const line = `--protocol swim --nodes 8 --trials 1 --rounds 1 --quiet-rounds ${IS_FULL ? 300 : 120}`
+    expect((await detect(line)).falseAlarmsPerNodeHour).toBe(0)
+    const { falseAlarmsPerNodeHour, falseDeathsPerNodeHour } = await detect(
+      `${line} --loss 20 --param indirectChecks=0`,
+    )
+    expect(falseAlarmsPerNodeHour).toBeGreaterThan(100)
+    expect(falseDeathsPerNodeHour).toBeLessThan((falseAlarmsPerNodeHour ?? 0) / 10)
+    // Where nobody is only suspected, nobody can object.
+    const rash = await detect(`${line} --loss 20 --param indirectChecks=0 --param suspicion=false`)
+    expect(rash.falseDeathsPerNodeHour).toBeGreaterThan(100)
+  })
+
+  test('is deterministic and depends on the seed', async () => {
+    const line = 'detect --protocol swim --nodes 4 --trials 5 --quiet-rounds 5'
+    expect((await cli(line)).stdout).toBe((await cli(line)).stdout)
+    expect((await cli(`${line} --seed 2`)).stdout).not.toBe((await cli(`${line} --seed 3`)).stdout)
+  })
+
+  test('reports an invalid parameter', async () => {
+    const complaint = async (line: string) => (await cli(`detect --protocol swim ${line}`)).stderr
+    expect(await complaint('--param')).toContain('missing')
+    expect(await complaint('--param dialect')).toContain('missing')
+    expect(await complaint('--param dialect=latin')).toContain('paper, memberlist')
+    expect(await complaint('--param tFailMs=3')).toContain('tFailMs')
+    expect(await complaint('--param __proto__=3')).toContain('__proto__')
+    expect(await complaint('--param probeTimeoutMs=2000')).toContain('probeTimeoutMs')
+    expect(await complaint('--protocol raft')).toContain('must be one of')
+    expect((await cli('spread --param fanout=3')).stderr).toContain('unknown')
+  })
+})

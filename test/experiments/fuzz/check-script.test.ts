@@ -1,0 +1,133 @@
+import { describe, expect, test } from 'vitest'
+import {
+  checkScriptInvariants,
+  SCRIPT_INVARIANTS,
+  type ScriptCheckResult,
+} from '../../../src/experiments/fuzz/check-script.ts'
+import { plantBug, TASK_PROTOCOL, TASKS } from '../../../src/lessons/tasks.ts'
+import { enTasks } from '../../../src/locales/en/code-tasks.ts'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { findProtocol } from '../../../src/sim/core/protocol.ts'
+import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
+import { compile } from '../../../src/sim/script/program.ts'
+import { IS_FULL, PATIENCE_MS, share } from '../../support/cases.ts'
+
+function living(text: string): Scenario {
+  const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
+  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  return read.value
+}
+
+/** What is known of a text in the end. */
+function verdictOn(text: string, runs: number): ScriptCheckResult {
+  const verdict = [...checkScriptInvariants({ scenario: living(text), runs, hasTrueClocks: false })].at(-1)
+  if (!verdict) throw new Error('nothing is known')
+  return verdict
+}
+
+/** The first run of those that judge a task in which a law falls. */
+function firstBreach(text: string, most = 100): number | null {
+  const order = { scenario: living(text), runs: most, hasTrueClocks: true }
+  for (const { runs, broken } of checkScriptInvariants(order)) if (broken.length > 0) return runs
+  return null
+}
+
+/** What a student writes who follows the hint: the task, the piece that he changes, and what he makes of it. */
+const MENDS = [
+  [
+    'mute',
+    'function Gossip() {',
+    'function Gossip() {\n  for (const id of selectRandomNode(fanout)) Call(id)',
+  ],
+  ['unstamped', 'function onRound() {', 'function onRound() {\n  memberList[self] = now()'],
+  ['unstamped', 'onAlarm()\n  if', 'onAlarm()\n  memberList[self] = now()\n  if'],
+  ['backward', 'list[id] < memberList[id]', 'list[id] > memberList[id]'],
+  ['backward', 'list[id] < memberList[id]', 'list[id] >= memberList[id]'],
+  ['thrifty', 'selectRandomNode(1)', 'selectRandomNode(fanout)'],
+  ['loyal', '[callable()[0]]', 'callable()'],
+  ['hoarder', 'if (age <= limit)', 'if (age > tCleanupMs) memberList[id] = ABSENT\n    if (age <= limit)'],
+  ['hoarder', 'memberList[id] + limit)', 'memberList[id] + limit)\n    else memberList[id] = ABSENT'],
+  ['undead', 'onlyMyself) list', '(onlyMyself || isOld)) list'],
+  ['undead', 'list[id] = ABSENT\n', 'list[id] = ABSENT\n    if (id !== self && isOld) list[id] = ABSENT\n'],
+  ['credulous', '!isNewer', '!isNewer || !isFresh'],
+  [
+    'oversleeper',
+    'memberList[id] = list[id]',
+    'memberList[id] = list[id]\n    alarm = min(alarm, memberList[id] + tFailMs)',
+  ],
+  ['punctual', 'age < tFailMs', 'age <= tFailMs'],
+] as const
+
+const changed = (from: string, to: string): string => {
+  expect(TIMESTAMPS).toContain(from)
+  return TIMESTAMPS.replace(from, to)
+}
+
+describe('checking a script against the invariants', () => {
+  test(
+    'finds no violation in the built-in listing',
+    () => {
+      const runs = Math.max(5, share(50))
+      expect(verdictOn(TIMESTAMPS, runs)).toEqual({ runs, broken: [], isOver: true })
+    },
+    PATIENCE_MS,
+  )
+
+  const mistakes = [
+    ['an entry is written that is not there', 'memberList[self] = now()', 'memberList[99] = now()', 'alive'],
+    [
+      'more are called than the fanout says',
+      'selectRandomNode(fanout)',
+      'selectRandomNode(2 * fanout)',
+      'called',
+    ],
+    ['T_fail is forgotten', 'age <= tFailMs', 'true', 'aged'],
+    ['an old stamp is taken for news', 'list[id] > memberList[id]', 'list[id] !== ABSENT', 'forward'],
+  ] as const
+
+  test.each(mistakes)(
+    '%s: violates the expected invariant, and the reported run reproduces it',
+    (_, from, to, invariant) => {
+      const text = changed(from, to)
+      const found = verdictOn(text, IS_FULL ? 30 : 8).broken.find((one) => one.law === invariant)
+      expect(found?.runs).toBeGreaterThan(0)
+      expect(found?.scenario.code?.text).toBe(text)
+      expect(found?.scenario.actions.length).toBeLessThan(4)
+    },
+    PATIENCE_MS,
+  )
+
+  test('every invariant has a message on the page', () => {
+    expect(Object.keys(enLazy.ownText.laws).sort()).toEqual(SCRIPT_INVARIANTS.map(({ name }) => name).sort())
+  })
+
+  test.each(TASKS.map((task) => [task.name, task] as const))(
+    'the bug in exercise “%s” is found, and the exercise has its messages',
+    (name, task) => {
+      expect(TIMESTAMPS.split(task.right), 'what is replaced stands there once').toHaveLength(2)
+      const text = plantBug(TIMESTAMPS, task)
+      expect(compile(text, findProtocol({ protocol: TASK_PROTOCOL }, LOCAL_REGISTRY)).ok).toBe(true)
+      expect(firstBreach(text)).not.toBeNull()
+      expect(enTasks).toHaveProperty(name)
+      expect(text, 'no gap says where something is missing').not.toMatch(/\{\n\s*\n|\n\s*\n\s+\S/)
+    },
+    PATIENCE_MS,
+  )
+
+  test('every exercise has a simple fix that is tested', () => {
+    expect(new Set(MENDS.map(([name]) => name))).toEqual(new Set(TASKS.map(({ name }) => name)))
+  })
+
+  test.each(MENDS)(
+    'the simple fix for exercise “%s” is accepted: “%s” replaced by “%s”',
+    (name, from, to) => {
+      const task = TASKS.find((one) => one.name === name)
+      const text = task ? plantBug(TIMESTAMPS, task) : ''
+      expect(text).toContain(from)
+      expect(firstBreach(text.replace(from, to), IS_FULL ? 100 : 10)).toBeNull()
+    },
+    PATIENCE_MS,
+  )
+})

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-script.ts'
+import { plantBug, TASKS } from '../../../src/lessons/tasks.ts'
+import { readScenario } from '../../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { followRun } from '../../../src/sim/engine/traced/call-replay.ts'
+import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
+import { lastCall } from '../../../src/sim/trace/queries/handler-calls.ts'
+import { PATIENCE_MS } from '../../support/cases.ts'
+import { play, traceOf } from '../../support/play.ts'
+
+/** Of each task the line at which a student can see the mistake in the values: it is in it, or where it is missing. */
+const TELLING = [
+  ['mute', 'Gossip()'],
+  ['unstamped', 'onAlarm()'],
+  ['backward', 'const isNewer = list[id] < memberList[id]'],
+  ['thrifty', 'const id of selectRandomNode(1)'],
+  ['loyal', 'callable()'],
+  ['hoarder', 'age <= limit'],
+  ['undead', 'id !== self && onlyMyself'],
+  ['credulous', 'id === self || !isNewer'],
+  ['oversleeper', 'beliefs[id] = LIVE'],
+] as const
+
+test.each(TELLING)(
+  'the failing run of exercise “%s” points to the line “%s”',
+  (name, expected) => {
+    const text = plantBug(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])
+    const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
+    if (!read.ok) throw new Error(JSON.stringify(read.problem))
+    const foundIn = (runs: number) =>
+      [...checkScriptInvariants({ scenario: read.value, runs, hasTrueClocks: true })]
+        .at(-1)
+        ?.broken.find(({ law }) => law === 'same')
+    // Which run shows it depends on what faults there are to draw from; a task is judged by a hundred.
+    const found = foundIn(10) ?? foundIn(100)
+    if (!found?.line) throw new Error('no line is found')
+    const { scenario, line } = found
+    const call = lastCall(traceOf(scenario, play(scenario, 40)), line.position, line.node)
+    expect(call?.position).toBe(line.position)
+    const step = call && followRun(scenario, text, LOCAL_REGISTRY).follow(call)?.steps[line.step]
+    expect(text.slice(step?.start, step?.end)).toBe(expected)
+  },
+  PATIENCE_MS,
+)

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest'
+import { detectInLargeCluster } from '../../src/experiments/large-cluster-detection.ts'
+import { IS_FULL, measured } from '../support/cases.ts'
+import { scenarioOf } from '../support/play.ts'
+
+/** Three hundred deaths in a crowd take half a minute, and more where others work beside it. */
+const LONG_MS = 300_000
+
+const crowdOf = (nodes: number, dialect: string, actions: readonly object[] = []) =>
+  scenarioOf({
+    protocol: 'swim',
+    nodes,
+    actions,
+    params: {
+      dialect,
+      acquainted: true,
+      pushPullMs: 0,
+      tcpPing: false,
+      latencyMinTicks: 1,
+      latencyMaxTicks: 1,
+    },
+  })
+const meanOf = (periods: readonly (number | null)[]): number =>
+  periods.reduce<number>((sum, each) => sum + (each ?? Number.NaN), 0) / periods.length
+
+test('every failure in a large-cluster trial is detected', () => {
+  const { found, quiet } = detectInLargeCluster(crowdOf(IS_FULL ? 64 : 24, 'paper'), {
+    trials: 2,
+    rounds: 60,
+    quietRounds: 3,
+  })
+  expect(found.map(({ isOver }) => isOver)).toEqual(Array(2).fill(true))
+  for (const { firstSuspicion, firstDead, allDead } of found) {
+    expect(firstSuspicion).toBeLessThan(firstDead ?? 0)
+    expect(firstDead).toBeLessThanOrEqual(allDead ?? 0)
+  }
+  expect(quiet.messages).toEqual({ sent: 2, received: 2 })
+})
+
+test('a node that already believed the victim dead does not count as detecting it', () => {
+  const halves = crowdOf(16, 'paper', [{ at: 0, kind: 'partition', members: '0-7' }])
+  const { found } = detectInLargeCluster(halves, { trials: 2, rounds: 60, quietRounds: 1 })
+  for (const { firstSuspicion, firstDead } of found) expect(firstSuspicion).toBeLessThan(firstDead ?? 0)
+})
+
+// Spreading a death costs memberlist many messages, so its cluster is smaller.
+measured.each([
+  [1000, 'paper'],
+  [256, 'memberlist'],
+])(
+  'the first of %i notices a death after e / (e − 1) periods: %s',
+  (nodes, dialect) => {
+    const { found } = detectInLargeCluster(crowdOf(nodes, dialect), {
+      trials: 300,
+      rounds: 9,
+      quietRounds: 1,
+    })
+    const [mean, expected] = [
+      meanOf(found.map(({ firstDetection }) => firstDetection)),
+      Math.E / (Math.E - 1),
+    ]
+    // The standard deviation of one trial is 0.96.
+    expect(Math.abs(mean - expected)).toBeLessThan((4 * 0.96) / Math.sqrt(found.length))
+  },
+  LONG_MS,
+)

@@ -1,0 +1,79 @@
+/** Checks that 90 % confidence intervals contain a known true value nine times in ten. */
+import { expect, test } from 'vitest'
+import { type ConfidenceInterval, intervalOfCounts } from '../../src/experiments/statistics.ts'
+import { blocksOf } from '../../src/experiments/sweep/block.ts'
+import { readPlan } from '../../src/experiments/sweep/plan.ts'
+import { sweepRows } from '../../src/experiments/sweep/table.ts'
+import { runSweepBlock } from '../../src/experiments/sweep/task.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { measured, PATIENCE_MS } from '../support/cases.ts'
+
+/** The row of one outcome, under a plan with one cell. */
+function measure(raw: object, seed: number, outcome: string) {
+  const plan = readPlan({ ...raw, seed }, LOCAL_REGISTRY)
+  if (!plan.ok) throw new Error(plan.problem.code)
+  const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
+  return sweepRows(plan.value, found, [outcome])[0]
+}
+
+const holds = ({ low, high }: ConfidenceInterval, truth: number): boolean => low <= truth && truth <= high
+
+/** The share of 100 seeds whose interval contains the truth. */
+function shareOf(raw: object, outcome: string, truth: number): number {
+  const seeds = Array.from({ length: 100 }, (_, seed) => seed)
+  return seeds.filter((seed) => {
+    const row = measure(raw, seed, outcome)
+    return holds({ low: row?.low ?? Number.NaN, high: row?.high ?? Number.NaN }, truth)
+  }).length
+}
+
+measured(
+  'of 200 plans with a known answer 90 ± 5 % have it in their interval',
+  () => {
+    // Of two, the survivor doubts the other one 21 ticks after the start of the last round that it began, since T_fail is 20.
+    // It dies 1 to 9 ticks after that start or, when it does not live to begin another one, 10.
+    const noticing = {
+      measure: 'noticing',
+      trials: 30,
+      across: { name: 'nodes', values: [2] },
+      scenario: { params: { tFailMs: 500 } },
+    }
+    const noticedTicks = 21 - (1 + 10) / 2
+    // Of three, the first to know tells one; then the third is missed by both with probability 1/4 in each round.
+    const spreading = {
+      measure: 'spreading',
+      trials: 60,
+      across: { name: 'nodes', values: [3] },
+      scenario: { params: { ticksPerRound: 2, latencyMinTicks: 1, latencyMaxTicks: 1 } },
+    }
+    const spreadRounds = 1 + 1 / (1 - 1 / 4)
+    const shares = [
+      shareOf(noticing, 'allSuspicion', noticedTicks * 25),
+      shareOf(spreading, 'allKnow', spreadRounds),
+    ]
+    const both = shares.reduce((sum, share) => sum + share, 0) / shares.length
+    expect(both).toBeGreaterThanOrEqual(85)
+    expect(both).toBeLessThanOrEqual(95)
+  },
+  PATIENCE_MS,
+)
+
+/** So many trials, in each of which one event in `rarity` trials comes, as a swarm of `size`. */
+function countsOf(seed: number, trials: number, rarity: number, size: number): number[] {
+  const rng = createRng(seed, 0, 0, 'events')
+  return Array.from({ length: trials }, () => (rng.below(rarity) === 0 ? size : 0))
+}
+
+test('intervals for rare events have the right coverage, also for bursts', () => {
+  for (const size of [1, 12]) {
+    const seeds = Array.from({ length: 400 }, (_, seed) => seed)
+    const right = seeds.filter((seed) => holds(intervalOfCounts(countsOf(seed, 300, 20, size)), size / 20))
+    expect(right.length / 4, `swarms of ${size}`).toBeGreaterThanOrEqual(85)
+    expect(right.length / 4, `swarms of ${size}`).toBeLessThanOrEqual(97)
+  }
+})
+
+test('an event seen in none of 100 trials has a rate below 3 in 100', () => {
+  expect(intervalOfCounts(Array(100).fill(0))).toEqual({ low: 0, high: 0.03 })
+})

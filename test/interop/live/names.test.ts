@@ -1,0 +1,60 @@
+/** Compares how real Serf agents and our nodes resolve a name conflict. */
+import { afterEach, describe, expect, test } from 'vitest'
+import { endsOf } from '../../support/ends.ts'
+import { liveScenario } from './support/band.ts'
+import { inCalm } from './support/calm.ts'
+import { endAll, endOf, soon } from './support/processes.ts'
+import { type Agent, SERF, startAgent } from './support/serf.ts'
+
+/** What a busy machine, and the log of a process that begins, take more, in seconds. */
+const SLACK_S = 1
+
+/** Which of ours end by themselves, and how many seconds after another process has taken the name of node 0. */
+function oursAmong(nodes: number) {
+  const actions = [{ at: 2000, kind: 'conflict', node: nodes, other: 0 }]
+  // All periods begin together, so that the process calls its first member as soon as it is there, like an agent that joins.
+  const params = { dialect: 'serf', stagger: false }
+  const scenario = liveScenario({ protocol: 'swim', nodes: nodes + 1, params, actions })
+  return endsOf(scenario, 40).map(({ node, tick }) => ({ node, seconds: (tick - 2000) / 100 }))
+}
+
+describe.skipIf(SERF === undefined)('two Serf agents with the same name', () => {
+  afterEach(endAll)
+
+  const started = async (name: string, through?: Agent): Promise<Agent> => {
+    const agent = await startAgent(name, through)
+    await soon(() => expect(agent.said('agent: Serf agent starting|Serf agent running')).not.toEqual([]))
+    return agent
+  }
+
+  test('the second exits when ours does, and the others keep the first', async () => {
+    const first = await started('a0')
+    const others = [await started('a1', first), await started('a2', first), await started('a3', first)]
+    await soon(async () => expect(Object.keys(await first.members())).toHaveLength(4))
+    const { second, seconds } = await inCalm(async () => {
+      const second = await started('a0', others[0])
+      const beganMs = performance.now()
+      await endOf(second)
+      return { second, seconds: (performance.now() - beganMs) / 1000 }
+    })
+    const ours = oursAmong(4)
+    console.log({ seconds, ours })
+    expect(ours).toHaveLength(1)
+    expect(ours[0]?.node).toBe(4)
+    expect(Math.abs(seconds - (ours[0]?.seconds ?? 0))).toBeLessThan(SLACK_S)
+    expect(second.said('minority in name conflict resolution')).toHaveLength(1)
+    expect(first.process.exitCode).toBeNull()
+    for (const other of others) expect((await other.members()).a0).toBe('alive')
+  })
+
+  test('both exit when there is no other member to ask, as ours do', async () => {
+    const first = await started('a0')
+    const second = await started('a0', first)
+    await Promise.all([first, second].map(endOf))
+    expect(
+      oursAmong(1)
+        .map(({ node }) => node)
+        .sort(),
+    ).toEqual([0, 1])
+  })
+})

@@ -1,0 +1,127 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import { createInterface } from 'node:readline'
+import { fileURLToPath } from 'node:url'
+import { vi } from 'vitest'
+import type { AgentEvent } from '../../../../src/interop/events.ts'
+
+/** A line that a process has said, and when it was heard. */
+export interface Line {
+  readonly atMs: number
+  readonly text: string
+}
+
+/** A process, and all that it has said. */
+export interface Talker {
+  readonly name: string
+  readonly process: ChildProcess
+  readonly lines: readonly Line[]
+  kill(signal: NodeJS.Signals): void
+}
+
+const running = new Set<ChildProcess>()
+
+/** Starts a program, under its own name or another, and listens to both of its outputs. */
+export function talk(name: string, program: string, args: readonly string[], argv0 = program): Talker {
+  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], argv0 })
+  running.add(child)
+  child.once('exit', () => running.delete(child))
+  const lines: Line[] = []
+  for (const input of [child.stdout, child.stderr])
+    createInterface({ input }).on('line', (text) => lines.push({ atMs: performance.now(), text }))
+  return { name, process: child, lines, kill: (signal) => void child.kill(signal) }
+}
+
+/** Waits for the end of a process, which may have come already. */
+export async function endOf({ process }: Talker): Promise<void> {
+  if (process.exitCode === null && process.signalCode === null) await once(process, 'exit')
+}
+
+/** Ends all that still runs, also what was stopped. */
+export async function endAll(): Promise<void> {
+  await Promise.all(
+    [...running].map(async (child) => {
+      child.kill('SIGKILL')
+      await once(child, 'exit')
+    }),
+  )
+}
+
+/** So many ports that are free. */
+export async function freePorts(count: number): Promise<number[]> {
+  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
+  await Promise.all(servers.map((server) => once(server, 'listening')))
+  const ports = servers.map((server) => (server.address() as { readonly port: number }).port)
+  await Promise.all(servers.map((server) => once(server.close(), 'close')))
+  return ports
+}
+
+/** Whether nobody listens at a port of this machine. */
+export function isFree(port: number): Promise<boolean> {
+  const server = createServer()
+  return new Promise((tell) => {
+    server.once('error', () => tell(false))
+    server.listen(port, '127.0.0.1', () => server.close(() => tell(true)))
+  })
+}
+
+/** Waits until a claim holds, for so many seconds. */
+export function soon(claim: () => void | Promise<void>, seconds = 30): Promise<void> {
+  return vi.waitFor(claim, { timeout: 1000 * seconds, interval: 100 })
+}
+
+/** One of our nodes, in a process of its own. */
+export interface Ours extends Talker {
+  readonly news: readonly (AgentEvent & { readonly heardMs: number })[]
+  /** What it believes at last of each member that it has heard of. */
+  readonly beliefs: Readonly<Record<string, string>>
+}
+
+const LIVE = fileURLToPath(new URL('../../../../scripts/live.mjs', import.meta.url))
+
+/** Builds the program of our nodes, so that none of them begins by doing so. */
+export async function build(): Promise<void> {
+  await once(talk('build', process.execPath, [LIVE, '--help']).process, 'exit')
+}
+
+/** Starts a node of ours, which joins through a port of this machine. */
+export function joinThrough(port: number, name: string, at: number): Ours {
+  const words = ['join', `127.0.0.1:${port}`, '--name', name, '--bind', `127.0.0.1:${at}`, '--json']
+  const talker = talk(name, process.execPath, [LIVE, ...words])
+  return {
+    ...talker,
+    get news() {
+      return talker.lines
+        .filter(({ text }) => text.startsWith('{'))
+        .map(({ atMs, text }) => ({ heardMs: atMs, ...(JSON.parse(text) as AgentEvent) }))
+    },
+    get beliefs() {
+      return Object.fromEntries(
+        this.news.flatMap((item) => (item.event === 'belief' ? [[item.member, item.belief]] : [])),
+      )
+    },
+  }
+}
+
+/** When a node first came to believe something of a member, no earlier than a moment; NaN when it did not. */
+export function whenBelieved({ news }: Ours, member: string, belief: string, fromMs: number): number {
+  const found = news.find(
+    (item) =>
+      item.event === 'belief' && item.member === member && item.belief === belief && item.heardMs >= fromMs,
+  )
+  return found?.heardMs ?? Number.NaN
+}
+
+/** Whatever says that somebody was doubted, from a moment on. */
+export function doubts({ news }: Ours, fromMs: number): readonly AgentEvent[] {
+  return news.filter(
+    (item) =>
+      item.heardMs >= fromMs &&
+      (item.event === 'refuted' || (item.event === 'belief' && ['suspect', 'dead'].includes(item.belief))),
+  )
+}
+
+export function sleep(seconds: number): Promise<void> {
+  return new Promise((done) => setTimeout(done, 1000 * seconds))
+}

@@ -1,0 +1,218 @@
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
+import { connect, createServer } from 'node:net'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import type { Address } from '../../src/interop/address.ts'
+import { readDatagram } from '../../src/interop/codec/datagram.ts'
+import { type Part, writePart } from '../../src/interop/codec/part.ts'
+import { readStream, writePushPull } from '../../src/interop/codec/stream.ts'
+import type { AgentEvent } from '../../src/interop/events.ts'
+import { formatConnectionError } from '../../src/interop/format.ts'
+import { join, realNodeScenario } from '../../src/interop/join.ts'
+import { createMemberDirectory } from '../../src/interop/member-directory.ts'
+import { type RealNode, startNode } from '../../src/interop/node.ts'
+import { openSockets } from '../../src/interop/sockets.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import { share } from '../support/cases.ts'
+import { DATAGRAMS, STREAMS } from './support/capture.ts'
+
+const anyPort = { host: '127.0.0.1', port: 0 }
+const NOTHING = new Uint8Array()
+const profile = { meta: NOTHING, versions: Uint8Array.of(1, 5, 2, 0, 0, 0) }
+
+/** A node that waits for others, and what it came to believe. */
+async function found(name: string) {
+  let node: RealNode | null = null
+  const sockets = await openSockets(anyPort, {
+    datagram: (bytes, from) => node?.handlers.datagram(bytes, from),
+    stream: (speech, from, reply) => node?.handlers.stream(speech, from, reply) ?? false,
+  })
+  if (!sockets.ok) throw new Error(formatConnectionError(sockets.trouble))
+  const { address } = sockets.value
+  const news: AgentEvent[] = []
+  node = startNode({
+    scenario: realNodeScenario('lan', name),
+    directory: createMemberDirectory(name, address, profile),
+    sockets: sockets.value,
+    user: NOTHING,
+    emit: (item: AgentEvent) => news.push(item),
+  })
+  return { node, address, news }
+}
+
+async function joined(at: Address, name: string, bind: Address | null = null) {
+  const news: AgentEvent[] = []
+  const node = await join({ at, name, bind, profile: 'lan' }, (item) => news.push(item))
+  if (!node.ok) throw new Error(formatConnectionError(node.trouble))
+  return { node: node.value, news }
+}
+
+const sentence = async (at: Address, options: { name?: string; bind?: Address } = {}) => {
+  const node = await join({ at, name: null, bind: null, profile: 'lan', ...options }, () => {})
+  if (node.ok) await node.value.leave()
+  return node.ok ? 'joined' : formatConnectionError(node.trouble)
+}
+
+/** What a node believes of another at last. */
+const believed = (news: readonly AgentEvent[], member: string) =>
+  news.flatMap((item) => (item.event === 'belief' && item.member === member ? [item.belief] : [])).at(-1)
+
+let first: Awaited<ReturnType<typeof found>>
+
+beforeAll(async () => {
+  first = await found('first')
+})
+
+afterAll(async () => {
+  await first.node.leave()
+})
+
+describe('our nodes over real sockets', () => {
+  test('discover each other, suspect no member, and leave', async () => {
+    const others = await Promise.all(['second', 'third'].map((name) => joined(first.address, name)))
+    const all = [first, ...others]
+    await vi.waitFor(
+      () => {
+        for (const { news } of all)
+          expect(new Set(news.flatMap((item) => (item.event === 'belief' ? [item.member] : []))).size).toBe(2)
+      },
+      { timeout: 10_000 },
+    )
+    await others[1]?.node.leave()
+    await vi.waitFor(
+      () => {
+        expect([first, others[0]].map((one) => believed(one?.news ?? [], 'third'))).toEqual([
+          'removed',
+          'removed',
+        ])
+      },
+      { timeout: 10_000 },
+    )
+    await others[0]?.node.leave()
+    const doubts = all.flatMap(({ news }) =>
+      news.filter(
+        (item) => item.event === 'refuted' || (item.event === 'belief' && item.belief === 'suspect'),
+      ),
+    )
+    expect(doubts).toEqual([])
+  })
+
+  test('ack any ping over UDP or TCP, except one for another name', async () => {
+    const socket = createSocket('udp4')
+    const ask = (node: string) => writePart({ kind: 'ping', seq: 77, node, source: null })
+    const heard: (readonly Part[])[] = []
+    socket.on('message', (bytes) => {
+      const parts = readDatagram(bytes)
+      if (parts.ok) heard.push(parts.value)
+    })
+    for (const bytes of [Uint8Array.of(0, 1, 2), NOTHING, ask('another'), ask('first')])
+      socket.send(bytes, first.address.port, first.address.host)
+    await once(socket, 'message')
+    expect(heard.map(([head]) => head)).toEqual([{ kind: 'ack', seq: 77 }])
+    socket.close()
+    const said = await converse(first.address, ask('first'))
+    expect(said).toEqual({ ok: true, value: { kind: 'ack', seq: 77 } })
+  })
+
+  test('reply to a push/pull with their own list, and close a stream that needs no reply', async () => {
+    const list = await converse(first.address, writePushPull({ join: false, members: [], user: NOTHING }))
+    expect(list).toMatchObject({ ok: true, value: { kind: 'push-pull' } })
+    const members = list.ok && list.value.kind === 'push-pull' ? list.value.members : []
+    expect(members.find(({ name }) => name === 'first')).toMatchObject({
+      state: 'alive',
+      address: first.address,
+    })
+    for (const bytes of [Buffer.from('GET / HTTP/1.1'), writePart({ kind: 'ack', seq: 1 })])
+      expect(await converse(first.address, bytes)).toEqual({ ok: false, why: 'truncated' })
+  })
+})
+
+const MUTATIONS = share(5_000)
+
+test(`a node survives ${MUTATIONS} mutated datagrams and lists`, async () => {
+  const { node, address, news } = await found('fuzzed')
+  const rng = createRng(1, 0, 0, 'mutated datagrams to a node')
+  const mutated = (original: Uint8Array): Uint8Array => {
+    const bytes = Uint8Array.from(original[0] === 12 ? original.subarray(5) : original)
+    // Numbers, names and addresses, with what they are called left as it is.
+    for (let turns = rng.below(4); turns > 0; turns--) bytes[rng.below(bytes.length)] = rng.below(256)
+    return bytes
+  }
+  // Nobody can be answered at port 0.
+  const ping = writePart({ kind: 'ping', seq: 8, node: 'fuzzed', source: null })
+  node.handlers.datagram(ping, { host: '127.9.9.9', port: 0 })
+  for (let i = 0; i < MUTATIONS; i++) {
+    const from = { host: '127.9.9.9', port: rng.below(65_536) }
+    node.handlers.datagram(mutated(DATAGRAMS[rng.below(DATAGRAMS.length)] as Uint8Array), from)
+    const said = readStream(mutated(STREAMS[rng.below(STREAMS.length)] as Uint8Array))
+    if (said.ok) node.handlers.stream(said.value, from, () => {})
+    if (i % 200 === 0) await new Promise((done) => setTimeout(done, 1))
+  }
+  const ack = await converse(address, writePart({ kind: 'ping', seq: 9, node: 'fuzzed', source: null }))
+  expect(ack).toEqual({ ok: true, value: { kind: 'ack', seq: 9 } })
+  // It has taken some of it for true, or it would not have been asked much.
+  expect(news.filter(({ event }) => event === 'belief').length).toBeGreaterThan(5)
+  await node.leave()
+})
+
+/** Says something on a stream, and hears all of the answer. */
+async function converse(to: Address, bytes: Uint8Array) {
+  const socket = connect(to)
+  socket.on('error', () => {})
+  socket.write(bytes)
+  const pieces: Buffer[] = []
+  socket.on('data', (piece) => pieces.push(piece))
+  await once(socket, 'close')
+  return readStream(Buffer.concat(pieces))
+}
+
+describe('a failed join reports the reason', () => {
+  /** Somebody who answers every caller with the same bytes. */
+  const answering = async (bytes: Uint8Array) => {
+    const server = createServer((socket) => {
+      socket.on('error', () => {})
+      socket.end(bytes)
+    })
+    server.listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    const bound = server.address()
+    const port = typeof bound === 'object' ? (bound?.port ?? 0) : 0
+    return { at: { host: '127.0.0.1', port }, close: () => server.close() }
+  }
+  const against = async (bytes: Uint8Array) => {
+    const { at, close } = await answering(bytes)
+    const said = await sentence(at)
+    close()
+    return said.replaceAll(String(at.port), 'PORT')
+  }
+
+  test('when there is no reply', async () => {
+    const { at, close } = await answering(NOTHING)
+    close()
+    expect(await sentence(at)).toBe(
+      `Nobody answers at 127.0.0.1:${at.port}: the connection is refused. Is an agent running there?`,
+    )
+    expect(await sentence({ host: 'no-such-host.invalid', port: 7946 })).toContain('No host is called')
+  })
+
+  test('when the reply is not the expected one', async () => {
+    expect(await against(Buffer.from('HTTP/1.1 400 Bad Request'))).toContain(
+      'is of a type that memberlist does not',
+    )
+    expect(await against(NOTHING)).toContain('ended without a word')
+    expect(await against(Uint8Array.of(10, 0, 0, 0, 1))).toContain('has no key')
+    expect(await against(Uint8Array.of(244, 1, 65))).toContain('knows no label')
+    expect(await against(writePushPull({ join: false, members: [], user: NOTHING }))).toContain('no member')
+    expect(
+      await against(Uint8Array.of(13, 0x81, 0xa5, ...Buffer.from('Error'), 0xa2, ...Buffer.from('no'))),
+    ).toBe('127.0.0.1:PORT refuses: no')
+  })
+
+  test('when the port is taken, the address is unavailable, or the name is in use', async () => {
+    expect(await sentence(first.address, { bind: first.address })).toContain('is taken by another process')
+    expect(await sentence(first.address, { bind: { host: '192.0.2.1', port: 0 } })).toContain(
+      'does not have the',
+    )
+    expect(await sentence(first.address, { name: 'first' })).toContain('choose another with --name')
+  })
+})

@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs'
+import { type Packet, readCapture } from '../../../src/interop/capture/pcap.ts'
+
+const file = new URL('../captures/serf-five-agents.pcap', import.meta.url)
+
+/** Nineteen seconds of five real Serf agents and one more member, on loopback. */
+export const CAPTURE = Uint8Array.from(readFileSync(file))
+
+export function packetsOf(bytes = CAPTURE): readonly Packet[] {
+  const packets = readCapture(bytes)
+  if (typeof packets === 'string') throw new Error(packets)
+  return packets
+}
+
+/** What its datagrams hold. */
+export const DATAGRAMS = packetsOf()
+  .filter(({ protocol }) => protocol === 'udp')
+  .map(({ payload }) => payload)
+
+/** What was said on its streams, each time in one segment. */
+export const STREAMS = packetsOf()
+  .filter(({ protocol, payload }) => protocol === 'tcp' && payload.length > 0)
+  .map(({ payload }) => payload)

@@ -1,0 +1,26 @@
+import { encode } from '@msgpack/msgpack'
+import { compress } from '../../../src/interop/codec/lzw.ts'
+import type { Rng } from '../../../src/sim/core/rng.ts'
+
+export const packed = (text: Uint8Array) =>
+  Buffer.concat([Uint8Array.of(9), encode({ Algo: 0, Buf: compress(text) })])
+
+/** A datagram that was damaged or forged. */
+export function mutateDatagram(datagrams: readonly Uint8Array[], rng: Rng): Uint8Array {
+  let bytes = Buffer.from(datagrams[rng.below(datagrams.length)] as Uint8Array)
+  // Behind a checksum nothing else would be tried.
+  if (bytes[0] === 12) bytes = bytes.subarray(5)
+  for (let i = 1 + rng.below(3); i > 0; i--) {
+    const at = rng.below(bytes.length + 1)
+    const end = Math.min(bytes.length, at + rng.below(12))
+    const put = [
+      () => Buffer.alloc(0),
+      () => Buffer.of(rng.below(256)),
+      () => Buffer.of(0xdc + rng.below(4), 0xff, 0xff, 0xff, 0xff),
+      () => Buffer.concat([bytes.subarray(at, end), bytes.subarray(at, end)]),
+    ][rng.below(4)] as () => Buffer
+    bytes = Buffer.concat([bytes.subarray(0, at), put(), bytes.subarray(rng.below(2) === 0 ? at : end)])
+  }
+  if (rng.below(8) === 0) bytes = packed(bytes)
+  return bytes
+}

@@ -1,0 +1,154 @@
+/** Compact member lists for thousands of nodes behave like the ordinary ones. */
+import { describe, expect, test } from 'vitest'
+import type { Message } from '../../src/sim/core/protocol.ts'
+import { readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
+import { type FastEngine, supportsFastEngine } from '../../src/sim/engine/fast/fast-engine.ts'
+import { compactTimestamps, createCrowdEngine } from '../../src/sim/engine/fast/large-cluster.ts'
+import type { NodeRecorder } from '../../src/sim/engine/node/node-recorder.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine, type LocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
+import { invariant } from '../support/invariant.ts'
+import type { Case } from '../support/scenarios.ts'
+
+const registry = LOCAL_REGISTRY
+
+/** Writes down what is sent, without what it says. */
+function listen() {
+  const sent: string[] = []
+  const nothing = (): void => undefined
+  const record: NodeRecorder = {
+    began: nothing,
+    read: nothing,
+    woke: nothing,
+    left: nothing,
+    restart: nothing,
+    sent: ({ from, to, seq, kind, bytes, sentTick, dueTick }: Message) =>
+      void sent.push([sentTick, from, seq, to, kind, bytes, dueTick].join(' ')),
+    take: () => new Uint32Array(0),
+  }
+  return { sent, recordOf: () => record }
+}
+
+/** The same scenario without the faults that a crowd does not know. */
+const known = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  actions: scenario.actions.filter((action) =>
+    supportsFastEngine({ ...scenario, actions: [action] }, registry),
+  ),
+})
+
+/** All that the nodes believe, by node, each in a line: of hundreds of nodes these are soon compared. */
+const beliefs = ({ hosts }: Pick<FastEngine, 'hosts'>) =>
+  hosts.map((host) => {
+    const { stamps, beliefs } = host?.members() ?? { stamps: [], beliefs: [] }
+    return { stamps: stamps.join(' '), beliefs: beliefs.join(' ') }
+  })
+
+/** Two lists under way for each node, and no broadcast, which would only take long. */
+const BUSY = { spread: 'gossip', exchange: 'push-pull', fanout: 2, ticksPerRound: 10, latencyMaxTicks: 8 }
+
+const options = { protocols: ['timestamps'], actions: 10 }
+
+describe('compact lists give the same result as full ones', () => {
+  invariant('and what is sent is the same, in a storm', share(150), options, ({ scenario, rounds }) => {
+    const heard = listen()
+    const whole = createLocalEngine({ scenario, registry, recordOf: heard.recordOf })
+    const heardCompact = listen()
+    let compact: LocalEngine | null = null
+    const protocols = [compactTimestamps(scenario, () => compact?.bodies() ?? []).protocol]
+    compact = createLocalEngine({
+      scenario,
+      registry: { ...registry, protocols },
+      recordOf: heardCompact.recordOf,
+    })
+    for (let round = 1; round <= rounds; round++) {
+      for (const engine of [whole, compact]) engine.run(round * scenario.params.ticksPerRound)
+      expect(beliefs(compact), `round ${round}`).toEqual(beliefs(whole))
+      // What was compared is not compared again.
+      expect(heardCompact.sent.splice(0).sort()).toEqual(heard.sent.splice(0).sort())
+    }
+  })
+
+  // So many that lists are used again and again.
+  const many = {
+    ...options,
+    nodes: IS_FULL ? { min: 100, max: 200 } : { min: 60, max: 70 },
+    rounds: { min: 3, max: IS_FULL ? 12 : 6 },
+    params: () => BUSY,
+  }
+  invariant('and so they do among hundreds', share(20), many, ({ scenario, rounds }) => {
+    const engines = [
+      createLocalEngine({ scenario, registry, records: false }),
+      createCrowdEngine(scenario, registry),
+    ]
+    for (const engine of engines) engine.run(rounds * scenario.params.ticksPerRound)
+    const [whole, compact] = engines.map(beliefs)
+    expect(compact).toEqual(whole)
+  })
+
+  invariant('and a crowd goes on as it does under what is done to it', share(150), options, (one) => {
+    const { rounds, scenario: any } = one
+    const scenario = known(any)
+    const { actions } = scenario
+    const whole = createLocalEngine({ scenario, registry, records: false })
+    const crowd = createCrowdEngine({ ...scenario, actions: [] }, registry)
+    const { ticksPerRound } = scenario.params
+    for (let round = 1; round <= rounds; round++) {
+      // It hears of what comes when it comes.
+      crowd.follow({ ...scenario, actions: actions.filter(({ at }) => at < round * ticksPerRound) })
+      for (const engine of [whole, crowd]) engine.run(round * ticksPerRound)
+      expect(beliefs(crowd), `round ${round}`).toEqual(beliefs(whole))
+    }
+  })
+})
+
+describe('SWIM nodes with compact lists behave like ordinary ones', () => {
+  const agree = ({ scenario: any, rounds }: Case): void => {
+    const scenario = known(any)
+    const heard = listen()
+    const whole = createLocalEngine({ scenario, registry, recordOf: heard.recordOf })
+    const heardCrowd = listen()
+    const crowd = createCrowdEngine(scenario, registry, (message) =>
+      heardCrowd.recordOf().sent(message, false),
+    )
+    for (let round = 1; round <= rounds; round++) {
+      for (const engine of [whole, crowd]) engine.run(round * scenario.params.ticksPerRound)
+      expect(beliefs(crowd), `round ${round}`).toEqual(beliefs(whole))
+      expect(heardCrowd.sent.splice(0).sort()).toEqual(heard.sent.splice(0).sort())
+    }
+  }
+
+  const swim = { protocols: ['swim'], actions: 10 }
+  // All of them take minutes where others are at work, too.
+  const patienceMs = 5 * PATIENCE_MS
+  invariant('in a storm', share(150), swim, agree, patienceMs)
+
+  const acquainted = { ...swim, params: () => ({ acquainted: true }) }
+  invariant(
+    'in a storm upon those that know each other from the start',
+    share(150),
+    acquainted,
+    agree,
+    patienceMs,
+  )
+
+  const many = {
+    ...acquainted,
+    nodes: IS_FULL ? { min: 100, max: 256 } : { min: 60, max: 70 },
+    rounds: { min: 3, max: 8 },
+  }
+  invariant('among hundreds', share(4), many, agree, patienceMs)
+
+  test.each(['paper', 'memberlist'])(
+    'when half of a large cluster is partitioned and rejoins: %s',
+    (dialect) => {
+      const nodes = IS_FULL ? 32 : 16
+      const cut = { at: 20, kind: 'partition', members: `0-${nodes / 2 - 1}`, forTicks: 120 }
+      const params = { dialect, acquainted: true, ticksPerRound: 10 }
+      const read = readScenario({ protocol: 'swim', nodes, params, actions: [cut] }, registry)
+      if (!read.ok) throw new Error(read.problem.code)
+      agree({ scenario: read.value, rounds: 20 })
+    },
+  )
+})

@@ -1,0 +1,135 @@
+/** After any changes to a trace, derived data equals that of a trace that never evicted a round. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { arrivalsOf } from '../../src/sim/trace/queries/arrivals.ts'
+import { convergedCountAt } from '../../src/sim/trace/queries/convergence.ts'
+import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
+import { pathTo } from '../../src/sim/trace/queries/gossip-path.ts'
+import { spreadOf } from '../../src/sim/trace/queries/infection.ts'
+import { lanesOf } from '../../src/sim/trace/queries/lanes.ts'
+import { outagesAt } from '../../src/sim/trace/queries/outages.ts'
+import { roundStatsBefore } from '../../src/sim/trace/queries/round-stats.ts'
+import { messagesSentBetween } from '../../src/sim/trace/queries/sent-messages.ts'
+import { silencesOf } from '../../src/sim/trace/queries/silences.ts'
+import type { Trace } from '../../src/sim/trace/trace.ts'
+import {
+  BATTERED_NODES,
+  type Blow,
+  batteredTrace,
+  blows,
+  budgets,
+  MIDDLE_BUDGET,
+  SMALL_BUDGET,
+} from '../support/battered.ts'
+import { CASES, PATIENCE_MS } from '../support/cases.ts'
+
+const nodes = Array.from({ length: BATTERED_NODES }, (_, node) => node)
+
+/** The figures are the last of all figures. */
+function insistOnHistory(trace: Trace, whole: Trace, round: number): void {
+  const told = roundStatsBefore(trace, round)
+  const all = roundStatsBefore(whole, round)
+  expect(told).toEqual(all.slice(all.length - told.length))
+}
+
+/** The outages are the last of all outages, from the first round on that is known. */
+function insistOnOutages(trace: Trace, whole: Trace, tick: number): void {
+  const told = outagesAt(trace, tick)
+  const all = outagesAt(whole, tick)
+  expect(told).toEqual(told.length === 0 ? [] : all.slice(-told.length))
+  const first = roundStatsBefore(trace, Math.floor(tick / trace.ticksPerRound))[0]
+  const later = first ? all.filter((one) => one.tick >= first.round * trace.ticksPerRound) : []
+  expect(told.length).toBeGreaterThanOrEqual(later.length)
+}
+
+/** Who has it is known at every position at hand; since when, if it was not there before what was read. */
+function insistOnSpread(trace: Trace, whole: Trace, tick: number): void {
+  for (const [member, stamp] of [
+    [0, 1000],
+    [1, 6000],
+    [2, 3000],
+  ] as const) {
+    const told = spreadOf(trace, member, stamp, tick)
+    const all = spreadOf(whole, member, stamp, tick)
+    expect(told.infections.map((one) => one?.node)).toEqual(all.infections.map((one) => one?.node))
+    told.infections.forEach((one, node) => {
+      if (one === null || one.tick < 0) return
+      const { tick, from, seq, stamp } = all.infections[node] ?? {}
+      expect(one, `n${node} of n${member}'s ${stamp}`).toMatchObject({ tick, from, seq, stamp })
+    })
+    if (told.whole) expect(told.first?.tick).toBe(all.first?.tick)
+  }
+}
+
+function insistOnPaths(trace: Trace, whole: Trace, tick: number): void {
+  for (const observer of nodes) {
+    const told = pathTo(trace, observer, 0, tick)
+    const all = pathTo(whole, observer, 0, tick)
+    expect(told?.stamp).toBe(all?.stamp)
+    if (told?.end !== 'let-go') expect(told).toEqual(all)
+  }
+}
+
+/** All that can be asked of the rounds before one, of one trace as of the other. */
+function insistOnAll(trace: Trace, whole: Trace, round: number): void {
+  const until = Math.min(round, trace.rounds)
+  const { ticksPerRound } = trace
+  expect(clusterEventsOf(trace)).toEqual(clusterEventsOf(whole))
+  insistOnHistory(trace, whole, until)
+  const from = trace.heldFrom(until)
+  for (let each = from; each < until; each++) expect(lanesOf(trace, each)).toEqual(lanesOf(whole, each))
+  if (from < until) {
+    const flights = messagesSentBetween(trace, from, until - 1)
+    expect(flights).toEqual(messagesSentBetween(whole, from, until - 1))
+    const span = { from, to: until }
+    const endTick = until * ticksPerRound
+    expect(silencesOf(trace, span, 2, endTick)).toEqual(silencesOf(whole, span, 2, endTick))
+    expect(arrivalsOf(trace, from)).toEqual(arrivalsOf(whole, from))
+  }
+  const tick = until * ticksPerRound - (until > 0 ? 3.5 : 0)
+  const at = Math.floor(tick / ticksPerRound)
+  const agreed = convergedCountAt(trace, tick)
+  if (agreed !== null) expect(agreed).toBe(convergedCountAt(whole, tick))
+  if (trace.missing({ from: at, to: at + 1 }) !== null) return
+  expect(agreed).not.toBeNull()
+  insistOnOutages(trace, whole, tick)
+  insistOnSpread(trace, whole, tick)
+  insistOnPaths(trace, whole, tick)
+}
+
+/** Other futures are written twice over rounds that have been asked about, and what was let go comes back. */
+const REWRITTEN: readonly Blow[] = [
+  { does: 'append', rounds: 100 },
+  { does: 'ask', round: 100 },
+  { does: 'cut', round: 62, future: 2 },
+  { does: 'ask', round: 62 },
+  { does: 'append', rounds: 60 },
+  { does: 'ask', round: 120 },
+  { does: 'recall', from: 30, rounds: 40 },
+  { does: 'ask', round: 70 },
+  { does: 'cut', round: 19, future: 1 },
+  { does: 'append', rounds: 80 },
+]
+
+test(
+  'every query gives the same result, or reports that its rounds are not in memory',
+  () => {
+    fc.assert(
+      fc.property(budgets, blows, (budget, all) => {
+        const battered = batteredTrace(budget)
+        const { trace } = battered
+        clusterEventsOf(trace)
+        for (const blow of all) {
+          if (blow.does === 'ask') insistOnAll(trace, battered.whole(), blow.round)
+          else battered.strike(blow)
+        }
+        for (const round of [trace.rounds, 90, 30]) insistOnAll(trace, battered.whole(), round)
+      }),
+      {
+        numRuns: CASES.law,
+        examples: [MIDDLE_BUDGET, SMALL_BUDGET, 1_000_000].map((budget) => [budget, REWRITTEN]),
+      },
+    )
+  },
+  PATIENCE_MS,
+)

@@ -1,0 +1,44 @@
+/** A lesson's claims hold for any seed, and the run that it shows is typical. */
+import { describe, expect, test } from 'vitest'
+import type { Question } from '../../src/lessons/lesson.ts'
+import { LESSONS } from '../../src/lessons/registry.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import { measured, PATIENCE_MS, share } from '../support/cases.ts'
+import { play, scenarioOf, traceOf } from '../support/play.ts'
+
+const SEEDS = share(100)
+
+/** Whether the claim of a question holds with the scenario's seed. */
+function holds(question: Question, scenario: Scenario): boolean {
+  const played = { scenario, trace: traceOf(scenario, play(scenario, question.lastRound)) }
+  const tick = question.end(played)
+  if (tick === null) return false
+  return question.claim.holds(question.answer(played, tick), question.figures(played, tick))
+}
+
+for (const { name, load } of LESSONS)
+  describe(`the lesson "${name}"`, async () => {
+    const [{ questions }] = await load()
+    for (const [at, question] of [...questions.entries()]) {
+      const { minPercent } = question.claim
+      const scenario = scenarioOf(question.scenario)
+
+      measured(
+        `claims of question ${at + 1} what holds in ${minPercent} of 100 seeds`,
+        {
+          timeout: PATIENCE_MS,
+        },
+        () => {
+          const seeds = Array.from({ length: SEEDS }, (_, seed) => seed)
+          const against = seeds.filter((seed) => !holds(question, { ...scenario, seed }))
+          expect(against.length, `not with the seeds ${against}`).toBeLessThanOrEqual(
+            Math.ceil((SEEDS * (100 - minPercent)) / 100),
+          )
+        },
+      )
+
+      test(`shows a run in which the claim of question ${at + 1} holds`, () => {
+        expect(holds(question, scenario)).toBe(true)
+      })
+    }
+  })

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest'
+import { readFragment } from '../../src/session/share/link.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import { PATIENCE_MS, share } from '../support/cases.ts'
+import { mutateLink } from '../support/mutated-links.ts'
+import { viewStateFrom } from '../support/view-state.ts'
+
+/** LAWS_RUNS=50 makes a million of them. */
+const LINKS = share(20_000)
+
+const sentence = `${LINKS} mutated links are read or refused, and never throw`
+
+test(sentence, { timeout: PATIENCE_MS }, () => {
+  const rng = createRng(1, 0, 0, 'mutated links')
+  let opened = 0
+  for (let i = 0; i < LINKS; i++) {
+    const read = readFragment(mutateLink(rng), WORKER_REGISTRY)
+    if (!read.ok) {
+      expect(read.problem.code.length).toBeGreaterThan(0)
+      continue
+    }
+    opened++
+    const { scenario, tick } = read.value
+    const { selected, observer, pair, followed } = viewStateFrom(read.value.looks)
+    expect(scenario.nodes).toBeLessThanOrEqual(WORKER_REGISTRY.maximumNodes)
+    expect(tick).toBeGreaterThanOrEqual(0)
+    for (const node of [selected, observer, pair?.subject, followed?.member])
+      expect(node ?? 0).toBeLessThan(scenario.nodes)
+  }
+  // Some mutations must pass and most must not, or the test would say nothing of either.
+  expect(opened).toBeGreaterThan(LINKS / 100)
+  expect(opened).toBeLessThan(LINKS / 2)
+})
+
+test('an oversized link is rejected before it is decoded', () => {
+  const bomb = `#run=${'A'.repeat(50_000_000)}`
+  expect(readFragment(bomb, WORKER_REGISTRY)).toMatchObject({ ok: false, problem: { code: 'too-long' } })
+})

@@ -1,0 +1,312 @@
+/**
+ * Planted bugs that make the simulation gentler or harsher than the real systems, and the invariants that
+ * catch them.
+ */
+import { describe, expect, test } from 'vitest'
+import { checkFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../src/sim/core/belief.ts'
+import type { Fault } from '../../src/sim/core/fault.ts'
+import type { Env, NodeState, Protocol } from '../../src/sim/core/protocol.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from '../../src/sim/invariants/real-systems.ts'
+import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
+import { byStream, messageTo, PUSH_PULL } from '../../src/sim/protocols/swim/messages.ts'
+import type { PlainState } from '../../src/sim/protocols/swim/state.ts'
+import { type Bug, playPlanted } from '../support/planted.ts'
+import { scenarioOf } from '../support/play.ts'
+
+interface Planted {
+  readonly law: string
+  /** What shows the mistake, in 60 rounds. */
+  readonly scenario: object
+  readonly bug: Bug
+}
+
+const swim = (params: object, actions: readonly object[]) => ({
+  protocol: 'swim',
+  nodes: 4,
+  actions,
+  params: { dialect: 'memberlist', pushPullMs: 1000, gossipToDeadMs: 2000, ...params },
+})
+const isStopped = (kind: string) => [{ at: 200, kind, from: 1, to: 0 }]
+
+/** Hosts that take a cut for one of datagrams only. */
+const streamsPass = (kind: string): Bug => ({
+  faults: (faults) =>
+    faults.map((fault) =>
+      fault.kind === kind && fault.question === 'passage'
+        ? ({
+            ...fault,
+            passes: (...given: Parameters<typeof fault.passes>) =>
+              given[1].transport === 'stream' || fault.passes(...given),
+          } as Fault)
+        : fault,
+    ),
+})
+
+/** A protocol that is given another world. */
+const inWorld = (change: (env: Env) => Partial<Env>): Bug => ({
+  protocol(protocol) {
+    const other = (env: Env): Env => ({ ...env, ...change(env) })
+    return {
+      ...protocol,
+      start: (env) => protocol.start(other(env)),
+      onTick: (state, env) => protocol.onTick(state, other(env)),
+      onMessage: (state, message, env) => protocol.onMessage(state, message, other(env)),
+    }
+  },
+})
+
+const withoutResume = ({ resume: _, ...protocol }: Protocol<NodeState>): Protocol<NodeState> => protocol
+
+const PLANTED: Readonly<Record<string, Planted>> = {
+  'a stream goes through a one-way cut': {
+    law: 'obeyed',
+    scenario: swim({}, isStopped('one-way')),
+    bug: streamsPass('one-way'),
+  },
+  'a stream goes through a cut': {
+    law: 'obeyed',
+    scenario: swim({}, isStopped('cut')),
+    bug: streamsPass('cut'),
+  },
+  'a stream outlives its sender': {
+    law: 'accounted',
+    scenario: swim(
+      { latencyMinTicks: 8, latencyMaxTicks: 8 },
+      [1, 2, 3].map((node) => ({ at: 300 + node, kind: 'kill', node })),
+    ),
+    bug: {
+      open: (host, window, { edits = [], ...opening }) =>
+        host.open(window, { ...opening, edits: edits.filter(({ does }) => does !== 'drop') }),
+    },
+  },
+  'a member list travels by datagrams': {
+    law: 'carried',
+    scenario: swim({}, []),
+    bug: {
+      protocol: (protocol) => ({
+        ...protocol,
+        onTick: (state, env) =>
+          protocol.onTick(state, env).map((item) => ({ ...item, transport: 'datagram' as const })),
+      }),
+    },
+  },
+  'a lonely member calls its seeds again': {
+    law: 'aloof',
+    scenario: swim({}, [{ at: 200, kind: 'partition', members: '2' }]),
+    bug: {
+      protocol: (protocol: Protocol<PlainState>) => ({
+        ...protocol,
+        onTick(state, env) {
+          const outgoing = protocol.onTick(state, env)
+          const seed = env.seeds.find((member) => state.beliefs[member] === REMOVED)
+          if (seed === undefined || state.order.length > 1) return outgoing
+          return [...outgoing, byStream(messageTo(state, seed, PUSH_PULL, {}, [], env.params as never))]
+        },
+      }),
+    },
+  },
+  'a detector goes by the wall clock': {
+    law: 'patient',
+    scenario: {
+      protocol: 'heartbeats',
+      nodes: 4,
+      actions: [{ at: 205, kind: 'offset', node: 1, aheadMs: 60_000 }],
+    },
+    bug: inWorld((env) => ({ monotonicMs: env.clockMs, tickAfterMonotonic: env.tickAfterClock })),
+  },
+  'the time between two lives counts as silence': {
+    law: 'patient',
+    scenario: {
+      protocol: 'all-to-all',
+      nodes: 4,
+      actions: [
+        { at: 200, kind: 'kill', node: 1 },
+        { at: 400, kind: 'restart', node: 1, memory: true },
+      ],
+    },
+    bug: { protocol: withoutResume },
+  },
+  'a generation goes back with the clock': {
+    law: 'ascending',
+    scenario: {
+      protocol: 'ring',
+      nodes: 4,
+      actions: [
+        { at: 200, kind: 'offset', node: 1, aheadMs: -60_000 },
+        { at: 300, kind: 'restart', node: 1 },
+      ],
+    },
+    bug: inWorld((env) => ({ generation: () => env.clockMs })),
+  },
+  'a removed member is heard of at once': {
+    law: 'quarantined',
+    scenario: {
+      protocol: 'phi',
+      nodes: 4,
+      params: { form: 'cassandra', threshold: 1 },
+      actions: [
+        { at: 100, kind: 'kill', node: 1 },
+        { at: 400, kind: 'remove', node: 1, by: 0 },
+        { at: 410, kind: 'restart', node: 1 },
+      ],
+    },
+    bug: inWorld((env) => ({ params: { ...env.params, quarantineMs: 0 } as typeof env.params })),
+  },
+  'whoever is heard of is live': {
+    law: 'echoed',
+    scenario: { protocol: 'phi', nodes: 4, params: { form: 'cassandra' } },
+    bug: {
+      protocol: (protocol) => ({
+        ...protocol,
+        onMessage(state, message, env) {
+          const outgoing = protocol.onMessage(state, message, env)
+          state.stamps.forEach((stamp: number, member: number) => {
+            if (stamp !== ABSENT) state.beliefs[member] = LIVE
+          })
+          return outgoing
+        },
+      }),
+    },
+  },
+  'a stream goes through a partition': {
+    law: 'obeyed',
+    scenario: swim({}, [{ at: 200, kind: 'partition', members: '0,1' }]),
+    bug: streamsPass('partition'),
+  },
+  'a node is given up after half of T_fail': {
+    law: 'patient',
+    scenario: { protocol: 'heartbeats', nodes: 4, actions: [{ at: 200, kind: 'kill', node: 1 }] },
+    bug: inWorld(({ params }) => ({ params: { ...params, tFailMs: 2500 } as typeof params })),
+  },
+  'all to all goes by the wall clock': {
+    law: 'patient',
+    scenario: {
+      protocol: 'all-to-all',
+      nodes: 5,
+      // All heartbeats of the round are there, and the next look at them follows.
+      actions: [{ at: 209, kind: 'offset', node: 2, aheadMs: 60_000 }],
+    },
+    bug: inWorld((env) => ({ monotonicMs: env.clockMs, tickAfterMonotonic: env.tickAfterClock })),
+  },
+  'a generation of Cassandra goes back with the clock': {
+    law: 'ascending',
+    scenario: {
+      protocol: 'phi',
+      nodes: 4,
+      params: { form: 'cassandra' },
+      actions: [
+        { at: 200, kind: 'offset', node: 1, aheadMs: -60_000 },
+        { at: 300, kind: 'restart', node: 1 },
+      ],
+    },
+    bug: inWorld((env) => ({ generation: () => env.clockMs })),
+  },
+  'a restart with memory forgets its own count': {
+    law: 'ascending',
+    scenario: {
+      protocol: 'central',
+      nodes: 4,
+      actions: [{ at: 300, kind: 'restart', node: 1, memory: true }],
+    },
+    bug: {
+      protocol: (protocol) => ({
+        ...protocol,
+        resume(memory, env) {
+          const state = protocol.resume?.(memory, env) ?? memory
+          state.stamps[env.self] = 1
+          return state
+        },
+      }),
+    },
+  },
+  'Serf calls who has left': {
+    law: 'aloof',
+    scenario: swim({ dialect: 'serf' }, [{ at: 200, kind: 'leave', node: 2 }]),
+    bug: {
+      protocol: (protocol: Protocol<PlainState>) => ({
+        ...protocol,
+        onTick(state, env) {
+          const outgoing = protocol.onTick(state, env)
+          const left = state.beliefs.indexOf(REMOVED)
+          if (left < 0) return outgoing
+          return [...outgoing, byStream(messageTo(state, left, PUSH_PULL, {}, [], env.params as never))]
+        },
+      }),
+    },
+  },
+  'an incarnation goes back': {
+    law: 'forward',
+    scenario: swim({}, [{ at: 200, kind: 'freeze', node: 1, forTicks: 60 }]),
+    bug: {
+      protocol: (protocol: Protocol<PlainState>) => ({
+        ...protocol,
+        onTick(state, env) {
+          if (env.tick > 600 && (state.stamps[1] as number) > 1) state.stamps[1] = 1
+          return protocol.onTick(state, env)
+        },
+      }),
+    },
+  },
+  'a master condemns whom it doubts': {
+    law: 'voted',
+    scenario: {
+      protocol: 'redis',
+      nodes: 4,
+      params: { nodeTimeoutMs: 1000 },
+      actions: [{ at: 200, kind: 'cut', from: 0, to: 1 }],
+    },
+    bug: {
+      protocol: (protocol) => ({
+        ...protocol,
+        onTick(state, env) {
+          const outgoing = protocol.onTick(state, env)
+          state.beliefs.forEach((belief: number, member: number) => {
+            if (belief === SUSPECT) state.beliefs[member] = DEAD
+          })
+          return outgoing
+        },
+      }),
+    },
+  },
+  'a namesake is one more member': {
+    law: 'unique',
+    scenario: { ...swim({}, [{ at: 200, kind: 'conflict', node: 4, other: 1 }]), nodes: 5 },
+    bug: inWorld((env) => ({ self: env.nodeIndex })),
+  },
+  'who bears two names is listed as both': {
+    law: 'unique',
+    scenario: { ...swim({}, [{ at: 200, kind: 'conflict', node: 4, other: 1 }]), nodes: 5 },
+    bug: {
+      protocol: (protocol: Protocol<PlainState>) => ({
+        ...protocol,
+        members(state, env) {
+          const members = protocol.members(state, env)
+          const beliefs = members.beliefs.slice()
+          if (env.tick > 300) beliefs[4] = LIVE
+          return { ...members, beliefs }
+        },
+      }),
+    },
+  },
+}
+
+describe('a deviation from the real systems is caught:', () => {
+  test.each(Object.entries(PLANTED))('%s', (_name, { law, scenario, bug }) => {
+    const schedule = { scenario: scenarioOf(scenario), rounds: 60 }
+    const asked = INVARIANTS.filter(({ name }) => name === law)
+    const breachOf = (planted: Bug) =>
+      checkFuzzCase(schedule, LOCAL_REGISTRY, asked, (one) => playPlanted(one, LOCAL_REGISTRY, planted))
+        .breach
+    expect(breachOf({})).toBe(null)
+    expect(breachOf(bug)?.law).toBe(law)
+  })
+
+  test('there is one for each of their invariants', () => {
+    const caught = new Set(Object.values(PLANTED).map(({ law }) => law))
+    expect(
+      [...REAL_SYSTEM_INVARIANTS, ...AGREEMENT_INVARIANTS].filter(({ name }) => !caught.has(name)),
+    ).toEqual([])
+  })
+})

@@ -1,0 +1,47 @@
+/** The number of workers does not affect a run. */
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createWorkerEngine } from '../../src/sim/engine/workers/worker-engine.ts'
+import { PATIENCE_MS, share } from '../support/cases.ts'
+import { digestOf, play } from '../support/play.ts'
+import { stubWorkers } from '../support/threads.ts'
+
+/** In how many workers, beside one for each node. */
+const COUNTS = [1, 2, 3, 4]
+
+/** Each runs in up to five engines. */
+const STORMS = share(300)
+
+let stub: ReturnType<typeof stubWorkers>
+beforeEach(() => {
+  stub = stubWorkers()
+})
+afterEach(() => stub.end())
+
+test(
+  `${STORMS} fuzzed runs of any protocol give the same digest in ${COUNTS.join(', ')} workers and in one per node`,
+  async () => {
+    for (let number = 0; number < STORMS; number++) {
+      const { scenario, rounds } = generateFuzzCase(17, number, LOCAL_REGISTRY)
+      const { nodes } = scenario
+      const expected = digestOf(play(scenario, rounds))
+      for (const shards of new Set([...COUNTS, nodes].filter((count) => count <= nodes))) {
+        const told: object[] = []
+        const tell = (what: object) => told.push(what)
+        const engine = createWorkerEngine(
+          scenario,
+          { crashed: tell, failed: (message) => tell({ message }) },
+          shards,
+        )
+        const digest = digestOf(await engine.advance(rounds))
+        engine.dispose()
+        expect({ digest, told }, JSON.stringify({ number, shards, rounds, scenario })).toEqual({
+          digest: expected,
+          told: [],
+        })
+      }
+    }
+  },
+  PATIENCE_MS * 5,
+)

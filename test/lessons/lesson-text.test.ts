@@ -1,0 +1,65 @@
+/** Lesson texts are complete, and short enough for a first-year student to read aloud once. */
+import { describe, expect, test } from 'vitest'
+import type { LessonText } from '../../src/lessons/lesson-text.ts'
+import { LESSONS } from '../../src/lessons/registry.ts'
+import { loadAllMessages } from '../../src/locales/index.ts'
+import { LANGUAGES } from '../../src/locales/language.ts'
+
+const MAX_WORDS = { en: 20, zh: 45 } as const
+const MAX_WHY = { en: 60, zh: 130 } as const
+const MAX_MINUTES = 6
+
+/** Words in English, signs in Chinese. */
+const lengthOf = (text: string, language: 'en' | 'zh') =>
+  language === 'en' ? text.split(/\s+/).filter((word) => /[\p{L}\p{N}{]/u.test(word)).length : text.length
+
+const sentencesOf = (text: string) => text.split(/(?<=[.!?:]["”]?)\s+|(?<=[。！？：])/u)
+
+const textsOf = ({ questions, turn }: LessonText) => [
+  turn,
+  ...questions.flatMap(({ scene, question, happened, why, choices = [], events = [] }) => [
+    scene,
+    question,
+    happened,
+    why,
+    ...events,
+    ...choices.flatMap(({ answer, reply }) => [answer, reply]),
+  ]),
+]
+
+for (const { name, load, minutes } of LESSONS)
+  describe(`the lesson "${name}"`, async () => {
+    const [{ questions }, words] = await load()
+
+    test('stays within the time limit', () => expect(minutes).toBeLessThanOrEqual(MAX_MINUTES))
+
+    for (const language of LANGUAGES) {
+      const said = words[language]
+
+      test(`has a title and all its texts in ${language}`, async () => {
+        expect((await loadAllMessages(language)).lessonTitles[name]?.title).toBeTruthy()
+        expect(said.questions).toHaveLength(questions.length)
+        expect(textsOf(said).filter((text) => text.trim() === '')).toEqual([])
+        for (const [at, { form }] of questions.entries()) {
+          expect(said.questions[at]?.choices?.length ?? 0).toBe(form.kind === 'choice' ? form.choices : 0)
+          expect(said.questions[at]?.events?.length ?? 0).toBe(form.kind === 'order' ? form.events : 0)
+        }
+      })
+
+      test(`has short sentences and a short explanation in ${language}`, () => {
+        const long = textsOf(said)
+          .flatMap(sentencesOf)
+          .filter((sentence) => lengthOf(sentence, language) > MAX_WORDS[language])
+        expect(long).toEqual([])
+        const wordy = said.questions.filter(({ why }) => lengthOf(why, language) > MAX_WHY[language])
+        expect(wordy.map(({ why }) => why)).toEqual([])
+      })
+    }
+  })
+
+test('the introduction links to the first lesson by its title', async () => {
+  for (const language of LANGUAGES) {
+    const { intro, lessonTitles } = await loadAllMessages(language)
+    expect(intro.lesson).toBe(lessonTitles.rumour?.title)
+  }
+})

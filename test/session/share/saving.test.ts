@@ -1,0 +1,45 @@
+import { describe, expect, test } from 'vitest'
+import { openFile, saveFile } from '../../../src/session/share/saving.ts'
+import { stateOf } from '../../support/open-run.ts'
+import { savedText } from '../../support/saved.ts'
+import { openSmallRun } from '../../support/small-run.ts'
+
+describe('opening a file', () => {
+  test('does not check the digest if the seek is cancelled', async () => {
+    const { run } = openSmallRun()
+    await run.player.seek(2000)
+    const saved = savedText(run)
+    const other = openSmallRun().run
+    await other.player.step(1)
+    // Where the way is broken off, only a part of it has been settled.
+    other.player.store.watch(() => other.store.get().branches.length > 1 && other.player.pause())
+    await openFile(other, saved)
+    expect(stateOf(other)).toMatchObject({ cursorTick: 0, problem: null })
+  })
+
+  test('reports a digest mismatch', async () => {
+    const { run } = openSmallRun()
+    await run.player.seek(200)
+    const forged = { ...JSON.parse(savedText(run)), digest: '0123456789abcdef' }
+    await openFile(run, JSON.stringify(forged))
+    expect(run.store.get().problem?.code).toBe('other-digest')
+  })
+
+  test('from an older rules edition reports that the rules changed', async () => {
+    const { run } = openSmallRun()
+    await run.player.seek(200)
+    const { rules: _, ...older } = { ...JSON.parse(savedText(run)), digest: '0123456789abcdef' }
+    await openFile(run, JSON.stringify(older))
+    expect(run.store.get().problem?.code).toBe('other-rules')
+  })
+})
+
+describe('a run that is too long for a file', () => {
+  test('is not saved, and reports an error instead of writing an unreadable file', () => {
+    const { run } = openSmallRun()
+    run.rename(0, 'n'.repeat(20_000_000))
+    const refused = { code: 'too-long-for-file', values: { maximum: 20_000_000 } }
+    expect(saveFile(run)).toEqual({ ok: false, problem: refused })
+    expect(run.store.get().problem).toEqual(refused)
+  })
+})

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { activeFaultsOf } from '../../../src/sim/core/active-fault.ts'
+import { NEVER } from '../../../src/sim/core/clock.ts'
+import { createNodeClock } from '../../../src/sim/core/node-clock.ts'
+import { FAULTS } from '../../../src/sim/faults/registry.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+test('a clock changes at each start and end of its faults, in order, even if they overlap', () => {
+  const { actions, params } = scenarioOf({
+    actions: [
+      { at: 50, kind: 'offset', node: 1, aheadMs: 3000, forTicks: 250 },
+      { at: 100, kind: 'drift', node: 1, forTicks: 100 },
+      { at: 120, kind: 'offset', node: 2, aheadMs: 3000, forTicks: 7 },
+    ],
+  })
+  const clock = createNodeClock(activeFaultsOf(actions, FAULTS), 1, params)
+  const turns = [clock.nextChange(0)]
+  for (let turn = turns[0] as number; turn < NEVER; turn = clock.nextChange(turn))
+    turns.push(clock.nextChange(turn))
+  expect(turns).toEqual([50, 100, 200, 300, NEVER])
+})

@@ -1,0 +1,61 @@
+import { describe, expect, test } from 'vitest'
+import { generateFuzzCase } from '../../../../src/experiments/fuzz/fuzz-case.ts'
+import type { Scenario } from '../../../../src/sim/core/scenario.ts'
+import { scheduleOf } from '../../../../src/sim/core/schedule.ts'
+import { createCrowdEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
+import { readRoundSample } from '../../../../src/sim/engine/fast/round-sample.ts'
+import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
+import { createTrace } from '../../../../src/sim/trace/trace.ts'
+import { PATIENCE_MS, share } from '../../../support/cases.ts'
+import { columnFrom, openCrowdHere } from '../../../support/crowd.ts'
+import { play, scenarioOf } from '../../../support/play.ts'
+
+const STORMS = share(500)
+
+describe('a large cluster', () => {
+  test(
+    `agrees with the trace about every member, in ${STORMS} fuzzed runs of any protocol`,
+    () => {
+      for (let number = 0; number < STORMS; number++) {
+        const { scenario, rounds } = generateFuzzCase(23, number, LOCAL_REGISTRY)
+        const { nodes, params } = scenario
+        const { absent } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
+        const trace = createTrace({ nodes, absent, ticksPerRound: params.ticksPerRound })
+        const frame = trace.firstFrame()
+        const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
+        for (const chunk of play(scenario, rounds)) {
+          trace.append(chunk)
+          trace.seek(frame, trace.rounds * params.ticksPerRound)
+          engine.run(trace.rounds * params.ticksPerRound)
+          for (let member = 0; member < nodes; member++) {
+            const { up, beliefs, has, stamps } = readRoundSample(engine, member, trace.rounds)
+            const inTrace = Array.from(up, (_, observer) => observer * nodes + member)
+            const known = Array.from(has, (place) => stamps[place])
+            expect([up, [...beliefs], known], JSON.stringify({ number, member, scenario })).toEqual([
+              frame.up,
+              inTrace.map((pair) => frame.beliefs[pair]),
+              inTrace.map((pair) => frame.stamps[pair]),
+            ])
+          }
+        }
+      }
+    },
+    PATIENCE_MS,
+  )
+
+  test('handles an injected fault as if it had been scheduled from the start', async () => {
+    const calm = scenarioOf({ nodes: 8, seed: 3 })
+    const crowd = openCrowdHere(1)
+    const order = (scenario: Scenario, rounds: number) => columnFrom(crowd, { scenario, rounds, member: 2 })
+    const killed = scenarioOf({ nodes: 8, seed: 3, actions: [{ at: 100, kind: 'kill', node: 2 }] })
+    const told = [await order(calm, 10), await order(killed, 35)]
+    const engine = createCrowdEngine(killed, LOCAL_REGISTRY)
+    engine.run(350)
+    expect(told.map(({ live }) => live)).toEqual([1, (7 / 8) ** 2])
+    const { calls = [], lost = [], ...column } = told[1] ?? {}
+    const { calls: _, lost: __, ...wanted } = readRoundSample(engine, 2, 35)
+    expect(column).toEqual(wanted)
+    // Seven are left, and each calls one other in a round.
+    expect([calls.length, lost.length]).toEqual([14, 7])
+  })
+})

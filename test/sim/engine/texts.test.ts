@@ -1,0 +1,109 @@
+/** Nodes that run a script from the scenario, in workers and on one thread. */
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { unpackDiagnostic } from '../../../src/sim/core/diagnostic.ts'
+import type { Scenario } from '../../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
+import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
+import { protocolListingOf } from '../../../src/sim/script/listings/registry.ts'
+import { IS_FULL } from '../../support/cases.ts'
+import { digestOf, endTick, play, scenarioOf } from '../../support/play.ts'
+import { stubWorkers } from '../../support/threads.ts'
+
+const ROUNDS = IS_FULL ? 30 : 20
+const text = protocolListingOf('timestamps')?.text ?? ''
+const told = (changed: string, rest: object = {}): Scenario =>
+  scenarioOf({
+    nodes: 6,
+    seed: 3,
+    params: { fanout: 2 },
+    code: { text: changed },
+    actions: [
+      { at: 41, kind: 'kill', node: 2 },
+      { at: 60, kind: 'restart', node: 2, memory: true },
+      { at: 150, kind: 'restart', node: 4, memory: true },
+    ],
+    ...rest,
+  })
+const plain = ({ code: _, ...rest }: Scenario): Scenario => rest
+
+let stub: ReturnType<typeof stubWorkers>
+beforeEach(() => {
+  stub = stubWorkers()
+})
+afterEach(() => stub.end())
+
+/** A round begins with a mistake from some round on, at some nodes. */
+const broken = (condition: string): string =>
+  text.replace(
+    'function onRound() {',
+    `let round = 0\nfunction onRound() {\n  round++\n  if (${condition}) range(1)[1]`,
+  )
+
+async function inThreads(scenario: Scenario) {
+  const crashes: object[] = []
+  const engine = createWorkerEngine(scenario, {
+    crashed: (crash) => crashes.push(crash),
+    failed: (message) => crashes.push({ message }),
+  })
+  const chunks = [
+    ...(await engine.advance(7)),
+    ...(await engine.advance(12)),
+    ...(await engine.advance(ROUNDS)),
+  ]
+  return { engine, chunks, crashes }
+}
+
+function onOneThread(scenario: Scenario) {
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+  return { chunks: engine.run(endTick(scenario, ROUNDS)), crashes: engine.crashes }
+}
+
+describe('scripted nodes', () => {
+  test('run the script instead of the protocol', async () => {
+    const changed = told(text.replace('return pick(callable(), count', 'return pick(callable(), 1'))
+    const { chunks, crashes } = await inThreads(changed)
+    expect(crashes).toEqual([])
+    expect(digestOf(chunks)).toBe(digestOf(play(changed, ROUNDS)))
+    expect(digestOf(chunks)).toBe(
+      digestOf(play({ ...plain(changed), params: { ...changed.params, fanout: 1 } }, ROUNDS)),
+    )
+    expect(digestOf(chunks)).not.toBe(digestOf(play(plain(changed), ROUNDS)))
+  })
+
+  test('can be part of a cluster whose other nodes run the protocol', async () => {
+    const mixed = told(text, { code: { text, members: '0,3-4' } })
+    const { chunks, crashes } = await inThreads(mixed)
+    expect(crashes).toEqual([])
+    expect(digestOf(chunks)).toBe(digestOf(play(plain(mixed), ROUNDS)))
+    const silent = text.replace('return found.length', 'return []\n  return found.length')
+    const sent = onOneThread(told(silent, { code: { text: silent, members: '0,3-4' } }))
+    expect(digestOf(sent.chunks)).not.toBe(digestOf(chunks))
+  })
+
+  const endings = [
+    ['later', broken('round > 9 && self !== 1')],
+    ['in its first round', broken('self === 4')],
+    ['when it starts', text.replace('function start() {', 'function start() {\n  if (self > 3) nodes[1]')],
+    ['when it goes on from what it knew', `${text}\nfunction resume() { nodes[1] }`],
+    ['before it starts, for it is none', 'let memberList = 3 +'],
+  ] as const
+
+  test.each(endings)(
+    'crash where the script fails %s while the others continue, in workers and on one thread alike',
+    async (_, failing) => {
+      const scenario = told(failing)
+      const there = await inThreads(scenario)
+      const here = onOneThread(scenario)
+      expect(here.crashes.length).toBeGreaterThan(0)
+      const brief = (crashes: readonly object[]) =>
+        crashes.map((crash) => {
+          const { message, ...rest } = crash as { readonly message: string }
+          return { ...rest, complaint: unpackDiagnostic(message) }
+        })
+      expect(brief(there.crashes)).toEqual(brief(here.crashes))
+      expect(there.chunks).toEqual(here.chunks)
+      expect(await there.engine.recall(3, 15)).toEqual(here.chunks.slice(3, 15))
+    },
+  )
+})

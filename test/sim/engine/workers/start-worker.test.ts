@@ -1,0 +1,153 @@
+/** The page's auxiliary workers: where their scripts come from, and what callers see when one is lost. */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import type { CrowdRequest } from '../../../../src/sim/engine/workers/crowd/crowd-thread.ts'
+import { startCrowdWorkers } from '../../../../src/sim/engine/workers/crowd/start-crowd.ts'
+import { type Follower, startFollower } from '../../../../src/sim/engine/workers/follow/follower.ts'
+import { absoluteScript, startWorker, trustedUrl } from '../../../../src/sim/engine/workers/start-worker.ts'
+import { startTrials } from '../../../../src/sim/engine/workers/trials.ts'
+import { scenarioOf } from '../../../support/play.ts'
+
+/** A worker that answers when the test says so. */
+class Silent {
+  static all: Silent[] = []
+  readonly heard: unknown[] = []
+  isEnded = false
+  onmessage: (event: { data: unknown }) => void = () => undefined
+  onerror: (event: { preventDefault(): void }) => void = () => undefined
+  readonly url: string
+  readonly options: object
+  constructor(url: string, options: object) {
+    this.url = url
+    this.options = options
+    Silent.all.push(this)
+  }
+  postMessage(message: unknown): void {
+    this.heard.push(message)
+  }
+  terminate(): void {
+    this.isEnded = true
+  }
+}
+
+const started = (): Silent => Silent.all.at(-1) as Silent
+
+beforeEach(() => {
+  Silent.all = []
+  vi.stubGlobal('Worker', Silent)
+  vi.stubGlobal('location', { href: 'https://here.test/page/' })
+  vi.stubGlobal('origin', 'https://here.test')
+})
+afterEach(() => void vi.unstubAllGlobals())
+
+describe('a worker', () => {
+  test('runs a named module of its own origin, and no foreign script', () => {
+    startWorker('assets/a.js', 'trials')
+    expect(started()).toMatchObject({
+      url: 'https://here.test/page/assets/a.js',
+      options: { type: 'module', name: 'trials' },
+    })
+    expect(() => trustedUrl('https://there.test/a.js')).toThrow('its own page')
+    expect(() => trustedUrl('data:text/javascript,1')).toThrow('its own page')
+    vi.stubGlobal('origin', 'null')
+    expect(() => trustedUrl('data:text/javascript,1'), 'in a page that is a file').toThrow('its own page')
+    expect(trustedUrl('file:///a.js')).toBe('file:///a.js')
+  })
+
+  test('can be given its script as a blob, usable from any thread', () => {
+    const script = new Blob(['1'])
+    expect([absoluteScript(script), absoluteScript('a.js')]).toEqual([script, 'https://here.test/page/a.js'])
+  })
+})
+
+describe('the follower', () => {
+  const order = (seq: number): Parameters<Follower['follow']>[0] => ({
+    scenario: scenarioOf({}),
+    text: '',
+    call: { kind: 'deliver', node: 1, tick: 5, from: 0, seq },
+  })
+
+  test('answers the latest request and sends the worker one at a time', async () => {
+    const follower = startFollower()
+    const answered: unknown[] = []
+    for (const seq of [1, 2, 3])
+      void follower.follow(order(seq)).then((answer) => answered.push([seq, answer]))
+    expect(started().heard).toEqual([order(1)])
+    started().onmessage({ data: 'first' })
+    expect(started().heard).toEqual([order(1), order(3)])
+    started().onmessage({ data: 'third' })
+    await Promise.resolve()
+    expect(answered).toEqual([[3, 'third']])
+    void follower.follow(order(4)).then((answer) => answered.push([4, answer]))
+    expect(started().heard).toHaveLength(3)
+    started().onerror({ preventDefault: () => undefined })
+    await Promise.resolve()
+    expect(answered.at(-1)).toEqual([4, null])
+    follower.dispose()
+    expect(started().isEnded).toBe(true)
+  })
+
+  test('answers a call request first, even if a line search came in meanwhile', async () => {
+    const follower = startFollower()
+    const answered: unknown[] = []
+    const ask = (seq: number, line?: number): void => {
+      const asked = { ...order(seq), ...(line !== undefined && { line }) }
+      void follower.follow(asked).then((answer) => answered.push([seq, answer]))
+    }
+    ask(1)
+    ask(2, 7)
+    ask(3, 8)
+    started().onmessage({ data: 'call' })
+    ask(4)
+    started().onmessage({ data: null })
+    started().onmessage({ data: 'next call' })
+    await Promise.resolve()
+    expect(answered).toEqual([
+      [1, 'call'],
+      [3, null],
+      [4, 'next call'],
+    ])
+    ask(5, 7)
+    ask(6, 8)
+    ask(7)
+    started().onmessage({ data: 'outdated' })
+    expect(started().heard.at(-1), 'the call goes first').toEqual(order(7))
+  })
+})
+
+test('a trial resolves to no rounds when its worker is lost', async () => {
+  const trials = startTrials()
+  const trial = { scenario: scenarioOf({}), rounds: 3 } as Parameters<typeof trials.run>[0]
+  const told = trials.run(trial)
+  started().onmessage({ data: ['rounds'] })
+  expect([await told, started().heard]).toEqual([['rounds'], [trial]])
+  const none = trials.run(trial)
+  started().onerror({ preventDefault: () => undefined })
+  expect(await none).toEqual([])
+  trials.dispose()
+  expect(started().isEnded).toBe(true)
+})
+
+test('a large cluster reports its lost worker without raising a page error', async () => {
+  const crowd = startCrowdWorkers()
+  const order: CrowdRequest = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
+  const told = crowd.run(order)
+  started().onmessage({ data: { round: 3 } })
+  expect([await told, started().heard]).toEqual([{ round: 3 }, [order]])
+  const manner = { exchange: 'push', fanout: 1 } as const
+  const reckoned = crowd.computeTheory(9, manner)
+  expect(started().heard.at(-1)).toEqual({ nodes: 9, manner })
+  const preventDefault = vi.fn()
+  started().onerror({ preventDefault })
+  expect(await reckoned).toBe(null)
+  expect(preventDefault).toHaveBeenCalledOnce()
+  crowd.dispose()
+  expect(started().isEnded).toBe(true)
+})
+
+test('a shard lost between two requests ends the others and is reported on the next', async () => {
+  const crowd = startCrowdWorkers(3)
+  for (const lost of [1, 2]) Silent.all[lost]?.onerror({ preventDefault: () => undefined })
+  expect(Silent.all.map(({ isEnded }) => isEnded)).toEqual([true, true, true])
+  const order: CrowdRequest = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
+  expect(await crowd.run(order)).toEqual({ shard: 1, shards: 3 })
+})

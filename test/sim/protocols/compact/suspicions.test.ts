@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest'
+import { NEVER } from '../../../../src/sim/core/clock.ts'
+import { createRng } from '../../../../src/sim/core/rng.ts'
+import { createSuspicions } from '../../../../src/sim/protocols/compact/suspicions.ts'
+import {
+  dueAt,
+  firstDeadline,
+  isNewConfirmation,
+  type Suspicion,
+  type Suspicions,
+} from '../../../../src/sim/protocols/swim/suspicion.ts'
+
+const PATIENCE = { confirmations: 2, minMs: 1000, maxMs: 6000 }
+
+const suspicionOf = (member: number, ...accusers: number[]): Suspicion => ({
+  member,
+  bounds: PATIENCE,
+  startTick: member,
+  deadlineTick: 100 - member - 10 * accusers.length,
+  accusers,
+})
+
+test('suspicions are unaffected as others end and begin', () => {
+  const suspicions = createSuspicions(4, { row: 2 }, new Uint8Array(20))
+  suspicions.clear(3)
+  const accused = [1, 2, 3, 4].map((member) => suspicionOf(member, member + 10))
+  for (const one of accused) suspicions.set(one.member, one)
+  const confirmed = suspicionOf(3, 13, 7)
+  suspicions.set(3, confirmed)
+  suspicions.delete(2)
+  const later = [5, 6, 7, 8, 9].map((member) => suspicionOf(member, member + 10))
+  for (const one of later) suspicions.set(one.member, one)
+
+  const expected = [accused[0], confirmed, accused[3], ...later]
+  expect([1, 3, 4, 5, 6, 7, 8, 9].map(suspicions.get)).toEqual(expected)
+  expect(suspicions.get(2)).toBeUndefined()
+  expect(suspicions.firstDeadline()).toBe(77)
+  expect(suspicions.dueAt(85)).toEqual([3, 5, 6, 7, 8, 9])
+  expect([suspicions.acceptsAccuser(3, 7), suspicions.acceptsAccuser(3, 8)]).toEqual([false, true])
+})
+
+const MEMBERS = [...Array(9).keys()]
+
+const answersOf = (suspicions: Suspicions, tick: number): string =>
+  JSON.stringify([
+    [suspicions.size, firstDeadline(suspicions)],
+    [...suspicions.keys()],
+    dueAt(suspicions, tick),
+    MEMBERS.map((member) => suspicions.get(member)),
+  ])
+
+test.each([...Array(12).keys()])('suspicions in columns answer as a map does (seed %i)', (seed) => {
+  const { below } = createRng(seed, 0, 0, 'suspicions')
+  const most = 3 - (seed % 3)
+  const kinds = [most - 1, most >> 1, 0].map((confirmations) => ({ ...PATIENCE, confirmations }))
+  const packed = createSuspicions(2, { row: 1 }, new Uint8Array(MEMBERS.length))
+  const map = new Map<number, Suspicion>()
+  packed.clear(most)
+  for (let step = 0; step < 200; step++) {
+    const [member, accuser, deadlineTick] = [below(MEMBERS.length), below(4), below(12)]
+    const old = map.get(member)
+    if (old) expect(packed.acceptsAccuser(member, accuser)).toBe(isNewConfirmation(old, accuser))
+    // They come and go in waves, so that at times nobody is suspected.
+    if (below(8) < (step % 70 < 45 ? 2 : 8)) expect(packed.delete(member)).toBe(map.delete(member))
+    else if (old === undefined || isNewConfirmation(old, accuser)) {
+      const { bounds = kinds[below(3)] ?? PATIENCE, startTick = step, accusers = [] } = old ?? {}
+      const next = { member, bounds, startTick, deadlineTick, accusers: [...accusers, accuser] }
+      for (const one of [packed, map]) one.set(member, next)
+    }
+    if (below(3) === 0) expect(answersOf(packed, deadlineTick)).toBe(answersOf(map, deadlineTick))
+  }
+})
+
+test('a restarted node has no suspicions, and other nodes keep theirs', () => {
+  const turn = { row: 0 }
+  const suspicions = createSuspicions(2, turn, new Uint8Array(4))
+  for (turn.row of [0, 1]) suspicions.set(3, suspicionOf(3, 1))
+  suspicions.clear(1)
+  expect([suspicions.size, suspicions.firstDeadline(), suspicions.get(3)]).toEqual([0, NEVER, undefined])
+  turn.row = 0
+  expect([suspicions.firstDeadline(), suspicions.get(3)]).toEqual([87, suspicionOf(3, 1)])
+})

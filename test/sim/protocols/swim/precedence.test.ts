@@ -1,0 +1,106 @@
+/** Checks the precedence tables against the written rules, cell by cell. */
+import { describe, expect, test } from 'vitest'
+import {
+  type HeldState,
+  type IncarnationAge,
+  type UpdateType,
+  type UpdateVerdict,
+  updateVerdict,
+} from '../../../../src/sim/protocols/swim/precedence.ts'
+
+const WORDS: readonly UpdateType[] = ['alive', 'suspect', 'dead']
+const OTHERS: readonly HeldState[] = ['alive', 'suspect', 'dead', 'left']
+const AGES = { older: -1, same: 0, newer: 1 } as const
+
+type Rule = (word: UpdateType, held: HeldState, age: number) => UpdateVerdict
+
+/** Das, Gupta and Motivala 2002, section 4.2. */
+const paper: Rule = (word, held, age) => {
+  if (word === 'dead') return held === 'alive' || held === 'suspect' ? 'bury' : 'ignore'
+  if (held === 'dead' || held === 'left') return word === 'alive' ? 'enter' : 'ignore'
+  if (word === 'alive') return age > 0 ? 'revive' : 'ignore'
+  // Of two suspicions of one incarnation the second only says who else has it.
+  if (held === 'suspect') return age > 0 ? 'suspect' : age === 0 ? 'confirm' : 'ignore'
+  return age >= 0 ? 'suspect' : 'ignore'
+}
+
+/** hashicorp/memberlist, state.go. */
+const memberlist: Rule = (word, held, age) => {
+  if (word === 'alive') return age > 0 ? 'revive' : 'ignore'
+  if (age < 0 || held === 'dead' || held === 'left') return 'ignore'
+  if (word === 'dead') return 'bury'
+  return held === 'suspect' ? 'confirm' : 'suspect'
+}
+
+for (const [dialect, rule] of [
+  ['paper', paper],
+  ['memberlist', memberlist],
+] as const)
+  describe(`the ${dialect} dialect`, () => {
+    for (const word of WORDS)
+      for (const held of OTHERS)
+        for (const [age, sign] of Object.entries(AGES))
+          test(`${word}, ${age}, about a member held ${held}: ${rule(word, held, sign)}`, () => {
+            expect(updateVerdict({ dialect }, word, held, age as IncarnationAge)).toBe(rule(word, held, sign))
+          })
+
+    test('adds an unknown member only on an alive', () => {
+      for (const age of ['older', 'same', 'newer'] as const)
+        expect(WORDS.map((word) => updateVerdict({ dialect }, word, 'unknown', age))).toEqual([
+          'enter',
+          'ignore',
+          'ignore',
+        ])
+    })
+
+    test('refutes any accusation that is not out of date', () => {
+      for (const word of ['suspect', 'dead'] as const)
+        expect(
+          (['older', 'same', 'newer'] as const).map((age) => updateVerdict({ dialect }, word, 'self', age)),
+        ).toEqual(['ignore', 'refute', 'refute'])
+    })
+
+    test('never lets an update bring back a member that has itself left', () => {
+      for (const word of WORDS)
+        for (const age of ['older', 'same', 'newer'] as const)
+          expect(updateVerdict({ dialect }, word, 'gone', age)).toBe('ignore')
+    })
+  })
+
+describe('memberlist', () => {
+  const from = (held: HeldState): UpdateVerdict =>
+    updateVerdict({ dialect: 'memberlist' }, 'alive', held, 'elsewhere')
+
+  test('treats another address as a conflict, unless the name is free', () => {
+    expect([from('alive'), from('suspect'), from('self')]).toEqual(['conflict', 'conflict', 'conflict'])
+    expect([from('dead'), from('left')]).toEqual(['reclaim', 'revive'])
+  })
+
+  test('disputes an alive about itself at its own incarnation', () => {
+    const about = (age: IncarnationAge): UpdateVerdict =>
+      updateVerdict({ dialect: 'memberlist' }, 'alive', 'self', age)
+    expect([about('older'), about('same'), about('newer')]).toEqual(['ignore', 'dispute', 'refute'])
+  })
+})
+
+test.each([
+  ['paper', 'alive', 'ignore ignore ignore'],
+  ['paper', 'suspect', 'ignore ignore ignore'],
+  ['paper', 'dead', 'bury bury bury'],
+  ['memberlist', 'alive', 'ignore ignore ignore'],
+  ['memberlist', 'suspect', 'ignore refute refute'],
+  ['memberlist', 'dead', 'ignore bury bury'],
+] as const)(
+  'in the %s dialect a member that is leaving makes of %s about itself: %s',
+  (dialect, word, verdicts) => {
+    const found = Object.keys(AGES).map((age) =>
+      updateVerdict({ dialect }, word, 'leaving', age as IncarnationAge),
+    )
+    expect(found.join(' ')).toBe(verdicts)
+  },
+)
+
+test('in the paper a member ignores an alive about itself', () => {
+  for (const age of ['older', 'same', 'newer', 'elsewhere'] as const)
+    expect(updateVerdict({ dialect: 'paper' }, 'alive', 'self', age)).toBe('ignore')
+})

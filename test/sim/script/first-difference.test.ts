@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
+import { firstDifference, type RecordedCall } from '../../../src/sim/script/first-difference.ts'
+import { replayCall } from '../../../src/sim/script/replay-call.ts'
+import { alone } from '../../support/alone.ts'
+import { HEAD } from '../../support/complaints.ts'
+
+const TOLD = [
+  'let first = 0',
+  'let second = 0',
+  'function start() {',
+  '  first = 1',
+  '  second = first + 1',
+  '}',
+]
+const WITH_REMARK = ['// A remark.', ...TOLD]
+
+/** What runs when a node starts by these lines. */
+function started(lines: readonly string[]): RecordedCall {
+  const text = `${HEAD}${lines.join('\n')}`
+  const { steps } = replayCall(text, timestamps, { does: 'start' }, null, alone(timestamps, { nodes: 4 }).env)
+  expect(steps.length).toBeGreaterThan(3)
+  return { text, steps }
+}
+
+/** The line at which a node that starts by these lines does something else than by others; null when there is none. */
+function partingLine(lines: readonly string[], others: readonly string[]): string | null {
+  const carried = started(lines)
+  const step = firstDifference(carried, started(others))
+  return step === null ? null : (carried.text.split('\n')[(carried.steps[step]?.line ?? 0) - 1] ?? '')
+}
+
+test('equivalent scripts do not diverge, wherever either has an extra line', () => {
+  expect(partingLine(TOLD, TOLD)).toBe(null)
+  expect(partingLine(WITH_REMARK, TOLD)).toBe(null)
+  expect(partingLine(TOLD, WITH_REMARK)).toBe(null)
+  expect(partingLine(TOLD.toSpliced(4, 0, '  // A remark.'), TOLD)).toBe(null)
+})
+
+test('a changed line is found below an added or a removed line', () => {
+  const changed = '  second = first + 2'
+  expect(partingLine(WITH_REMARK.with(5, changed), TOLD)).toBe(changed)
+  expect(partingLine(TOLD.with(4, changed), WITH_REMARK)).toBe(changed)
+})
+
+test('scripts diverge at a line that only one of them has', () => {
+  expect(partingLine(TOLD.toSpliced(3, 0, '  second = 7'), TOLD)).toBe('  second = 7')
+  expect(partingLine(TOLD.toSpliced(3, 1), TOLD)).toBe('  second = first + 1')
+})

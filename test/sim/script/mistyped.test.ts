@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest'
+import { unpackDiagnostic } from '../../../src/sim/core/diagnostic.ts'
+import { findProtocol } from '../../../src/sim/core/protocol.ts'
+import { createRng } from '../../../src/sim/core/rng.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { compileProtocol } from '../../../src/sim/script/compile-protocol.ts'
+import { alone } from '../../support/alone.ts'
+import { PATIENCE_MS, share } from '../../support/cases.ts'
+import { PROTOCOL_LISTINGS } from '../../support/told.ts'
+import { mistype } from './mutate.ts'
+
+const TEXTS = 4000
+
+/** Lets a node live by a text for some rounds, in which it hears what it has said itself. */
+function live(text: string, protocol: Parameters<typeof compileProtocol>[1]): void {
+  const node = alone(compileProtocol(text, protocol), {
+    nodes: 4,
+    seeds: [1, 2],
+    clockMs: 20,
+  })
+  for (const clockMs of [21, 300, 5000, 9000]) {
+    node.at(clockMs)
+    for (const { kind, body } of node.tick().slice(0, 3)) node.hear(1, kind, body)
+  }
+}
+
+test(
+  'a mutated script runs or ends in a diagnostic, never in a JavaScript exception',
+  () => {
+    const ends = new Map<string, number>()
+    for (let number = 0; number < share(TEXTS); number++) {
+      const told = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
+      if (told === undefined) return
+      const text = mistype(told.text, createRng(number, 0, 0, 'mistakes'))
+      let end = 'none'
+      try {
+        live(text, findProtocol(told, LOCAL_REGISTRY))
+      } catch (error) {
+        const complaint = unpackDiagnostic(String(error))
+        if (complaint === null) throw new Error(`text ${number}: ${error}\n${text}`)
+        end = complaint.code
+      }
+      ends.set(end, (ends.get(end) ?? 0) + 1)
+    }
+    // Many are no programs, but many are, and fail in many ways.
+    expect(ends.get('none')).toBeGreaterThan(0)
+    expect(ends.size).toBeGreaterThan(5)
+  },
+  PATIENCE_MS,
+)

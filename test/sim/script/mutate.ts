@@ -1,0 +1,64 @@
+/** Mutates scripts with typical mistakes. Most results still compile but behave differently. */
+import type { Rng } from '../../../src/sim/core/rng.ts'
+
+const WORD = /\s+|\w+|'[^']*'|[=!]==|[<>+*/-]=|&&|\|\||\+\+|[^\w\s]/g
+const KEYWORDS = /^(const|let|function|for|of|if|else|return|continue|while)$/
+
+/** Words that can stand in each other's place, with some that are not in any text. */
+const KINDS: readonly { readonly like: RegExp; readonly others: readonly string[] }[] = [
+  {
+    like: /^(?!\d)\w+$/,
+    others: [
+      '0',
+      'null',
+      'true',
+      'range(20000)',
+      'perMember(1)',
+      '[]',
+      '{}',
+      "'push'",
+      'x',
+      'constructor',
+      'length',
+    ],
+  },
+  { like: /^\d+$/, others: ['-1', '1e9', '0.5', '4294967296', '1e300', 'Infinity', 'null'] },
+  { like: /^'/, others: ["''", "'x'", '0', "'constructor'", 'null'] },
+  { like: /^([=!]==|[<>+*/%-]|&&|\|\|)$/, others: ['/', '%', '==', '**', '>=', '<='] },
+  { like: /^[<>+*/-]?=$|^\+\+$/, others: ['-=', '*=', '===', '%='] },
+]
+
+/** The same text with one to three mistakes in it. */
+export function mistype(text: string, rng: Rng): string {
+  let changed = text
+  for (let mistakes = 1 + rng.below(3); mistakes > 0; mistakes--)
+    changed = rng.below(3) === 0 ? misplaceLine(changed, rng) : exchangeWord(changed, rng)
+  // Now and then there is a slip that no program survives.
+  return rng.below(20) === 0 ? changed.slice(0, rng.below(changed.length)) : changed
+}
+
+function exchangeWord(text: string, rng: Rng): string {
+  const words: readonly string[] = text.match(WORD) ?? []
+  const kind = any(KINDS, rng)
+  const places = words.flatMap((word, at) => (kind.like.test(word) && !KEYWORDS.test(word) ? [at] : []))
+  if (places.length === 0) return text
+  const other = rng.below(3) === 0 ? any(kind.others, rng) : (words[any(places, rng)] as string)
+  return words.with(any(places, rng), other).join('')
+}
+
+/** A line is left out, comes twice, or stands where another was. */
+function misplaceLine(text: string, rng: Rng): string {
+  const lines = text.split('\n')
+  const places = lines.flatMap((line, at) => (/[{}]/.test(line) ? [] : [at]))
+  const [one, other] = [any(places, rng), any(places, rng)]
+  const line = lines[one] as string
+  const way = rng.below(3)
+  if (way === 0) lines.splice(one, 1)
+  else if (way === 1) lines.splice(other, 0, line)
+  else lines[other] = line
+  return lines.join('\n')
+}
+
+function any<T>(list: readonly T[], rng: Rng): T {
+  return list[rng.below(list.length)] as T
+}

@@ -1,0 +1,168 @@
+import { describe, expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
+import { compile } from '../../../src/sim/script/program.ts'
+import { alone } from '../../support/alone.ts'
+import { complaintsOf, HEAD, inChinese, saidOf } from '../../support/complaints.ts'
+
+/** What an expression comes to. */
+function resultOf(expression: string, functions = ''): unknown {
+  const compiled = compile(`${HEAD}let result = ${expression}\n${functions}`, timestamps)
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.complaints))
+  const { env } = alone(timestamps, { nodes: 4, seeds: [1, 2], self: 3, clockMs: 500 })
+  return compiled.program.begin(env).globals[2]
+}
+
+describe('a program', () => {
+  test.each([
+    ['1 + 2 * 3 - 4 / 2', 5],
+    ['7 % 4 === 3 && !(1 > 2)', true],
+    ["'n' + 3", 'n3'],
+    ['[1, 2, 3][1]', 2],
+    ['{ a: { b: 5 } }.a.b', 5],
+    ['-Infinity === ABSENT', true],
+    ['max(1, 5, 3) + min(4, 2) + floor(2.7) + abs(-1)', 10],
+    ['range(3)', [0, 1, 2]],
+    ['perMember(7)', Float64Array.of(7, 7, 7, 7)],
+    ['[self, nodes, now(), seeds]', [3, 4, 500, [1, 2]]],
+    ['fanout === 1 ? exchange : null', 'push'],
+    ['pick([1, 2, 3], 5).length', 3],
+  ])('computes %s', (expression, value) => {
+    expect(resultOf(expression)).toEqual(value)
+  })
+
+  test('has functions, loops and mutable lists', () => {
+    const functions = `
+      function sum(list) {
+        let all = 0
+        for (const one of list) {
+          if (one === 3) continue
+          if (one > 4) break
+          all += one
+        }
+        let more = 0
+        while (more < 10) more++
+        for (let i = 0; i < 3; i++) all = all + i
+        return all + more
+      }
+      function grow() {
+        const list = [1, 2]
+        list.push(3)
+        list[0] = { deep: [list.pop(), list.shift()] }
+        return list
+      }
+      function fib(n) { return n < 2 ? n : fib(n - 1) + fib(n - 2) }`
+    expect(resultOf('sum([1, 2, 3, 4, 5, 6])', functions)).toBe(1 + 2 + 4 + 10 + 3)
+    expect(resultOf('grow()', functions)).toEqual([{ deep: [3, 1] }])
+    expect(resultOf('fib(12)', functions)).toBe(144)
+  })
+
+  test('cannot mutate its seeds, received messages or sent messages', () => {
+    const said = Float64Array.of(0, 10, 10, 10)
+    const text = `${HEAD}
+      function onMessage(from, kind, list) { list[1] = 5; send(1, 'push', list); list[2] = 6 }
+      function start() { seeds[0] = 3 }`
+    expect(complaintsOf(text)).toEqual([])
+    expect(said).toEqual(Float64Array.of(0, 10, 10, 10))
+  })
+})
+
+describe('errors are reported with their line, in words that a beginner can act on', () => {
+  test.each([
+    ['memberlist[0] = 3', 'Line 4: `memberlist` is not defined. Did you mean `memberList`?'],
+    [
+      'let a = 3 +',
+      'Line 5: `}` is not expected here. Is a bracket, a comma or an operator missing before it?',
+    ],
+    ['if (self == 3) return', 'Line 4: There is no operator `==`. Did you mean `===`?'],
+    ['rnage(3)', 'Line 4: There is no function `rnage`. Did you mean `range`?'],
+    ['send(1)', 'Line 4: `send` takes 3 to 5 arguments, not 1.'],
+    [
+      "send(1, 'pull', 3)",
+      'Line 4: There is no message kind called `pull`. The kinds are push, request, reply.',
+    ],
+    ["send(0, 'push', 3)", 'Line 4: A node cannot send a message to itself.'],
+    ['const a = 3\na = 4', 'Line 5: `a` cannot be changed.'],
+    ['self = 4', 'Line 4: `self` cannot be changed.'],
+    ['let now = 4', 'Line 4: `now` is already defined. Choose another name.'],
+    [
+      'memberList[4] = 0',
+      'Line 4: `memberList[4]`: the list has no entry 4. The first is 0, and the last 3.',
+    ],
+    [
+      'const a = { time: 3 }\na.tme = a.tme + 1',
+      'Line 5: This record has no field `tme`. Did you mean `time`?',
+    ],
+    ["const a = 'x' - 1", "Line 4: In `'x' - 1` there is a string where a number is needed."],
+    ['if (self) return', 'Line 4: In `self` there is a number where true or false is needed.'],
+    ['const a = 0 / 0', 'Line 4: `0 / 0` has no result.'],
+    [
+      'while (true) {}',
+      'Line 4: This took more than 250,800 steps and was stopped. Is there an infinite loop?',
+    ],
+    ['start()', 'Line 4: Too many nested calls. Does a function call itself forever?'],
+    ['class A {}', 'Line 4: `class A {}` is not part of this language.'],
+    ["const a = 'x", "Line 4: `'` is never closed."],
+    ['let a = 1\nlet a = 2', 'Line 5: `a` is already defined. Choose another name.'],
+    [
+      'memberList = []',
+      'Line 1: `memberList` must be a list with a number for each member, such as perMember(0).',
+    ],
+    ['beliefs[1] = 9', 'Line 2: 9 is not allowed in `beliefs`.'],
+  ])('%s', (lines, sentence) => {
+    expect(saidOf(lines)).toEqual([sentence])
+  })
+
+  test.each([
+    ['for (id of seeds) {}', 'Line 4: Write `(const id of …)` here, not `(id of …)`.'],
+    ['for (const id in seeds) {}', 'Line 4: Write `for (const one of …)` here, not `for (… in …)`.'],
+    ['for id in range(nodes):', 'Line 4: Write `for (const one of list) { … }` here, not `for id`.'],
+    ['if self == 3:', 'Line 4: Write `if (…) { … }` here, not `if self`.'],
+    ['if (self === 3):\n  return', 'Line 4: Write `{ … }` here, not `:`.'],
+    ['if (self === 3) {\n} elif (self === 4) {\n}', 'Line 5: Write `else if (…) { … }` here, not `elif`.'],
+    ['def f(x):', 'Line 4: Write `function name(…) { … }` here, not `def`.'],
+    ['if (self === 3 and nodes > 3) return', 'Line 4: Write `&&` here, not `and`.'],
+    ['if (self === 3 or nodes > 3) return', 'Line 4: Write `||` here, not `or`.'],
+    ['if (not seeds.includes(3)) return', 'Line 4: Write `!` here, not `not`.'],
+    ['if (3 not in seeds) return', 'Line 4: Write `!list.includes(…)` here, not `not in`.'],
+    ['if (3 in seeds) return', 'Line 4: There is no operator `in`. Did you mean `list.includes(…)`?'],
+    ['const a = 3 if self === 3 else 4', 'Line 4: Write `b ? a : c` here, not `a if b else c`.'],
+    ['const a = True', 'Line 4: `True` is not defined. Did you mean `true`?'],
+    ['const a = None', 'Line 4: `None` is not defined. Did you mean `null`?'],
+    ['const a = len(seeds)', 'Line 4: There is no function `len`. Did you mean `list.length`?'],
+    ['seeds.append(3)', 'Line 4: There is no function `append`. Did you mean `push`?'],
+    ['# a note', 'Line 4: Write `//` here, not `#`.'],
+    [
+      'print(self)',
+      'Line 4: There is no print function. Run the script and step through a call: the values appear beside each line.',
+    ],
+    ['count = 3', 'Line 4: `count` is new. Write `let count = …` the first time.'],
+    ['memberlist = 3', 'Line 4: `memberlist` is not defined. Did you mean `memberList`?'],
+    ['else now()', 'Line 4: `else` must come right after the `}` of an `if (…) { … }`.'],
+  ])('in the words of Python: %s', (lines, sentence) => {
+    expect(saidOf(lines)).toEqual([sentence])
+  })
+
+  test('for a function body without braces', () => {
+    const [complaint] = complaintsOf(`${HEAD}function start()\n  memberList[0] = 3`)
+    expect(complaint && enLazy.code.complaint(complaint)).toBe(
+      'Line 4: Write `function start() { … }` here, not `function start()`.',
+    )
+  })
+
+  test('in Chinese, too', () => {
+    const [complaint] = complaintsOf(`${HEAD}function start() {\nmemberlist[0] = 3\n}`)
+    expect(complaint && inChinese(complaint)).toBe(
+      '第 4 行：这里没有名为 `memberlist` 的变量。是否想写 `memberList` ？',
+    )
+  })
+
+  test('for several functions at once', () => {
+    const text = `${HEAD}function start() { a }\nfunction onRound() { b }\nlet c = d`
+    expect(
+      complaintsOf(text)
+        .map(({ line }) => line)
+        .sort(),
+    ).toEqual([3, 4, 5])
+  })
+})

@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest'
+import { type Env, findProtocol } from '../../../src/sim/core/protocol.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
+import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
+import type { ProtocolListing } from '../../../src/sim/script/listings/registry.ts'
+import {
+  type Invocation,
+  interceptCalls,
+  type ReplayedCall,
+  replayCall,
+} from '../../../src/sim/script/replay-call.ts'
+import { type ScriptState, scriptProtocol } from '../../../src/sim/script/script-protocol.ts'
+import { alone } from '../../support/alone.ts'
+import { IS_FULL, PATIENCE_MS, share } from '../../support/cases.ts'
+import { HEAD } from '../../support/complaints.ts'
+import { drawTold, PROTOCOL_LISTINGS, programOf } from '../../support/told.ts'
+import { type Asked, type Kept, type Watched, watchCall } from './oracle.ts'
+
+interface Both {
+  readonly followed: ReplayedCall
+  readonly watched: Watched
+}
+
+/** Which functions a call of the node comes down to, by what it keeps, as the README of the language says. */
+function askedBy(
+  call: Invocation,
+  { roundTick }: ScriptState,
+  kept: Kept,
+  env: Env,
+  kinds: readonly string[],
+): Asked[] {
+  if (call.does === 'message') {
+    const { from, kind, body } = call.message
+    return [{ name: 'onMessage', values: [from, kinds[kind], body] }]
+  }
+  const alarmed = env.clockMs > Number(kept.alarm ?? Infinity)
+  const timed = env.monotonicMs > Number(kept.timer ?? Infinity)
+  if (alarmed) kept.alarm = Infinity
+  if (timed) kept.timer = Infinity
+  const begins = env.tick >= roundTick
+  const names = [
+    ...(alarmed || !(timed || begins) ? ['onAlarm'] : []),
+    ...(timed ? ['onTimer'] : []),
+    ...(begins ? ['onRound'] : []),
+  ]
+  const isLater = alarmed || timed || begins
+  return [...names.map((name) => ({ name, values: [] })), { name: 'onWake', values: [], isLater }]
+}
+
+/** Of a storm's messages and rounds one of so many is followed. */
+const STRIDE = IS_FULL ? 7 : 50
+
+/** Follows some of the messages and rounds of a storm, once by our interpreter and once by the engine itself. */
+function followStorm(told: ProtocolListing, number: number): readonly Both[] {
+  const protocol = findProtocol(told, LOCAL_REGISTRY)
+  const program = programOf(told.text, protocol)
+  const kinds = protocol.messageKinds.map(({ name }) => name)
+  const { scenario, rounds } = drawTold(told, 17, number)
+  const both: Both[] = []
+  let heard = 0
+  const listening = interceptCalls(scriptProtocol(program, protocol), (call, state, env) => {
+    if (state === null || !['tick', 'message'].includes(call.does) || heard++ % STRIDE > 0) return
+    const followed = replayCall(told.text, protocol, call, structuredClone(state), env)
+    const kept = structuredClone(
+      Object.fromEntries(program.names.map((name, slot) => [name, state.globals[slot]])),
+    )
+    const asked = askedBy(call, state, kept, env, kinds)
+    both.push({ followed, watched: watchCall(told.text, asked, kept, env, kinds) })
+  })
+  const registry = { ...LOCAL_REGISTRY, protocols: [listening] }
+  createLocalEngine({ scenario, registry }).run(rounds * scenario.params.ticksPerRound)
+  return both
+}
+
+const recordOf = (named: readonly { readonly name: string; readonly value: unknown }[]) =>
+  Object.fromEntries(named.map(({ name, value }) => [name, value]))
+
+describe('a replayed call', () => {
+  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
+    '%s: has the lines, the values and the messages that the engine itself comes by',
+    (_, told) => {
+      let calls = 0
+      for (let number = 0; calls < share(1000); number++)
+        for (const { followed, watched } of followStorm(told, number)) {
+          calls++
+          const { steps, globals, isWhole, complaint } = followed
+          expect({ isWhole, complaint }).toEqual({ isWhole: true, complaint: null })
+          const lines = steps.map(({ line, locals, globals, answer }) => ({
+            line,
+            locals: recordOf(locals),
+            kept: recordOf(globals),
+            ...(answer !== undefined && { answer }),
+          }))
+          expect(lines).toEqual(watched.lines)
+          expect(recordOf(globals)).toEqual(watched.kept)
+          expect(steps.flatMap(({ sent }) => sent.map(({ to, kind, body }) => ({ to, kind, body })))).toEqual(
+            watched.sent,
+          )
+        }
+    },
+    PATIENCE_MS * 3,
+  )
+
+  test('records which step called each line’s function', () => {
+    const text = `${HEAD}function start() { one(two()) }\nfunction one(a) { two() }\nfunction two() { return 3 }`
+    const { env } = alone(timestamps, { nodes: 4 })
+    const { steps } = replayCall(text, timestamps, { does: 'start' }, null, env)
+    const callers = steps.map(({ routine, caller }) => [routine, steps[caller]?.routine])
+    expect(callers).toEqual([
+      ['', undefined],
+      ['', undefined],
+      ['start', undefined],
+      ['two', 'start'],
+      ['start', undefined],
+      ['one', 'start'],
+      ['two', 'one'],
+      ['one', 'start'],
+      ['start', undefined],
+    ])
+  })
+})

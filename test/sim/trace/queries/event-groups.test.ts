@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { SUSPECT } from '../../../../src/sim/core/belief.ts'
+import type { ClusterEvent } from '../../../../src/sim/trace/queries/cluster-event.ts'
+import { groupEvents } from '../../../../src/sim/trace/queries/event-groups.ts'
+
+/** At one tick, each observer comes to suspect a node. */
+const alarms = (...pairs: readonly (readonly [observer: number, node: number])[]): readonly ClusterEvent[] =>
+  pairs.map(([observer, node]) => ({ kind: 'false-alarm', tick: 5, observer, node, to: SUSPECT }))
+
+test('false positives of one tick keep their order', () => {
+  const news = alarms([3, 1], [0, 2], [1, 2], [4, 1], [5, 2])
+  expect(groupEvents(news).map((line) => line.map((item) => news.indexOf(item as ClusterEvent)))).toEqual([
+    [0, 3],
+    [1, 2, 4],
+  ])
+})

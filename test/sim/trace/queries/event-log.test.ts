@@ -1,0 +1,178 @@
+import { expect, test } from 'vitest'
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { NEVER } from '../../../../src/sim/core/clock.ts'
+import { EMPTY_DIGEST } from '../../../../src/sim/core/digest.ts'
+import { clusterEventsOf } from '../../../../src/sim/trace/queries/event-log.ts'
+import type { Trace } from '../../../../src/sim/trace/trace.ts'
+import { play, scenarioOf, traceOf } from '../../../support/play.ts'
+import { type Pen, traceBy, wordsBy } from '../../../support/written.ts'
+
+function comeUp(pen: Pen, node: number): Pen {
+  pen.up(node)
+  for (const other of [0, 1, 2]) pen.judge(other, UNKNOWN, LIVE)
+  return pen
+}
+
+const begin = (pen: Pen) => [0, 1, 2].reduce(comeUp, pen.tick(0))
+
+type Step = (pen: Pen) => unknown
+const holds =
+  (observer: number, from: number, to: number): Step =>
+  (pen) =>
+    pen.wake(observer).judge(0, from, to)
+const [down, froze, goesOn] = [
+  (pen: Pen) => pen.down(0),
+  (pen: Pen) => pen.froze(0),
+  (pen: Pen) => pen.goesOn(0),
+] as const
+
+/** Three nodes that agree, and then one step a tick from tick 10 on. */
+const after = (steps: readonly Step[]) =>
+  traceBy(begin, (pen) => steps.map((step, i) => step(pen.tick(10 + i))))
+
+const said = (trace: Trace): string =>
+  clusterEventsOf(trace)
+    .map((item) => {
+      if (item.kind === 'agreed')
+        return `${item.tick}–${item.untilTick === NEVER ? '' : item.untilTick} agreed`
+      return `${item.tick} ${item.kind}${'wrongly' in item && item.wrongly ? ' wrongly' : ''}`
+    })
+    .join(', ')
+
+const [suspects, buries] = [
+  (by: number) => holds(by, LIVE, SUSPECT),
+  (by: number) => holds(by, SUSPECT, DEAD),
+] as const
+const stages = [suspects(1), suspects(2), buries(1), buries(2)]
+
+test.each<[string, readonly Step[], string]>([
+  [
+    'a death is told stage by stage',
+    [down, ...stages],
+    '10 down, 11 first-noticed, 12 all-noticed, 13 declared, 14 all-declared, 14– agreed',
+  ],
+  [
+    'who is frozen is declared dead wrongly',
+    [froze, ...stages],
+    '10 froze, 11 first-noticed, 12 all-noticed, 13 declared wrongly, 14 all-declared wrongly',
+  ],
+  [
+    'all have noticed when the last believer ends',
+    [down, holds(1, LIVE, DEAD), (pen) => pen.down(2)],
+    '10 down, 11 first-noticed, 12 down, 12 all-noticed',
+  ],
+  [
+    'all are not wrong where they differ',
+    [froze, holds(1, LIVE, DEAD), suspects(2)],
+    '10 froze, 11 first-noticed, 12 all-noticed',
+  ],
+  [
+    'a doubt from before a death is not told again',
+    [suspects(1), down, suspects(2)],
+    '10 false-alarm, 11 down, 12 all-noticed',
+  ],
+  [
+    'a pause that nobody noticed ends in agreement',
+    [froze, goesOn, froze],
+    '10 froze, 11 goes-on, 11–12 agreed, 12 froze',
+  ],
+  [
+    'who comes back unnoticed agrees as it starts',
+    [down, (pen) => comeUp(pen, 0)],
+    '10 down, 11 up, 11– agreed',
+  ],
+  ['who runs is declared dead once', stages, '10 false-alarm, 11 false-alarm, 12 declared wrongly'],
+  [
+    'who has recovered can be declared dead again',
+    [...stages.slice(0, 3), holds(1, DEAD, LIVE), buries(2)],
+    '10 false-alarm, 11 false-alarm, 12 declared wrongly, 13 recovered, 14 declared wrongly',
+  ],
+  [
+    'who has come back can be declared dead again',
+    [down, ...stages.slice(0, 3), (pen) => comeUp(pen, 0), buries(2)],
+    '10 down, 11 first-noticed, 12 all-noticed, 13 declared, 14 up, 15 declared wrongly',
+  ],
+  [
+    'who has gone on can be declared dead again',
+    [froze, ...stages.slice(0, 3), goesOn, buries(2)],
+    '10 froze, 11 first-noticed, 12 all-noticed, 13 declared wrongly, 14 goes-on, 15 declared wrongly',
+  ],
+  [
+    'to remove who was held dead is no news',
+    [holds(1, LIVE, DEAD), holds(1, DEAD, REMOVED)],
+    '10 false-alarm',
+  ],
+  [
+    'to forget somebody, and to hear a doubt first, are no alarms',
+    [holds(1, LIVE, UNKNOWN), holds(1, UNKNOWN, SUSPECT)],
+    '',
+  ],
+  [
+    'what a frozen node judges, or a node of itself, is no news',
+    [(pen) => pen.froze(1), suspects(1), suspects(0)],
+    '10 froze',
+  ],
+  [
+    'an agreement is told before what ends it',
+    [suspects(1), holds(1, SUSPECT, LIVE), down],
+    '10 false-alarm, 11 recovered, 11–12 agreed, 12 down',
+  ],
+  [
+    'an agreement without a node ends as that comes up',
+    [down, holds(1, LIVE, STALE), holds(2, LIVE, STALE), (pen) => pen.up(0)],
+    '10 down, 11 first-noticed, 12 all-noticed, 12–13 agreed, 13 up',
+  ],
+  [
+    'nobody agrees in the middle of a step',
+    [suspects(1), (pen) => pen.wake(1).judge(0, SUSPECT, LIVE).judge(2, LIVE, SUSPECT)],
+    '10 false-alarm, 11 recovered, 11 false-alarm',
+  ],
+  [
+    'all may agree between two steps of one tick',
+    [suspects(1), (pen) => [holds(1, SUSPECT, LIVE)(pen), suspects(2)(pen)]],
+    '10 false-alarm, 11 recovered, 11–11 agreed, 11 false-alarm',
+  ],
+])('%s', (_, steps, news) => {
+  expect(said(after(steps))).toBe(['0–10 agreed', news].filter(Boolean).join(', '))
+})
+
+test('convergence is reopened when the event that ended it is cut off, and only that one', () => {
+  const trace = traceBy(
+    begin,
+    (pen) => pen.tick(18).froze(0).tick(19).goesOn(0),
+    (pen) => pen.tick(20).down(0),
+  )
+  const before = clusterEventsOf(trace).slice(0, 3)
+  trace.cut(2)
+  expect(clusterEventsOf(trace)).toEqual([...before, { kind: 'agreed', tick: 19, untilTick: NEVER }])
+})
+
+test('a node that comes up at tick 1 is reported as joining', () => {
+  expect(said(traceBy((pen) => pen.tick(1).up(0)))).toBe('1 up')
+})
+
+test('beyond twenty thousand events, the false positives of the older half are dropped', () => {
+  const flapping = (count: number) => (pen: Pen) => {
+    for (let i = 0; i < count; i++) (i % 2 === 0 ? suspects(1) : holds(1, SUSPECT, LIVE))(pen)
+  }
+  const kept = [19_999, 20_001].map((count) => clusterEventsOf(after([flapping(count)])))
+  expect(kept.map((news) => [news.length, news[0]?.kind])).toEqual([
+    [20_000, 'agreed'],
+    [10_001, 'agreed'],
+  ])
+})
+
+test('events of a discarded future are reported again in the new one', () => {
+  const doubt = (pen: Pen) => stages.map((step) => step(pen.tick(10)))
+  const trace = traceBy(begin, doubt)
+  const first = said(trace)
+  trace.cut(1)
+  trace.append({ round: 1, words: wordsBy(doubt), digest: EMPTY_DIGEST })
+  expect(said(trace)).toBe(first)
+  expect(clusterEventsOf(trace).at(-1)).toMatchObject({ kind: 'declared', stages: 0b10 })
+})
+
+test('a trace that evicted its first round before any query has no events', () => {
+  const scenario = scenarioOf({ nodes: 3, actions: [{ at: 390, kind: 'kill', node: 1 }] })
+  expect(clusterEventsOf(traceOf(scenario, play(scenario, 40), 5000))).toEqual([])
+})

@@ -1,0 +1,106 @@
+import { describe, expect, test } from 'vitest'
+import { DEAD, LIVE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { LINK_COPY, MANUAL_COPY } from '../../../../src/sim/core/event.ts'
+import {
+  adjacentStep,
+  type LocatedStep,
+  lanesOf,
+  sendingOf,
+  stepNear,
+  stepOf,
+} from '../../../../src/sim/trace/queries/lanes.ts'
+import { traceBy, WRITTEN_BYTES } from '../../../support/written.ts'
+
+const trace = traceBy(
+  (pen) => {
+    pen.tick(0).up(0).learn(0, 5).learn(1, 3).judge(1, UNKNOWN, LIVE).send(1, 0, 3, 2).up(1).up(2)
+    pen.tick(2).moved(0, 0, 1, 12).copied(0, MANUAL_COPY, 1, 14)
+    pen.tick(4).wake(1).send(2, 0, 8)
+    pen.tick(8).drop(1, 0, 2, 17)
+  },
+  (pen) => {
+    pen.tick(12).deliver(0, 0, 1).learn(0, 5).judge(0, UNKNOWN, DEAD)
+    pen.tick(15).down(2, 1)
+  },
+  () => {},
+  (pen) => pen.tick(34).deliver(0, LINK_COPY, 1).tick(36).wake(0),
+)
+
+const nameOf = (placed: LocatedStep | null) => placed && `${placed.round}.${placed.order} ${placed.step.kind}`
+
+describe('the lanes of a round', () => {
+  test('list the nodes’ steps with their effects', () => {
+    const { steps } = lanesOf(trace, 0)
+    expect(steps.map(({ kind, node, tick, order }) => `${order} ${tick} ${kind} ${node}`)).toEqual([
+      '0 0 up 0',
+      '1 0 up 1',
+      '2 0 up 2',
+      '3 4 wake 1',
+    ])
+    expect(steps[0]).toMatchObject({
+      // Its own stamp it has by itself.
+      reason: 0,
+      from: -1,
+      seq: -1,
+      learned: 1,
+      judged: [{ subject: 1, from: UNKNOWN, to: LIVE }],
+      sent: [{ to: 1, seq: 0, dueTick: 3, kind: 2, bytes: WRITTEN_BYTES, isStream: false }],
+    })
+    const [read, ended] = lanesOf(trace, 1).steps
+    expect(read).toMatchObject({ kind: 'deliver', node: 1, from: 0, seq: 0, learned: 1, sent: [] })
+    expect(ended).toMatchObject({ kind: 'down', node: 2, reason: 1 })
+  })
+
+  test('also list lost, rescheduled and duplicated messages', () => {
+    const { losses, diversions } = lanesOf(trace, 0)
+    expect(losses).toEqual([{ tick: 8, from: 1, seq: 0, to: 2, reason: 17 }])
+    expect(diversions).toEqual([
+      { from: 0, seq: 0, to: 1, dueTick: 12 },
+      { from: 0, seq: MANUAL_COPY, to: 1, dueTick: 14 },
+    ])
+  })
+})
+
+describe('moving along a lane finds', () => {
+  test('the previous and the next step, also across empty rounds', () => {
+    const read = { round: 1, order: 0 }
+    expect(stepOf(trace, read)).toBe(lanesOf(trace, 1).steps[0])
+    expect([-1, 1].map((way) => nameOf(adjacentStep(trace, read, way as -1 | 1)))).toEqual([
+      '0.3 wake',
+      '3.0 deliver',
+    ])
+    expect(nameOf(adjacentStep(trace, { round: 0, order: 3 }, -1))).toBe('0.1 up')
+  })
+
+  test('no step before the first or after the last', () => {
+    expect(adjacentStep(trace, { round: 0, order: 0 }, -1)).toBeNull()
+    expect(adjacentStep(trace, { round: 3, order: 1 }, 1)).toBeNull()
+    expect(stepOf(trace, { round: 2, order: 0 })).toBeNull()
+  })
+
+  test('the step nearest to a tick, also in an adjacent round, but not beyond the shown position', () => {
+    const near = (node: number, tick: number, before = 100) => nameOf(stepNear(trace, node, tick, before))
+    expect([0, 7, 9, 25, 90].map((tick) => near(1, tick))).toEqual([
+      '0.1 up',
+      '0.3 wake',
+      '1.0 deliver',
+      '3.0 deliver',
+      '3.0 deliver',
+    ])
+    expect(near(1, 25, 34)).toBe('1.0 deliver')
+    expect(near(1, 0, 0)).toBeNull()
+    expect(near(0, 29)).toBe('3.1 wake')
+  })
+
+  test('the sending of the message that was read, or of its original', () => {
+    const sending = {
+      tick: 0,
+      posted: { to: 1, seq: 0, dueTick: 3, kind: 2, bytes: WRITTEN_BYTES, isStream: false },
+    }
+    const [read] = lanesOf(trace, 1).steps
+    const [copy, woken] = lanesOf(trace, 3).steps
+    expect(read && sendingOf(trace, 1, read)).toEqual(sending)
+    expect(copy && sendingOf(trace, 3, copy)).toEqual(sending)
+    expect(woken && sendingOf(trace, 3, woken)).toBeNull()
+  })
+})

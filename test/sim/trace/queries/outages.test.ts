@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest'
+import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { EMPTY_DIGEST } from '../../../../src/sim/core/digest.ts'
+import { frameAt } from '../../../../src/sim/trace/derived.ts'
+import { outagesAt } from '../../../../src/sim/trace/queries/outages.ts'
+import { roundStatsBefore } from '../../../../src/sim/trace/queries/round-stats.ts'
+import type { Trace } from '../../../../src/sim/trace/trace.ts'
+import { play, scenarioOf, traceOf } from '../../../support/play.ts'
+import { type Pen, traceBy, wordsBy } from '../../../support/written.ts'
+
+type Step = (pen: Pen) => unknown
+
+const begin: Step = (pen) => {
+  for (const node of [0, 1, 2])
+    [0, 1, 2].reduce((next, other) => next.judge(other, UNKNOWN, LIVE), pen.up(node))
+}
+const holds =
+  (observer: number, from: number, to: number): Step =>
+  (pen) =>
+    pen.wake(observer).judge(0, from, to)
+const doubts = (observer: number) => holds(observer, LIVE, SUSPECT)
+const does =
+  (what: 'down' | 'up' | 'froze' | 'goesOn', node: number): Step =>
+  (pen) =>
+    pen[what](node)
+
+/** Each step has a round of its own. */
+function goOn(trace: Trace, steps: readonly Step[]): Trace {
+  for (const step of steps)
+    trace.append({
+      round: trace.rounds,
+      words: wordsBy((pen) => step(pen.tick(10 * trace.rounds))),
+      digest: EMPTY_DIGEST,
+    })
+  return trace
+}
+
+const after = (steps: readonly Step[]) => goOn(traceBy(), [begin, ...steps])
+const [death, pause, end] = [does('down', 0), does('froze', 1), does('goesOn', 1)] as const
+
+test.each([
+  ['at once by who doubted before, but for the node itself', [doubts(0), doubts(1), death], 'n1 30'],
+  ['not by who is frozen', [death, doubts(1), pause], ''],
+  ['when it first was, by who was frozen since', [death, doubts(1), doubts(2), pause, end], 'n1 20, n2 30'],
+  ['as it goes on, by who doubted before both', [doubts(1), pause, death, end], 'n1 40'],
+  [
+    'anew by who believed in between',
+    [death, doubts(1), holds(1, SUSPECT, LIVE), doubts(1), pause, end],
+    'n1 40',
+  ],
+])('an outage is detected %s', (_, steps, noticed) => {
+  const outage = outagesAt(after(steps), 99).find(({ node }) => node === 0)
+  expect(outage && [...outage.noticed].map(([by, tick]) => `n${by} ${tick}`).join(', ')).toBe(noticed)
+})
+
+test('a node that fails again has another outage, in the same round or a later one', () => {
+  const trace = after([(pen) => pen.down(0).tick(12).up(0).tick(14).down(0).tick(16).up(0), death])
+  expect(outagesAt(trace, 30).map(({ tick, endTick }) => `${tick}–${endTick}`)).toEqual([
+    '10–12',
+    '14–16',
+    '20–null',
+  ])
+})
+
+const told = (trace: Trace) => [outagesAt(trace, 999), roundStatsBefore(trace, 99)]
+
+test.each([0, 1, 2, 3, 4, 5, 6, 7])(
+  'outages and statistics retain nothing from a cut after %i steps',
+  (count) => {
+    const steps = [
+      death,
+      doubts(1),
+      holds(2, LIVE, DEAD),
+      pause,
+      end,
+      holds(1, SUSPECT, LIVE),
+      does('up', 0),
+      death,
+    ]
+    const next = [does('froze', 2), does('down', 1)]
+    const trace = after(steps)
+    told(trace)
+    trace.cut(count + 1)
+    goOn(trace, next)
+    const fresh = after([...steps.slice(0, count), ...next])
+    expect(frameAt(trace, 10 * count + 10)).toEqual(frameAt(fresh, 10 * count + 10))
+    expect(told(trace)).toEqual(told(fresh))
+  },
+)
+
+test('statistics count the beliefs of running nodes, even one or none, and removal is no false positive', () => {
+  const trace = after([holds(2, LIVE, UNKNOWN), death, pause, does('down', 2)])
+  expect(
+    roundStatsBefore(trace, 5)
+      .map((one) => [one.least, one.believed, one.most, one.doubts].join())
+      .slice(1),
+  ).toEqual([`2,${8 / 3},3,0`, '2,2.5,3,0', '2,2,2,0', '0,0,0,0'])
+  expect(roundStatsBefore(trace, 0)).toEqual([])
+})
+
+test('outages and statistics start with the rounds in memory, and are complete once the rest is replayed', () => {
+  const scenario = scenarioOf({ nodes: 3, actions: [{ at: 15, kind: 'kill', node: 1 }] })
+  const chunks = play(scenario, 60)
+  const [trace, whole] = [traceOf(scenario, chunks, 5000), traceOf(scenario, chunks)]
+  expect([outagesAt(trace, 25), roundStatsBefore(trace, 3), outagesAt(trace, 600)]).toEqual([[], [], []])
+  expect(roundStatsBefore(trace, 60)).toEqual(roundStatsBefore(whole, 60).slice(trace.heldFrom(60)))
+  expect(roundStatsBefore(trace, 59).at(-1)?.round).toBe(58)
+  trace.recall(chunks, { from: 0, to: 60 })
+  expect(told(trace)).toEqual(told(whole))
+})

@@ -1,0 +1,158 @@
+import { describe, expect, test } from 'vitest'
+import { LIVE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { EMPTY_DIGEST } from '../../../../src/sim/core/digest.ts'
+import { type Fault, FOR_TICKS, fault } from '../../../../src/sim/core/fault.ts'
+import { randomFaults } from '../../../../src/sim/core/random-faults.ts'
+import { scheduleOf } from '../../../../src/sim/core/schedule.ts'
+import { FAULTS } from '../../../../src/sim/faults/registry.ts'
+import { timestampsDeclaration } from '../../../../src/sim/protocols/timestamps.ts'
+import { cutSidesIn } from '../../../../src/sim/trace/queries/cut-then.ts'
+import { createCuts } from '../../../../src/sim/trace/queries/partitions.ts'
+import { createRunEventReader } from '../../../../src/sim/trace/queries/run-events.ts'
+import { NO_SIDE } from '../../../../src/sim/trace/queries/sides.ts'
+import { scenarioOf } from '../../../support/play.ts'
+import { traceBy, wordsBy } from '../../../support/written.ts'
+
+const planUnder = (...actions: readonly object[]) => scheduleOf(scenarioOf({ nodes: 3, actions }), FAULTS)
+
+describe('a link is cut', () => {
+  test('where every message is dropped regardless of the RNG, and only while the fault is active', () => {
+    const { isCut, any } = createCuts(planUnder({ at: 10, kind: 'loss', percent: 99, forTicks: 10 }))
+    expect([any(9), any(10), any(19), any(20)]).toEqual([false, true, true, false])
+    expect(isCut(0, 1, 15)).toBe(false)
+    const whole = createCuts(planUnder({ at: 10, kind: 'loss', percent: 100, forTicks: 10 }))
+    expect([9, 10, 19, 20].map((tick) => whole.isCut(0, 1, tick))).toEqual([false, true, true, false])
+  })
+
+  test('and drawn individually if it was cut individually, lower node first', () => {
+    const cuts = createCuts(
+      planUnder(
+        { at: 0, kind: 'cut', from: 2, to: 1, forTicks: 10 },
+        { at: 5, kind: 'partition', members: '0', forTicks: 10 },
+      ),
+    )
+    expect([4, 9, 10].map(cuts.linksAt)).toEqual([[{ low: 1, high: 2 }], [{ low: 1, high: 2 }], []])
+  })
+})
+
+describe('a fault whose cut links change over time', () => {
+  /** Whether it does so in any of some actions that are drawn. */
+  const changes = (one: Fault): boolean =>
+    randomFaults({ faults: [one], nodes: 3, seed: 1, from: 0, until: 200, count: 12 }).some((action) => {
+      const plan = scheduleOf({ ...scenarioOf({ nodes: 3 }), actions: [action] }, [one])
+      const { isCut } = createCuts(plan)
+      const cutAt = (tick: number) =>
+        [0, 1, 2].map((from) => [0, 1, 2].map((to) => isCut(from, to, tick))).join()
+      return plan.activeFaults.some(({ from, until }) => {
+        const ticks = Array.from({ length: Math.min(until - from, 100) }, (_, i) => from + i)
+        return new Set(ticks.map(cutAt)).size > 1
+      })
+    })
+
+  test('declares that it unfolds, or the page would show its first tick forever', () => {
+    const steady = FAULTS.filter(({ question, unfolds }) => question === 'passage' && !unfolds)
+    expect(steady.filter(changes).map(({ kind }) => kind)).toEqual([])
+  })
+
+  test('is detected', () => {
+    const flap = fault({
+      kind: 'flap',
+      strikes: 'cluster',
+      fields: [FOR_TICKS],
+      question: 'passage',
+      passes: (_, { sentTick }) => sentTick % 4 < 2,
+    })
+    expect(changes(flap)).toBe(true)
+  })
+})
+
+test('a node that has not joined is on no side of a cut', () => {
+  const plan = planUnder(
+    { at: 0, kind: 'partition', members: '0', forTicks: 30 },
+    { at: 20, kind: 'join', node: 2, through: 0 },
+  )
+  const sidesAt = cutSidesIn([{ kind: 'up', tick: 20, node: 2 }], plan)
+  expect([...sidesAt(19)]).toEqual([0, 1, NO_SIDE])
+  expect([...sidesAt(20)]).toEqual([0, 1, 1])
+})
+
+test('a partitioned cluster converges when the cut ends, if it still agrees, in tick order', () => {
+  const trace = traceBy(
+    (pen) => {
+      pen.tick(0)
+      for (const node of [0, 1, 2]) {
+        pen.up(node)
+        for (const other of [0, 1, 2]) if (other !== node) pen.judge(other, UNKNOWN, LIVE)
+      }
+    },
+    (pen) => pen.tick(17).down(2),
+    (pen) => pen.tick(25).down(1),
+  )
+  const toldUnder = (forTicks: number) =>
+    createRunEventReader(
+      trace,
+      timestampsDeclaration,
+    )(planUnder({ at: 0, kind: 'partition', members: '0', forTicks })).map(
+      ({ kind, tick }) => `${tick} ${kind}`,
+    )
+  expect(toldUnder(12)).toEqual(['12 agreed', '17 down', '25 down'])
+  expect(toldUnder(17), 'by then somebody had died').toEqual(['17 down', '25 down'])
+})
+
+test('faults that only delay, or only affect streams, cut nothing', () => {
+  const cuts = createCuts(
+    planUnder({ at: 0, kind: 'latency' }, { at: 0, kind: 'cut', from: 0, to: 1, transport: 'streams' }),
+  )
+  expect([cuts.any(5), cuts.linksAt(5)]).toEqual([false, []])
+})
+
+describe('convergence at tick 5', () => {
+  const agreeing = () =>
+    traceBy((pen) => {
+      pen.tick(0).up(0).up(1).up(2).tick(5)
+      for (const node of [0, 1, 2]) for (const other of [0, 1, 2]) pen.wake(node).judge(other, UNKNOWN, LIVE)
+    })
+  const cut = (from: number, until: number) => ({
+    at: from,
+    kind: 'partition',
+    members: '0',
+    forTicks: until - from,
+  })
+  const loss = { at: 0, kind: 'loss', percent: 50, forTicks: 7 }
+
+  test.each([
+    ['once when a cut ends just then', [cut(0, 5)], [5]],
+    ['again after a cut of a single tick', [cut(7, 8)], [5, 8]],
+    ['not again when losses end that parted nobody', [loss], [5]],
+    ['when the last cut ends', [loss, cut(0, 9)], [9]],
+    ['not before the end of the cut is settled', [cut(0, 10)], []],
+  ])('is reported %s', (_, actions, ticks) => {
+    const news = createRunEventReader(agreeing(), timestampsDeclaration)(planUnder(...actions))
+    expect(news.map(({ tick }) => tick)).toEqual(ticks)
+  })
+
+  test('is recomputed only for a new round or schedule, and never for protocols without failure detection', () => {
+    const trace = agreeing()
+    const tell = createRunEventReader(trace, timestampsDeclaration)
+    const plan = planUnder(cut(0, 10))
+    expect(tell(plan)).toBe(tell(plan))
+    trace.append({ round: 1, words: wordsBy((pen) => pen.tick(15).down(2)), digest: EMPTY_DIGEST })
+    expect([plan, planUnder()].map((one) => tell(one).at(-2)?.tick)).toEqual([10, 5])
+    expect(createRunEventReader(trace, { beliefs: [LIVE] })(plan)).toMatchObject([{ kind: 'down' }])
+  })
+})
+
+test('all other events are reported during a cut, and a cut may end at the first tick', () => {
+  const trace = traceBy((pen) => {
+    pen.tick(0)
+    for (const node of [0, 1, 2])
+      [0, 1, 2].reduce((next, other) => next.judge(other, UNKNOWN, LIVE), pen.up(node))
+    pen.tick(7).down(2)
+  })
+  const cut = { kind: 'partition', members: '0' }
+  const plan = planUnder({ ...cut, at: 0, forTicks: 1 }, { ...cut, at: 5 })
+  expect(createRunEventReader(trace, timestampsDeclaration)(plan)).toMatchObject([
+    { kind: 'agreed', tick: 1 },
+    { kind: 'down' },
+  ])
+})

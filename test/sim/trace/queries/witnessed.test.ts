@@ -1,0 +1,173 @@
+/**
+ * Derived data matches an independent word-by-word reader (the witness) after every round of eventful runs.
+ */
+import { describe, expect, test } from 'vitest'
+import { NEVER } from '../../../../src/sim/core/clock.ts'
+import { findProtocol } from '../../../../src/sim/core/protocol.ts'
+import { randomFaults } from '../../../../src/sim/core/random-faults.ts'
+import { absentNodes, scheduleOf } from '../../../../src/sim/core/schedule.ts'
+import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
+import { FAULTS } from '../../../../src/sim/faults/registry.ts'
+import { lastDeliveryTicks } from '../../../../src/sim/trace/queries/acks.ts'
+import type { ClusterEvent } from '../../../../src/sim/trace/queries/cluster-event.ts'
+import { clusterEventsOf } from '../../../../src/sim/trace/queries/event-log.ts'
+import { informedIn, metricsOf } from '../../../../src/sim/trace/queries/metrics.ts'
+import { outagesAt } from '../../../../src/sim/trace/queries/outages.ts'
+import { roundStatsBefore } from '../../../../src/sim/trace/queries/round-stats.ts'
+import { createRunEventReader } from '../../../../src/sim/trace/queries/run-events.ts'
+import type { Trace } from '../../../../src/sim/trace/trace.ts'
+import { play, scenarioOf, traceOf } from '../../../support/play.ts'
+import { factsOf } from '../../../support/said-news.ts'
+import { type Fact, Witness } from '../../../support/witness.ts'
+
+const NODES = 5
+const ROUNDS = 40
+const nodes = Array.from({ length: NODES }, (_, node) => node)
+
+/** A life of every kind: frozen from the start, killed while frozen, restarted, left alone, cut off and healed. */
+const LIVES = [
+  { at: 0, kind: 'freeze', node: 4, forTicks: 35 },
+  { at: 62, kind: 'kill', node: 1 },
+  { at: 90, kind: 'freeze', node: 2, forTicks: 90 },
+  { at: 130, kind: 'kill', node: 2 },
+  { at: 170, kind: 'restart', node: 1 },
+  { at: 200, kind: 'partition', members: '0-1', forTicks: 60 },
+  { at: 290, kind: 'freeze', node: 3, forTicks: 55 },
+  { at: 300, kind: 'restart', node: 2 },
+  { at: 350, kind: 'leave', node: 0 },
+]
+const stormy = (seed: number) =>
+  randomFaults({ faults: FAULTS, nodes: NODES, seed, from: 0, until: 9 * ROUNDS, count: 14 })
+
+const RUNS = [
+  { protocol: 'timestamps', params: { tFailMs: 1000, tCleanupMs: 2000 }, actions: LIVES },
+  { protocol: 'swim', params: { suspicionMult: 2 }, actions: LIVES },
+  { protocol: 'swim', params: { dialect: 'serf', suspicionMult: 1 }, actions: stormy(1) },
+  { protocol: 'heartbeats', params: { tFailMs: 1200 }, actions: stormy(2) },
+  { protocol: 'rumour', params: {}, actions: stormy(3) },
+].map((raw) => scenarioOf({ ...raw, nodes: NODES, seed: 3 }))
+
+/** As a line, whoever tells it. */
+const lineOf = ({ tick, what, node, observer, to, untilTick }: Fact): string =>
+  `${tick} ${what} ${[node, observer, to, untilTick].join(' ')}`
+
+const lineOfNews = (item: ClusterEvent): string => {
+  const { kind, ...rest } = item
+  const isWrong = 'wrongly' in item && item.wrongly && kind === 'declared'
+  const what = isWrong ? 'wrongly-declared' : kind === 'froze' ? 'frozen' : kind
+  const untilTick = item.kind === 'agreed' && item.untilTick !== NEVER ? item.untilTick : undefined
+  return lineOf({ ...rest, what, untilTick } as Fact)
+}
+
+/** What the witness says now of who did not answer, and who noticed when. */
+const silencesOf = ({ silences }: Witness) =>
+  silences
+    .filter(({ tick, endTick }) => tick !== endTick)
+    .map(({ node, tick, endTick, noticed, lost, opinions }) => ({
+      node,
+      tick,
+      endTick,
+      noticed: sorted(noticed),
+      givenUp: sorted(lost),
+      believers: opinions[1],
+      strangers: opinions[0],
+    }))
+
+const outagesIn = (trace: Trace, tick: number) =>
+  outagesAt(trace, tick).map(({ notice: { believers, unaware }, noticed, givenUp, ...rest }) => ({
+    ...rest,
+    noticed: sorted([...noticed]),
+    givenUp: sorted([...givenUp]),
+    believers,
+    strangers: unaware,
+  }))
+
+function sorted(those: readonly (readonly [number, number])[]) {
+  return those.toSorted(([a, since], [b, then]) => since - then || a - b)
+}
+
+/** The figures of a round by the witness, but for false alarms. */
+function figuresOf({ truth, beliefs, messages, bytes }: Witness) {
+  const live = beliefs
+    .filter((_, node) => truth[node] === 'up')
+    .map((list) => list.filter((one) => one === 1).length)
+  const sum = live.reduce((total, count) => total + count, 0)
+  return {
+    up: truth.filter((one) => one !== 'down').length,
+    messages,
+    bytes,
+    believed: live.length === 0 ? 0 : sum / live.length,
+    least: live.length === 0 ? 0 : Math.min(...live),
+    most: Math.max(0, ...live),
+  }
+}
+
+describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
+  const chunks = play(scenario, ROUNDS)
+  const { ticksPerRound } = scenario.params
+  const protocol = findProtocol(scenario, LOCAL_REGISTRY)
+  const plan = scheduleOf(scenario, FAULTS)
+  const open = () => ({
+    trace: traceOf(scenario, []),
+    witness: new Witness(NODES, absentNodes(scenario.actions, FAULTS)),
+  })
+
+  test('events, outages and statistics match the witness, then and later', () => {
+    const { trace, witness } = open()
+    const frame = trace.firstFrame()
+    const outages: ReturnType<typeof silencesOf>[] = []
+    for (const chunk of chunks) {
+      trace.append(chunk)
+      witness.read(chunk.words)
+      const tick = trace.rounds * ticksPerRound
+      trace.seek(frame, tick)
+      expect(clusterEventsOf(trace).map(lineOfNews).join('\n')).toBe(witness.facts.map(lineOf).join('\n'))
+      outages.push(silencesOf(witness))
+      expect(outagesIn(trace, tick)).toEqual(outages.at(-1))
+      const { round, doubts, ...figures } = roundStatsBefore(trace, trace.rounds).at(-1) ?? { round: -1 }
+      expect({ round, ...figures }).toEqual({ round: chunk.round, ...figuresOf(witness) })
+    }
+    outages.forEach((then, round) => {
+      expect(outagesIn(trace, (round + 1) * ticksPerRound)).toEqual(then)
+    })
+    expect(roundStatsBefore(trace, 7).map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6])
+    // Who is cut off from whom takes the witness a while to find out.
+    const told = factsOf(witness, { plan, protocol, frame })
+    expect(createRunEventReader(trace, protocol)(plan).map(lineOfNews)).toEqual(told.map(lineOf))
+    const alarms = witness.facts.filter(({ what }) => what === 'false-alarm').length
+    expect(roundStatsBefore(trace, ROUNDS).reduce((sum, { doubts }) => sum + doubts, 0)).toBe(alarms)
+  })
+
+  test('belief counts and last acks match the witness', () => {
+    const { trace, witness } = open()
+    const frame = trace.firstFrame()
+    for (const chunk of chunks) {
+      trace.append(chunk)
+      witness.read(chunk.words)
+      trace.seek(frame, trace.rounds * ticksPerRound)
+      const pairs = witness.pairs().map(({ subject, belief }) => witness.isRight(subject, belief))
+      const { up, frozen, counts, ...metrics } = metricsOf(frame)
+      const isTruth = (wanted: string) => witness.truth.filter((one) => one === wanted).length
+      expect([up, frozen]).toEqual([NODES - isTruth('down'), isTruth('frozen')])
+      expect(counts).toEqual(
+        counts.map((_, belief) => witness.pairs().filter((pair) => pair.belief === belief).length),
+      )
+      expect([metrics.right, metrics.pairs]).toEqual([
+        pairs.filter((isRight) => isRight === true).length,
+        pairs.filter((isRight) => isRight !== null).length,
+      ])
+      expect(informedIn(frame)).toBe(
+        nodes.filter((node) => witness.truth[node] !== 'down' && witness.stamps[node]?.some(isKnown)).length,
+      )
+      protocol.messageKinds.forEach((_, kind) => {
+        expect(lastDeliveryTicks(trace, kind, frame.tick)).toEqual(
+          witness.heard.get(kind) ?? nodes.map(() => null),
+        )
+      })
+    }
+  })
+})
+
+function isKnown(stamp: number | null): boolean {
+  return stamp !== null
+}

@@ -1,0 +1,43 @@
+import fc from 'fast-check'
+import { test } from 'vitest'
+import { writeFragment } from '../../src/session/share/link.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { PATIENCE_MS } from './cases.ts'
+import { type Case, type CaseOptions, cases } from './scenarios.ts'
+
+/** A law over random scenarios. When it fails, it prints the shrunk scenario as a link that opens it. */
+export function invariant(
+  sentence: string,
+  numRuns: number,
+  options: CaseOptions,
+  claim: (one: Case, rng: fc.GeneratorValue) => void | Promise<void>,
+  patienceMs = PATIENCE_MS,
+): void {
+  test(
+    sentence,
+    async () => {
+      const property = fc.asyncProperty(cases(options), fc.gen(), async (one, rng) => {
+        await claim(one, rng)
+      })
+      const details = await fc.check(property, { numRuns })
+      if (!details.failed) return
+      const [counterexample] = details.counterexample ?? []
+      const where = counterexample ? `\nOpen the page with ${linkTo(counterexample)}` : ''
+      throw new Error(`${sentence}: not so.${where}\n${fc.defaultReportMessage(details)}`, {
+        cause: details.errorInstance,
+      })
+    },
+    patienceMs,
+  )
+}
+
+/** The fragment that opens a case at its end. */
+export function linkTo({ scenario, rounds }: Case): string {
+  const tick = rounds * scenario.params.ticksPerRound
+  return writeFragment({ scenario, tick, looks: {}, digest: null }, LOCAL_REGISTRY)
+}
+
+/** A claim about one event of very many: cheap as long as it holds. */
+export function insist(holds: boolean, otherwise: () => string): void {
+  if (!holds) throw new Error(otherwise())
+}

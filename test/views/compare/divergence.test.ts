@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { currentDivergence, describeDivergence } from '../../../src/views/compare/divergence.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+async function runWithTimeout(tFailMs: number) {
+  const actions = [{ at: 200, kind: 'kill', node: 3 }]
+  const run = openLocalRun(scenarioOf({ nodes: 12, seed: 7, params: { tFailMs }, actions }))
+  await drawAt(run, 400)
+  return run
+}
+
+test('runs that diverge in a simultaneous timeout single out no node', async () => {
+  const [run, twin] = [await runWithTimeout(5000), await runWithTimeout(4000)]
+  const parting = currentDivergence(run, twin)
+  expect(parting && describeDivergence(run, twin, parting, enLazy)).toBe(
+    'The runs diverge in round 35.1 (8.775\u00a0s). Only in the comparison run 11 nodes mark n3 stale at the same moment.',
+  )
+})

@@ -1,0 +1,34 @@
+import { describe, expect, test } from 'vitest'
+import { nodeInDirection } from '../../../src/views/graph/arrow-navigation.ts'
+import { stageOf } from '../../support/graph.ts'
+import { openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+describe('an arrow key', () => {
+  const places = [
+    { x: 0, y: 0 },
+    { x: 10, y: 2 },
+    { x: 20, y: 0 },
+    { x: 3, y: 30 },
+  ]
+
+  test('leads to the nearest node on its side, and nowhere where there is none', () => {
+    expect(nodeInDirection(places, 0, 'ArrowRight')).toBe(1)
+    expect(nodeInDirection(places, 1, 'ArrowRight')).toBe(2)
+    expect(nodeInDirection(places, 0, 'ArrowDown')).toBe(3)
+    expect(nodeInDirection(places, 3, 'ArrowUp')).toBe(1)
+    expect(nodeInDirection(places, 0, 'ArrowLeft')).toBeNull()
+    expect(nodeInDirection(places, 0, 'Enter')).toBeNull()
+  })
+
+  test.each([2, 5, 12, 40])('of a cluster of %i leads to every node sooner or later', (nodes) => {
+    const layout = stageOf(openLocalRun(scenarioOf({ nodes }))).settle()
+    const reached = [0]
+    for (const node of reached)
+      for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
+        const next = nodeInDirection(layout.places, node, key)
+        if (next !== null && !reached.includes(next)) reached.push(next)
+      }
+    expect(reached).toHaveLength(nodes)
+  })
+})

@@ -1,0 +1,158 @@
+import { describe, expect, test } from 'vitest'
+import { en } from '../../../src/locales/en.ts'
+import { openRun } from '../../../src/session/session.ts'
+import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
+import { graphCaption } from '../../../src/views/graph/caption.tsx'
+import { messagesInFlight } from '../../../src/views/panel/in-flight.ts'
+import { drawGraph, textsOf } from '../../support/graph.ts'
+import { drawAt } from '../../support/open-run.ts'
+
+async function opening(nodes = 12) {
+  const run = openRun('', {
+    registry: WORKER_REGISTRY,
+    startEngine: (next) => createLocalRun(next, WORKER_REGISTRY),
+  })
+  await run.load({ ...run.store.get().scenario, nodes })
+  return run
+}
+
+describe('a round of the opening run', () => {
+  test('reads as pick, send, merge, reply, each for long enough to be read', async () => {
+    const run = await opening()
+    await drawAt(run, 80)
+    await run.player.nextRound()
+    const phases = []
+    while (run.shownTick < 90) {
+      const { phase } = graphCaption(run, en)
+      if (phases.at(-1)?.phase !== phase) phases.push({ phase, ms: 0 })
+      phases.at(-1).ms += 20
+      run.player.draw(20, true)
+    }
+    const told = phases.filter(({ phase }) => phase !== null)
+    expect(told.map(({ phase }) => phase)).toEqual(['pick', 'send', 'merge', 'reply', 'merge'])
+    expect(Math.min(...told.map(({ ms }) => ms))).toBeGreaterThanOrEqual(700)
+  })
+
+  test('ends with its replies delivered', async () => {
+    const run = await opening()
+    for (let round = 1; round <= 20; round++) {
+      await drawAt(run, 10 * round - 3)
+      expect(messagesInFlight(run)).toHaveLength(12)
+      await drawAt(run, 10 * round)
+      expect(messagesInFlight(run)).toEqual([])
+    }
+  })
+
+  test('that is asked for twice skips to the second', async () => {
+    const run = await opening()
+    await run.player.nextRound()
+    await run.player.nextRound()
+    run.player.draw(20, true)
+    expect(Math.floor(run.shownTick)).toBe(10)
+  })
+
+  test('can be paused with messages in flight, and a fault there starts no new branch', async () => {
+    const run = await opening()
+    await drawAt(run, 80)
+    await run.player.nextRound()
+    while (run.shownTick < 81.5) run.player.draw(20, true)
+    run.player.pause()
+    for (let frame = 0; frame < 100; frame++) run.player.draw(20, true)
+    expect(run.shownTick).toBe(82)
+    expect(messagesInFlight(run)).toHaveLength(12)
+    await run.act({ kind: 'kill', node: 3 })
+    expect(run.store.get().scenario.actions).toEqual([{ at: 82, kind: 'kill', node: 3 }])
+    expect(run.store.get().branches).toHaveLength(1)
+  })
+
+  test('goes on with its next message when that is asked for midway', async () => {
+    const run = await opening()
+    await drawAt(run, 80)
+    await run.player.nextRound()
+    run.player.draw(20, true)
+    await run.player.stepMessage(1)
+    expect(Math.floor(run.player.store.get().cursorTick)).toBe(84)
+  })
+})
+
+describe('a step by message', () => {
+  test('shows sender, message and receiver, and stepping back reverses it', async () => {
+    const run = await opening(5)
+    await drawAt(run, 80)
+    const step = async (way) => {
+      await run.player.stepMessage(way)
+      run.player.draw(0, false)
+      const { groups } = (await drawGraph(run)).front
+      const columns = groups
+        .filter(({ kind }) => kind.startsWith('merge '))
+        .map(({ shapes }) => textsOf(shapes).join(' '))
+      return [...columns, graphCaption(run, en).text]
+    }
+    const first = await step(1)
+    expect(first).toEqual([
+      'n1 sent timestamp time left n0 1.50 n1 2.00 self n2 1.75 n3 1.75 n4 1.50',
+      'message request n0 1.50 n1 2.00 n2 1.75 n3 1.75 n4 1.50',
+      'n0 after the merge timestamp time left n0 2.00 self n1 1.50 → 2.00 n2 1.75 n3 1.50 → 1.75 n4 1.75',
+      'n0 merges the list from n1: 2 entries are newer.',
+    ])
+    const stamps = run.frame.stamps.slice()
+    expect(await step(1)).not.toEqual(first)
+    expect(await step(-1)).toEqual(first)
+    expect(run.frame.stamps).toEqual(stamps)
+    await drawAt(run, 90)
+    expect((await drawGraph(run)).input.merge).toBeNull()
+  })
+
+  test('to a node that is down says that the message is lost', async () => {
+    const run = await opening(5)
+    await run.act({ at: 82, kind: 'kill', node: 0 })
+    await drawAt(run, 80)
+    await run.player.stepMessage(1)
+    expect(graphCaption(run, en).text).toBe('The message from n1 to n0 is lost: n0 is down.')
+  })
+})
+
+test('after a kill the caption counts down, and then says who has detected it', async () => {
+  const run = await opening()
+  await run.act({ at: 80, kind: 'kill', node: 3 })
+  await drawAt(run, 130)
+  expect(graphCaption(run, en).text).toBe(
+    'n3 is down, but 11 nodes still list it as alive. Next timeout in 0.50\u00a0s.',
+  )
+  await drawAt(run, 160)
+  expect(graphCaption(run, en).text).toBe('n3 is down. 11 of 11 nodes have detected it.')
+})
+
+test('a pull request with newer entries is not called a merge', async () => {
+  const run = await opening()
+  await run.load({ nodes: 5, params: { exchange: 'pull' } })
+  await drawAt(run, 80)
+  const captions = []
+  for (let i = 0; i < 10; i++) {
+    await run.player.stepMessage(1)
+    await drawGraph(run)
+    captions.push(graphCaption(run, en).text)
+  }
+  expect(captions).toContainEqual(expect.stringMatching(/request: .* newer, but it ignores (it|them)\.$/))
+})
+
+test('a counter that starts again after a restart has not spread', async () => {
+  const run = await opening()
+  await run.load({ protocol: 'heartbeats', nodes: 6 })
+  await run.act({ at: 200, kind: 'kill', node: 3 })
+  await run.act({ at: 210, kind: 'restart', node: 3 })
+  await drawAt(run, 220)
+  expect(graphCaption(run, en).text).toMatch(/^5 of 5 other nodes hold a higher value than n3’s own/)
+})
+
+test('a node that has left, or has yet to join, is not called down', async () => {
+  const run = await opening(5)
+  await run.act({ at: 80, kind: 'leave', node: 3 })
+  await drawAt(run, 90)
+  expect(graphCaption(run, en).text).toMatch(/^n3 has left/)
+  await run.load({ nodes: 6, actions: [{ at: 200, kind: 'join', node: 5, through: 0 }] })
+  run.viewState.set({ focus: 5 })
+  await drawAt(run, 90)
+  expect(graphCaption(run, en).text).toBe('n5 has not joined yet.')
+})

@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import type { Messages } from '../../../src/locales/index.ts'
+import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import type { Run } from '../../../src/session/session.ts'
+import { withTies } from '../../../src/sim/trace/queries/event-log.ts'
+import { EVENT_CATEGORIES, matchesFilter } from '../../../src/views/news/event-filter.ts'
+import { EventLogSection } from '../../../src/views/news/event-log.tsx'
+import { timelineMarks } from '../../../src/views/timeline/marks.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+import { markupOf, textsOf } from '../../support/saying.tsx'
+
+async function runWithKill(tick: number, protocol = 'timestamps'): Promise<Run> {
+  const actions = [{ at: 200, kind: 'kill', node: 3 }]
+  const run = openLocalRun(scenarioOf({ protocol, nodes: 12, seed: 7, actions }))
+  await drawAt(run, tick)
+  return run
+}
+
+const sentences = (run: Run, words: Messages) =>
+  textsOf(<EventLogSection run={run} />, words, /<span class="what">(.*?)<\/span>/g)
+
+test('there is no section, and no filter, until the cursor has passed an event', async () => {
+  const run = await runWithKill(0)
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).toBe('')
+  await drawAt(run, 201)
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).toMatch(/<h2>Events<.*Filter events/)
+  await drawAt(run, 0)
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).toBe('')
+})
+
+describe('when all survivors time out in one tick', () => {
+  test('the list names no first node', async () => {
+    const run = await runWithKill(700)
+    expect(sentences(run, enLazy)).toEqual(
+      expect.arrayContaining([
+        '11 nodes mark n3 stale at the same moment',
+        '11 nodes remove n3 at the same moment',
+      ]),
+    )
+    expect(sentences(run, enLazy).join()).not.toContain('first')
+    expect(sentences(run, zhLazy)).toContain('11 个节点同时将 n3 标记为过期')
+  })
+
+  test('nor does the timeline', async () => {
+    const { trace, events } = await runWithKill(450)
+    const texts = timelineMarks(withTies(trace, events), enLazy).map(({ text }) => text)
+    expect(texts).toContain('11 nodes mark n3 stale')
+    expect(texts.join()).not.toContain('notices')
+  })
+
+  test('the filter finds the event under each of them', async () => {
+    const { trace, events } = await runWithKill(450)
+    const ties = withTies(trace, events).filter(({ kind }) => kind === 'first-noticed')
+    expect(ties.map((tie) => matchesFilter(tie, { groups: new Set(EVENT_CATEGORIES), node: 9 }))).toEqual([
+      true,
+    ])
+  })
+
+  test('the events that scripts receive keep their keys', async () => {
+    const { trace, events } = await runWithKill(450)
+    withTies(trace, events)
+    const first = events.find(({ kind }) => kind === 'first-noticed')
+    expect(Object.keys(first ?? {})).toEqual(['kind', 'stages', 'tick', 'node', 'observer', 'to'])
+  })
+
+  test('the count is the same after a rewind', async () => {
+    const run = await runWithKill(450)
+    await drawAt(run, 0)
+    await drawAt(run, 450)
+    expect(sentences(run, enLazy)).toContain('11 nodes mark n3 stale at the same moment')
+  })
+})
+
+test('a node that is alone in being first is named', async () => {
+  const run = await runWithKill(800, 'heartbeats')
+  expect(sentences(run, enLazy).join()).toMatch(/n\d+ is the first to mark n3 stale/)
+})
