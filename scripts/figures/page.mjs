@@ -40,11 +40,11 @@ const section = (table, answer) => {
 
 const head = `# Figures
 
-What the lab finds, beside what others published or measured. \`lab\` stands for \`npm run -s lab --\`. The same command gives
-the same figures on every machine. This page is written by
+This page compares the simulator's results with published figures and real clusters. \`lab\` stands for \`npm run -s lab --\`, and
+each command gives the same figures on every machine. To regenerate or check the page, run:
 
-    npm run figures              # measures everything again: some minutes, on as many cores as there are
-    npm run figures -- --check   # measures what takes seconds, and says where this page is out of date`
+    npm run figures              # measures everything again: a few minutes, on all cores
+    npm run figures -- --check   # measures only the quick figures, and reports lines that are out of date`
 
 /**
  * @param {readonly Table[]} tables

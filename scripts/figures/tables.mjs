@@ -37,7 +37,7 @@ const short = (value) => String(Number(value.toFixed(4)))
  * @returns {Row}
  */
 const firstDetection = (nodes, published) => ({
-  says: [`SWIM, ${nodes} nodes: the period of the first detection`, published],
+  says: [`SWIM, ${nodes} nodes: periods until the first detection`, published],
   asks: [`detect --protocol swim --nodes ${nodes} --trials 2000 --seed 1 --rounds 12 --quiet-rounds 1`],
   finds: ({ firstDetection: found }) => [mean(found)],
 })
@@ -59,23 +59,24 @@ const demers = (table, flags, k, published) => ({
 
 /** @type {Table} */
 const published = {
-  title: 'What others published or measured',
-  about: 'Means of the trials that the command names, beside what is printed elsewhere.',
-  columns: ['figure', 'published', 'found'],
+  title: 'Published figures and real clusters',
+  about:
+    'Each simulated figure is the mean of the trials in its command; the van Renesse row is computed. In the Demers rows, s is the residue and m the messages per node.',
+  columns: ['figure', 'published', 'simulated'],
   asksBeside: true,
   rows: [
     firstDetection(4, '1.42'),
     firstDetection(8, '1.52'),
     firstDetection(32, '1.57'),
     {
-      says: ['a real cluster of memberlist, 8 nodes: first suspicion, all dead', '2.07, 6.22'],
+      says: ['a real memberlist cluster, 8 nodes: first suspicion, all dead', '2.07, 6.22'],
       asks: [
         'detect --protocol swim --nodes 8 --trials 2000 --seed 1 --quiet-rounds 1 --param dialect=memberlist',
       ],
       finds: ({ firstSuspicion, allDead }) => [`${mean(firstSuspicion)}, ${mean(allDead)}`],
     },
     {
-      says: ['van Renesse, 50 nodes: T_fail in rounds for a mistake in 10³, in 10⁶', '20.9, 28.2'],
+      says: ['van Renesse, 50 nodes: T_fail in rounds for one false positive in 10³, in 10⁶', '20.9, 28.2'],
       asks: ['mistake --nodes 50'],
       finds: ({ roundsNeeded }) => [`${fixed(roundsNeeded['1e-3'], 2)}, ${fixed(roundsNeeded['1e-6'], 2)}`],
       isQuick: true,
@@ -126,15 +127,15 @@ const MEMBERLIST = 'dialect=memberlist'
 
 /** @type {Table} */
 const deaths = {
-  title: 'What it costs to notice a death, and how soon it is noticed',
-  about: `Among 32 nodes. Times are in periods since a kill at a random moment, means of 100; messages and bytes are what a node
-sends in a period in which nobody dies; false alarms and false deaths are per node and hour while one message in twenty
-gets lost, and each counts once, however many believe it. The first column names the cluster in both plans:
+  title: 'Detection time and cost',
+  about: `Clusters have 32 nodes. Times are periods since a kill at a random moment, as means of 100 trials. Messages and bytes are per
+node and period, without failures. False suspicions and false deaths are per node and hour with one message in twenty lost;
+each counts once, however many nodes believe it. The first column is the cluster's name in both plans:
 
     npm run -s lab -- ${sweep('deaths')}
     npm run -s lab -- ${sweep('alarms')}`,
   columns: [
-    'protocol and its parameters',
+    'protocol and parameters',
     'period',
     'first suspicion',
     'all suspect',
@@ -142,7 +143,7 @@ gets lost, and each counts once, however many believe it. The first column names
     'all dead',
     'messages',
     'bytes',
-    'false alarms',
+    'false suspicions',
     'false deaths',
   ],
   rows: [
@@ -162,11 +163,11 @@ gets lost, and each counts once, however many believe it. The first column names
     noticed(250, 'ring'),
     noticed(250, 'central'),
   ],
-  after: `T_fail is 20 periods in the first two, and 4 in the last three. \`phi carrier=direct\` is Pekko's form. Where there is a
-dash the protocol knows no death, only doubt. \`redis\` sends by streams, which lose nothing; memberlist's
-second ping by a stream and its exchange of whole lists are off here. The monitor's own death is noticed by nobody, and left out. \`rumour\`
-notices nothing at all. Lifeguard, of which the four rows switch parts off, shows where members are slow, more than where
-messages get lost: see \`test/sim/protocols/swim/cluster.test.ts\`.`,
+  after: `T_fail is 20 periods in the first two rows, and 4 in the last three. \`phi carrier=direct\` is Pekko's form. A dash means that
+the protocol only suspects members and never declares them dead. \`redis\` uses TCP, which loses nothing. memberlist's TCP fallback
+ping and push-pull are off here. A failure of the central monitor is never detected and is excluded, as is \`rumour\`, which detects
+no failures. Four rows switch off parts of Lifeguard, which helps more with slow members than with message
+loss: see \`test/sim/protocols/swim/cluster.test.ts\`.`,
 }
 
 const LOSSES = [0, 10, 20, 30]
@@ -181,8 +182,8 @@ const stale = (tFail) => ({
 
 /** @type {Table} */
 const staleness = {
-  title: 'How loss makes healthy members look stale',
-  about: `The share of ordered pairs that are stale when a round begins; a simulation of its own in \`test/experiments/false-positives.test.ts\` agrees
+  title: 'False positives under message loss',
+  about: `The share of (observer, member) pairs that are stale at the start of a round. An independent simulation in \`test/experiments/false-positives.test.ts\` agrees
 within 5 %.
 
     npm run -s lab -- ${sweep('staleness')}`,
@@ -202,15 +203,14 @@ const pinged = (says, tcpPing) => ({
 
 /** @type {Table} */
 const secondWay = {
-  title: 'What a second way saves',
-  about: `How often a member of 8 is suspected though it lives, per node and hour, by how many datagrams of memberlist get lost. A
-member that does not answer is pinged by a stream too, which loses nothing, unless that is switched off. Real clusters
-agree: at 30 % streams saved 183 probes of 8 members in 100 periods, here 175, and none failed; without streams 111 failed,
-here 115.
+  title: 'The TCP fallback ping',
+  about: `False suspicions per node and hour in a memberlist cluster of 8, by UDP loss rate. With the fallback, a member that does not
+answer is also pinged over TCP, which loses nothing. Real clusters agree: at 30 % loss, TCP saved 183 probes among 8 members
+in 100 periods (simulated: 175), and none failed. Without TCP, 111 failed (simulated: 115).
 
     npm run -s lab -- ${sweep('pings')}`,
   columns: ['pings', ...DATAGRAMS_LOST.map((loss) => `${loss} % lost`)],
-  rows: [pinged('by datagrams, then by a stream', true), pinged('by datagrams only', false)],
+  rows: [pinged('UDP, then TCP', true), pinged('UDP only', false)],
 }
 
 /** The size of one list entry. */
@@ -240,23 +240,22 @@ const grown = (nodes) => ({
 
 /** @type {Table} */
 const growth = {
-  title: 'How gossip grows with the cluster',
-  about: `What it takes until all know one new timestamp, when each node pushes its list to one other a round: the rounds, the messages
-that all send meanwhile, and what these weigh. Beside each stands what arithmetic expects; found is the mean of 16 trials,
-single ones of which differ by a round or two. The last column has the messages of one round in which each would tell all
-others instead.
+  title: 'Dissemination and cluster size',
+  about: `The rounds, total messages and total bytes until all nodes know one new timestamp, when each node pushes its list to one peer per
+round. Expected values are computed. Simulated values are means of 16 trials, which differ from each other by a round or two. The
+last column is the number of messages in one round of all-to-all broadcast.
 
     npm run -s lab -- ${sweep('growth')}
     npm run -s lab -- theory --nodes N`,
   columns: [
     'nodes',
     'rounds expected',
-    'rounds found',
+    'rounds simulated',
     'messages expected',
-    'messages found',
+    'messages simulated',
     'MB expected',
-    'MB found',
-    'messages of one broadcast by all',
+    'MB simulated',
+    'messages per all-to-all round',
   ],
   rows: [16, 64, 256, 1024, 4096, 10_000].map(grown),
 }
