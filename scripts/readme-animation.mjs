@@ -2,6 +2,7 @@
 import './node.mjs'
 import { writeFileSync } from 'node:fs'
 import { chromium } from '@playwright/test'
+// @ts-expect-error The package has no type declarations.
 import gifenc from 'gifenc'
 import { PNG } from 'pngjs'
 import { findBrowser } from './browser.mjs'

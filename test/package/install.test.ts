@@ -99,6 +99,7 @@ describe.each([
     expect(readdirSync(installed).sort()).toEqual([
       'LICENSE',
       'README.md',
+      'README.zh.md',
       'dist',
       'docs',
       'lib',

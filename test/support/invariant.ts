@@ -19,7 +19,9 @@ export function invariant(
       const property = fc.asyncProperty(cases(options), fc.gen(), async (one, rng) => {
         await claim(one, rng)
       })
-      const details = await fc.check(property, { numRuns })
+      // The test's own timeout cannot stop a shrink that never yields to the event loop.
+      const limit = { interruptAfterTimeLimit: patienceMs, markInterruptAsFailure: true }
+      const details = await fc.check(property, { numRuns, ...limit })
       if (!details.failed) return
       const [counterexample] = details.counterexample ?? []
       const where = counterexample ? `\nOpen the page with ${linkTo(counterexample)}` : ''

@@ -13,6 +13,7 @@ export const readDocument = (name: string): string => readFileSync(join(root, na
 /** Every page that people read, by its path in the project. */
 export const documents = [
   'README.md',
+  'README.zh.md',
   'CONTRIBUTING.md',
   ...readdirSync(join(root, 'docs'))
     .filter((name) => name.endsWith('.md'))

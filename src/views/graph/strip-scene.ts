@@ -6,7 +6,7 @@ import type { Size } from '../../ui/draw/geometry.ts'
 import type { Pen } from '../../ui/draw/pen.ts'
 import type { Ink } from '../../ui/draw/shape.ts'
 import type { MemberLists } from '../lists/rows.ts'
-import { stateInk, type TableInput } from './table-scene.ts'
+import { changeStyle, stateInk, type TableInput } from './table-scene.ts'
 
 const MIN_WIDTH = 122
 const WORD_WIDTH = 92
@@ -33,8 +33,9 @@ export function drawStrip(pen: Pen, input: TableInput, observer: number, size: S
   const row = lists.row(observer, focus)
   const old = changes(observer, focus)
   const y = size.height - LINE_HEIGHT / 2
-  const entry = old && old.brief !== row.brief ? `${old.brief} → ${row.brief}` : row.brief
-  if (old) pen.rect({ x: 3, y: y - 8, width: size.width - 6, height: 16 }, { fill: 'changed', radius: 4 })
+  const entry =
+    old && old.brief !== row.brief && row.brief === row.value ? `${old.brief} → ${row.brief}` : row.brief
+  if (old) pen.rect({ x: 3, y: y - 8, width: size.width - 6, height: 16 }, changeStyle(old, row))
   pen.text(lists.members.length > 1 ? `${nodeName(focus)}: ${entry}` : entry, size.width / 2, y, {
     size: 13,
     ink: focusInk(row.belief),

@@ -131,6 +131,11 @@ export function stateInk(belief: number): Ink {
   return STATE_INKS[belief] ?? 'soft'
 }
 
+/** The highlight of a changed row. A change of state has no room for an arrow, so it is outlined instead. */
+export function changeStyle(old: MemberListRow, row: MemberListRow): Parameters<Pen['rect']>[1] {
+  return { fill: 'changed', radius: 4, ...(old.state === row.state ? {} : { ink: 'ink' }) }
+}
+
 function drawRow(
   pen: Pen,
   { focus, muted }: TableInput,
@@ -144,8 +149,7 @@ function drawRow(
   if (old)
     pen.rect(
       { x: 3, y: y - ROW_HEIGHT / 2 + 1, width: size.width - 6, height: ROW_HEIGHT - 2 },
-      // A change of state has no arrow in a narrow column, so it is outlined.
-      { fill: 'changed', radius: 4, ...(old.state === row.state ? {} : { ink: 'ink' }) },
+      changeStyle(old, row),
     )
   pen.text(nodeName(row.member), PADDING, y, {
     size: TEXT_SIZE,

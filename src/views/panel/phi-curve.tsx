@@ -1,12 +1,13 @@
 /** The chart of the accrual failure detector's φ in a node's panel. */
 import './phi-curve.css'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { PhiRules } from '../../sim/core/phi-parameters.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun } from '../use-run.ts'
-import { formatPhi, phiDuring, phiRules, silencesIn } from './phi.ts'
+import { phiDuring, phiRules, silencesIn } from './phi.ts'
 import { phiPath } from './phi-path.ts'
 
 interface Props {
@@ -76,4 +77,10 @@ function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
       </div>
     </section>
   )
+}
+
+/** Formats φ with one decimal place. */
+function formatPhi(phi: number | null, { format, members }: Messages): string {
+  if (phi === null) return members.none
+  return phi === Number.POSITIVE_INFINITY ? '∞' : format.tenths(phi)
 }

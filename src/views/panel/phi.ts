@@ -1,6 +1,5 @@
 /** Reconstructs φ between heartbeats from the arrival times and interval statistics in the trace. */
 
-import type { Messages } from '../../locales/index.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import type { NodeClock } from '../../sim/core/node-clock.ts'
 import { type Params, satisfiesParameters } from '../../sim/core/parameter.ts'
@@ -27,12 +26,6 @@ export function phiRules({ panel }: Pick<Declaration, 'panel'>, params: Params):
 /** Returns φ for a pair at the frame's tick, on the threshold's scale, or null if it is undefined. */
 export function phiIn(frame: Frame, pair: number, rules: PhiRules, clock: ObserverClock): number | null {
   return phiDuring(currentOf(frame, pair), frame.tick, rules, clock)
-}
-
-/** Formats φ with one decimal place. */
-export function formatPhi(phi: number | null, { format, members }: Messages): string {
-  if (phi === null) return members.none
-  return phi === Number.POSITIVE_INFINITY ? '∞' : format.tenths(phi)
 }
 
 /** Returns φ at a tick within a silence, on the observer's clock. Null if its inputs are unknown. */
