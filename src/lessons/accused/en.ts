@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These nodes run SWIM: once a second, each pings one other. A member whose ack is late is suspected, and may then be declared dead. Now n0, n1 and n2 become slow: they pause repeatedly for a few seconds. The other 9 nodes are healthy.',
+        'These nodes run SWIM: once a second, each pings one other node. A member whose ack is late is suspected, and may then be declared dead. Now n0, n1 and n2 become slow: they pause repeatedly, for a few seconds at a time. The other 9 nodes are healthy.',
       question: 'How many of the 9 healthy nodes will be declared dead?',
       happened:
         '{buried} of the 9 healthy nodes were declared dead. By now, all have shown that they are alive.',
@@ -14,10 +14,10 @@ export const en: LessonText = {
     },
     {
       scene:
-        'Now the nodes use Lifeguard, an extension of SWIM. A node that has missed many acks assumes that it is slow itself, and lengthens its timeouts. This is called local health awareness. Also, a suspected member is told of the suspicion at once.',
+        'Now the nodes use Lifeguard, an extension of SWIM. A node that has missed many acks assumes that it is the slow one, and lengthens its timeouts. This is called local health awareness. Also, a suspected member is told of the suspicion at once.',
       question: 'How many of the 9 healthy nodes will be declared dead now?',
       happened: '{buried} of the 9 healthy nodes were declared dead.',
-      why: 'A node that gets no acks from anyone is probably slow itself. With local health awareness, it gives the others more time to reply. Suspected members also learn of the suspicion early, so they can refute it in time. Both measures improve accuracy.',
+      why: 'A node that gets no acks from anyone is probably the slow one. With local health awareness, it gives the others more time to reply. Suspected members also learn of the suspicion early, so they can refute it in time. Both measures improve accuracy.',
       source: 'Lifeguard: Dadgar et al. 2018',
     },
   ],

@@ -16,7 +16,7 @@ export const en: LessonText = {
         'Now no node sends the rumour unless it is asked. In every round, each node asks one random node for updates. This is called pull.',
       question: 'How many rounds does pull need to get from half of the nodes to all of them?',
       happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
-      why: 'With pull, the remaining nodes fetch the rumour themselves. Near the end, almost every node knows it, so almost every request succeeds. At the start the opposite is true: few nodes know it, and most requests bring nothing. Many systems therefore combine the two, as push-pull.',
+      why: 'With pull, the remaining nodes fetch the rumour themselves. Near the end, almost every node knows it, so almost every request succeeds. At the start the opposite is true: few nodes know it, and most requests return nothing. Many systems therefore combine the two, which is called push-pull.',
       source: 'Demers et al. 1987',
     },
   ],

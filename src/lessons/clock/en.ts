@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node writes the time on its own clock into its own row, as a timestamp. A member whose timestamp is 5 seconds old times out and is marked stale. Now the clock of n3 is set back by 6 seconds. Watch the row of n3 in every table.',
+        'Each node reads its own clock and writes the time into its own row as a timestamp. A member whose timestamp is 5 seconds old times out and is marked stale. Now n3’s clock is set back by 6 seconds. Watch n3’s row in every table.',
       question: 'Who will be marked stale?',
       choices: [
         {
@@ -14,7 +14,7 @@ export const en: LessonText = {
         },
         {
           answer: 'n3 marks all the others stale',
-          reply: 'In the table of n3, the other timestamps lie in the future. They have plenty of time left.',
+          reply: 'By n3’s clock, the other timestamps are in the future. They have plenty of time left.',
         },
         {
           answer: 'All the others mark n3 stale',
@@ -22,17 +22,17 @@ export const en: LessonText = {
         },
       ],
       happened: '{doubters} marked n3 stale. n3 itself marked {doubted} stale.',
-      why: 'A timestamp is written by one clock and checked against another. The new timestamps of n3 are 6 seconds behind, which is more than the timeout. So in the other tables its time left runs out, although it is up: a false positive. Times from two clocks cannot be compared safely.',
+      why: 'A timestamp is taken from one clock and checked against another. n3’s new timestamps are 6 seconds behind, which is more than the timeout. So n3 times out in the other tables even though it is running: a false positive. Times from two clocks cannot be compared safely.',
       source: 'Lamport 1978',
     },
     {
       scene:
-        'This time the clock of n3 was set 60 seconds ahead. Then n3 was killed. Look at its timestamp and its time left in the other tables.',
+        'This time n3’s clock was set 60 seconds ahead. Then n3 was killed. Look at its timestamp and its time left in the other tables.',
       question: 'How long until all nodes have detected the failure?',
-      happened: 'All had marked n3 stale after {after}.',
-      why: 'The last timestamp of n3 lay 60 seconds in the future. The other clocks had to reach it first, and the timeout took 5 more. So a dead node looked alive for over a minute. Heartbeat counters avoid this: each node records by its own clock when a counter last grew.',
+      happened: 'All the others had marked n3 stale after {after}.',
+      why: 'n3’s last timestamp was 60 seconds in the future. The other clocks first had to reach that time, and the timeout added 5 more seconds. So a dead node looked alive for over a minute. Heartbeat counters avoid this: each node uses its own clock to record when a counter last increased.',
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'These tables hold heartbeat counters instead of timestamps. In round 20 (5 s), the clock of n3 is set back. Does its time left still run out? Press Play.',
+  turn: 'These tables hold heartbeat counters instead of timestamps. In round 20 (5 s), n3’s clock is set back. Does n3 still time out? Press Play.',
 }

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'For a minute, nodes n0 to n5 were cut off from the rest of the cluster. This is called a network partition. Each half gave up on the other long ago, when its timeouts expired. But every node keeps contacting a few fixed addresses, its seed nodes. Now the partition heals.',
+        'For a minute, nodes n0 to n5 were cut off from the rest of the cluster. This is called a network partition. In each half, the members of the other half timed out long ago. But every node keeps contacting a few fixed addresses, its seed nodes. Now the partition heals.',
       question: 'Do the two halves merge again?',
       choices: [
         {

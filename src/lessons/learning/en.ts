@@ -23,7 +23,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'These nodes use a phi accrual detector instead of a fixed timeout. Each records the intervals between the heartbeats of every member. It marks a member stale only when such a long silence is very unlikely. The network slows down as before.',
+        'These nodes use a phi accrual detector instead of a fixed timeout. Each node records the intervals between every member’s heartbeats. It marks a member stale only when the current silence is improbably long. The network slows down as before.',
       question: 'What happens to the false positives now?',
       choices: [
         {
@@ -36,7 +36,7 @@ export const en: LessonText = {
         },
       ],
       happened: 'False positives: {all} in total, {late} in the last 30 rounds.',
-      why: 'Every late heartbeat adds a long interval to the record. So in a slow network, the detector waits longer: its timeout adapts. Accuracy recovers, but at a price. A real failure also takes longer to detect.',
+      why: 'Every late heartbeat adds a long interval to the record. So on a slow network, the detector waits longer: its timeout adapts. Accuracy recovers, but at a price. A real failure also takes longer to detect.',
       source: 'Hayashibara et al. 2004',
     },
   ],

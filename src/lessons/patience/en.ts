@@ -5,10 +5,10 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'All 10 nodes are healthy. Once a second, each node sends its member list to one other. The list holds the newest timestamp of every member. When a timestamp is 5 seconds old, the timeout expires and the member is marked stale.',
+        'All 10 nodes are healthy. Once a second, each node sends its member list to one other node. The list holds the newest timestamp of every member. When a timestamp is 5 seconds old, the timeout expires and the member is marked stale.',
       question: 'On average, what percentage of the other members does a node mark stale?',
       happened: 'On average, each node wrongly marked {share} of the others stale.',
-      why: 'A new timestamp needs several rounds to reach every node. Gossip is random, so a node sometimes gets no recent timestamp of a member for 5 rounds. It then marks a healthy member stale: a false positive. The fewer false positives a failure detector produces, the higher its accuracy.',
+      why: 'A new timestamp needs several rounds to reach every node. Gossip is random, so a node sometimes goes 5 rounds without a fresh timestamp for some member. It then marks a healthy member stale: a false positive. The fewer false positives a failure detector produces, the higher its accuracy.',
       source: 'van Renesse et al. 1998',
     },
     {
@@ -20,5 +20,5 @@ export const en: LessonText = {
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'This cluster has 20 nodes. Open the settings at the top left. Raise the timeout (T_fail) until the false positives stop.',
+  turn: 'This cluster has 20 nodes. Open the settings at the top left. Raise the timeout, “Stale after (T_fail)”, until the false positives stop.',
 }

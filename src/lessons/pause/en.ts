@@ -22,7 +22,7 @@ export const en: LessonText = {
         },
       ],
       happened: '{doubters} had marked n5 stale. When it resumed, n5 marked {doubted} stale.',
-      why: 'While n5 was paused, its clock kept running, but its member list was not updated. When it resumes, every other timestamp is at least 10 seconds old, well past the timeout. To n5, all the others seem to have failed at once. Each of these is a false positive.',
+      why: 'While n5 was paused, its clock kept running, but its member list was not updated. When it resumes, all the other timestamps are at least 10 seconds old, well past the timeout. To n5, all the others seem to have failed at once. Each of these is a false positive.',
       source: 'Dadgar et al. 2018',
     },
   ],

@@ -13,11 +13,11 @@ export const en: LessonText = {
     },
     {
       scene: 'Now there are 64 nodes, eight times as many.',
-      question: 'How many know the rumour after each round? Draw the curve.',
+      question: 'How many nodes know the rumour after each round? Draw the curve.',
       happened: 'All {nodes} knew it after {rounds}.',
-      why: 'Eight times the nodes need only about twice the rounds, because that takes just three more doublings. The last few nodes take a little longer, since random messages rarely reach them. On average, n nodes need about log₂ n + ln n rounds: 10 for 64 nodes. The time grows logarithmically with cluster size.',
+      why: 'Reaching eight times as many nodes takes just three more doublings, and only about twice as many rounds. The last few nodes take a little longer, since random messages rarely reach them. On average, n nodes need about log₂ n + ln n rounds: 10 for 64 nodes. The time grows logarithmically with cluster size.',
       source: 'Pittel 1987',
     },
   ],
-  turn: 'This cluster has 32 nodes. How many rounds will the rumour need? Make a guess, then press Play and count.',
+  turn: 'This cluster has 32 nodes. How many rounds will the rumour take to reach them all? Make a guess, then press Play and count.',
 }

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Once a second, each node pings one other and waits for an ack. Messages can get lost, so one missing ack proves little. Each table shows a state and an incarnation number for every member. n5 is about to be killed: watch its row.',
+        'Once a second, each node pings one other node and waits for an ack. Messages can get lost, so one missing ack proves little. Each table shows a state and an incarnation number for every member. n5 is about to be killed: watch its row.',
       question: 'In which order will these five things happen?',
       events: [
         'A suspicion timer runs out: n5 is declared dead',
@@ -15,7 +15,7 @@ export const en: LessonText = {
         'One table shows n5 as suspect',
       ],
       happened: 'n5 was suspected after {suspected}, and declared dead after {declared}.',
-      why: 'The ack may have been lost, so three other nodes try as well: an indirect probe. That can fail too, so n5 is only suspected at first. Each node that hears of it starts a suspicion timer. Until the timer runs out, n5 can still show that it is alive.',
+      why: 'The ack may have been lost, so three other nodes also ping n5: an indirect probe. That can fail too, so n5 is only suspected at first. Each node that learns of the suspicion starts a suspicion timer. Until the timer runs out, n5 can still show that it is alive.',
       source: 'SWIM: Das et al. 2002',
     },
     {

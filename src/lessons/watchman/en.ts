@@ -5,10 +5,10 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Here one node, n0, is the monitor: it detects failures for the whole cluster. Four times a second, every other node sends it a heartbeat. After a timeout of 1 second, the monitor declares a member dead and informs the others. n5 has just been killed.',
+        'Here one node, n0, is the monitor: it detects failures for the whole cluster. Four times a second, each of the other nodes sends it a heartbeat. If a member is silent for 1 second, the monitor declares it dead and informs the others. n5 has just been killed.',
       question: 'How long until all nodes know that n5 is dead?',
       happened: 'All nodes knew it after {after}.',
-      why: 'The monitor waits for the timeout of 1 second. Then it informs each node in its reply to that node’s next heartbeat. Centralised monitoring is simple and fast, and needs few messages. Many systems are built this way.',
+      why: 'The monitor waits for the 1-second timeout to expire. Then it informs each node in its reply to that node’s next heartbeat. Centralised monitoring is simple and fast, and needs few messages. Many systems are built this way.',
       source: 'van Renesse et al. 1998',
     },
     {

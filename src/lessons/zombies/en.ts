@@ -5,12 +5,12 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node increases its own heartbeat counter every round, and the tables hold the highest counter seen. A counter that has not grown for 8 seconds times out. Here the row is then removed at once. n5 has just been killed: watch its counter and its time left.',
+        'Each node increases its own heartbeat counter every round, and the tables hold the highest counter seen. A counter that has not grown for 8 seconds times out. In this example, its row is then removed at once. n5 has just been killed: watch its counter and its time left.',
       question: 'A minute later, does any table still show n5 as alive?',
       choices: [
         {
           answer: 'No, it was removed long ago',
-          reply: 'It was removed, again and again. But some other table always still had the row.',
+          reply: 'It was removed, again and again. But each time, some other table still had the row.',
         },
         {
           answer: 'Yes, some do',
@@ -18,7 +18,7 @@ export const en: LessonText = {
         },
       ],
       happened: 'In the last 10 rounds, {believers} still listed n5 as alive.',
-      why: 'A node that has removed n5 receives a list from one that has not. It mistakes n5 for a new member, and adds the row with a full timeout. Then it passes the row on. The counter never grows, yet n5 keeps returning: a zombie.',
+      why: 'A node that has removed n5 receives a list from one that has not. It mistakes n5 for a new member, adds the row again and restarts the timeout. Then it passes the row on. The counter never grows, yet n5 keeps returning: a zombie.',
       source: 'van Renesse et al. 1998',
     },
     {
@@ -31,9 +31,9 @@ export const en: LessonText = {
           reply: 'Correct.',
         },
         {
-          answer: 'Yes, that changes little',
+          answer: 'Yes, the changes make little difference',
           reply:
-            'It changes the outcome. By the time a node removes n5, no other is still sending its old counter.',
+            'They change the outcome. By the time a node removes n5, no other node is still sending n5’s old counter.',
         },
       ],
       happened: 'In the last 10 rounds, {believers} listed n5 as alive.',
@@ -41,5 +41,5 @@ export const en: LessonText = {
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'Here stale rows stay in the tables, but they are still sent to others. Is that enough? Press Play and watch the row of n5.',
+  turn: 'Here stale rows stay in the tables, but they are still sent to others. Is that enough? Press Play and watch n5’s row.',
 }

@@ -11,7 +11,7 @@ test('formats the answers of a student as plain text', async () => {
   expect(formatAnswers(rumour, texts.en, { guesses: [[12], curve], outcomes }, words)).toBe(
     [
       '1. After how many rounds do all 8 nodes know it?\nYou said 12 rounds.\nAll 8 nodes knew it after 5 rounds.',
-      '2. How many know the rumour after each round? Draw the curve.\nYou said after round 16: 33 nodes; after round 40: 64 nodes.',
+      '2. How many nodes know the rumour after each round? Draw the curve.\nYou said after round 16: 33 nodes; after round 40: 64 nodes.',
     ].join('\n\n'),
   )
 })
