@@ -28,7 +28,7 @@ test('after one visit the whole page works without its server', async ({ page })
 
   await page.reload()
   await expect.poll(() => call(page, 'digest')).toBe(digest)
-  await openPage(page, 'about:blank').catch(() => undefined)
+  await page.goto('about:blank')
   await openPage(page, link)
   await expect.poll(() => call(page, 'digest')).toBe(digest)
   for (const view of VIEW_NAMES) {

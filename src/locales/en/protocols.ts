@@ -68,7 +68,7 @@ export const enProtocols: ByName<ProtocolText> = {
     sentence:
       'Each round, a node pings one member. If neither a direct nor an indirect ping is answered, the member is suspected. If it does not refute that in time, it is declared dead.',
     source:
-      'A. Das, I. Gupta, A. Motivala: SWIM, 2002; hashicorp/memberlist, and hashicorp/serf, which Consul runs too; A. Dadgar, J. Phillips, J. Currey: Lifeguard, 2017.',
+      'A. Das, I. Gupta, A. Motivala: SWIM, 2002; hashicorp/memberlist, and hashicorp/serf, which Consul runs too; A. Dadgar, J. Phillips, J. Currey: Lifeguard, 2018.',
     watch:
       'Kill a node: it is suspected first and declared dead later. Then pause one for a short time: when it resumes, it refutes the suspicion with a new incarnation number.',
     presets: {

@@ -39,7 +39,7 @@ export const zhChallenges: ByName<ChallengeText> = {
   },
   lifeguard: {
     title: '一条慢链路',
-    goal: '只用一个操作，使 5 个健康的节点被判定为失效；而启用 Lifeguard 的集群须能承受同样的操作。',
+    goal: '只用一个操作，使 5 个正常节点被判定为失效；而启用 Lifeguard 的集群须能承受同样的操作。',
     hint: '如果 ack 总是迟到，节点会判定其他成员全部失效。试着大幅增加发往某个节点的消息延迟。',
     tooMuch: '已达成，但启用 Lifeguard 的集群也未能承受。请缩小范围，针对一个节点即可。',
   },

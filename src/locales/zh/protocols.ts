@@ -54,7 +54,7 @@ export const zhProtocols: ByName<ProtocolText> = {
     sentence:
       '每轮，节点 ping 一个成员；直接和间接探测都没有应答时，将其标记为可疑；可疑成员未及时反驳，则判定为失效。',
     source:
-      'A. Das、I. Gupta、A. Motivala：SWIM，2002；hashicorp/memberlist 与 hashicorp/serf（Consul 也用它）；A. Dadgar、J. Phillips、J. Currey：Lifeguard，2017。',
+      'A. Das、I. Gupta、A. Motivala：SWIM，2002；hashicorp/memberlist 与 hashicorp/serf（Consul 也用它）；A. Dadgar、J. Phillips、J. Currey：Lifeguard，2018。',
     watch:
       '终止一个节点：它先被标记为可疑，之后判定为失效。再短暂暂停一个节点：它恢复后用新的 incarnation 编号反驳怀疑。',
     presets: {
