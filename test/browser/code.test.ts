@@ -1,22 +1,20 @@
-/** The view of the code: the lines of a call as they ran, by mouse, by keys and in words. */
+/** The code view: stepping through the executed lines of a call by mouse and keyboard. */
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import { violations } from './axe.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-/** The first line that holds a piece, from 1. */
+/** Returns the 1-based number of the first line that contains a substring. */
 const lineOf = (piece: string): number => TIMESTAMPS.split('\n').findIndex((line) => line.includes(piece)) + 1
 
 async function openCode(page: Page): Promise<void> {
   await openPage(page)
   await call(page, 'step', 8)
   await showView(page, 'code')
-  await expect(page.locator('.code-text [aria-current=step]'), 'a line is lit').toBeVisible()
+  await expect(page.locator('.code-text [aria-current=step]'), 'a line is highlighted').toBeVisible()
 }
 
-test('a message is followed line by line, and what its lines make of the list is what the node has', async ({
-  page,
-}) => {
+test("stepping through a message line by line produces the node's actual member list", async ({ page }) => {
   await openCode(page)
   const caption = page.locator('.code-bar strong')
   await expect(caption).toHaveText(/^n\d+ reads a message from n\d+$/)
@@ -38,7 +36,7 @@ test('a message is followed line by line, and what its lines make of the list is
   expect((await cells.allInnerTexts()).map((cell) => Number(cell.replace(',', '')))).toEqual(timestamps[node])
 })
 
-test('whoever follows the first call by a key goes on from line to line by keys', async ({ page }) => {
+test('after following the first call by keyboard, the keys step from line to line', async ({ page }) => {
   await openPage(page)
   await showView(page, 'code')
   await page.getByRole('button', { name: 'Step through the first call' }).press('Enter')
@@ -48,7 +46,7 @@ test('whoever follows the first call by a key goes on from line to line by keys'
   await expect(page.locator('.code-now')).not.toHaveText(before ?? '')
 })
 
-test('a word says what it means where it stands, to the pointer and to the keyboard', async ({ page }) => {
+test('a word in the code shows its explanation on hover and by keyboard', async ({ page }) => {
   await openCode(page)
   await page.locator('.code-text').getByText('tFailMs', { exact: true }).first().hover()
   await expect(page.getByRole('tooltip')).toContainText('tFailMs = 5,000')
@@ -58,7 +56,7 @@ test('a word says what it means where it stands, to the pointer and to the keybo
   await expect(page.locator('.code-line-words')).toContainText('The member list: for each member')
 })
 
-test('the keys lead on into the next call and back, and the whole page shows the same moment', async ({
+test('the keys step into the next call and back, and the whole page shows the same moment', async ({
   page,
 }) => {
   await openCode(page)
@@ -67,7 +65,7 @@ test('the keys lead on into the next call and back, and the whole page shows the
   await page.locator('.code-text').focus()
   await page.keyboard.press('ArrowRight')
   await expect(caption).toHaveText('n0 wakes')
-  await expect(page.getByRole('heading', { name: 'n0', exact: true }), 'the node is chosen').toBeVisible()
+  await expect(page.getByRole('heading', { name: 'n0', exact: true }), 'the node is selected').toBeVisible()
   const lit = page.locator('.code-text [aria-current=step]')
   await expect(lit).toContainText('memberList[self] = max(now(), memberList[self])')
   await page.keyboard.press('Shift+ArrowDown')
@@ -81,7 +79,7 @@ test('the keys lead on into the next call and back, and the whole page shows the
   )
 })
 
-test('a line that is pressed leads to when it runs next, in this call or a later one, and so does its number by keys', async ({
+test('clicking a line, or choosing its number by keyboard, jumps to its next execution in any call', async ({
   page,
 }) => {
   await openCode(page)
@@ -105,7 +103,7 @@ test('a line that is pressed leads to when it runs next, in this call or a later
   await expect(said).toContainText(`Line ${lineOf('beliefs[id] = isLive') + 1}, in onAlarm`)
 })
 
-test('that a line does not run soon is said where it was looked for, and nowhere else', async ({ page }) => {
+test('the notice that a line does not run soon appears only where the search was made', async ({ page }) => {
   await openCode(page)
   const line = lineOf('memberList[self] = now()')
   const missed = page.getByText(`Line ${line} does not run`)
@@ -121,12 +119,12 @@ test('that a line does not run soon is said where it was looked for, and nowhere
   await call(page, 'play')
   await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible()
   await look()
-  await expect(missed, 'it stops for whoever looks for a line').toBeVisible()
+  await expect(missed, 'searching for a line pauses playback').toBeVisible()
   await call(page, 'play')
-  await expect(missed, 'while it plays on').toBeHidden()
+  await expect(missed, 'while playback continues').toBeHidden()
 })
 
-test('the original stands beside the text, with what is wrong in it, and axe finds nothing', async ({
+test('the original code and its bugs are shown beside the script, with no axe violations', async ({
   page,
 }) => {
   await openCode(page)
@@ -140,7 +138,7 @@ test('the original stands beside the text, with what is wrong in it, and axe fin
   await expect(page.getByText('The script does not model: Snapshot replies')).toBeVisible()
 })
 
-test('the text is changed by keyboard, checked in sentences, and runs in all nodes as a branch', async ({
+test('the script is edited by keyboard, shows diagnostics, and runs on all nodes as a branch', async ({
   page,
   browser,
 }) => {
@@ -175,11 +173,11 @@ test('the text is changed by keyboard, checked in sentences, and runs in all nod
   const other = await elsewhere.newPage()
   await openPage(other, link)
   await call(other, 'seek', 120)
-  expect(await call(other, 'digest'), 'a link brings the text along').toBe(await call(page, 'digest'))
+  expect(await call(other, 'digest'), 'a link includes the script').toBe(await call(page, 'digest'))
   await elsewhere.close()
 })
 
-test('a link with somebody’s own text says so, and shows it', async ({ page }) => {
+test('a link with a custom script shows a notice and the script', async ({ page }) => {
   const text = TIMESTAMPS.replace('list[id] > memberList[id]', 'list[id] >= memberList[id]')
   await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: { code: { text } } }))}`)
   const notice = page.getByRole('alert').filter({ hasText: 'execute a custom script' })
@@ -188,7 +186,9 @@ test('a link with somebody’s own text says so, and shows it', async ({ page })
   await expect(notice).toHaveCount(0)
 })
 
-test('what a changed text breaks is found in other runs, and each opens at its moment', async ({ page }) => {
+test('failures of an edited script are found in other runs, and each opens at its moment', async ({
+  page,
+}) => {
   const text = TIMESTAMPS.replace('age <= tFailMs', 'age <= 3 * tFailMs')
   await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: { code: { text } } }))}`)
   await page.getByRole('button', { name: 'What did I break?' }).click()
@@ -200,7 +200,7 @@ test('what a changed text breaks is found in other runs, and each opens at its m
   expect(await violations(page)).toEqual([])
 })
 
-test('a task gives a text with a mistake, and knows when it is mended', async ({ page }) => {
+test('an exercise provides a buggy script and detects when it is fixed', async ({ page }) => {
   test.setTimeout(120_000)
   await openPage(page)
   await page.getByRole('button', { name: 'Learn' }).click()
@@ -218,14 +218,14 @@ test('a task gives a text with a mistake, and knows when it is mended', async ({
   await expect(page.getByText('does not include your latest edits')).toBeVisible()
   await page.getByRole('button', { name: 'Continue editing' }).click()
   await expect(editor).toHaveValue(TIMESTAMPS)
-  // Nothing was run by hand: what is judged is what stands in the editor.
+  // The script was never run manually: the tests use the editor's contents.
   await page.getByRole('button', { name: 'Run tests' }).click()
   await expect(page.getByText('Fixed: every invariant holds')).toBeVisible({ timeout: 90_000 })
   await page.getByRole('button', { name: 'Next task: No messages' }).click()
   await expect(page.getByRole('heading', { name: 'No messages' })).toBeVisible()
 })
 
-test('the view leads to the tasks, and a text that cannot run is not judged but said to be wrong', async ({
+test('the view links to the exercises, and an invalid script gets a diagnostic instead of a test run', async ({
   page,
 }) => {
   await openCode(page)
@@ -236,7 +236,7 @@ test('the view leads to the tasks, and a text that cannot run is not judged but 
   await expect(page.locator('.code-text')).toContainText('list[id] < memberList[id]', { timeout: 20_000 })
   await page.getByRole('button', { name: 'Edit the code' }).click()
   await expect(page.getByRole('textbox', { name: 'Script editor' })).toBeFocused()
-  await expect(page.getByRole('button', { name: 'Ten small tasks' }), 'while one writes, too').toBeVisible()
+  await expect(page.getByRole('button', { name: 'Ten small tasks' }), 'also while typing').toBeVisible()
   await page.keyboard.type('nowhere ')
   await page.getByRole('button', { name: 'Run tests' }).click()
   await expect(page.getByRole('alert').filter({ hasText: 'Your script cannot run yet.' })).toContainText(
@@ -249,10 +249,10 @@ test('the view leads to the tasks, and a text that cannot run is not judged but 
   await page.getByRole('button', { name: 'Ten small tasks' }).click()
   await tasks.getByRole('button', { name: /^Fanout has no effect/ }).click()
   await expect(page.getByRole('heading', { name: 'Fanout has no effect' })).toBeVisible({ timeout: 20_000 })
-  await expect(here, 'the next task does not begin where the last one was wrong').toHaveText('1')
+  await expect(here, 'the next exercise does not open at the previous error').toHaveText('1')
 })
 
-test('on a laptop a task leaves room for the lines and for what is said of them', async ({ page }) => {
+test('on a laptop an exercise leaves room for the code and its explanation', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await openPage(page, '/?lesson=challenge-text-backward')
   const change = page.getByRole('button', { name: 'Edit the code' })
@@ -265,7 +265,7 @@ test('on a laptop a task leaves room for the lines and for what is said of them'
   expect(lines?.height).toBeGreaterThan(400)
 })
 
-test('whoever changes the text begins at the line that he followed', async ({ page }) => {
+test('the editor opens at the line that was being followed', async ({ page }) => {
   await openCode(page)
   const said = await page.locator('.code-now').textContent()
   const line = /Line (\d+)/.exec(said ?? '')?.[1]
@@ -275,7 +275,7 @@ test('whoever changes the text begins at the line that he followed', async ({ pa
   await expect(page.getByRole('button', { name: new RegExp(`^Line ${line}:`) })).toBeVisible()
 })
 
-test('a wrong text is judged, shown where it does something else, and left again for one’s own run', async ({
+test("a wrong script is tested, its divergence is shown, and the user's run can be restored", async ({
   page,
 }) => {
   test.setTimeout(120_000)
@@ -284,14 +284,14 @@ test('a wrong text is judged, shown where it does something else, and left again
   await judge.click()
   const show = page.getByRole('button', { name: 'Show me' }).first()
   await expect(show).toBeEnabled({ timeout: 90_000 })
-  await expect(judge, 'one can ask again').toBeEnabled()
+  await expect(judge, 'the tests can be run again').toBeEnabled()
   await show.click()
   await expect(page.getByText(/The first difference is in round \d+/)).toContainText(
     'Next with the built-in protocol: n0 hears of n1.',
   )
-  await expect(page.locator('.code-bar strong'), 'the call that does it').toContainText('n0 reads a message')
+  await expect(page.locator('.code-bar strong'), 'the responsible call').toContainText('n0 reads a message')
   const said = page.locator('.code-now')
-  await expect(said, 'the line that tells').toContainText(`Line ${lineOf('const isNewer')}, in Receive`)
+  await expect(said, 'the responsible line').toContainText(`Line ${lineOf('const isNewer')}, in Receive`)
   await expect(said).toContainText('isNewer = ')
   const nodes = async () => (await call(page, 'state')).nodes.length
   const back = page.getByRole('button', { name: 'Back to my run' })
@@ -305,7 +305,7 @@ test('a wrong text is judged, shown where it does something else, and left again
   await expect(back).toHaveCount(0)
 })
 
-test('a protocol of one’s own has its messages, settings and form, and the browser keeps it', async ({
+test('a custom protocol has its own messages, settings and form, and persists in the browser', async ({
   page,
 }) => {
   await openCode(page)
@@ -332,7 +332,7 @@ test('a protocol of one’s own has its messages, settings and form, and the bro
   await page.getByRole('spinbutton', { name: 'friends' }).fill('3')
   await page.getByRole('button', { name: 'Start new run' }).click()
   await expect(page.getByRole('dialog')).toHaveCount(0)
-  await expect(page.locator('.code-text'), 'another setting leaves the text').toContainText('friends')
+  await expect(page.locator('.code-text'), 'changing a setting keeps the script').toContainText('friends')
 
   await openPage(page)
   await page.getByRole('button', { name: /timestamps/ }).click()

@@ -2,7 +2,7 @@ import { violations } from './axe.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
-test('a run is seen beside another in which one thing is different, and both stand at one cursor', async ({
+test('a run is shown beside a comparison run that differs in one thing, and both share a cursor', async ({
   page,
 }) => {
   await openPage(page)
@@ -15,7 +15,7 @@ test('a run is seen beside another in which one thing is different, and both sta
   const twin = page.getByRole('region', { name: 'Stale after (T_fail): 1,000 ms' })
   await expect(twin.locator('.graph-node')).toHaveCount(12)
   await expect(page.locator('.compare-parting')).toHaveText('The two runs are identical so far.')
-  // What is done to the run is done to its twin.
+  // An action on the run also applies to the comparison run.
   await call(page, 'act', { kind: 'kill', node: 4 })
   await call(page, 'step', 12)
   const killed = page.getByRole('button', { name: /^n4, killed/ })
@@ -34,7 +34,7 @@ test('a run is seen beside another in which one thing is different, and both sta
   }))
     await expect(page.getByRole('row', { name: heading }).getByRole('cell').first()).toHaveText(noticed)
   expect(await violations(page)).toEqual([])
-  // A node that is chosen in one is chosen in both.
+  // Selecting a node in one selects it in both.
   await killed.last().press('Enter')
   await expect(killed.first()).toHaveAttribute('aria-pressed', 'true')
 

@@ -4,7 +4,7 @@ import type { Frame, Page } from '@playwright/test'
 export const MENU_VIEWS = ['spread', 'compare', 'code', 'table']
 export const VIEW_NAMES = ['graph', 'matrix', 'space-time', ...MENU_VIEWS]
 
-/** Shows a view by its tab, or from the More menu. */
+/** Opens a view from its tab or from the More menu. */
 export async function showView(page: Page | Frame, view: string, place: 'first' | 'second' = 'first') {
   const head = page.locator(`.head-${place}`)
   if (!MENU_VIEWS.includes(view)) return head.locator(`[aria-controls=view-${view}]`).click()

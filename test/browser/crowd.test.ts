@@ -5,10 +5,10 @@ import { call, expect, openPage, test } from './fixture.ts'
 const linkTo = (shared: object): string =>
   `/#crowd=${Buffer.from(JSON.stringify(shared)).toString('base64url')}`
 
-test('a thousand nodes gossip beside the page, and a death is noticed by all', async ({ page }) => {
+test('a thousand nodes gossip in the background, and all of them detect a failure', async ({ page }) => {
   test.setTimeout(240_000)
   await openPage(page)
-  // So patient that nobody is doubted while news spreads through all of them.
+  // The timeout is long enough that no node is suspected while updates spread through the cluster.
   await call(page, 'load', { protocol: 'timestamps', params: { fanout: 4, tFailMs: 3000 } })
   await page.getByRole('button', { name: 'Scale' }).click()
   const dialog = page.getByRole('dialog', { name: 'Large cluster' })
@@ -18,7 +18,7 @@ test('a thousand nodes gossip beside the page, and a death is noticed by all', a
   await dialog.getByRole('button', { name: 'Start again' }).click()
   await expect(dialog.getByText('n597 is up, with no false positives.')).toBeVisible({ timeout: 60_000 })
   await dialog.getByLabel('Member', { exact: true }).fill('17')
-  // Nobody would ever miss a member that ends before it has called anybody.
+  // A member that dies before contacting anyone would never be detected.
   await expect(dialog.getByText('n17 is up, with no false positives.', { exact: true })).toBeVisible({
     timeout: 60_000,
   })
@@ -30,7 +30,7 @@ test('a thousand nodes gossip beside the page, and a death is noticed by all', a
   expect((await call(page, 'state')).nodes).toHaveLength(12)
 })
 
-test('a crowd speaks a protocol that is chosen for it, and the page keeps its own', async ({ page }) => {
+test("a large cluster runs its own protocol without changing the page's", async ({ page }) => {
   test.setTimeout(240_000)
   await openPage(page)
   await call(page, 'load', { protocol: 'redis' })
@@ -51,7 +51,7 @@ test('a crowd speaks a protocol that is chosen for it, and the page keeps its ow
   await expect(dialog.getByRole('combobox', { name: 'Protocol' })).toHaveValue('swim')
 })
 
-test('a healing that cannot be seen, since the member is down, is told of', async ({ page }) => {
+test('a heal that is invisible because the member is down is reported', async ({ page }) => {
   test.setTimeout(240_000)
   const actions = [
     { at: 100, kind: 'kill', node: 7 },
@@ -65,9 +65,7 @@ test('a healing that cannot be seen, since the member is down, is told of', asyn
   await expect(story).not.toContainText('no longer runs')
 })
 
-test('a link to a crowd opens on a phone, with what was done to it and the member that was looked at', async ({
-  page,
-}) => {
+test('a large-cluster link opens on a phone with its faults and the selected member', async ({ page }) => {
   test.setTimeout(240_000)
   page.setDefaultTimeout(30_000)
   await page.setViewportSize({ width: 390, height: 844 })
@@ -93,11 +91,11 @@ test('a link to a crowd opens on a phone, with what was done to it and the membe
   await expect(dialog.getByRole('button', { name: 'Kill n3', exact: true })).toBeVisible()
 })
 
-test('a crowd whose worker finds no memory says who was in it, and another can be started', async ({
+test('a worker that runs out of memory is reported with its nodes, and a new cluster can be started', async ({
   page,
 }) => {
   test.setTimeout(240_000)
-  // The sixth answer is that of a round, and finds no place for its lists.
+  // The sixth response belongs to a round, and fails to allocate its lists.
   const dying = `{ const post = self.postMessage.bind(self); let left = 6
     self.postMessage = (...all) => {
       if (--left === 0) throw new RangeError('Array buffer allocation failed')
@@ -122,7 +120,7 @@ test('a crowd whose worker finds no memory says who was in it, and another can b
   await expect(dialog.getByRole('alert')).toBeHidden()
 })
 
-test('a crowd says what it runs and that a member is frozen, and shows no node the list of another', async ({
+test("a large cluster shows its protocol and a frozen member, and never shows the wrong node's list", async ({
   page,
 }) => {
   test.setTimeout(240_000)
@@ -156,9 +154,7 @@ test('a crowd says what it runs and that a member is frozen, and shows no node t
   await expect(dialog.getByText(/Its list/)).toBeHidden()
 })
 
-test('a crowd that came by a link stays where it is when the window gets narrow and wide again', async ({
-  page,
-}) => {
+test('a large cluster opened from a link keeps its position when the window is resized', async ({ page }) => {
   test.setTimeout(240_000)
   await page.goto(linkTo({ scenario: { protocol: 'rumour', nodes: 2000 }, round: 1 }))
   const dialog = page.getByRole('dialog', { name: 'Large cluster' })
@@ -177,7 +173,7 @@ test('a crowd that came by a link stays where it is when the window gets narrow 
 })
 
 for (const scenario of CROWDS)
-  test(`a crowd of ${scenario.protocol} tells the same in one to four workers as in Node`, async ({
+  test(`a large cluster of ${scenario.protocol} gives the same result in one to four workers as in Node`, async ({
     page,
   }) => {
     test.setTimeout(240_000)
@@ -190,10 +186,12 @@ for (const scenario of CROWDS)
     await expect(page.getByRole('combobox', { name: 'Workers' })).toHaveValue('4')
   })
 
-test('a shard that is refused memory is named with its nodes, and what was seen stays', async ({ page }) => {
+test('a shard that fails to allocate memory is reported with its nodes, and earlier results remain', async ({
+  page,
+}) => {
   test.setTimeout(240_000)
   await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }))
-  // No browser has so much, and the others wait for this one's handover.
+  // No browser has this much memory, and the other shards wait for this one's handover.
   const greedy = `addEventListener('message', ({ data }) => {
     if (self.name === 'crowd 2' && data.rounds === 4) MessagePort.prototype.postMessage = () => new ArrayBuffer(2 ** 45)
   });`
@@ -217,7 +215,7 @@ test('a shard that is refused memory is named with its nodes, and what was seen 
   await expect(dialog.getByText('Round 2', { exact: true })).toBeVisible()
 })
 
-test('ten thousand that join at once are stopped before their lists end the tab', async ({ page }) => {
+test('ten thousand nodes joining at once are stopped before their lists crash the tab', async ({ page }) => {
   test.setTimeout(240_000)
   const scenario = { protocol: 'swim', nodes: 10_000, params: { dialect: 'memberlist' } }
   await page.goto(linkTo({ scenario, round: 3 }))
@@ -228,7 +226,9 @@ test('ten thousand that join at once are stopped before their lists end the tab'
   expect((await call(page, 'state')).nodes).toHaveLength(12)
 })
 
-test('keys step a crowd, and what an act in its past has put aside comes back', async ({ page }) => {
+test('keys step a large cluster, and what an action in the past discarded can be restored', async ({
+  page,
+}) => {
   test.setTimeout(240_000)
   const scenario = { nodes: 300, actions: [{ at: 100, kind: 'kill', node: 7 }] }
   await page.goto(linkTo({ scenario, member: 7, round: 11 }))
@@ -254,13 +254,13 @@ test('keys step a crowd, and what an act in its past has put aside comes back', 
   await dialog.getByRole('button', { name: 'Redo' }).click()
   await shows(13)
   await dialog.getByRole('button', { name: 'Back', exact: true }).click()
-  // After a click the space bar plays, and does not press that button again.
+  // After a click, Space starts playback instead of pressing the button again.
   await page.keyboard.press(' ')
   await expect(dialog.getByRole('button', { name: 'Pause' })).toBeVisible()
   expect((await call(page, 'state')).tick, 'the run on the page').toBe(0)
 })
 
-test('a link to a heavy crowd says what it takes before any worker starts', async ({ page }) => {
+test('a link to an expensive cluster shows its cost before any worker starts', async ({ page }) => {
   test.setTimeout(240_000)
   await page.goto(linkTo({ scenario: { nodes: 10_000 }, round: 0 }))
   const dialog = page.getByRole('dialog', { name: 'Large cluster' })
@@ -271,7 +271,9 @@ test('a link to a heavy crowd says what it takes before any worker starts', asyn
   await expect(dialog.getByRole('button', { name: 'Open it' })).toBeHidden()
 })
 
-test('a crowd without a theory says how to get one, and has it when it pushes', async ({ page }) => {
+test('a large cluster without a theoretical curve says how to get one, and shows it in push mode', async ({
+  page,
+}) => {
   test.setTimeout(240_000)
   await openPage(page)
   await call(page, 'load', { params: { exchange: 'push-pull' } })
@@ -292,7 +294,7 @@ test('a crowd without a theory says how to get one, and has it when it pushes', 
   }).toPass({ timeout: 60_000 })
 })
 
-test('while the messages of a round fly, the words are those of the field below them', async ({ page }) => {
+test("while a round's messages are animated, the text matches the field below them", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   const scenario = { nodes: 300, actions: [{ at: 100, kind: 'kill', node: 7 }] }
   await page.goto(linkTo({ scenario, member: 7, round: 10 }))

@@ -6,7 +6,7 @@ const DIALOGS = [
   ['Scale', 'Large cluster'],
 ] as const
 
-test('a dialog is as large before its part has come as after', async ({ page }) => {
+test('a dialog has the same size before and after its content has loaded', async ({ page }) => {
   let letThrough = (): void => {}
   const gate = new Promise<void>((resolve) => {
     letThrough = resolve

@@ -12,9 +12,9 @@ import { call, expect, openPage, test } from './fixture.ts'
 // Node runs hundreds of such scenarios through the same worker code (test/invariants). These check real workers.
 const SCENARIOS = 20
 const ACTED = 8
-/** Of any protocol, with storms. */
+/** Fuzzed scenarios, of any protocol. */
 const SCHEDULES = 36
-/** For each protocol that a text tells. */
+/** Scenarios per protocol that has a script. */
 const TOLD = 2
 
 test.describe.configure({ timeout: 600_000 })
@@ -32,7 +32,7 @@ test(`${SCENARIOS} random scenarios give the same digest in workers and on one t
   }
 })
 
-test(`${SCHEDULES} storms upon clusters of any protocol do too`, async ({ page }) => {
+test(`${SCHEDULES} fuzzed scenarios of any protocol give the same digest`, async ({ page }) => {
   await openPage(page)
   const seen = new Set<string>()
   for (let number = 0; number < SCHEDULES; number++) {
@@ -46,7 +46,7 @@ test(`${SCHEDULES} storms upon clusters of any protocol do too`, async ({ page }
   expect([...seen].sort()).toEqual(WORKER_REGISTRY.protocols.map(({ name }) => name).sort())
 })
 
-test('so do nodes that live by a text, all of them and some, and the browser has nothing against it', async ({
+test('scripted nodes, in full or mixed clusters, give the same digest without browser errors', async ({
   page,
 }) => {
   await openPage(page)
@@ -61,7 +61,7 @@ test('so do nodes that live by a text, all of them and some, and the browser has
     }
 })
 
-test('who acts now and in the past gets the digest of the scenario that says so from the start', async ({
+test('acting in the present and the past gives the same digest as scheduling the actions up front', async ({
   page,
 }) => {
   await openPage(page)
@@ -88,7 +88,7 @@ test('who acts now and in the past gets the digest of the scenario that says so 
   expect(acts).toBeGreaterThan(ACTED)
 })
 
-/** Some fault at a tick, and the scenario with it; null when the one that was drawn cannot be. */
+/** Returns a random fault at a tick and the scenario with it, or null if the fault is invalid. */
 function drawAct(
   scenario: Scenario,
   tick: number,

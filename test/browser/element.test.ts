@@ -21,10 +21,9 @@ async function openPost(page: Page, body: string): Promise<void> {
 const onElement = <T>(page: Page, action: (element: GossipPlaygroundElement) => Promise<T>) =>
   page.locator('gossip-playground').evaluate(action)
 
-test('the documented example runs its scenario and is steered by its methods', { tag: '@smoke' }, async ({
-  page,
-  baseURL,
-}) => {
+test('the documented example runs its scenario and is controlled through its methods', {
+  tag: '@smoke',
+}, async ({ page, baseURL }) => {
   const docs = readFileSync(inProject('docs/embedding.md'), 'utf8')
   const [, example = ''] = /```html\n(<script src=.*?)```/s.exec(docs) ?? []
   await openPost(page, example.replace('https://example.org/gossip/', `${baseURL}`))
@@ -45,7 +44,7 @@ test('the documented example runs its scenario and is steered by its methods', {
   await expect(onElement(page, (element) => element.step(1.5))).rejects.toThrow('whole number')
 })
 
-test('attributes can change, and two elements do not hear each other', async ({ page, baseURL }) => {
+test('attributes can change, and two elements are independent', async ({ page, baseURL }) => {
   await openPost(
     page,
     `<gossip-playground scenario='{"nodes":3}' style="height:300px"></gossip-playground>

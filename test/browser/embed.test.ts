@@ -6,7 +6,7 @@ import { buildFileIfNeeded, oneFile } from '../../scripts/build.mjs'
 import { inProject } from '../../scripts/project.mjs'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-/** The script that the document gives to whoever embeds the page. */
+/** The embedding script from the docs. */
 const documented = (): string => {
   const text = readFileSync(inProject('docs/embedding.md'), 'utf8')
   const [, script] = /```html\n(<script type="module">[\s\S]*?<\/script>)\n```/.exec(text) ?? []
@@ -14,7 +14,7 @@ const documented = (): string => {
   return script
 }
 
-/** What twelve nodes believe of one that is dead; what it knows of itself is nothing any more. */
+/** The beliefs of twelve nodes about a dead one, which has no belief about itself. */
 const GIVEN_UP = /^((stale|removed|unknown) ?){12}$/
 
 let server: Server
@@ -28,29 +28,29 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => void server.close())
 
-/** Opens a page of another origin that holds the page in a frame. */
+/** Opens a cross-origin host page that embeds the app in a frame. */
 const host = async (page: Page, frame: string, script = documented()) => {
   answer = `<link rel="icon" href="data:,"><iframe ${frame}></iframe><output></output>${script}`
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
 }
 
-test('a page around it steps it, kills a node and reads what the others make of it @smoke', async ({
+test("a host page steps the run, kills a node and reads the other nodes' beliefs @smoke", async ({
   page,
   baseURL,
 }) => {
   await host(page, `src="${baseURL}?embed=1" width="900" height="300"`)
   await expect(page.locator('output')).toHaveText(GIVEN_UP)
-  // The frame has become as high as the page asked for.
+  // The frame has grown to the height that the page requested.
   await expect(page.locator('iframe')).toHaveAttribute('height', '558')
 })
 
-test('so does one that gives it a frame which may do nothing but run scripts', async ({ page }) => {
+test('a host page can also control a sandboxed frame that only allows scripts', async ({ page }) => {
   expect(buildFileIfNeeded()).toBe(true)
   await host(page, 'sandbox="allow-scripts" src="/file" width="900" height="500"')
   await expect(page.locator('output')).toHaveText(GIVEN_UP)
 })
 
-test('of ten thousand hostile messages none is obeyed, and none does harm', async ({ page, baseURL }) => {
+test('ten thousand hostile messages are all rejected without harm', async ({ page, baseURL }) => {
   await host(page, `src="${baseURL}" width="900" height="500"`, '')
   const frame = page.frames()[1]
   await expect(page.frameLocator('iframe').locator('.position b')).toBeVisible()
@@ -108,7 +108,7 @@ test('of ten thousand hostile messages none is obeyed, and none does harm', asyn
   expect(await frame?.evaluate(() => window.playground.digest())).toBe(digest)
 })
 
-test('nobody but the page around it is heard', async ({ page, baseURL }) => {
+test('only messages from the host page are accepted', async ({ page, baseURL }) => {
   const other = `<iframe id="other" src="/other"></iframe>`
   await host(page, `src="${baseURL}" width="900" height="500"`, other)
   await expect(page.frameLocator('iframe').first().locator('.position b')).toBeVisible()
@@ -137,7 +137,7 @@ test('nobody but the page around it is heard', async ({ page, baseURL }) => {
   expect(await heard?.jsonValue()).toEqual([])
 })
 
-test('an address says what is hidden, in which language and colours', async ({ page }) => {
+test('the URL sets the hidden parts, the language and the theme', async ({ page }) => {
   await openPage(page, '/?embed=1&hide=panel&locale=zh&theme=dark')
   await expect(page.getByRole('banner')).toBeHidden()
   await expect(page.getByRole('complementary')).toBeHidden()
@@ -148,7 +148,7 @@ test('an address says what is hidden, in which language and colours', async ({ p
   await expect(page.locator('html')).toHaveAttribute('lang', 'en')
 })
 
-test('in a frame of any width the time line fills its row, and something can be broken', async ({ page }) => {
+test('at any frame width the timeline fills its row and a fault can be injected', async ({ page }) => {
   for (const width of [374, 800, 1000, 1200]) {
     await page.setViewportSize({ width, height: 496 })
     await openPage(page, '/?embed=1&hide=panel')
@@ -158,7 +158,7 @@ test('in a frame of any width the time line fills its row, and something can be 
   }
 })
 
-test('the line that Share gives holds this very run', async ({ page }) => {
+test('the embed code from Share contains the current run', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 6)
   await page.getByRole('button', { name: 'Share' }).click()

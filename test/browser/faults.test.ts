@@ -15,7 +15,7 @@ const focusedName = (page: Page) =>
       '',
   )
 
-/** A dozen nodes that know each other. */
+/** Opens a cluster of twelve nodes that know each other. */
 async function openCluster(page: Page, rounds = 16): Promise<void> {
   await openPage(page)
   await call(page, 'step', rounds)
@@ -24,7 +24,7 @@ async function openCluster(page: Page, rounds = 16): Promise<void> {
 /** Opens the menu of the first message or link that is drawn and not under a node. */
 async function strikeDrawn(page: Page, kind: 'message' | 'link'): Promise<void> {
   const stage = page.locator('.graph')
-  // Nodes find their places, and what is drawn glides to the cursor.
+  // The layout is still settling, and the drawing is animating towards the cursor.
   const placesNow = () =>
     stage.evaluate((element) => [...element.children].map(({ outerHTML }) => outerHTML).join())
   let places = ''
@@ -48,7 +48,7 @@ async function strikeDrawn(page: Page, kind: 'message' | 'link'): Promise<void> 
   await page.mouse.click(point?.x ?? 0, point?.y ?? 0, { button: 'right' })
 }
 
-test('n3 is frozen in two clicks, thawed in one, and undo takes it back @smoke', async ({ page }) => {
+test('n3 is frozen in two clicks and resumed in one, and undo reverts it @smoke', async ({ page }) => {
   await openCluster(page)
   await nodeButton(page, 3).click({ button: 'right' })
   await expect(menu(page).getByRole('heading', { name: 'n3' })).toBeVisible()
@@ -74,13 +74,13 @@ test('n3 is frozen in two clicks, thawed in one, and undo takes it back @smoke',
   await expect(bars(page)).toHaveCount(0)
 })
 
-test('a node is struck by the keyboard alone, and Escape gives the focus back', async ({ page }) => {
+test('a fault is injected into a node by keyboard alone, and Escape restores the focus', async ({ page }) => {
   await openCluster(page)
   await nodeButton(page, 5).focus()
   await page.keyboard.press('Shift+F10')
   await expect(menu(page)).toBeVisible()
   await expect.poll(() => focusedName(page)).toBe('Kill n5')
-  // The focus stays in the dialog, and the page behind it hears nothing.
+  // The focus stays in the dialog, and the page behind it receives no keys.
   for (let i = 0; i < 40; i++) {
     await page.keyboard.press('Tab')
     const inside = await page.evaluate(
@@ -105,7 +105,7 @@ test('a node is struck by the keyboard alone, and Escape gives the focus back', 
   await expect(nodeButton(page, 5)).toHaveAccessibleName(/clock off by −6\.0\ss/)
 })
 
-test('what was used last is offered again, and what cannot be is said where it is typed', async ({
+test('the last used values are offered again, and invalid input is reported at its field', async ({
   page,
 }) => {
   await openCluster(page)
@@ -121,7 +121,7 @@ test('what was used last is offered again, and what cannot be is said where it i
   await expect(menu(page).getByRole('button', { name: 'Slow n7 down 30×' })).toBeVisible()
 })
 
-test('a message under way is dropped, and the link that it went by is cut', async ({ page }) => {
+test('an in-flight message is dropped, and its link is cut', async ({ page }) => {
   await openCluster(page, 0)
   await call(page, 'seek', 165)
   await strikeDrawn(page, 'message')
@@ -138,7 +138,7 @@ test('a message under way is dropped, and the link that it went by is cut', asyn
   await expect(page.locator('.stage-foot .legend')).toContainText('link cut')
 })
 
-test('a click on the ground offers what strikes the whole cluster', async ({ page }) => {
+test('a click on the background offers cluster-wide faults', async ({ page }) => {
   await openCluster(page)
   const box = (await page.locator('.graph').boundingBox()) as { x: number; y: number }
   await page.mouse.click(box.x + 6, box.y + 6, { button: 'right' })
@@ -151,7 +151,7 @@ test('a click on the ground offers what strikes the whole cluster', async ({ pag
   expect(await truthOf(page, 12)).toBe('up')
 })
 
-test('everything can be broken without pointing at it, from one button', async ({ page }) => {
+test('every fault can be injected from one button, without pointing at its target', async ({ page }) => {
   await openCluster(page, 0)
   await call(page, 'seek', 165)
   await page.keyboard.press('x')
@@ -173,7 +173,7 @@ test('everything can be broken without pointing at it, from one button', async (
   await expect(bars(page)).toHaveAccessibleName('10 % loss, from round 16.5 (4.125 s) on')
 })
 
-test('the table offers the same for each node', async ({ page }) => {
+test('the table offers the same faults for each node', async ({ page }) => {
   await openCluster(page)
   await showView(page, 'table')
   await page.getByRole('button', { name: 'More actions for n8' }).click()
@@ -181,7 +181,7 @@ test('the table offers the same for each node', async ({ page }) => {
   await expect(page.locator('.twin tbody tr').nth(8)).toContainText(/left/)
 })
 
-/** Sets out to part the cluster by a line; answers with the words that ask for it. */
+/** Starts partitioning the cluster by drawing a line. Returns the prompt. */
 async function askForLine(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Break something' }).click()
   await menu(page).getByRole('radio', { name: 'Cluster' }).check()
@@ -192,12 +192,12 @@ async function askForLine(page: Page): Promise<Locator> {
   await menu(page).getByRole('button', { name: 'Draw the partition in the graph' }).click()
   const asked = page.getByText('Draw a line through the cluster')
   await expect(asked).toBeVisible()
-  // Until the menu has gone, Escape is for the menu.
+  // Until the menu has closed, it handles Escape.
   await expect(menu(page)).toHaveCount(0)
   return asked
 }
 
-test('a line may begin on the bar that asks for it', async ({ page }) => {
+test('a partition line may start on the prompt bar', async ({ page }) => {
   await openCluster(page)
   const asked = await askForLine(page)
   const { x, y, width, height } = (await asked.boundingBox()) as Record<
@@ -213,7 +213,7 @@ test('a line may begin on the bar that asks for it', async ({ page }) => {
   await expect(page.locator('.cut-bar').getByRole('button', { name: 'Partition' })).toBeEnabled()
 })
 
-test('a line through the graph parts the cluster, and Escape draws none', async ({ page }) => {
+test('a line through the graph partitions the cluster, and Escape cancels it', async ({ page }) => {
   await openCluster(page)
   await askForLine(page)
   await page.keyboard.press('Escape')
@@ -246,7 +246,7 @@ test('a line through the graph parts the cluster, and Escape draws none', async 
   const nodeOf = (name: string): number => Number(name.slice(1))
   expect(beliefs[nodeOf(left[0] as string)]?.[nodeOf(right[0] as string)]).not.toBe('live')
   expect(beliefs[nodeOf(left[0] as string)]?.[nodeOf(left[1] as string)]).toBe('live')
-  // Healing is the end of its bar: one stroke of a key.
+  // The end of the bar is the heal, so it takes one keystroke.
   await page.getByRole('button', { name: 'Break something' }).click()
   await menu(page)
     .getByRole('button', { name: /^Heal the network All faults/ })
@@ -254,7 +254,7 @@ test('a line through the graph parts the cluster, and Escape draws none', async 
   await expect(bars(page).first()).toHaveAccessibleName(/^Partition: .*, rounds 16\s–\s56 \(4\s–\s14\ss\)/)
 })
 
-test('the sides of a partition are chosen one by one by keyboard', async ({ page }) => {
+test('the sides of a partition are selected node by node by keyboard', async ({ page }) => {
   await openCluster(page)
   await page.keyboard.press('x')
   await menu(page).getByRole('radio', { name: 'Cluster' }).check()
@@ -267,7 +267,7 @@ test('the sides of a partition are chosen one by one by keyboard', async ({ page
   await expect(bars(page)).toHaveAccessibleName('Partition: n0-4 from the rest, from round 16 (4 s) on')
 })
 
-test('a storm of one seed is the same storm, and is taken out at once', async ({ page }) => {
+test('the same seed gives the same random faults, and they are removed in one step', async ({ page }) => {
   await openCluster(page)
   const blow = async (): Promise<void> => {
     await page.getByRole('button', { name: 'Break something' }).click()
@@ -299,7 +299,7 @@ test('a storm of one seed is the same storm, and is taken out at once', async ({
   expect(await call(page, 'digest')).toBe(first)
 })
 
-test('axe finds nothing in the menus and forms of faults, nor on the lanes', async ({ page }) => {
+test('the fault menus, forms and lanes have no axe violations', async ({ page }) => {
   await openCluster(page)
   await call(page, 'act', { kind: 'freeze', node: 3 })
   await call(page, 'act', { kind: 'partition', members: '0-5', forTicks: 100 })
@@ -315,7 +315,7 @@ test('axe finds nothing in the menus and forms of faults, nor on the lanes', asy
   await menu(page)
     .getByRole('button', { name: /^Fault storm/ })
     .click()
-  expect(await violations(page), 'a storm').toEqual([])
+  expect(await violations(page), 'random faults').toEqual([])
   await menu(page).getByRole('button', { name: 'Back' }).click()
   await menu(page)
     .getByRole('button', { name: /^Scheduled faults/ })
@@ -330,11 +330,11 @@ test('axe finds nothing in the menus and forms of faults, nor on the lanes', asy
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('a long touch opens a sheet, in which everything is large enough', async ({ page, context }) => {
+  test('a long press opens a sheet with large enough touch targets', async ({ page, context }) => {
     await openCluster(page)
     await call(page, 'act', { kind: 'partition', members: '0-5', forTicks: 60 })
     const session = await context.newCDPSession(page)
-    // The sides drift apart, and who touches a node waits until it is where it stays.
+    // The sides drift apart, so wait for the node to settle before touching it.
     await nodeButton(page, 4).tap({ trial: true })
     const { x, y, width, height } = (await nodeButton(page, 4).boundingBox()) as {
       x: number

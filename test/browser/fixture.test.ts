@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { expect, test } from './fixture.ts'
 
-/** Gives an empty page, and leaves every other request waiting. */
+/** Serves an empty page and leaves every other request pending. */
 const server = createServer((request, response) => {
   if (request.url === '/')
     response.setHeader('Content-Type', 'text/html').end('<link rel="icon" href="data:,">')
@@ -11,7 +11,7 @@ const server = createServer((request, response) => {
 
 test.afterAll(() => void server.close().closeAllConnections())
 
-test('a test that has routed requests ends, though a worker of its page answers nothing', async ({
+test("a test with routed requests finishes even if one of its page's workers is unresponsive", async ({
   page,
 }) => {
   test.setTimeout(20_000)
@@ -20,7 +20,7 @@ test('a test that has routed requests ends, though a worker of its page answers 
   await page.route('**/routed', (route) => route.abort())
   await page.goto(`http://127.0.0.1:${typeof address === 'object' && address?.port}/`)
   const waits = once(server, 'waiting')
-  // A loop would be interrupted for the debugger's sake; a request that blocks is not.
+  // The debugger can interrupt a loop, but not a blocking request.
   await page.evaluate(() => {
     const script = `const asked = new XMLHttpRequest(); asked.open('GET', origin + '/never', false); asked.send()`
     new Worker(URL.createObjectURL(new Blob([script])))

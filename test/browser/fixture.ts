@@ -8,20 +8,21 @@ declare global {
   }
 }
 
-/** What the page complains of, and not that a test keeps it from being kept. */
+/** Whether a console message is a real error, rather than the result of a test blocking offline caching. */
 export const isComplaint = (message: ConsoleMessage): boolean =>
   ['error', 'warning'].includes(message.type()) &&
   !/^Service Worker registration blocked/.test(message.text())
 
 /**
- * What is still being fetched for a page that nobody looks at any more would fail the next test. That is prevented at
- * once. The answer is not waited for: it needs one of every worker, and may only come when the page is closed.
+ * Removes the routes, so that requests pending for a finished page cannot fail the next test. This takes
+ * effect immediately. The result is not awaited: it needs a response from every worker, and may only arrive
+ * when the page closes.
  */
 function letRoutesGo(page: Page): void {
   page.unrouteAll({ behavior: 'ignoreErrors' }).catch(() => undefined)
 }
 
-/** Every page of these tests is watched: a breach of the policy, an error or a warning fails the test. */
+/** Monitors every page: a CSP violation, an error or a warning fails the test. */
 export const test = base.extend<{ readonly watched: undefined }>({
   watched: [
     async ({ context }, use) => {
@@ -47,7 +48,7 @@ export const test = base.extend<{ readonly watched: undefined }>({
   ],
 })
 
-/** The address of the scenario in which everything is as usual, which is not the one that the page opens with. */
+/** The URL of the scenario with all defaults, which differs from the opening scenario. */
 const USUAL = `/#run=${btoa('{"scenario":{}}')}`
 
 /** Opens the page, and waits until its workers run. */
@@ -56,7 +57,7 @@ export async function openPage(page: Page, address = USUAL): Promise<void> {
   await expect(page.locator('.position b'), 'the cluster has started').toBeVisible()
 }
 
-/** Calls a command of the page's door. */
+/** Calls a command of the page's API. */
 export function call<Name extends keyof Playground>(
   page: Page,
   name: Name,
@@ -78,7 +79,7 @@ export function call<Name extends keyof Playground>(
   ) as ReturnType<Playground[Name]>
 }
 
-/** What the others believe of a node; there is one of them at least. */
+/** Returns the other nodes' beliefs about a node. There must be at least one. */
 export async function beliefsOf(page: Page, subject: number): Promise<readonly string[]> {
   const { beliefs } = await call(page, 'frame')
   return some(beliefs.filter((_, observer) => observer !== subject)).map((row) => row[subject] as string)

@@ -13,7 +13,7 @@ const linkTo = (said) => `/#run=${Buffer.from(JSON.stringify(said)).toString('ba
 const button = (page, name) => page.getByRole('button', { name, exact: true })
 const caption = (page) => page.locator('.graph-caption')
 
-/** The texts of the graph with their boxes, without the dimmed ones below a merge. */
+/** Returns the graph's labels with their boxes, except the dimmed ones below a merge. */
 const textsOf = (page) =>
   page.evaluate(() => {
     const selector = document.querySelector('.graph-text .merge')
@@ -30,7 +30,7 @@ const textsOf = (page) =>
       })
   })
 
-/** How many current timestamps can be read: on screen, in letters of 11 pixels or more, and not as an old value. */
+/** Counts the readable current timestamps: on screen, at least 11 pixels in size, and not an old value. */
 async function readableTimestamps(page) {
   const { width, height } = page.viewportSize()
   const texts = await textsOf(page)

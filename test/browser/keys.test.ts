@@ -5,7 +5,7 @@ import { call, expect, openPage, test } from './fixture.ts'
 const round = async (page: Page) => (await call(page, 'state')).round
 const isPlaying = async (page: Page) => (await call(page, 'state')).playing
 
-/** What one clicks on while a run is watched, and what then has the focus. */
+/** Things to click during a run, and the element that then has the focus. */
 const clicks: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'the time line': (page) => page.getByRole('slider').click(),
   'the speed': (page) => page.getByRole('combobox', { name: 'Speed' }).selectOption({ index: 1 }),
@@ -19,7 +19,7 @@ for (const [what, click] of Object.entries(clicks))
     await openPage(page)
     await call(page, 'step', 4)
     await click(page)
-    // A list of choices that was opened and closed by the hand keeps the focus.
+    // A dropdown that was opened and closed with the mouse keeps the focus.
     if (what === 'the speed') {
       await page.getByRole('combobox', { name: 'Speed' }).click()
       await page.keyboard.press('Escape')
@@ -40,7 +40,7 @@ for (const [what, click] of Object.entries(clicks))
     }
   })
 
-test('a clicker goes on whatever has the focus, by rounds or by events', async ({ page }) => {
+test('a clicker advances by rounds or by events wherever the focus is', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 4 })
@@ -60,7 +60,7 @@ test('a clicker goes on whatever has the focus, by rounds or by events', async (
   await expect.poll(() => round(page)).toBe(noticed)
 })
 
-test('who comes by the Tab key presses what has the focus', async ({ page }) => {
+test('after Tab navigation, keys activate the focused control', async ({ page }) => {
   await openPage(page)
   await page.getByRole('heading', { level: 1 }).click()
   const step = page.getByRole('button', { name: 'Next round' })
@@ -71,7 +71,7 @@ test('who comes by the Tab key presses what has the focus', async ({ page }) => 
   expect(await isPlaying(page)).toBe(false)
 })
 
-test('on a keyboard without Latin letters the keys are where they stand, and none acts while a word is composed', async ({
+test('shortcuts use key positions on a non-Latin keyboard, and are ignored during IME composition', async ({
   page,
 }) => {
   await openPage(page)

@@ -7,10 +7,10 @@ const kill = (page: Page): Locator => bar(page, /^Kill n3/)
 const partition = (page: Page): Locator => bar(page, /^Partition/)
 const branches = (page: Page): Locator => page.locator('.branches-button')
 
-/** The second branch: a kill in round 6, and a partition from round 10 to 18, seen as far as round 20. */
+/** Opens a second branch with a kill in round 6 and a partition from round 10 to 18, played to round 20. */
 async function openPlan(page: Page): Promise<void> {
   await openPage(page)
-  // A run of which something was seen stays as the first branch.
+  // A run that has been partly played is kept as the first branch.
   await call(page, 'step', 1)
   await call(page, 'load', {
     actions: [
@@ -19,10 +19,10 @@ async function openPlan(page: Page): Promise<void> {
     ],
   })
   await call(page, 'step', 20)
-  await expect(page.getByRole('slider'), 'the time line has grown').toHaveAttribute('max', '300')
+  await expect(page.getByRole('slider'), 'the timeline has grown').toHaveAttribute('max', '300')
 }
 
-/** Drags something by so many pixels, and lets go unless told not to. */
+/** Drags an element by a number of pixels, and by default releases it. */
 async function drag(page: Page, what: Locator, byPx: number, letGo = true): Promise<void> {
   const { x, y, width, height } = (await what.boundingBox()) as {
     x: number
@@ -37,7 +37,7 @@ async function drag(page: Page, what: Locator, byPx: number, letGo = true): Prom
   if (letGo) await page.mouse.up()
 }
 
-/** How wide a round is on the time line. */
+/** Returns the width of a round on the timeline. */
 async function roundPx(page: Page): Promise<number> {
   const [first, second] = (await page
     .locator('.axis span')
@@ -49,7 +49,7 @@ async function roundPx(page: Page): Promise<number> {
   return (second[1] - first[1]) / (second[0] - first[0])
 }
 
-test('while nothing is scheduled there are no lanes', async ({ page }) => {
+test('there are no lanes while nothing is scheduled', async ({ page }) => {
   await openPage(page)
   await expect(page.locator('.lanes')).toHaveCount(0)
   const before = (await page.locator('footer').boundingBox())?.height ?? 0
@@ -58,13 +58,11 @@ test('while nothing is scheduled there are no lanes', async ({ page }) => {
   expect((await page.locator('footer').boundingBox())?.height ?? 0).toBeLessThan(before + 40)
 })
 
-test('a bar is dragged to another round, which makes another run and keeps the one that was seen', async ({
-  page,
-}) => {
+test('dragging a bar to another round creates a new run and keeps the previous one', async ({ page }) => {
   await openPlan(page)
   const px = await roundPx(page)
   await drag(page, kill(page), 2 * px, false)
-  await expect(page.locator('.lane-tip'), 'the preview says where it would be').toHaveText('round 8 (2 s)')
+  await expect(page.locator('.lane-tip'), 'the preview shows the new position').toHaveText('round 8 (2 s)')
   const before = await call(page, 'digest')
   await page.mouse.up()
   await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8 (2 s)')
@@ -76,7 +74,7 @@ test('a bar is dragged to another round, which makes another run and keeps the o
   await expect.poll(() => call(page, 'digest')).toBe(before)
 })
 
-test('Escape lets a bar be where it was', async ({ page }) => {
+test('Escape cancels dragging a bar', async ({ page }) => {
   await openPlan(page)
   const before = await call(page, 'digest')
   await drag(page, kill(page), 90, false)
@@ -90,7 +88,7 @@ test('Escape lets a bar be where it was', async ({ page }) => {
   await expect(page.locator('dialog[open]')).toHaveCount(0)
 })
 
-test('what lasts is stretched at either end', async ({ page }) => {
+test('a fault with a duration can be resized at either end', async ({ page }) => {
   await openPlan(page)
   const px = await roundPx(page)
   const place = page.locator('.lane-bar', { hasText: 'Partition' })
@@ -102,7 +100,7 @@ test('what lasts is stretched at either end', async ({ page }) => {
   await expect(partition(page)).toHaveAccessibleName(/from round 7 \(1.75\ss\) on$/)
 })
 
-test('the keyboard moves, stretches, opens and takes out, and the focus is never lost', async ({ page }) => {
+test('the keyboard moves, resizes, opens and removes a bar without losing the focus', async ({ page }) => {
   await openPlan(page)
   await kill(page).focus()
   await page.keyboard.press('ArrowRight')
@@ -110,7 +108,7 @@ test('the keyboard moves, stretches, opens and takes out, and the focus is never
   await page.keyboard.press('ArrowLeft')
   await expect(page.locator('.lane-tip')).toHaveText('round 7 (1.75 s)')
   await expect(kill(page)).toHaveAccessibleName('Kill n3, round 7 (1.75 s)')
-  await expect(page.locator('.lane-tip'), 'several strokes are one change').toHaveCount(0)
+  await expect(page.locator('.lane-tip'), 'several keystrokes are one change').toHaveCount(0)
   await expect(branches(page)).toContainText('Branch 3 of 3')
   await expect(kill(page)).toBeFocused()
   await page.keyboard.press('ArrowDown')
@@ -139,7 +137,7 @@ test('the keyboard moves, stretches, opens and takes out, and the focus is never
   await expect.poll(async () => (await call(page, 'state')).nodes[3]?.truth).toBe('up')
 })
 
-test('many things in one place are counted, and shown when asked for', async ({ page }) => {
+test('overlapping items are counted, and expand on request', async ({ page }) => {
   await openPage(page)
   for (let node = 1; node < 8; node++) await call(page, 'act', { at: 60 + node, kind: 'kill', node })
   const many = page.locator('.lane-group')
@@ -150,7 +148,7 @@ test('many things in one place are counted, and shown when asked for', async ({ 
   await expect(many).toBeVisible()
 })
 
-test('a bar that was dragged still opens by Enter, and by the other button', async ({ page }) => {
+test('a dragged bar still opens with Enter and with a right click', async ({ page }) => {
   await openPlan(page)
   const dialog = page.getByRole('dialog', { name: 'Scheduled' })
   for (const open of [() => kill(page).press('Enter'), () => kill(page).click({ button: 'right' })]) {
@@ -163,7 +161,7 @@ test('a bar that was dragged still opens by Enter, and by the other button', asy
   }
 })
 
-test('one bar is dragged after another, which still has the focus', async ({ page }) => {
+test('a bar can be dragged while the previous one still has the focus', async ({ page }) => {
   await openPlan(page)
   const px = await roundPx(page)
   await drag(page, partition(page), 2 * px)
@@ -173,8 +171,10 @@ test('one bar is dragged after another, which still has the focus', async ({ pag
   await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4 (1 s)')
 })
 
-test.describe('a bar that was let go before the run could follow', () => {
-  /** Moves the kill to round 8, and does something more while what changes a run is still on its way. */
+test.describe('a bar that was released before the run has updated', () => {
+  /**
+   * Moves the kill to round 8, and performs another action while the code that edits a run is still loading.
+   */
   async function hurry(page: Page, more: () => Promise<void>): Promise<void> {
     let arrive = (): void => undefined
     const arrived = new Promise<void>((resolve) => (arrive = resolve))
@@ -186,29 +186,29 @@ test.describe('a bar that was let go before the run could follow', () => {
     await openPlan(page)
     await drag(page, kill(page), 2 * (await roundPx(page)))
     await more()
-    await expect(branches(page), 'the run has not followed yet').toContainText('Branch 2 of 2')
+    await expect(branches(page), 'the run has not updated yet').toContainText('Branch 2 of 2')
     arrive()
   }
 
-  test('is opened as what it has become', async ({ page }) => {
+  test('opens with its new values', async ({ page }) => {
     await hurry(page, () => kill(page).click())
     await expect(page.getByRole('spinbutton', { name: 'Round' })).toHaveValue('8')
     await page.getByRole('button', { name: 'Remove', exact: true }).click()
     await expect(kill(page)).toHaveCount(0)
   })
 
-  test('is taken out', async ({ page }) => {
+  test('can be removed', async ({ page }) => {
     await hurry(page, () => page.keyboard.press('Delete'))
     await expect(kill(page)).toHaveCount(0)
   })
 
-  test('is moved further', async ({ page }) => {
+  test('can be moved again', async ({ page }) => {
     await hurry(page, async () => drag(page, kill(page), -4 * (await roundPx(page))))
     await expect(branches(page)).toContainText('Branch 4 of 4')
     await expect(kill(page)).toHaveAccessibleName('Kill n3, round 4 (1 s)')
   })
 
-  test('is taken out, and that is what is undone', async ({ page }) => {
+  test('can be removed, and undo reverts the removal', async ({ page }) => {
     await hurry(page, async () => {
       await page.keyboard.press('Delete')
       await page.keyboard.press('Control+z')
@@ -217,7 +217,9 @@ test.describe('a bar that was let go before the run could follow', () => {
     await expect(kill(page)).toHaveAccessibleName('Kill n3, round 8 (2 s)')
   })
 
-  test('stays where a key has put it while another is held, and that stays in the hand', async ({ page }) => {
+  test('stays where a key moved it while another bar is being dragged, and that drag continues', async ({
+    page,
+  }) => {
     await hurry(page, async () => {
       const px = await roundPx(page)
       await page.keyboard.press('ArrowLeft')
@@ -229,7 +231,7 @@ test.describe('a bar that was let go before the run could follow', () => {
     await expect(page.locator('.lane-tip')).toHaveText(/12.*20/)
   })
 
-  test('is moved once, though the focus leaves it', async ({ page }) => {
+  test('is moved only once when it loses the focus', async ({ page }) => {
     await hurry(page, () => partition(page).focus())
     await expect(branches(page)).toContainText('Branch 3 of 3')
     await call(page, 'step', 0)

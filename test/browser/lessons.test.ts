@@ -12,7 +12,7 @@ import { waitForFrames } from './frames.ts'
 const PRIME = '.lesson-foot .prime'
 const SKIP = '.lesson-foot:has([role=status]) .quiet'
 
-/** Goes on with the Tab key until an element has the focus, and presses a key there. */
+/** Tabs to an element and presses a key on it. */
 async function reach(page: Page, selector: string, ...keys: readonly string[]): Promise<void> {
   await expect(page.locator(selector).first()).toBeEnabled({ timeout: 30_000 })
   const isThere = () => page.evaluate((wanted) => document.activeElement?.matches(wanted) ?? false, selector)
@@ -23,12 +23,12 @@ async function reach(page: Page, selector: string, ...keys: readonly string[]): 
   for (const key of keys) await page.keyboard.press(key)
 }
 
-/** Says what is expected, by the keys alone or by touch; where one moves a slider or draws, anything. */
+/** Enters a prediction by keyboard or by touch. Sliders and drawings get an arbitrary value. */
 async function guess(page: Page, { form }: Question, answer: Answer, byTouch: boolean): Promise<void> {
   const press = async (selector: string, at: number): Promise<void> => {
     const one = page.locator(selector).nth(at)
     if (byTouch) return one.tap()
-    // After a click the keys are the page's, until the Tab key says otherwise.
+    // After a click, keys go to the page until Tab is pressed.
     await reach(page, selector)
     await one.focus()
     await page.keyboard.press('Space')
@@ -47,7 +47,7 @@ async function guess(page: Page, { form }: Question, answer: Answer, byTouch: bo
   else await reach(page, '.number-guess input', 'ArrowLeft')
 }
 
-/** Skips to the answer; the run may get there first, and then there is nothing to skip. */
+/** Skips to the answer, unless the run has already reached it. */
 async function skipRun(page: Page): Promise<void> {
   const answered = page.locator('.lesson h2.past')
   await expect(page.locator(SKIP).or(answered)).toBeVisible()
@@ -56,7 +56,7 @@ async function skipRun(page: Page): Promise<void> {
   await expect(answered).toBeVisible({ timeout: 60_000 })
 }
 
-/** What the run says to a question, found out here on one thread. */
+/** Computes the outcome of a question on a single thread. */
 function outcomeOf(question: Question): { readonly answer: Answer; readonly figures: Figures } {
   const scenario = scenarioOf(question.scenario)
   const played = { scenario, trace: traceOf(scenario, play(scenario, question.lastRound)) }
@@ -65,7 +65,7 @@ function outcomeOf(question: Question): { readonly answer: Answer; readonly figu
   return { answer: question.answer(played, tick), figures: question.figures(played, tick) }
 }
 
-/** Another answer than the right one, where an answer can be wrong. */
+/** Returns a wrong answer, if the question can have one. */
 function wrongFor({ form }: Question, answer: Answer): Answer {
   const [first = 0] = answer
   if (form.kind === 'choice') return [(first + 1) % form.choices]
@@ -73,7 +73,7 @@ function wrongFor({ form }: Question, answer: Answer): Answer {
   return form.kind === 'nodes' ? [first === 0 ? 1 : 0] : answer
 }
 
-test('a stranger reaches the first answer with three clicks, and then has his run again @smoke', async ({
+test('a new user reaches the first answer in three clicks, and then gets their run back @smoke', async ({
   page,
 }) => {
   await openPage(page)
@@ -118,7 +118,7 @@ const PLAYED: Readonly<Record<string, readonly Play[]>> = {
 }
 
 for (const { name, load } of LESSONS.filter(({ name }) => !(name in PLAYED)))
-  test(`the lesson "${name}" asks its questions and says what the run says`, async ({ page }) => {
+  test(`the lesson "${name}" asks its questions and reports the run's outcomes`, async ({ page }) => {
     const [{ questions }, texts] = await load()
     const words = await loadAllMessages('en')
     await openPage(page, `/?lesson=${name}`)
@@ -155,14 +155,14 @@ test.describe('a lesson', () => {
       await expect.poll(async () => (await call(page, 'state')).playing).toBe(true)
       const { tick } = await call(page, 'state')
       await waitForFrames(page, 20)
-      expect(await call(page, 'state'), 'the run is held').toMatchObject({ tick })
+      expect(await call(page, 'state'), 'the run is paused').toMatchObject({ tick })
       await skip[press]()
       await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
       expect((await call(page, 'state')).tick).toBeGreaterThan(tick)
     })
 
   for (const { name, load } of LESSONS.filter(({ name }) => name in PLAYED))
-    test(`"${name}" is played through in both languages, and says what the run says`, async ({ page }) => {
+    test(`"${name}" can be completed in both languages, and reports the run's outcomes`, async ({ page }) => {
       test.setTimeout(240_000)
       const [{ questions }, texts] = await load()
       await openPage(page, `/?lesson=${name}`)
@@ -192,7 +192,7 @@ test.describe('a lesson', () => {
           ).toBeVisible()
         await go(PRIME)
         await expect(page.locator('.lesson-why')).toContainText(said.why)
-        if (number === 0) expect(await violations(page), 'when it says why').toEqual([])
+        if (number === 0) expect(await violations(page), 'during the explanation').toEqual([])
         await go(PRIME)
       }
       await reach(page, PRIME, 'Enter')
@@ -200,11 +200,11 @@ test.describe('a lesson', () => {
     })
 })
 
-test('the button that skips a run goes with it, and does not turn into the one that leaves the answer', async ({
+test('the skip button disappears with its run instead of becoming the button that leaves the answer', async ({
   page,
 }) => {
   await openPage(page, '/?lesson=clock')
-  // It is taken hold of in the moment in which it appears, so that the run cannot be quicker.
+  // Grab the button as soon as it appears, so that the run cannot finish first.
   const skip = page.waitForFunction((selector) => document.querySelector(selector), SKIP)
   await page.locator('.lesson-foot .quiet').click()
   const button = await skip
@@ -221,7 +221,7 @@ const FORMS = [
 ]
 
 for (const { form, address } of FORMS)
-  test(`nothing moves under a finger when other runs come in, after a guess of the form "${form}"`, async ({
+  test(`the layout does not shift when more runs arrive after a guess of the form "${form}"`, async ({
     page,
   }) => {
     let letIn = (): void => undefined
@@ -234,7 +234,7 @@ for (const { form, address } of FORMS)
     })
     await openPage(page, address)
     await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
-    // Whether a line breaks depends on the width, so the lesson is measured in many.
+    // Line breaks depend on the width, so the lesson is measured at many widths.
     const heights = () =>
       page.locator('.lesson-place').evaluate((place) =>
         Array.from({ length: 60 }, (_, by) => {
@@ -275,7 +275,7 @@ test.describe('on a phone', () => {
   })
 })
 
-test('in a presentation the keys of a clicker lead a class, and the answer waits until it is asked for', async ({
+test('in a presentation a clicker drives the lesson, and the answer stays hidden until requested', async ({
   page,
 }) => {
   await openPage(page, '/?lesson=watchman')
@@ -286,20 +286,20 @@ test('in a presentation the keys of a clicker lead a class, and the answer waits
     await page.keyboard.press('PageDown')
     await expect(page.locator(selector)).toBeVisible({ timeout: 60_000 })
     const isAsked = selector === '.lesson-foot p:not([role])'
-    // What the class is asked the time line does not tell.
+    // The timeline must not give away the answer.
     await expect(page.locator('.marks')).toHaveCSS('visibility', isAsked ? 'hidden' : 'visible')
   }
   const { tick } = await call(page, 'state')
   await page.keyboard.press('PageDown')
   await expect(page.locator('.lesson-why')).toBeVisible()
-  expect(await call(page, 'state'), 'the clicker moves the lesson alone').toMatchObject({ tick })
+  expect(await call(page, 'state'), 'the clicker advances only the lesson').toMatchObject({ tick })
   await page.keyboard.press('PageDown')
   await expect(page.locator('.lesson-hands')).toBeVisible()
-  await expect(page.locator('header'), 'it is still presented').toBeHidden()
+  await expect(page.locator('header'), 'still in presentation mode').toBeHidden()
 })
 
-test('a lesson comes from a file, and leads on to a challenge, which the run judges', async ({ page }) => {
-  // Meanwhile the address of the run that was on the page would be written, if the lesson had not taken it.
+test('a lesson loads from a file and leads to a challenge, which is graded by the run', async ({ page }) => {
+  // By now the previous run's URL would have been written, had the lesson not taken over.
   await page.route('**/lesson-panel-*.js', async (route) => {
     await page.clock.runFor(2 * URL_DEBOUNCE_MS)
     await route.continue()

@@ -7,14 +7,16 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { violations } from './axe.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-/** The text of the file that a button hands out. */
+/** Returns the text of the file that a button downloads. */
 const saved = async (page: Page, name: string): Promise<string> => {
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name }).click()
   return readFile(await (await download).path(), 'utf8')
 }
 
-test('many runs are measured beside the one on the page, and a terminal finds the same', async ({ page }) => {
+test("many runs are measured alongside the page's run, and the command line gives the same results", async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', 5)
   const digest = await call(page, 'digest')
@@ -30,7 +32,7 @@ test('many runs are measured beside the one on the page, and a terminal finds th
   await expect(page.locator('.measure-chart .series-sign')).toHaveCount(4)
   await page.getByLabel('Show every run').check()
   const signs = page.locator('.dot path').evaluateAll((all) => all.map((sign) => sign.getAttribute('d')))
-  expect(new Set(await signs).size, 'the runs of each line have a sign of their own').toBe(2)
+  expect(new Set(await signs).size, 'the runs of each series have their own marker').toBe(2)
   await page.getByText('In numbers').click()
   expect(await violations(page)).toEqual([])
   await page.locator('.dot').last().dispatchEvent('pointerdown')
@@ -46,7 +48,7 @@ test('many runs are measured beside the one on the page, and a terminal finds th
   expect(await saved(page, 'Save as CSV')).toBe(table.ok && asCsv(table.value, text))
   expect(await saved(page, 'Save as JSON')).toBe(table.ok && asJson(table.value, text))
 
-  // The highest run has an address that leads to where it matters, and goes on as the table says.
+  // The highest run links to the relevant moment, and continues as the table says.
   const [highest = 0] = table.ok
     ? table.value.filter((row) => row.outcome === 'allSuspicion').map((row) => row.p95 ?? 0)
     : []
@@ -62,7 +64,7 @@ test('many runs are measured beside the one on the page, and a terminal finds th
   expect(await call(page, 'digest')).toBe(digest)
 })
 
-test('what was measured is there after a reload, and what was not finished goes on', async ({ page }) => {
+test('results survive a reload, and an unfinished measurement resumes', async ({ page }) => {
   await openPage(page)
   const open = () => page.getByRole('button', { name: 'Measure' }).first().click()
   await open()
@@ -81,7 +83,7 @@ test('what was measured is there after a reload, and what was not finished goes 
   expect(await saved(page, 'Save as CSV')).toBe(table)
 })
 
-test('cancelling keeps what was found, closing keeps what was typed, and clearing is a choice of its own', async ({
+test('cancelling keeps the results, closing keeps the input, and clearing is a separate action', async ({
   page,
 }) => {
   await openPage(page)
@@ -92,12 +94,12 @@ test('cancelling keeps what was found, closing keeps what was typed, and clearin
   await page.getByLabel('Nodes', { exact: true }).fill('48')
   await page.getByLabel('Latency, one way').fill('7')
   await page.locator('.measure-form .prime').click()
-  // A setting has its point after one run, long before all runs of any are done.
+  // A setting is plotted after its first run, long before any setting has finished.
   await expect(page.locator('.timeout-chart .setting').first()).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText(/runs, about .* left/)).toBeVisible()
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByText(/^Cancelled after \d+ of 100 runs/)).toBeVisible()
-  expect(await saved(page, 'Save as CSV'), 'what was found so far').toContain('Consul LAN')
+  expect(await saved(page, 'Save as CSV'), 'the partial results').toContain('Consul LAN')
   await page.getByRole('button', { name: 'Close' }).click()
   await open()
   await expect(page.getByLabel('Nodes', { exact: true })).toHaveValue('48')
@@ -110,7 +112,7 @@ test('cancelling keeps what was found, closing keeps what was typed, and clearin
   await expect(page.locator('.timeout-chart')).toHaveCount(0)
 })
 
-test('a measurement that has lost its worker can go on, or be cleared', async ({ page }) => {
+test('a measurement that has lost its worker can be resumed or cleared', async ({ page }) => {
   const plan = { measure: 'spreading', across: { name: 'nodes', values: [6, 12] }, trials: 10 }
   let isLost = true
   await page.route(/sweep\.worker/, (route) => (isLost ? route.abort() : route.continue()))
@@ -129,7 +131,7 @@ test('a measurement that has lost its worker can go on, or be cleared', async ({
   await expect(page.getByText('20 runs, done.')).toBeVisible({ timeout: 30_000 })
 })
 
-test('a run from the curve of log n opens with its news followed', async ({ page }) => {
+test('a run from the log n curve opens with its update followed', async ({ page }) => {
   const plan = { measure: 'spreading', across: { name: 'nodes', values: [6, 12, 48] }, trials: 3 }
   await openPage(page, `#plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`)
   await expect(page.getByText('9 runs, done.')).toBeVisible({ timeout: 60_000 })
@@ -140,14 +142,14 @@ test('a run from the curve of log n opens with its news followed', async ({ page
   await dot.dispatchEvent('pointerenter')
   await dot.dispatchEvent('pointerdown')
   await expect(dot).toHaveAttribute('href', /#run=/)
-  expect(await violations(page), 'with a run pointed at').toEqual([])
+  expect(await violations(page), 'while hovering over a run').toEqual([])
   const address = (await dot.getAttribute('href')) ?? ''
   await page.goto('about:blank')
   await openPage(page, address)
   await expect(page.locator('.follow-caption')).toContainText('1 of 6 have it', { timeout: 45_000 })
 })
 
-test('a link measures its plan, with however many workers, and its picture has the plan in it', async ({
+test('a link runs its plan with any number of workers, and the exported picture contains the plan', async ({
   page,
 }) => {
   const text = JSON.stringify({
@@ -174,14 +176,14 @@ test('a link measures its plan, with however many workers, and its picture has t
   }
   const picture = await saved(page, 'Save as SVG')
   expect(picture).toContain(`<metadata>${text}</metadata>`)
-  expect(picture, 'each line is named').toMatch(/<text[^>]*>1<\/text>.*<text[^>]*>2<\/text>/s)
-  // Whoever has seen it goes on with the run that is on the page.
+  expect(picture, 'each series is labelled').toMatch(/<text[^>]*>1<\/text>.*<text[^>]*>2<\/text>/s)
+  // Afterwards the user continues with the run on the page.
   await page.getByRole('button', { name: 'Close' }).click()
   await call(page, 'step', 1)
   await expect.poll(() => page.url()).toContain('#run=')
 })
 
-test('a timeout is found, written as its system wants it, and seen in a run', async ({ page }) => {
+test('a timeout is found, formatted for the real system, and shown in a run', async ({ page }) => {
   await openPage(page)
   await page.getByRole('button', { name: 'Measure' }).first().click()
   await page.getByRole('button', { name: 'Which timeout?' }).click()
@@ -199,7 +201,7 @@ test('a timeout is found, written as its system wants it, and seen in a run', as
   const opened = await page.context().newPage()
   await openPage(opened, address ?? '')
   await expect
-    // Two hundred rounds come before.
+    // Two hundred rounds have to run first.
     .poll(async () => (await call(opened, 'state')).nodes.filter(({ truth }) => truth === 'down').length, {
       timeout: 45_000,
     })

@@ -6,41 +6,46 @@ import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { createMonkey } from './monkey.ts'
 
-/** `MONKEY_EVENTS=20000 MONKEY_SEED=7 npm run test:one -- test/browser/monkey.test.ts` for a long visit, or another. */
+/**
+ * For a longer or different session: `MONKEY_EVENTS=20000 MONKEY_SEED=7 npm run test:one --
+ * test/browser/monkey.test.ts`
+ */
 const EVENTS = Number(process.env.MONKEY_EVENTS ?? 750)
 const SEED = Number(process.env.MONKEY_SEED ?? 1)
-/** After so many events the run is compared. */
+/** The number of events between comparisons of the run. */
 const VISIT = 250
 /**
- * A slow machine shows less to the same number of events, and so does a lesson that the monkey has strayed into, for it
- * holds the run. Where too little was done or compared, the monkey goes on, up to here.
+ * The same events achieve less on a slow machine, or in a lesson, which pauses the run. If too little was
+ * done or compared, the monkey continues up to this limit.
  */
 const MAX_EVENTS = 3 * EVENTS
-/** So often one looks how far the monkey has come. */
+/** The interval between progress checks. */
 const GLANCE = 10
-/** One thread computes no more node-rounds than these each time. */
+/** The most node-rounds that one single-thread comparison computes. */
 const MAX_NODE_ROUNDS = 12_000
-/** So many more rounds are run before a comparison, so that what was planned last has happened. They are not counted. */
+/**
+ * Extra rounds run before a comparison, so that the last scheduled action takes effect. They are not counted.
+ */
 const MORE_ROUNDS = 10
 
 test.describe.configure({ timeout: 120_000 + EVENTS * 400 })
-// A control that never comes is told of at once, and not when the time of the whole visit is over.
+// Report a missing control promptly, rather than when the whole test times out.
 test.use({ hasTouch: true, actionTimeout: 60_000 })
 
-/** Leaves whatever is open, and lets the run stand still. */
+/** Closes anything that is open and pauses the run. */
 async function calm(page: Page): Promise<void> {
   for (let i = 0; i < 4; i++) await page.keyboard.press('Escape')
   await call(page, 'pause')
 }
 
-/** Where the page's run is, and what it is the run of. */
+/** The position and scenario of the page's run. */
 interface Whereabouts {
   readonly tick: number
   readonly scenario: Scenario
 }
 
 async function whereabouts(page: Page): Promise<Whereabouts> {
-  // What was done last may still wait for its turn; this step, of no round, comes after it.
+  // The last command may still be queued. This zero-round step runs after it.
   await call(page, 'step', 0)
   const read = readFragment(new URL(await call(page, 'link')).hash, WORKER_REGISTRY)
   if (!read.ok)
@@ -58,14 +63,17 @@ function add(sum: { -readonly [key in keyof Done]: number }, { rounds, actions }
   sum.actions += actions
 }
 
-/** The page's run, as far as one thread can follow it, has the digest of its scenario. Answers with how far that was. */
+/**
+ * Checks the page's digest against a single-thread run, as far as that is affordable. Returns how far it
+ * compared.
+ */
 async function compare(page: Page): Promise<Done> {
   const { tick, scenario } = await whereabouts(page)
   const ticksPerRound = scenario.params.ticksPerRound
   const most = Math.ceil(MAX_NODE_ROUNDS / scenario.nodes)
   const reached = Math.min(Math.floor(tick / ticksPerRound), most)
   await call(page, 'seek', Math.min(reached + MORE_ROUNDS, most) * ticksPerRound)
-  // A lesson lets nobody beyond the moment that it asks about.
+  // A lesson blocks stepping past the moment that it asks about.
   const rounds = Math.floor((await call(page, 'state')).tick / ticksPerRound)
   await call(page, 'seek', rounds * ticksPerRound)
   const expected = digestOf(play(scenario, rounds))
@@ -74,27 +82,27 @@ async function compare(page: Page): Promise<Done> {
   return { rounds: reached, actions: done.length }
 }
 
-/** How many actions the monkey has planned by itself since somebody looked. */
+/** Counts the actions that the monkey has scheduled since the last check. */
 function planned(before: Scenario, after: Scenario): number {
   const known = new Set(before.actions.map((action) => JSON.stringify(action)))
   return after.actions.filter((action) => !known.has(JSON.stringify(action))).length
 }
 
-/** More than a monkey would bring about that only sat there. */
+/** Whether the monkey did more than an idle one would. */
 function isBusy({ rounds, actions }: Done): boolean {
   return rounds > EVENTS / 50 && actions > EVENTS / 500
 }
 
-/** Whether so much was compared with one thread that being equal says something. */
+/** Whether enough was compared with the single-thread run for a match to be meaningful. */
 function isTelling({ rounds, actions }: Done): boolean {
   return rounds > EVENTS / 50 && actions > EVENTS / 200
 }
 
-test(`a monkey's ${EVENTS} events leave no error, no dead control, and a run that is equal on one thread`, async ({
+test(`${EVENTS} random events cause no error, no dead control and no divergence from a single thread`, async ({
   page,
   context,
 }) => {
-  // What it would save or open goes nowhere.
+  // Discard downloads and popups.
   page.on('filechooser', () => undefined)
   page.on('download', (download) => void download.cancel())
   await openPage(page)
@@ -120,7 +128,7 @@ test(`a monkey's ${EVENTS} events leave no error, no dead control, and a run tha
     round = (await call(page, 'state')).round
   }
   test.info().annotations.push({ type: 'done', description: JSON.stringify({ own, compared }) })
-  // A monkey that only sat there would have shown nothing: what its strolls bring about is not its own.
+  // An idle monkey would prove nothing. The effects of its scripted steps do not count.
   expect(isBusy(own), JSON.stringify(own)).toBe(true)
   expect(isTelling(compared), JSON.stringify(compared)).toBe(true)
   await calm(page)
@@ -136,8 +144,8 @@ test(`a monkey's ${EVENTS} events leave no error, no dead control, and a run tha
   await page.locator('.buttons button').first().click()
   await expect.poll(async () => (await call(page, 'state')).tick, 'it is reset').toBe(0)
   await page.locator('.break-button').click()
-  await expect(page.locator('dialog.break[open] .fault').first(), 'it can be broken').toBeVisible()
+  await expect(page.locator('dialog.break[open] .fault').first(), 'a fault can be injected').toBeVisible()
   await page.keyboard.press('Escape')
   await showView(page, 'table')
-  await expect(page.locator('.twin tbody tr').first(), 'it can be looked at').toBeVisible()
+  await expect(page.locator('.twin tbody tr').first(), 'the run can be inspected').toBeVisible()
 })

@@ -1,11 +1,11 @@
-/** A monkey: strikes keys, clicks, drags, scrolls and touches, all by seeded dice, wherever the page lets it. */
+/** A monkey tester: seeded random key presses, clicks, drags, scrolls and touches anywhere on the page. */
 import type { CDPSession, Page } from '@playwright/test'
 import { createRng, type Rng } from '../../src/sim/core/rng.ts'
 
 export interface Monkey {
-  /** Does the event of a number; the same number always wants the same. */
+  /** Performs the event with this number. The same number always attempts the same event. */
   act(number: number): Promise<void>
-  /** Plays with purpose for a while, by mouse and keys, so that something happens on a slow machine too. */
+  /** Performs a few scripted steps by mouse and keyboard, so that a slow machine also makes progress. */
   stroll(number: number): Promise<void>
 }
 
@@ -60,7 +60,7 @@ const LONG_MS = 600
 const STROLL_STRIKES = 4
 const STROLL_ROUNDS = 8
 
-/** What can be used in the window, as points in their middle. */
+/** Returns the centre points of the usable controls in the window. */
 function controlsOf(page: Page): Promise<readonly Point[]> {
   return page.evaluate(() => {
     const all = document.querySelectorAll<HTMLElement>(
@@ -78,19 +78,19 @@ function controlsOf(page: Page): Promise<readonly Point[]> {
   })
 }
 
-/** A monkey of a seed on a page. */
+/** Creates a seeded monkey for a page. */
 export function createMonkey(page: Page, touch: CDPSession, seed: number): Monkey {
   const size = page.viewportSize() ?? { width: 0, height: 0 }
   const anywhere = (rng: Rng): Point => ({ x: rng.below(size.width), y: rng.below(size.height) })
-  /** Mostly something that can be used. */
+  /** Picks a point, usually on a control. */
   const somewhere = async (rng: Rng): Promise<Point> => {
     const controls = rng.below(5) > 0 ? await controlsOf(page) : []
     return controls[rng.below(Math.max(1, controls.length))] ?? anywhere(rng)
   }
-  /** Whoever is struck is chosen first, once nothing is open that would lie above it. */
+  /** Injects a fault. The target is selected first, after closing anything that could cover it. */
   const strike = async (rng: Rng): Promise<void> => {
     for (let i = 0; i < 3; i++) await page.keyboard.press('Escape')
-    // All are read at one moment: a cluster that is being replaced may have fewer nodes at the next.
+    // Read them all at once: a cluster that is being replaced may have fewer nodes a moment later.
     const middles = await page.locator('.graph-node').evaluateAll((nodes) =>
       nodes
         .map((node) => node.getBoundingClientRect())
@@ -110,7 +110,7 @@ export function createMonkey(page: Page, touch: CDPSession, seed: number): Monke
     await page.mouse.move(from.x, from.y)
     await page.mouse.down()
     await page.mouse.move(to.x, to.y, { steps: 4 })
-    // Some change their minds.
+    // Sometimes cancel.
     if (!ends) await page.keyboard.press('Escape')
     await page.mouse.up()
   }

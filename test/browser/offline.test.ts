@@ -8,7 +8,7 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
-/** Waits until the browser has kept the whole page. */
+/** Waits until the browser has cached the whole page. */
 const kept = (page: Page) =>
   page.evaluate(async () => {
     const { active } = await navigator.serviceWorker.ready
@@ -52,13 +52,13 @@ test('after one visit the whole page works without its server', async ({ page })
   await expect(page.locator('.lesson h2')).toBeVisible()
 })
 
-test('a new version is offered and not forced, and the run goes on in it', async ({ page }) => {
+test('a new version is offered but not forced, and the run continues in it', async ({ page }) => {
   const folder = await mkdtemp(join(tmpdir(), 'gossip-'))
   await cp(fileURLToPath(new URL('../../dist', import.meta.url)), folder, { recursive: true })
   const server = await serve({ port: 0, folder })
   await openPage(page, server.urls[0])
   await kept(page)
-  // Once all is fetched the page listens for what is new.
+  // The page listens for updates once everything has been fetched.
   await page.waitForLoadState('networkidle')
   await call(page, 'step', 5)
   const digest = await call(page, 'digest')
@@ -68,7 +68,7 @@ test('a new version is offered and not forced, and the run goes on in it', async
   await writeFile(join(folder, 'sw.js'), keeper.replace(/VERSION = ".*"/, 'VERSION = "next"'))
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()))
   const offer = page.getByRole('button', { name: 'Load new version' })
-  // The whole page is fetched anew first.
+  // The whole page is fetched again first.
   await expect(offer).toBeVisible()
   expect(await call(page, 'digest')).toBe(digest)
   await offer.click()
@@ -87,6 +87,6 @@ test('the page can be installed as an app', async ({ page }) => {
   expect(errors).toEqual([])
   expect(JSON.parse(data ?? '{}')).toMatchObject({ name: 'Gossip Playground', display: 'standalone' })
   const { installabilityErrors } = await session.send('Page.getInstallabilityErrors')
-  // What a test opens is as private as a window that forgets.
+  // A test's browser context counts as incognito.
   expect(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito')).toEqual([])
 })

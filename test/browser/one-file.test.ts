@@ -16,7 +16,7 @@ test.beforeAll(() => {
   expect(buildFileIfNeeded()).toBe(true)
 })
 
-/** Has the file, and a page that holds it in a frame, at an address of a server that knows no other. */
+/** Serves only the file and a page that embeds it in a frame. */
 const serveFramed = (page: Page, attributes: string) =>
   page.route(`${HOST}/**`, (route) => {
     const isFile = route.request().url().endsWith('playground.html')
@@ -53,7 +53,7 @@ const places = [
 ]
 
 for (const { where, open } of places)
-  test(`the page in one file is the same run ${where}`, async ({ page }) => {
+  test(`the single-file build gives the same run ${where}`, async ({ page }) => {
     const frame = await open(page)
     await expect(frame.locator('.position b')).toBeVisible()
     const digest = await frame.evaluate(
@@ -74,6 +74,6 @@ for (const { where, open } of places)
     await switchToChinese(frame)
     await expect(frame.getByRole('tab').first()).toHaveText(/\p{Script=Han}/u)
     expect(await frame.evaluate(() => window.violations)).toEqual([])
-    // The address follows, where there is one.
+    // The URL is updated, if there is one.
     await expect.poll(() => frame.evaluate(() => location.hash)).toContain('#run=')
   })

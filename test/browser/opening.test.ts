@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
-/** The middle of what the page highlights; null while there is nothing to click. */
+/** Returns the centre of the highlighted element, or null while there is nothing to click. */
 const highlighted = (page: Page) =>
   page.evaluate(() => {
     const signs = document.getAnimations().filter((one) => (one as CSSAnimation).animationName === 'beckon')
@@ -12,7 +12,7 @@ const highlighted = (page: Page) =>
     return { x: x + width / 2, y: y + height / 2 }
   })
 
-test('who only clicks what the page highlights kills a node, and sees it noticed', async ({ page }) => {
+test('clicking only the highlighted elements kills a node and shows its detection', async ({ page }) => {
   await openPage(page, '/')
   const killed = async (): Promise<number> =>
     (await call(page, 'state')).nodes.findIndex(({ truth }) => truth === 'down')
@@ -22,22 +22,22 @@ test('who only clicks what the page highlights kills a node, and sees it noticed
     expect(await killed(), 'a node is dead').toBeGreaterThanOrEqual(0)
   }).toPass({ intervals: [400], timeout: 30_000 })
   const node = await killed()
-  await expect(page.locator('.holders .time-left').first(), 'who waits is told for how long').toBeVisible()
+  await expect(page.locator('.holders .time-left').first(), 'the waiting time is shown').toBeVisible()
   await expect
     .poll(async () => new Set(await beliefsOf(page, node)), { timeout: 30_000 })
     .toEqual(new Set(['stale']))
   await expect(page.getByText('All nodes have detected it.')).toBeVisible()
-  expect(await highlighted(page), 'nothing is left to say').toBeNull()
+  expect(await highlighted(page), 'no hint remains').toBeNull()
 })
 
-test('who comes by a link is not told how to begin', async ({ page }) => {
+test('opening a link shows no onboarding hint', async ({ page }) => {
   await openPage(page)
   await page.waitForLoadState('networkidle')
   await waitForFrames(page, 10)
   expect(await highlighted(page)).toBeNull()
 })
 
-test('a chosen node leaves the figures and the last news in sight', async ({ page }) => {
+test('selecting a node keeps the metrics and the latest events visible', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 4 })
@@ -48,9 +48,7 @@ test('a chosen node leaves the figures and the last news in sight', async ({ pag
   await expect(page.locator('.news-list').getByText('n4 was killed')).toBeInViewport()
 })
 
-test('a word that a newcomer does not know explains itself to the hand and to the keyboard', async ({
-  page,
-}) => {
+test('a technical term shows its explanation on hover and by keyboard', async ({ page }) => {
   await openPage(page)
   await call(page, 'select', 2)
   const word = page.locator('.holders dfn').last()
@@ -64,7 +62,7 @@ test('a word that a newcomer does not know explains itself to the hand and to th
   await expect(meaning).toBeVisible()
 })
 
-test('a message that is clicked says first what is in it', async ({ page }) => {
+test('clicking a message shows its contents first', async ({ page }) => {
   await openPage(page)
   await call(page, 'seek', 25)
   await waitForLayout(page)
@@ -87,7 +85,7 @@ test('a message that is clicked says first what is in it', async ({ page }) => {
   const heading = await page.getByRole('heading', { name: /^Message n\d+ → n\d+/ }).textContent()
   const [, from, to] = /n(\d+) → n(\d+)/.exec(heading ?? '') ?? []
   const news = content.locator('.news').filter({ has: page.getByText(`n${from}`, { exact: true }) })
-  await expect(news, 'what a sender says of itself is always new').toHaveCount(1)
+  await expect(news, "a sender's own entry is always new").toHaveCount(1)
   const told = Number(/([\d.]+)/.exec((await news.locator('td').first().textContent()) ?? '')?.[1]) * 1000
   expect(told).toBeGreaterThan(timestamps[Number(to)]?.[Number(from)] ?? -1)
 })
@@ -99,7 +97,7 @@ for (const viewport of [
   test.describe(`on a phone, ${viewport.width} pixels wide`, () => {
     test.use({ viewport })
 
-    test('whoever chooses a node has in reach what to do to it', async ({ page }) => {
+    test("a selected node's actions are within reach", async ({ page }) => {
       await openPage(page, '/')
       await call(page, 'step', 12)
       await call(page, 'select', 2)

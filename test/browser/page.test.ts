@@ -6,11 +6,11 @@ import { waitForFrames } from './frames.ts'
 const nodeButton = (page: Page, node: number) => page.locator('.graph-node').nth(node)
 const position = (page: Page) => page.locator('.position')
 
-/** T_fail is 20 rounds. A dozen nodes that push to one another each round pass news on in well under 16. */
+/** T_fail is 20 rounds. Twelve nodes that push every round spread an update in well under 16. */
 const FAIL_ROUNDS = 20
 const SPREAD_ROUNDS = 16
 
-test('the page opens, and twelve nodes come alive @smoke', async ({ page }) => {
+test('the page opens and twelve nodes start @smoke', async ({ page }) => {
   await openPage(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Gossip Playground')
   await expect(page.locator('.graph-node')).toHaveCount(12)
@@ -22,7 +22,7 @@ test('the page opens, and twelve nodes come alive @smoke', async ({ page }) => {
   await expect(nodeButton(page, 3)).toHaveAccessibleName(/^n3, up since the start; .* 11 believe it is alive/)
 })
 
-test('what is clicked before the later parts were fetched is done when they are there', async ({ page }) => {
+test('a click made before the lazy chunks have loaded takes effect afterwards', async ({ page }) => {
   let isHeld = true
   const held: (() => void)[] = []
   await page.route(/assets\/(overlays|lazy-commands|event-log|fault-menu)-.*\.js/, async (route) => {
@@ -41,7 +41,7 @@ test('what is clicked before the later parts were fetched is done when they are 
   await expect.poll(async () => (await call(page, 'state')).round).toBe(1)
 })
 
-test('a key that is pressed before anybody listens is not lost', async ({ page }) => {
+test('a key pressed before the handlers are attached is not lost', async ({ page }) => {
   const held: (() => void)[] = []
   await page.route(/assets\/shortcuts-.*\.js/, async (route) => {
     await new Promise<void>((letGo) => held.push(letGo))
@@ -83,7 +83,7 @@ test('Space plays and pauses @smoke', async ({ page }) => {
   expect((await call(page, 'state')).tick).toBe(tick)
 })
 
-test('a node is killed by the keyboard alone, and all others notice in time @smoke', async ({ page }) => {
+test('a node is killed by keyboard alone, and all others detect it in time @smoke', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? '')
@@ -101,9 +101,9 @@ test('a node is killed by the keyboard alone, and all others notice in time @smo
   await page.keyboard.press('Delete')
   await expect(page.locator('.panel .truth')).toHaveText(/^killed/)
   expect((await call(page, 'state')).nodes[3]?.truth).toBe('down')
-  expect(await beliefsOf(page, 3), 'nobody knows yet').toEqual(Array(11).fill('live'))
+  expect(await beliefsOf(page, 3), 'not detected yet').toEqual(Array(11).fill('live'))
   await page.keyboard.press('Escape')
-  // Among the nodes the arrows lead from one to the next.
+  // The arrow keys move from node to node.
   await page.keyboard.press('Tab')
   for (let i = 0; i < FAIL_ROUNDS + SPREAD_ROUNDS; i++) await page.keyboard.press('ArrowRight')
   await expect(page.getByText(/^round 52/)).toBeVisible()
@@ -128,7 +128,7 @@ test('a killed node that is restarted is known to all again @smoke', async ({ pa
   expect(await beliefsOf(page, 7)).toEqual(Array(11).fill('live'))
 })
 
-test('a member list says what its node believes @smoke', async ({ page }) => {
+test("a member list shows its node's beliefs @smoke", async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 5).click()
@@ -140,7 +140,7 @@ test('a member list says what its node believes @smoke', async ({ page }) => {
     await expect(rows.nth(member)).toContainText(`${(timestamps[5]?.[member] as number) / 1000}`)
 })
 
-test('a timestamp that is followed is counted as the trace has it', async ({ page }) => {
+test('the count for a followed timestamp matches the trace', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 5).click()
@@ -158,7 +158,7 @@ test('a timestamp that is followed is counted as the trace has it', async ({ pag
   await expect(caption).toHaveCount(0)
 })
 
-test('a changed setting makes a new run, and the run before it can be brought back @smoke', async ({
+test('changing a setting creates a new run, and the previous run can be restored @smoke', async ({
   page,
 }) => {
   await openPage(page)
@@ -178,7 +178,7 @@ test('a changed setting makes a new run, and the run before it can be brought ba
   expect(await call(page, 'digest')).toBe(before)
 })
 
-test('a setting that cannot be is refused beside the setting', async ({ page }) => {
+test('an invalid setting is rejected with an error next to its field', async ({ page }) => {
   await openPage(page)
   const before = await call(page, 'digest')
   await page.getByTitle('Change settings').click()
@@ -192,10 +192,10 @@ test('a setting that cannot be is refused beside the setting', async ({ page }) 
   await page.keyboard.press('Space')
   await page.keyboard.press('Escape')
   expect(await call(page, 'digest')).toBe(before)
-  expect((await call(page, 'state')).playing, 'what is typed into a dialog is not for the page').toBe(false)
+  expect((await call(page, 'state')).playing, 'typing in a dialog triggers no page shortcuts').toBe(false)
 })
 
-test('a reset rewinds and keeps what was done', async ({ page }) => {
+test('a reset rewinds and keeps the actions', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 6)
   await call(page, 'act', { kind: 'kill', node: 2 })
@@ -208,7 +208,7 @@ test('a reset rewinds and keeps what was done', async ({ page }) => {
   expect(await call(page, 'digest')).toBe(before)
 })
 
-test('a crash is shown, and the round goes on', async ({ page }) => {
+test('a crash is shown, and the round continues', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 4).click()
@@ -244,7 +244,7 @@ test('the cursor is dragged along its track, and moved on it by keys', async ({ 
   await expect.poll(async () => (await call(page, 'state')).tick / reach).toBeCloseTo(0.25, 1)
 })
 
-test('the table says of each node what the graph says', async ({ page }) => {
+test('the table and the graph agree on every node', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await call(page, 'act', { kind: 'kill', node: 11 })
@@ -267,7 +267,7 @@ test('the table says of each node what the graph says', async ({ page }) => {
   await expect(rows.nth(11)).toContainText('up since')
 })
 
-test('the language is switched, and kept @smoke', async ({ page }) => {
+test('the language can be switched, and persists @smoke', async ({ page }) => {
   await openPage(page)
   await switchToChinese(page)
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
@@ -280,7 +280,7 @@ test('the language is switched, and kept @smoke', async ({ page }) => {
   await expect(page.getByRole('button', { name: '播放' })).toBeVisible()
 })
 
-test('whoever reads one language fetches no other', async ({ page }) => {
+test('only the active language is fetched', async ({ page }) => {
   const scripts: Promise<string>[] = []
   const keep = (response: Response): void => {
     if (new URL(response.url()).pathname.endsWith('.js')) scripts.push(response.text())
@@ -289,11 +289,11 @@ test('whoever reads one language fetches no other', async ({ page }) => {
   await openPage(page)
   await page.getByTitle('Change settings').click()
   await expect(page.getByText('A small system written in Go')).toBeVisible()
-  // What the first picture did without is fetched right after it.
+  // What the first paint did not need is fetched right after it.
   await page.waitForLoadState('networkidle')
   page.off('response', keep)
   const read = (await Promise.all(scripts)).join('\n')
-  // The names are there when the page opens, and the rest has come for the form.
+  // The names load with the page, and the rest has loaded for the form.
   for (const words of ['phi accrual', 'Each node increments its own heartbeat']) expect(read).toContain(words)
   for (const words of ['时间戳', '心跳']) expect(read).not.toContain(words)
 })
@@ -327,7 +327,7 @@ test('sharing puts that link on the clipboard', async ({ page, context }) => {
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(await call(page, 'link'))
 })
 
-test('a browser that keeps nothing is no reason to stay shut', async ({ page }) => {
+test('the page opens when browser storage is unavailable', async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(window, 'localStorage', {
       get() {

@@ -3,7 +3,7 @@ import { call, expect, openPage, test } from './fixture.ts'
 
 const linkTo = (said: object) => `/#run=${Buffer.from(JSON.stringify(said)).toString('base64url')}`
 
-/** The sizes of all letters that can be seen, those in pictures left out. */
+/** Returns the font sizes of all visible text outside pictures. */
 const letters = (page: Page) =>
   page.evaluate(() => {
     const sizes: { readonly text: string; readonly px: number }[] = []
@@ -21,9 +21,7 @@ const letters = (page: Page) =>
 test.describe('in a lecture hall', () => {
   test.use({ viewport: { width: 1920, height: 1080 } })
 
-  test('one key leaves the picture alone, in letters for the last row, and brings the page back', async ({
-    page,
-  }) => {
+  test('one key shows only the picture, in large type, and restores the page', async ({ page }) => {
     await openPage(page)
     await call(page, 'step', 12)
     await call(page, 'act', { kind: 'kill', node: 4 })
@@ -38,7 +36,7 @@ test.describe('in a lecture hall', () => {
     await page.getByRole('button', { name: 'End the presentation' }).click()
     for (const part of hidden) await expect(part).toBeVisible()
 
-    // Escape takes back one thing after the other.
+    // Escape undoes one thing at a time.
     await page.keyboard.press('p')
     await call(page, 'select', 4)
     await page.keyboard.press('Escape')
@@ -49,7 +47,7 @@ test.describe('in a lecture hall', () => {
   })
 })
 
-test('who presents opens a crowd, and shows a dialog that is open in large letters and in small ones', async ({
+test('a presenter can open a large cluster, and an open dialog switches between large and small type', async ({
   page,
 }) => {
   await openPage(page)
@@ -68,15 +66,15 @@ test('who presents opens a crowd, and shows a dialog that is open in large lette
   await expect.poll(size).toBe(large)
 })
 
-test('who presents goes on presenting when a lesson is opened', async ({ page }) => {
+test('presentation mode stays on when a lesson is opened', async ({ page }) => {
   await openPage(page)
   await page.getByText('How fast gossip spreads').click()
   await page.keyboard.press('p')
-  await expect(page.getByText('Following n0’s rumour'), 'the lesson has come').toBeAttached()
+  await expect(page.getByText('Following n0’s rumour'), 'the lesson has loaded').toBeAttached()
   await expect(page.locator('header')).toBeHidden()
 })
 
-test('a link says a caption, a language, a speed and what is hidden', async ({ page }) => {
+test('a link sets the caption, the language, the speed and the hidden parts', async ({ page }) => {
   const caption = 'Who notices first?'
   await openPage(
     page,

@@ -1,4 +1,4 @@
-/** A run is a recording: step back, play backward, act in the past, export, bring back. */
+/** A run as a recording: stepping back, playing backward, acting in the past, exporting and importing. */
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -9,7 +9,7 @@ async function press(page: Page, key: string): Promise<void> {
   await page.locator('body').press(key)
 }
 
-test('stepping back shows the very frames of the way there', async ({ page }) => {
+test('stepping back shows the same frames as stepping forward', async ({ page }) => {
   await openPage(page)
   await call(page, 'act', { kind: 'kill', node: 4, at: 55 })
   const digests: string[] = []
@@ -28,7 +28,7 @@ test('stepping back shows the very frames of the way there', async ({ page }) =>
   }
 })
 
-test('the keys of film editors play on, halt and play backward', async ({ page }) => {
+test('the video-editor keys play, pause and play backward', async ({ page }) => {
   await openPage(page)
   await call(page, 'seek', 100)
   await press(page, 'j')
@@ -67,7 +67,7 @@ test('messages are stepped one by one, forward and back', async ({ page }) => {
   }
 })
 
-test('the run goes on until something happens, and stops right behind it', async ({ page }) => {
+test('the run plays until the next event and stops right after it', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 20)
   await call(page, 'act', { kind: 'kill', node: 7 })
@@ -83,9 +83,7 @@ test('the run goes on until something happens, and stops right behind it', async
   expect(before).toContain('live')
 })
 
-test('who acts in the past keeps what had been seen, as a branch that can be chosen again', async ({
-  page,
-}) => {
+test('acting in the past keeps the previous run as a branch that can be selected again', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 20)
   await call(page, 'act', { kind: 'kill', node: 3 })
@@ -130,7 +128,7 @@ test('a saved file opens elsewhere on the same frame, by button and by drop', as
       data.items.add(new File([content], 'run.json', { type: 'application/json' }))
       return dispatchEvent(new DragEvent('drop', { dataTransfer: data, cancelable: true }))
     }, text)
-  // What takes files is fetched after the first picture: whoever is quicker does not lose the page to his file.
+  // The file handler loads after the first paint. An earlier drop must not navigate away to the file.
   await other.goto(page.url().split('#')[0] ?? '', { waitUntil: 'domcontentloaded' })
   expect(await drop()).toBe(false)
   await expect.poll(() => call(other, 'digest')).toBe(digest)
@@ -140,7 +138,7 @@ test('a saved file opens elsewhere on the same frame, by button and by drop', as
   await elsewhere.close()
 })
 
-test('a link with a wrong digest opens, and says so', async ({ page, browser }) => {
+test('a link with a wrong digest opens with a warning', async ({ page, browser }) => {
   await openPage(page)
   await call(page, 'step', 5)
   const link = new URL(await call(page, 'link'))
@@ -155,7 +153,7 @@ test('a link with a wrong digest opens, and says so', async ({ page, browser }) 
   await elsewhere.close()
 })
 
-test('the address follows the run without filling the history', async ({ page }) => {
+test('the URL tracks the run without adding history entries', async ({ page }) => {
   await openPage(page)
   const pages = await page.evaluate(() => history.length)
   for (let i = 0; i < 4; i++) await call(page, 'step', 1)
@@ -185,12 +183,12 @@ test('the trace and the picture are exported as files', async ({ page }) => {
   }
 })
 
-test('the moving picture is recorded as a video', async ({ page }) => {
+test('the animation is recorded as a video', async ({ page }) => {
   await openPage(page)
   await page.getByRole('button', { name: 'More controls' }).click()
   await page.getByRole('button', { name: 'Record a video' }).click()
   await call(page, 'play')
-  // What is claimed is the video. How fast rounds go while one is encoded is the machine's affair.
+  // Only the video is checked. The playback speed during encoding depends on the machine.
   await expect.poll(async () => (await call(page, 'state')).round, { timeout: 30_000 }).toBeGreaterThan(4)
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'recording a video' }).click()
@@ -201,7 +199,7 @@ test('the moving picture is recorded as a video', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'recording a video' })).toHaveCount(0)
 })
 
-test('rounds that were let go are the same when they are looked at again', async ({ page }) => {
+test('evicted rounds are identical when they are viewed again', async ({ page }) => {
   await openPage(page, '/?budget=1')
   await call(page, 'load', { nodes: 24, seed: 5 })
   await call(page, 'seek', 100)
@@ -219,7 +217,7 @@ test('rounds that were let go are the same when they are looked at again', async
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-  test('a step jumps instead of gliding', async ({ page }) => {
+  test('a step jumps instead of animating', async ({ page }) => {
     await openPage(page)
     const position = page.locator('.position')
     const shown = await position.evaluateHandle((element) => {

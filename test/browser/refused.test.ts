@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { switchToChinese } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
-/** What a command says when it is refused; the empty text when it is not. */
+/** Returns a command's error message, or an empty string if it succeeds. */
 const refusal = (page: Page, command: string, ...args: unknown[]): Promise<string> =>
   page.evaluate(
     ([name, given]) => {
@@ -38,7 +38,7 @@ const scenarios = [
   },
 ]
 
-test('an invalid scenario is refused, and the running cluster goes on', async ({ page }) => {
+test('an invalid scenario is rejected, and the running cluster continues', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 5)
   await expect.poll(() => page.workers().length).toBe(13)
@@ -53,7 +53,7 @@ test('an invalid scenario is refused, and the running cluster goes on', async ({
             () => '',
             (error: Error) => error.message,
           ),
-        // JSON is the only way to a key of that name that is the object's own.
+        // Only JSON can create an own property with this name.
         given === '__proto__' ? '{"params":{"__proto__":1}}' : JSON.stringify(given),
       )
       expect(message).toContain(says)
@@ -68,7 +68,7 @@ test('an invalid scenario is refused, and the running cluster goes on', async ({
     })
 })
 
-test('the door refuses what cannot be, in the language of the page', async ({ page }) => {
+test("the API rejects invalid input in the page's language", async ({ page }) => {
   await openPage(page)
   const before = await call(page, 'digest')
   expect(await refusal(page, 'step', 1.5)).toContain('The number of rounds must be a whole number')
@@ -84,7 +84,7 @@ test('the door refuses what cannot be, in the language of the page', async ({ pa
   expect(await call(page, 'digest')).toBe(before)
   expect((await call(page, 'state')).tick).toBe(0)
   await switchToChinese(page)
-  // The words are fetched when they are asked for, and the page speaks as before until they are there.
+  // Messages load on demand, and the page keeps the previous language until they arrive.
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
   expect(await refusal(page, 'step', 1.5)).toContain('必须是整数')
 })
@@ -93,13 +93,13 @@ for (const { what, fragment } of [
   { what: 'a link that was cut off', fragment: '#run=eyJzY2VuYXJpbyI6ey' },
   { what: 'a link that is no run', fragment: '#run=%%%' },
 ])
-  test(`${what} is said to be, and the page opens all the same`, async ({ page }) => {
+  test(`${what} is reported, and the page still opens`, async ({ page }) => {
     await openPage(page, `/${fragment}`)
     await expect(page.getByRole('alert')).toContainText('No run could be read here')
     await expect(page.locator('.graph-node')).toHaveCount(12)
   })
 
-test('a file that holds no run is said to hold none', async ({ page }) => {
+test('a file without a run is reported as such', async ({ page }) => {
   await openPage(page)
   await page.getByRole('button', { name: 'Share' }).click()
   await page

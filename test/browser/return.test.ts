@@ -6,7 +6,7 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 const branches = (page: Page) =>
   page.evaluate(() => JSON.parse(sessionStorage.getItem('gossip-playground-left') ?? '{}').file ?? '')
 
-/** The page fetches its parts by itself, sooner or later. This one waits until the answer is called, and then is gone. */
+/** Holds back a chunk that the page prefetches. Calling the returned function makes the request fail. */
 const holdSpread = async (page: Page): Promise<() => void> => {
   let remove = () => {}
   const isGone = new Promise<void>((resolve) => {
@@ -19,7 +19,7 @@ const holdSpread = async (page: Page): Promise<() => void> => {
   return remove
 }
 
-/** A run with two branches, of which the second is on the page. */
+/** Creates a run with two branches and shows the second. */
 const branchOff = async (page: Page) => {
   await call(page, 'step', 8)
   await call(page, 'act', { kind: 'kill', node: 3 })
@@ -29,13 +29,13 @@ const branchOff = async (page: Page) => {
   await call(page, 'step', 3)
 }
 
-/** Loads the page again, and waits for its workers as whoever opens it does. */
+/** Reloads the page and waits for its workers. */
 const loadAgain = async (page: Page) => {
   await page.reload()
   await expect(page.locator('.position b'), 'the cluster has started').toBeVisible()
 }
 
-test('whoever loads the page again has all that was there, other branches too', async ({ page }) => {
+test('a reload restores everything, including other branches', async ({ page }) => {
   await openPage(page)
   await branchOff(page)
   const before = { digest: await call(page, 'digest'), state: await call(page, 'state') }
@@ -51,7 +51,7 @@ test('whoever loads the page again has all that was there, other branches too', 
   expect(JSON.parse(await branches(page)).takes).toHaveLength(2)
 })
 
-test('a reload that takes so long that the address moves on meanwhile loses nothing', async ({ page }) => {
+test('nothing is lost when the URL changes during a slow reload', async ({ page }) => {
   await openPage(page)
   await branchOff(page)
   const link = await call(page, 'link')
@@ -72,7 +72,9 @@ test('a reload that takes so long that the address moves on meanwhile loses noth
   await expect(page.locator('.branches-button')).toBeVisible()
 })
 
-test('a link is kept while its moment is not reached, and leads there after a reload', async ({ page }) => {
+test('a link stays in the URL until its moment is reached, and leads there after a reload', async ({
+  page,
+}) => {
   await page.clock.install()
   let areWorkersSlow = false
   await page.route('**/assets/coordinator.worker-*.js', async (route) => {
@@ -87,7 +89,7 @@ test('a link is kept while its moment is not reached, and leads there after a re
   await page.goto(link)
   await commands
   await page.getByRole('tab', { name: 'Matrix' }).click()
-  // By then the address would have followed.
+  // By now the URL would have been updated.
   await page.clock.runFor(2 * URL_DEBOUNCE_MS)
   expect.soft(page.url()).toBe(link)
   areWorkersSlow = false
@@ -108,7 +110,7 @@ test('another link in the same tab opens the run of that link', async ({ page })
   await expect.poll(async () => (await call(page, 'state')).round).toBe(4)
 })
 
-test('a link that is pasted again after a reload leads to its own moment, and not to the one that was left', async ({
+test('a link pasted again after a reload opens at its own moment, not at the restored one', async ({
   page,
 }) => {
   await openPage(page)
@@ -128,7 +130,7 @@ test('a link that is pasted again after a reload leads to its own moment, and no
   await expect.poll(async () => (await call(page, 'state')).round).toBe(3)
 })
 
-// What is gone is an error in the browser's log.
+// The missing chunk causes a console error.
 unwatched(
   'a part that is gone since another version came brings the page back once, as it was',
   async ({ page }) => {
@@ -137,13 +139,13 @@ unwatched(
     await call(page, 'step', 7)
     const digest = await call(page, 'digest')
     const again = page.waitForEvent('load')
-    // The page has asked for the part by itself, and would come back before the click if it were gone first.
+    // The page prefetches the chunk, and would reload before the click if that request failed first.
     await showView(page, 'spread')
     remove()
     await again
     await expect(page.locator('.position b'), 'the cluster has started again').toBeVisible()
     await expect.poll(() => call(page, 'digest')).toBe(digest)
-    // It is still gone, so that this version has nothing more to hope for; then a person decides.
+    // The chunk is still missing, so this version cannot recover. The user decides what happens next.
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
     await page.route('**/assets/spread-view-*.js', (route) => route.continue())
     await page.getByRole('button', { name: 'Try again' }).click()
@@ -154,7 +156,7 @@ unwatched(
 unwatched('whoever goes elsewhere is not brought back by a part that came too late', async ({ page }) => {
   const remove = await holdSpread(page)
   await page.route('**/elsewhere', async (route) => {
-    // The page asks for its icon to find out whether there is another version.
+    // The page requests its icon to check for a new version.
     const probe = page.waitForEvent('requestfinished', (request) =>
       request.url().includes('favicon.svg?there'),
     )
@@ -168,7 +170,7 @@ unwatched('whoever goes elsewhere is not brought back by a part that came too la
   await expect(page.getByText('Elsewhere')).toBeVisible()
 })
 
-test('a cluster that cannot start says so, and whoever scripts it is told', async ({ page }) => {
+test('a cluster that cannot start is reported on the page and through the API', async ({ page }) => {
   await page.addInitScript(() => {
     window.Worker = class extends EventTarget {
       onerror: ((event: Event) => void) | null = null
@@ -177,7 +179,7 @@ test('a cluster that cannot start says so, and whoever scripts it is told', asyn
         setTimeout(() => this.onerror?.(new Event('error')))
       }
       postMessage() {
-        // Nobody hears it.
+        // Nothing receives it.
       }
       terminate() {
         // It never ran.

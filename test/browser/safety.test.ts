@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test'
 import { inProject } from '../../scripts/project.mjs'
 import { isComplaint } from './fixture.ts'
 
-// The server is asked directly: what a browser is told matters, not what it makes of it.
+// Query the server directly: this checks the headers, not how a browser interprets them.
 const ask = (path: string, init?: RequestInit) => fetch(new URL(path, test.info().project.use.baseURL), init)
 
 const asked = [
@@ -14,7 +14,7 @@ const asked = [
 ]
 
 for (const { what, path, status } of asked)
-  test(`the answer for ${what} carries the policy`, async () => {
+  test(`the response for ${what} carries the policy`, async () => {
     const answer = await ask(path)
     expect(answer.status).toBe(status)
     expect(answer.headers.get('Content-Security-Policy')).toContain("default-src 'none'; script-src 'self'; ")
@@ -25,14 +25,14 @@ for (const { what, path, status } of asked)
     expect(answer.headers.get('Cache-Control')).toBe('no-cache')
   })
 
-test('only what bears a hash in its name is kept for ever', async () => {
+test('only files with a hash in their name are cached indefinitely', async () => {
   const page = await (await ask('/')).text()
   const [, script = ''] = page.match(/<script[^>]* src="\.(\/assets\/[^"]+)"/) ?? []
   expect(script).toMatch(/-[\w-]{8}\.js$/)
   expect((await ask(script)).headers.get('Cache-Control')).toBe('public, max-age=31536000, immutable')
 })
 
-test('the page itself carries the policy before anything that it loads', async () => {
+test('the page declares the policy before anything that it loads', async () => {
   const answer = await ask('/')
   const page = await answer.text()
   const meta = page.match(/<meta http-equiv="Content-Security-Policy" content="([^"]*)"/)
@@ -40,7 +40,7 @@ test('the page itself carries the policy before anything that it loads', async (
   expect(meta?.index).toBeLessThan(page.search(/<(link|script)/))
 })
 
-test('the page opens without a complaint and asks nobody else @smoke', async ({ page, baseURL }) => {
+test('the page opens without errors or third-party requests @smoke', async ({ page, baseURL }) => {
   const complaints: string[] = []
   const requests: string[] = []
   page.on('console', (message) => isComplaint(message) && complaints.push(message.text()))
@@ -52,7 +52,7 @@ test('the page opens without a complaint and asks nobody else @smoke', async ({ 
   expect(requests.filter((url) => !/^(data|blob):/.test(url) && !url.startsWith(String(baseURL)))).toEqual([])
 })
 
-test('the browser refuses to run text and to call out', async ({ page }) => {
+test('the browser blocks eval and outgoing requests', async ({ page }) => {
   await page.goto('/')
   const refused = await page.evaluate(async () => {
     const throws = (act: () => unknown) => {
@@ -77,8 +77,8 @@ test('the browser refuses to run text and to call out', async ({ page }) => {
   expect(refused).toEqual({ html: true, policy: true, call: true })
 })
 
-test('a worker has no way to the network, and none to run a text', async ({ page }) => {
-  // What it finds it tells on the page, in the place of the cluster's first word.
+test('a worker can neither reach the network nor evaluate code', async ({ page }) => {
+  // The worker reports its findings to the page, in place of the cluster's first message.
   const look = `
     const makers = [() => 0, async () => 0, function* () {}, async function* () {}].map((one) => one.constructor)
     const found = [self.fetch, self.eval, self.Function, self.WebSocket, self.XMLHttpRequest, ...makers]
@@ -91,7 +91,7 @@ test('a worker has no way to the network, and none to run a text', async ({ page
   await expect(page.getByRole('alert')).toContainText('found 0')
 })
 
-test('the headers for other hosts, and those in the document, are the ones that are sent here', async () => {
+test('the headers for other hosts and those in the document match the ones served here', async () => {
   const sent = (await ask('/')).headers.get('Content-Security-Policy') ?? ''
   const keepers = (await ask('/sw.js')).headers.get('Content-Security-Policy') ?? ''
   const crowds = (await ask('/assets/crowd.worker-any.js')).headers.get('Content-Security-Policy') ?? ''

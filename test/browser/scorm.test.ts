@@ -7,9 +7,7 @@ import { expect, test } from './fixture.ts'
 
 const PLATFORM = 'http://platform.test'
 
-test('on a learning platform the lessons stand in a list, and one that was finished is told to it', async ({
-  page,
-}) => {
+test('on a learning platform the lessons are listed, and a completed one is reported', async ({ page }) => {
   test.setTimeout(180_000)
   const made = spawnSync(process.execPath, ['scripts/scorm.mjs'], { cwd: root, encoding: 'utf8' })
   const files = unzipSync(readFileSync(inProject(made.stdout.trim().split('\n').at(-1) ?? '')))
@@ -25,7 +23,7 @@ test('on a learning platform the lessons stand in a list, and one that was finis
     const frame = `<link rel="icon" href="data:,"><iframe src="lesson.html${query}" width="1200" height="700"></iframe>`
     return route.fulfill({ contentType, body: file ? Buffer.from(file) : frame })
   })
-  // What SCORM 1.2 calls, and in which order, is all that a platform ever sees.
+  // A platform sees only the SCORM 1.2 calls and their order.
   await page.addInitScript(() => {
     if (window !== top) return
     const calls: string[] = []
@@ -54,7 +52,7 @@ test('on a learning platform the lessons stand in a list, and one that was finis
   const started = ['begin', 'get cmi.core.lesson_status', 'set cmi.core.lesson_status incomplete']
   expect(await calls()).toEqual(started)
 
-  // Whoever takes each step that is offered comes to the end.
+  // Taking every offered step completes the lesson.
   const step = playground.locator('.lesson-foot :is(.prime:enabled, .quiet)').first()
   const isTold = async () => (await calls()).length > started.length
   await expect(async () => {

@@ -1,6 +1,6 @@
 import { call, expect, openPage, test } from './fixture.ts'
 
-test('pictures are as sharp as the screen to which the window is moved', async ({ page }) => {
+test('pictures match the pixel density of the screen that the window moves to', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 4)
   const session = await page.context().newCDPSession(page)

@@ -1,12 +1,12 @@
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-/** Opens the form of the settings, which is fetched then. */
+/** Opens the settings form, which loads on demand. */
 async function openSettings(page: Page): Promise<void> {
   await page.getByTitle('Change settings').click()
   await expect(page.getByRole('dialog').getByLabel('Nodes', { exact: true })).toBeVisible()
 }
 
-test('faults stay when settings change, and what goes is named before it goes', async ({ page }) => {
+test('faults survive a settings change, and any that would be dropped are listed first', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 4)
   await call(page, 'act', { kind: 'kill', node: 2 })
@@ -23,7 +23,7 @@ test('faults stay when settings change, and what goes is named before it goes', 
   expect(nodes.map(({ truth }) => truth)).toEqual(['up', 'up', 'down', 'up', 'up', 'up'])
 })
 
-test('a run of new settings offers the way back to the one before it', async ({ page }) => {
+test('a run with new settings offers to restore the previous run', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 9)
   await openSettings(page)
@@ -37,7 +37,7 @@ test('a run of new settings offers the way back to the one before it', async ({ 
   await expect(offer).toHaveCount(0)
 })
 
-test('parameters bear the names of the real system, and what follows from them', async ({ page }) => {
+test("parameters use the real system's names and show the derived values", async ({ page }) => {
   await openPage(page)
   await openSettings(page)
   const dialog = page.getByRole('dialog')
@@ -49,14 +49,14 @@ test('parameters bear the names of the real system, and what follows from them',
   for (const name of ['probe_interval', 'probe_timeout', 'suspicion_mult', 'gossip_nodes'])
     await expect(fieldOf(name)).toHaveCount(1)
   await expect(fieldOf('suspicion_mult')).toContainText('4 × 1.08 × 1 s = 4.3 s with 12 nodes')
-  await expect(fieldOf('probe_timeout'), 'where ours differs, it says so').toContainText(
+  await expect(fieldOf('probe_timeout'), 'differences from the real system are noted').toContainText(
     'Real default: 500 ms',
   )
   await dialog.getByLabel('probe_timeout').fill('500')
   await expect(fieldOf('probe_timeout')).not.toContainText('Real default')
 })
 
-test('while a large cluster starts, the form says that it does', async ({ page }) => {
+test('the form shows that a large cluster is starting', async ({ page }) => {
   await openPage(page)
   await openSettings(page)
   await page.getByRole('dialog').getByLabel('Nodes', { exact: true }).fill('200')

@@ -3,10 +3,12 @@ import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { digestOf, play } from '../support/play.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-/** Of any protocol, for each number of workers. test/invariants/shards.test.ts runs many more in Node. */
+/**
+ * Fuzzed scenarios of any protocol, per worker count. test/invariants/shards.test.ts runs many more in Node.
+ */
 const STORMS = 6
 
-/** Has every cluster of the page run in so many workers, or in one a node where there are fewer nodes. */
+/** Makes every cluster on the page use this many workers, or one per node if there are fewer nodes. */
 async function runIn(page: Page, shards: number): Promise<void> {
   await page.addInitScript((most) => {
     const { postMessage } = Worker.prototype
@@ -18,7 +20,7 @@ async function runIn(page: Page, shards: number): Promise<void> {
 }
 
 for (const shards of [1, 2, 3, 4])
-  test(`${STORMS} storms give the same digest in ${shards} real workers and on one thread`, async ({
+  test(`${STORMS} fuzzed scenarios give the same digest in ${shards} real workers and on one thread`, async ({
     page,
   }) => {
     test.setTimeout(300_000)
@@ -34,7 +36,7 @@ for (const shards of [1, 2, 3, 4])
     }
   })
 
-/** Ends the worker of this name by an exception that nobody in it has foreseen. */
+/** Crashes the named worker with an uncaught exception. */
 async function breakWorker(page: Page, name: string): Promise<void> {
   const session = await page.context().browser()?.newBrowserCDPSession()
   const targets = await session?.send('Target.getTargets', { filter: [{ type: 'worker' }] })
@@ -45,7 +47,7 @@ async function breakWorker(page: Page, name: string): Promise<void> {
   await session?.send('Target.sendMessageToTarget', { sessionId: attached?.sessionId ?? '', message })
 }
 
-test('a large cluster runs in four workers, says so, and goes on without one that dies', async ({ page }) => {
+test('a large cluster runs in four workers, reports that, and continues when one dies', async ({ page }) => {
   await openPage(page)
   await page.getByRole('button', { name: /12 nodes/ }).click()
   const form = page.locator('.settings')

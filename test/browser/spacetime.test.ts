@@ -1,8 +1,8 @@
-/** Who knows what from whom: following a stamp, lanes and cones, and the curve beside what is expected. */
+/** Information flow: following a timestamp, lanes and causal cones, and the measured and expected curves. */
 import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
-test('a node’s next timestamp is followed from the moment it is made, and so it is in the link', async ({
+test('a node’s next timestamp is followed from its creation, also through a link', async ({
   page,
   browser,
 }) => {
@@ -36,7 +36,7 @@ test('a node’s next timestamp is followed from the moment it is made, and so i
   await expect(caption).toHaveCount(0)
 })
 
-test('in the space-time view every step is reached by the keyboard, told in words, and led back to', async ({
+test('every step in the space-time view is reachable by keyboard, described, and can be jumped to', async ({
   page,
 }) => {
   await openPage(page)
@@ -64,9 +64,7 @@ test('in the space-time view every step is reached by the keyboard, told in word
   expect((await call(page, 'state')).playing).toBe(false)
 })
 
-test('a step that was chosen goes with its run, and the picture of the next one is drawn', async ({
-  page,
-}) => {
+test('the selected step is cleared with its run, and the next run is drawn', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 30)
   await page.getByRole('tab', { name: 'Space–time' }).first().click()
@@ -81,7 +79,7 @@ test('a step that was chosen goes with its run, and the picture of the next one 
   expect(await page.pageErrors()).toEqual([])
 })
 
-test('the picture of lanes is zoomed and moved, goes with the cursor again, and has a table for its twin', async ({
+test('the space-time diagram zooms, pans, follows the cursor again, and has an equivalent table', async ({
   page,
 }) => {
   await openPage(page)
@@ -110,7 +108,7 @@ test('the picture of lanes is zoomed and moved, goes with the cursor again, and 
   await expect(page.locator('.space-time-caption')).toContainText('n7')
 })
 
-test('the spread view draws the band where arithmetic knows it, and tells the same in numbers', async ({
+test('the spread view draws the theoretical band where one is known, and gives the same in numbers', async ({
   page,
 }) => {
   await openPage(page)
@@ -142,7 +140,7 @@ for (const [device, size] of [
   ['phone', { width: 390, height: 844 }],
   ['laptop', { width: 1440, height: 900 }],
 ] as const)
-  test(`nothing of the two views is cut off on a ${device}`, async ({ page }) => {
+  test(`neither view is clipped on a ${device}`, async ({ page }) => {
     await page.setViewportSize(size)
     await openPage(page)
     await call(page, 'step', 14)
@@ -155,7 +153,7 @@ for (const [device, size] of [
       )
       expect(wide, `${name} makes the page wider`).toBeLessThanOrEqual(0)
       const pane = page.locator(name === 'Spread' ? '.spread' : '.space-time')
-      // On a phone it glides into its place.
+      // On a phone it slides into place.
       await expect
         .poll(async () => {
           const box = await pane.boundingBox()

@@ -3,11 +3,11 @@ import { expect, type Page, test } from '@playwright/test'
 
 const built = pathToFileURL(fileURLToPath(new URL('../../dist/index.html', import.meta.url))).href
 
-/** The page sees it as its first script does, and loses something before that. */
+/** Removes a browser feature before the page's first script runs. */
 const without = (name: string) => (page: Page) =>
   page.addInitScript((lost) => Reflect.deleteProperty(window, lost), name)
 
-/** What stops the page, and the word by which one knows what is said of it, in both languages. */
+/** What prevents startup, with a keyword of its error message in both languages. */
 const obstacles = [
   {
     what: 'its script is blocked',
@@ -62,7 +62,7 @@ const obstacles = [
   {
     what: 'a sandbox lets it have its scripts, and no workers',
     open: async (page: Page, base = '') => {
-      // As hosts do that let everybody use their files.
+      // Like hosts that allow any origin to use their files.
       await page.route('**/*', async (route) => {
         const answer = await route.fetch()
         const headers = { ...answer.headers(), 'access-control-allow-origin': '*' }
@@ -75,11 +75,11 @@ const obstacles = [
 ]
 
 for (const { what, open, says } of obstacles)
-  test(`when ${what}, the page says so and what to do`, async ({ page, baseURL }) => {
+  test(`when ${what}, the page explains the problem and the remedy`, async ({ page, baseURL }) => {
     await open(page, baseURL)
     const frame = page.frames().at(-1) ?? page.mainFrame()
     for (const sentence of says) await expect(frame.getByText(sentence)).toBeVisible()
-    // Of all that could be said only this is.
+    // No other message is shown.
     await expect(frame.locator('#start p').filter({ visible: true })).toHaveCount(says.length)
   })
 
@@ -93,15 +93,13 @@ test('without scripts the page says that it needs them', async ({ browser, baseU
   await context.close()
 })
 
-test('a page that starts shows none of it', async ({ page }) => {
+test('a page that starts shows no startup error', async ({ page }) => {
   await page.goto('/')
   await expect(page.locator('.position b')).toBeVisible()
   await expect(page.locator('#start')).toHaveCount(0)
 })
 
-test('a page that is opened where nobody sees it draws no frame, and its cluster runs all the same', async ({
-  page,
-}) => {
+test('a page opened in the background draws no frames, but its cluster still runs', async ({ page }) => {
   await page.addInitScript(() => {
     window.requestAnimationFrame = () => 0
   })

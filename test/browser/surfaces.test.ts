@@ -1,17 +1,17 @@
-/** The page on paper, enlarged, in colours of somebody's own, and without motion. */
+/** The page in print, zoomed, in forced colours and with reduced motion. */
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const heightOf = async (page: Page, selector: string): Promise<number> =>
   (await page.locator(selector).boundingBox())?.height ?? 0
 
-/** A round later somebody is killed, and it can be seen. */
+/** Kills a node a round later, so that the failure is visible. */
 async function killOne(page: Page): Promise<void> {
   await call(page, 'step', 4)
   await call(page, 'act', { kind: 'kill', node: 4 })
   await call(page, 'step', 1)
 }
 
-test('on paper each view is a picture with its run, its round and its signs, and keeps its form', async ({
+test('each view prints as a picture with its run, round and legend, and keeps its aspect ratio', async ({
   page,
 }) => {
   await openPage(page)
@@ -26,7 +26,7 @@ test('on paper each view is a picture with its run, its round and its signs, and
     await expect(page.locator(shown)).toBeVisible()
   for (const hidden of ['.tabs', '.buttons', 'aside', '.timeline'])
     await expect(page.locator(hidden)).toBeHidden()
-  // What was painted for the screen is fitted into its place, and not drawn out to fill it.
+  // The canvas painted for the screen is scaled to fit, not stretched.
   await expect(page.locator('#view-graph canvas')).toHaveCSS('object-fit', 'contain')
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0)
 })
@@ -36,7 +36,7 @@ test('a dark page is printed dark on white', async ({ page }) => {
   await openPage(page)
   const theme = page.locator('html')
   await expect(theme).toHaveAttribute('data-theme', 'dark')
-  // What minds the printer comes right after the first picture.
+  // The print handler loads right after the first paint.
   await expect(async () => {
     await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
     await expect(theme).toHaveAttribute('data-theme', 'light', { timeout: 500 })
@@ -44,7 +44,7 @@ test('a dark page is printed dark on white', async ({ page }) => {
   await page.evaluate(() => dispatchEvent(new Event('afterprint')))
   await expect(theme).toHaveAttribute('data-theme', 'dark')
 
-  /** How light the graph is that is painted: 0 is black, 255 white. */
+  /** The brightness of the painted graph: 0 is black, 255 is white. */
   await page.evaluate(() => {
     const look = (): void => {
       const graph = document.querySelector('#view-graph canvas') as HTMLCanvasElement
@@ -62,9 +62,7 @@ test('a dark page is printed dark on white', async ({ page }) => {
   expect(Number(await page.title())).toBeGreaterThan(150)
 })
 
-test('in forced colours the chosen tab differs from the others, and the track can be seen', async ({
-  page,
-}) => {
+test('in forced colours the selected tab stands out and the track is visible', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' })
   await openPage(page)
   const backgroundOf = (selector: string) =>
@@ -73,7 +71,9 @@ test('in forced colours the chosen tab differs from the others, and the track ca
   await expect(page.locator('.track')).toHaveCSS('border-top-style', 'solid')
 })
 
-test('with reduced motion playing goes from round to round, and no message flies', async ({ page }) => {
+test('with reduced motion playback jumps from round to round and no message is animated', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openPage(page)
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4 rounds/s' })
@@ -88,9 +88,7 @@ test('with reduced motion playing goes from round to round, and no message flies
   expect([...ticks].filter((tick) => tick % 10 !== 0)).toEqual([])
 })
 
-test('nothing moves when the first node is killed, and it is told once on the time line', async ({
-  page,
-}) => {
+test('the first kill causes no layout shift and appears once on the timeline', async ({ page }) => {
   await openPage(page)
   const before = await heightOf(page, '#view-graph')
   await killOne(page)
@@ -113,7 +111,7 @@ test('the Tab key stops once at the graph, and the arrows lead to every node', a
       reached.add(await focused())
     }
   expect(reached.size).toBeGreaterThan(6)
-  expect((await call(page, 'state')).round, 'the run stays where it is').toBe(round)
+  expect((await call(page, 'state')).round, 'the run does not move').toBe(round)
   await page.keyboard.press('Tab')
   expect(await focused()).not.toMatch(/^n\d+,/)
 })
@@ -121,7 +119,7 @@ test('the Tab key stops once at the graph, and the arrows lead to every node', a
 test.describe('on the smallest phone', () => {
   test.use({ viewport: { width: 320, height: 568 }, hasTouch: true })
 
-  test('Kill stands above the bar, and the legend is in the panel', async ({ page }) => {
+  test('Kill is above the bar, and the legend is in the panel', async ({ page }) => {
     await openPage(page)
     await expect(page.locator('aside .legend')).toHaveCSS('display', 'flex')
     await call(page, 'select', 5)
@@ -131,7 +129,7 @@ test.describe('on the smallest phone', () => {
   })
 })
 
-test.describe('enlarged to 200 %', () => {
+test.describe('zoomed to 200 %', () => {
   test.use({ viewport: { width: 683, height: 384 } })
 
   test('all tabs are there, and the graph has room', async ({ page }) => {

@@ -1,15 +1,13 @@
 import { call, expect, openPage, test } from './fixture.ts'
 
-test('a body, a ring and a cell say in a line what they are, to the hand and to the keyboard', async ({
-  page,
-}) => {
+test('a node, a ring and a cell show a one-line tooltip on hover and by keyboard', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 20)
   await call(page, 'act', { kind: 'kill', node: 4 })
   await call(page, 'step', 1)
   const tip = page.locator('.tip')
   const node = page.locator('.graph-node').nth(2)
-  // Until the part that tells is fetched the pointer has to be moved again.
+  // Keep moving the pointer until the tooltip code has loaded.
   const pointAt = async (shareOfHeight: number, text: string): Promise<void> =>
     expect(async () => {
       await page.mouse.move(5, 5)

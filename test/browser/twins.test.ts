@@ -2,7 +2,7 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const parting = (page: Page) => page.locator('.compare-parting')
 
-test('a script puts two clusters side by side, and each is what it would be alone', async ({ page }) => {
+test('a script shows two clusters side by side, and each runs as it would alone', async ({ page }) => {
   await openPage(page)
   const scenarios = [{ nodes: 8 }, { nodes: 8, protocol: 'swim', seed: 9 }] as const
   const digests: string[] = []
@@ -16,7 +16,7 @@ test('a script puts two clusters side by side, and each is what it would be alon
   await call(page, 'twin', scenarios[1])
   await call(page, 'step', 12)
   expect(await call(page, 'digest')).toBe(digests[0])
-  // A round of SWIM is a second and 20 ticks, and the twin stands at the same time.
+  // A SWIM round is one second and 20 ticks, and the comparison run is at the same time.
   await call(page, 'seek', 12 * 40)
   const twin = await call(page, 'twin')
   expect(twin).toMatchObject({ tick: 240, digest: digests[1] })
@@ -24,7 +24,9 @@ test('a script puts two clusters side by side, and each is what it would be alon
   await expect.poll(() => page.workers().length).toBe(alone)
 })
 
-test('with and without a fault: from its own form, and back by one step', async ({ page }) => {
+test("a run with and without a fault is set up from the fault's form and undone in one step", async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'act', { kind: 'kill', node: 4, at: 30 })
   await call(page, 'step', 6)
@@ -38,7 +40,7 @@ test('with and without a fault: from its own form, and back by one step', async 
   await expect(parting(page)).toHaveCount(0)
 })
 
-test('with other settings, and what is done in one picture is done there alone if one likes', async ({
+test('runs with different settings are compared, and an action can apply to only one of them', async ({
   page,
 }) => {
   await openPage(page)
@@ -56,7 +58,7 @@ test('with other settings, and what is done in one picture is done there alone i
   expect(nodes.map(({ truth }) => truth)).not.toContain('down')
 })
 
-test('what one seed cannot say is measured with one click', async ({ page }) => {
+test('a comparison over many seeds takes one click', async ({ page }) => {
   await openPage(page)
   await call(page, 'twin', { params: { fanout: 2 } })
   await page.getByRole('button', { name: 'Measure over many runs' }).click()
@@ -65,7 +67,7 @@ test('what one seed cannot say is measured with one click', async ({ page }) => 
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } })
-  test('a slider says how much is seen of each', async ({ page }) => {
+  test('a slider sets how much of each run is visible', async ({ page }) => {
     await openPage(page)
     await call(page, 'twin', { seed: 8 })
     const slider = page.getByLabel('Share of the view for each run')
@@ -77,7 +79,7 @@ test.describe('on a phone', () => {
   })
 })
 
-test('on a small laptop the pictures have most of the height, and what is chosen stands in one row', async ({
+test('on a small laptop the pictures get most of the height, and the options fit in one row', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 820 })

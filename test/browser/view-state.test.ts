@@ -3,7 +3,7 @@ import { violations } from './axe.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
-/** A run with something of everything: a death that some have noticed, a node chosen, a timestamp followed. */
+/** Sets up a run with a partly detected failure, a selected node and a followed timestamp. */
 async function playOut(page: Page): Promise<void> {
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 11 })
@@ -23,13 +23,13 @@ for (const [colorScheme, locale] of [
   test.describe(`in ${locale}, ${colorScheme}`, () => {
     test.use({ colorScheme, locale })
 
-    test('axe finds nothing in any state of the page', async ({ page }) => {
+    test('no state of the page has axe violations', async ({ page }) => {
       await openPage(page)
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
       await expect(page.locator('html')).toHaveAttribute('lang', locale)
       expect(await violations(page), 'at the start').toEqual([])
       await playOut(page)
-      expect(await violations(page), 'with a node chosen').toEqual([])
+      expect(await violations(page), 'with a node selected').toEqual([])
       await showView(page, 'table')
       expect(await violations(page), 'the table').toEqual([])
       await page.locator('#tab-matrix').click()
@@ -41,7 +41,7 @@ for (const [colorScheme, locale] of [
       expect(await violations(page), 'the matrix beside the graph').toEqual([])
       await page.keyboard.press('b')
       await call(page, 'select', null)
-      expect(await violations(page), 'with none chosen').toEqual([])
+      expect(await violations(page), 'with no node selected').toEqual([])
       await page.locator('.chip').click()
       await page.locator('summary').click()
       await page.locator('input[type=number]').first().fill('1000')
@@ -55,11 +55,11 @@ for (const [colorScheme, locale] of [
       await call(page, 'load', { nodes: 5 })
       await page.evaluate(() => window.playground.load(null).catch(() => undefined))
       await expect(page.locator('.toast')).toBeVisible()
-      expect(await violations(page), 'with a problem and an offer').toEqual([])
+      expect(await violations(page), 'with an error and a suggestion').toEqual([])
     })
   })
 
-test('the projector has larger type, and axe finds nothing', async ({ page }) => {
+test('projector mode has larger type and no axe violations', async ({ page }) => {
   await openPage(page)
   const size = () => page.evaluate(() => Number.parseFloat(getComputedStyle(document.body).fontSize))
   const usual = await size()
@@ -81,7 +81,7 @@ for (const { what, ...viewport } of [
   test.describe(`on ${what}`, () => {
     test.use({ viewport })
 
-    test('nothing is wider than the page, and all that plays is in reach', async ({ page }) => {
+    test('nothing overflows the page, and all playback controls are within reach', async ({ page }) => {
       await openPage(page)
       await playOut(page)
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
@@ -97,7 +97,7 @@ for (const { what, ...viewport } of [
 test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true })
 
-  test('what is touched is large enough for a thumb', async ({ page }) => {
+  test('touch targets are large enough for a thumb', async ({ page }) => {
     await openPage(page)
     await playOut(page)
     const touched = await page.evaluate(() =>
@@ -115,7 +115,7 @@ test.describe('on a phone', () => {
     )
   })
 
-  test('a node is chosen by a tap, and killed by a thumb', async ({ page }) => {
+  test('a node is selected and killed by tapping', async ({ page }) => {
     await openPage(page)
     await call(page, 'step', 4)
     await page.locator('.graph-node').nth(6).tap()

@@ -1,4 +1,4 @@
-/** Views of one run: one on the page, two side by side, or pages that one swipes between. */
+/** Views of one run: single, side by side, or as swipeable pages. */
 import type { Page } from '@playwright/test'
 import { showView, toggleSecondView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -9,7 +9,7 @@ const phone = { width: 390, height: 844 }
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true }).first()
 const panel = (page: Page, name: string) => page.locator(`#view-${name}`)
 
-test('two views stand side by side by keyboard, show one run, and travel in the link', async ({
+test('two views open side by side by keyboard, show the same run, and are stored in the link', async ({
   page,
   browser,
 }) => {
@@ -20,7 +20,7 @@ test('two views stand side by side by keyboard, show one run, and travel in the 
   await second.getByRole('tab', { selected: true }).focus()
   await page.keyboard.press('End')
   await expect(second.getByRole('tab').last()).toBeFocused()
-  // Whatever views are added stand behind it.
+  // Any views added later come after it.
   const table = second.getByRole('tab', { name: 'Table' })
   while (!(await table.evaluate((one) => one === document.activeElement)))
     await page.keyboard.press('ArrowLeft')
@@ -47,9 +47,7 @@ test('two views stand side by side by keyboard, show one run, and travel in the 
   await expect(second).toHaveCount(0)
 })
 
-test('a graph that nobody sees paints nothing, and stands where it stood when it is back', async ({
-  page,
-}) => {
+test('a hidden graph paints nothing, and keeps its layout when shown again', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 3)
   await page.evaluate(() => {
@@ -78,7 +76,7 @@ test('a graph that nobody sees paints nothing, and stands where it stood when it
   expect((await node.boundingBox())?.x).toBeCloseTo(stood?.x as number, 0)
 })
 
-test('the matrix is read by keyboard, cell by cell, and a cell answers with the messages that brought its stamp', async ({
+test('the matrix is navigated by keyboard, and a cell lists the messages that carried its timestamp', async ({
   page,
 }) => {
   await openPage(page)
@@ -126,7 +124,7 @@ test('the matrix is read by keyboard, cell by cell, and a cell answers with the 
   expect(then.timestamps[10]?.[11], 'at that moment it had just learned it').toBe(timestamps[10]?.[11])
 })
 
-test('the matrix is sorted, and a click asks about the cell under the pointer @smoke', async ({ page }) => {
+test('the matrix is sorted, and a click inspects the cell under the pointer @smoke', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 0 })
@@ -136,7 +134,7 @@ test('the matrix is sorted, and a click asks about the cell under the pointer @s
   const grid = page.getByRole('grid', { name: /^Matrix/ })
   await grid.focus()
   await page.keyboard.press('Control+End')
-  await expect(page.getByRole('gridcell'), 'the dead stand last').toHaveText(/^n0 has ended/)
+  await expect(page.getByRole('gridcell'), 'dead nodes come last').toHaveText(/^n0 has ended/)
   const box = await grid.boundingBox()
   if (!box) throw new Error('the matrix is not on the page')
   await grid.click({ position: { x: box.width * 0.6, y: box.height / 2 } })
@@ -147,7 +145,7 @@ test('the matrix is sorted, and a click asks about the cell under the pointer @s
   )
 })
 
-test('the legend puts out of sight what it names, in the graph and in the matrix', async ({ page }) => {
+test('the legend hides its entries in the graph and in the matrix', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 16)
   await page.locator('body').press('b')
@@ -179,7 +177,9 @@ test('the legend puts out of sight what it names, in the graph and in the matrix
   await expect.poll(() => paintedIn('graph', live)).toBeGreaterThan(500)
 })
 
-test('the cluster is seen with one node’s eyes, and nobody takes that for the truth', async ({ page }) => {
+test('the cluster is shown from one node’s perspective, clearly marked as not the ground truth', async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 3 })
@@ -203,7 +203,7 @@ test('the cluster is seen with one node’s eyes, and nobody takes that for the 
   await expect(page.locator('.graph-node').nth(3)).toHaveAccessibleName(/^n3, killed .* ago; of the others/)
 })
 
-test('the news are filtered by kind and by node, and lead to their moment', async ({ page }) => {
+test('events are filtered by kind and by node, and link to their moment', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 3 })
@@ -212,7 +212,7 @@ test('the news are filtered by kind and by node, and lead to their moment', asyn
   await call(page, 'step', 30)
   const news = page.locator('.news-list')
   const items = news.locator('ol button')
-  await expect(items.first(), 'the newest stands first').toContainText('converged')
+  await expect(items.first(), 'the newest comes first').toContainText('converged')
   await expect(
     items,
     'two deaths, each detected by some and by all, the first of them forgotten so too, and three agreements',
@@ -228,10 +228,12 @@ test('the news are filtered by kind and by node, and lead to their moment', asyn
   await news.getByRole('button', { name: 'Noticed', exact: true }).click()
   await expect(items.first(), 'the newest at the cursor').toContainText('n4 was killed')
   await news.getByRole('button', { name: /later$/ }).click()
-  await expect(items.first(), 'the next is what becomes of the first death').toContainText('removed n3')
+  await expect(items.first(), 'the next is the outcome of the first failure').toContainText('removed n3')
 })
 
-test('the news tell when a fault of links begins and is over, aloud too, and of whom', async ({ page }) => {
+test('the event log shows and announces when a link fault starts and ends, and which nodes it affects', async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', 2)
   await call(page, 'act', { kind: 'partition', members: '0-2', forTicks: 20 })
@@ -258,7 +260,7 @@ test('the news tell when a fault of links begins and is over, aloud too, and of 
 test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true, isMobile: true })
 
-  /** Drags a finger over the stage, as the browser's own gestures see it. */
+  /** Swipes over the stage with a native touch gesture. */
   async function swipe(page: Page, byPx: number): Promise<void> {
     const session = await page.context().newCDPSession(page)
     const box = await page.locator('.stage').boundingBox()
@@ -274,7 +276,7 @@ test.describe('on a phone', () => {
     await touch('touchEnd', from + byPx)
   }
 
-  test('one swipes from view to view, and the tabs follow', async ({ page }) => {
+  test('swiping changes the view, and the tabs follow', async ({ page }) => {
     await openPage(page)
     await expect(tab(page, 'Graph')).toHaveAttribute('aria-selected', 'true')
     await swipe(page, -300)
@@ -285,14 +287,14 @@ test.describe('on a phone', () => {
     await expect(panel(page, 'graph')).toBeInViewport({ ratio: 1 })
   })
 
-  test('only a hand turns a page', async ({ page }) => {
+  test('only a user gesture changes the page', async ({ page }) => {
     await openPage(page)
     await page.locator('.stage').evaluate((row) => row.scrollTo({ left: 390, behavior: 'instant' }))
     await expect.poll(() => page.locator('.stage').evaluate((row) => row.scrollLeft)).toBe(0)
     await expect(tab(page, 'Graph')).toHaveAttribute('aria-selected', 'true')
   })
 
-  test('a tab turns to its page, and what is not on the page is out of reach', async ({ page }) => {
+  test('a tab opens its page, and off-screen content is unreachable', async ({ page }) => {
     await openPage(page)
     await page.getByRole('button', { name: 'More views' }).tap()
     await page.getByRole('button', { name: 'Table' }).tap()
@@ -307,7 +309,7 @@ test.describe('on a phone', () => {
   })
 })
 
-test('the axis of a death that nobody has noticed reaches the present', async ({ page }) => {
+test('the axis of an undetected failure extends to the present', async ({ page }) => {
   await openPage(page)
   await call(page, 'load', {
     nodes: 8,
