@@ -225,7 +225,7 @@ test('an exercise provides a buggy script and detects when it is fixed', async (
   await expect(page.getByRole('heading', { name: 'No messages' })).toBeVisible()
 })
 
-test('the view links to the exercises, and an invalid script gets a diagnostic instead of a test run', async ({
+test('the view links to the exercises, and an invalid script gets a diagnostic, not a test run', async ({
   page,
 }) => {
   await openCode(page)

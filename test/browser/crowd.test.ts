@@ -173,9 +173,7 @@ test('a large cluster opened from a link keeps its position when the window is r
 })
 
 for (const scenario of CROWDS)
-  test(`a large cluster of ${scenario.protocol} gives the same result in one to four workers as in Node`, async ({
-    page,
-  }) => {
+  test(`a large ${scenario.protocol} cluster matches Node in one to four workers`, async ({ page }) => {
     test.setTimeout(240_000)
     await openPage(page)
     await call(page, 'load', scenario)

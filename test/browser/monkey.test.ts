@@ -98,7 +98,7 @@ function isTelling({ rounds, actions }: Done): boolean {
   return rounds > EVENTS / 50 && actions > EVENTS / 200
 }
 
-test(`${EVENTS} random events cause no error, no dead control and no divergence from a single thread`, async ({
+test(`${EVENTS} random events cause no error, dead control or divergence from one thread`, async ({
   page,
   context,
 }) => {

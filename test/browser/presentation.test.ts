@@ -47,7 +47,7 @@ test.describe('in a lecture hall', () => {
   })
 })
 
-test('a presenter can open a large cluster, and an open dialog switches between large and small type', async ({
+test('a presenter opens a large cluster, and shows an open dialog in large and small type', async ({
   page,
 }) => {
   await openPage(page)

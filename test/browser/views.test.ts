@@ -231,9 +231,7 @@ test('events are filtered by kind and by node, and link to their moment', async 
   await expect(items.first(), 'the next is the outcome of the first failure').toContainText('removed n3')
 })
 
-test('the event log shows and announces when a link fault starts and ends, and which nodes it affects', async ({
-  page,
-}) => {
+test('the event log shows and announces the start, end and nodes of a link fault', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 2)
   await call(page, 'act', { kind: 'partition', members: '0-2', forTicks: 20 })
