@@ -8,7 +8,7 @@ import { createLocalEngine, type LocalEngine } from '../../src/sim/engine/traced
 import { createCompactSwim } from '../../src/sim/protocols/compact/swim.ts'
 import { ORDEAL_TICKS } from './ordeals.ts'
 
-/** No round is a multiple of it, so that each tick of a round is looked at some time. */
+/** Divides no round length, so that every tick of a round is eventually checked. */
 const STRIDE = 7
 
 function watched(scenario: Scenario, protocols: EngineRegistry['protocols']) {
@@ -23,7 +23,7 @@ function watched(scenario: Scenario, protocols: EngineRegistry['protocols']) {
       if (host === null) return 'down'
       const { beliefs, stamps, notes = [] } = host.members()
       const { belief, stamp, live } = host.glance(tick % scenario.nodes)
-      // Compact timestamps count the live only when a round begins.
+      // Compact timestamps count the live members only at the start of a round.
       return [beliefs, stamps, ...notes, belief, stamp, scenario.protocol === 'swim' && live].join(' ')
     })
     return [`tick ${tick}`, ...lists, ...sent.splice(0).sort()].join('\n')
@@ -31,7 +31,7 @@ function watched(scenario: Scenario, protocols: EngineRegistry['protocols']) {
   return { engine, upTo }
 }
 
-/** Expects both to send, believe and note the same. */
+/** Expects both implementations to produce the same messages, beliefs and notes. */
 export function expectAlike(scenario: Scenario, ticks = ORDEAL_TICKS): void {
   const whole = watched(scenario, LOCAL_REGISTRY.protocols)
   let engine: LocalEngine | null = null

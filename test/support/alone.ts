@@ -3,18 +3,18 @@ import { type Parameter, readParams } from '../../src/sim/core/parameter.ts'
 import type { Env, Message, NodeState, Outgoing, Protocol } from '../../src/sim/core/protocol.ts'
 import { createRng } from '../../src/sim/core/rng.ts'
 
-/** One node by itself, of any protocol, with a clock that is set by hand: a tick is a millisecond. */
+/** An isolated node of any protocol, with a manual clock. A tick is a millisecond. */
 export interface Alone<
   State extends NodeState,
   Parameters extends readonly Parameter[] = readonly Parameter[],
 > {
   readonly state: State
   readonly env: Env<SettingsOf<Parameters>>
-  /** Sets the clock; the node's next round begins after `roundInMs` more. */
+  /** Sets the clock. The node's next round begins `roundInMs` later. */
   at(clockMs: number, roundInMs?: number): void
   /** Wakes the node. */
   tick(): readonly Outgoing[]
-  /** Lets a message come in. */
+  /** Delivers a message. */
   hear(from: number, kind: number, body: unknown): readonly Outgoing[]
 }
 
@@ -26,7 +26,7 @@ export interface AloneOptions {
   readonly params?: Readonly<Record<string, unknown>>
 }
 
-/** A node that has just started. */
+/** Creates a node that has just started. */
 export function alone<State extends NodeState, Parameters extends readonly Parameter[]>(
   protocol: Protocol<State, Parameters>,
   { nodes, self = 0, clockMs = 0, seeds = [], params = {} }: AloneOptions,

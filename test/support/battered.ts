@@ -4,7 +4,7 @@ import type { Chunk } from '../../src/sim/engine/traced/trace-writer.ts'
 import type { Trace } from '../../src/sim/trace/trace.ts'
 import { play, scenarioOf, traceOf } from './play.ts'
 
-/** Something that is done to a trace, or that somebody asks about its rounds before one. */
+/** An operation on a trace, or a query about its rounds before a given one. */
 export type Blow =
   | { readonly does: 'append'; readonly rounds: number }
   | { readonly does: 'cut'; readonly round: number; readonly future: number }
@@ -13,16 +13,16 @@ export type Blow =
 
 export interface Battered {
   readonly trace: Trace
-  /** The rounds that are settled, all of them. */
+  /** All settled rounds. */
   readonly truth: readonly Chunk[]
-  /** The truth as a trace that never let anything go. */
+  /** Returns the reference as a trace that never evicted anything. */
   whole(): Trace
   strike(blow: Exclude<Blow, { does: 'ask' }>): void
 }
 
 export const BATTERED_NODES = 5
 const ROUNDS = 160
-/** The futures are the same before these rounds. */
+/** The alternative futures are identical before these rounds. */
 const FORKS = [ROUNDS, 20, 61, 110]
 
 const scenarios = FORKS.map((round, future) =>
@@ -39,7 +39,7 @@ const scenarios = FORKS.map((round, future) =>
 )
 const futures = scenarios.map((scenario) => play(scenario, ROUNDS))
 
-/** A trace without rounds that keeps to a budget. */
+/** Creates an empty trace with a memory budget. */
 export function batteredTrace(budgetBytes: number): Battered {
   const [scenario] = scenarios as [(typeof scenarios)[number]]
   const trace = traceOf(scenario, [], budgetBytes)
@@ -79,14 +79,14 @@ export function batteredTrace(budgetBytes: number): Battered {
 
 const round = fc.nat(ROUNDS)
 
-/** What some twenty rounds weigh, and some hundred. */
+/** The sizes of about twenty rounds and of about a hundred. */
 export const SMALL_BUDGET = 8_000
 export const MIDDLE_BUDGET = 40_000
 
-/** Budgets that let nearly all, some or nothing go. */
+/** Budgets that evict nearly all, some or none of the rounds. */
 export const budgets = fc.constantFrom(SMALL_BUDGET, MIDDLE_BUDGET, 1_000_000)
 
-/** Whatever can happen, one after the other. */
+/** Arbitrary sequences of operations. */
 export const blows: fc.Arbitrary<readonly Blow[]> = fc.array(
   fc.oneof(
     {

@@ -8,10 +8,12 @@ import { compile } from '../../src/sim/script/program.ts'
 import { scriptProtocol } from '../../src/sim/script/script-protocol.ts'
 import { alone } from './alone.ts'
 
-/** What every text must have. */
+/** The declarations that every script needs. */
 export const HEAD = 'let memberList = perMember(ABSENT)\nlet beliefs = perMember(UNKNOWN)\n'
 
-/** What is wrong with a text that tells timestamps: before it runs, or else in a start, a round or a message. */
+/**
+ * Returns the diagnostics of a timestamps script: from compiling, or else from a start, a round or a message.
+ */
 export function complaintsOf(text: string): readonly Diagnostic[] {
   const compiled = compile(text, timestamps)
   if (!compiled.ok) return compiled.complaints
@@ -28,7 +30,7 @@ export function complaintsOf(text: string): readonly Diagnostic[] {
   }
 }
 
-/** The same of some lines in a function that runs at the start. */
+/** Returns the diagnostics of some lines placed in the start function. */
 export function saidOf(lines: string): readonly string[] {
   return complaintsOf(`${HEAD}function start() {\n${lines}\n}`).map(enLazy.code.complaint)
 }

@@ -4,7 +4,7 @@ import { joinRoundSamples } from '../../src/sim/engine/fast/round-sample.ts'
 import { columnFrom, openCrowdHere } from './crowd.ts'
 import type { CrowdHeard, CrowdWish } from './crowd-in-page.ts'
 
-/** The one ships lists in crates, the other objects. */
+/** One protocol sends its lists in packed buffers, the other sends objects. */
 export const CROWDS = [
   { protocol: 'timestamps', params: { exchange: 'push-pull', fanout: 2 } },
   { protocol: 'swim', params: { dialect: 'memberlist', roundMs: 1000, pushPullMs: 1000 } },

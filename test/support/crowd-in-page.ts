@@ -9,11 +9,14 @@ export interface CrowdWish {
 export interface CrowdHeard {
   readonly scenario: Scenario
   readonly member: number
-  /** What each worker told of the last round, as JSON with arrays for rows. */
+  /** Each worker's report of the last round, as JSON with the rows as arrays. */
   readonly told: readonly string[]
 }
 
-/** Runs in the page, and knows nothing of this file: starts a crowd as a person does, and listens to its workers. */
+/**
+ * Starts a large cluster through the UI and listens to its workers. Runs in the page, so it cannot use
+ * anything else in this file.
+ */
 export async function hearCrowd({ nodes, shards, rounds }: CrowdWish): Promise<CrowdHeard> {
   const turn = () => new Promise((resolve) => setTimeout(resolve, 20))
   while (!document.querySelector('.crowd-form')) {

@@ -18,7 +18,7 @@ export function openCrowdHere(shards: number): CrowdWorkers {
   })
 }
 
-/** @throws when the crowd is lost or refuses. */
+/** @throws if the cluster is lost or rejects the request. */
 export async function columnFrom(
   crowd: CrowdWorkers,
   order: Pick<CrowdRequest, 'scenario' | 'rounds'> & Partial<CrowdRequest>,

@@ -3,13 +3,13 @@ import type { Fault } from '../../src/sim/core/fault.ts'
 import { type Parameter, type Params, readParams } from '../../src/sim/core/parameter.ts'
 import type { Declaration } from '../../src/sim/core/protocol.ts'
 
-/** What links and files rely on, as plain data: of a number its unit and its bounds, of a choice what can be chosen. */
+/** Returns what links and files rely on, as plain data: a number's unit and bounds, or a choice's options. */
 function rangeOf(parameter: Parameter): unknown {
   if (parameter.kind === 'number') return [parameter.unit, parameter.minimum, parameter.maximum]
   return parameter.kind === 'choice' ? parameter.choices : parameter.kind
 }
 
-/** Nothing said, another round, and each choice and each switch said alone. */
+/** Returns the settings to try: the defaults, another round length, and each choice and switch on its own. */
 function sayings(declared: readonly Parameter[]): Params[] {
   const each = declared.flatMap((parameter): Params[] => {
     const { kind, name } = parameter
@@ -19,7 +19,7 @@ function sayings(declared: readonly Parameter[]): Params[] {
   return [{}, { roundMs: 777 }, ...each]
 }
 
-/** What a protocol's parameters may be, and what they are and whether they mean anything where little is said. */
+/** Returns a protocol's parameter ranges, and each parameter's value and relevance under minimal settings. */
 export function declaredOf(protocol: Declaration): object {
   const declared = parametersOf(protocol)
   const valuesFor = (said: Params): Params => {
@@ -37,7 +37,7 @@ export function declaredOf(protocol: Declaration): object {
   return { ranges: Object.fromEntries(ranges), usual, cases: Object.fromEntries(cases) }
 }
 
-/** What the fields of a fault's action may be, and what it says of itself. */
+/** Returns the ranges of a fault action's fields, and the fault's declared properties. */
 export function declaredOfFault({ strikes, question, fields, apart, ordered, ...fault }: Fault): object {
   const ranges = fields.map((field) => [field.name, rangeOf(field)])
   const usual = fields.map((field) => [field.name, field.default])

@@ -8,31 +8,31 @@ import { timestampsDeclaration } from '../../src/sim/protocols/timestamps.ts'
 import { hear, scenarioOf } from './play.ts'
 
 export interface Diarist extends NodeState {
-  /** How often it woke, as far as it remembers. */
+  /** How often it woke, according to its own state. */
   woke: number
 }
 
-/** What happens among three nodes whose messages take two ticks. */
+/** A scene with three nodes and a latency of two ticks. */
 export interface Scene {
-  /** When n0 has timers. */
+  /** The ticks of n0's timers. */
   readonly wakes?: readonly number[]
   /** When n1 sends to n0, and when n0 sends to n2. */
   readonly sends?: readonly number[]
   readonly says?: readonly number[]
   readonly transport?: Outgoing['transport']
-  /** So many ticks after it first woke n0 ends by itself. */
+  /** n0 exits this many ticks after it first woke. */
   readonly quits?: number
-  /** Whether the scenario says that they do all this by a text. */
+  /** Whether the scenario declares the nodes as scripted. */
   readonly hasText?: boolean
   readonly actions?: readonly object[]
   readonly params?: object
   readonly protocol?: Partial<Protocol<Diarist>>
 }
 
-/** An action that strikes n0. */
+/** Creates an action that targets n0. */
 export const at = (tick: number, kind: string, more: object = {}) => ({ at: tick, kind, node: 0, ...more })
 
-/** What a fleet needs to run a scene, and the calls that n0 gets in it. */
+/** Returns what an engine needs to run a scene, and the calls that n0 receives. */
 export function stage(scene: Scene) {
   const { wakes = [], sends = [], says = [], transport, quits, actions = [], params } = scene
   const calls: (Env & { readonly does: string })[] = []
@@ -80,13 +80,16 @@ export function stage(scene: Scene) {
     registry: { ...LOCAL_REGISTRY, protocols: [protocol], compile: () => protocol as never },
     protocol,
     calls,
-    /** All calls but the start at tick 0, and those in which it did something. */
+    /** All calls except the start at tick 0, and the calls in which it acted. */
     diary: () => said(later()),
     deeds: () => said(later().filter(({ does }) => does !== 'rests')),
   }
 }
 
-/** Runs thirty ticks of a scene; `fates` is what the trace says befell processes and messages after the start. */
+/**
+ * Runs a scene for thirty ticks. `fates` is what the trace records about processes and messages after the
+ * start.
+ */
 export function act(scene: Scene) {
   const staged = stage(scene)
   const engine = createLocalEngine(staged)

@@ -4,16 +4,16 @@ import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
 import { scenarioOf } from './play.ts'
 
-/** A scenario drawn by its number, and for how many rounds it is run: the same wherever it is drawn. */
+/** A scenario and its number of rounds, generated deterministically from a number. */
 export interface Drawn {
   readonly scenario: Scenario
   readonly rounds: number
 }
 
-/** The scenario of a number: sizes, every parameter, deaths and restarts, and any other fault. */
+/** Generates the scenario for a number: sizes, all parameters, kills, restarts and other faults. */
 export function drawScenario(number: number): Drawn {
   const rng = createRng(number, 0, 0, 'drawn scenario')
-  // Most clusters are small, because it is their number that finds mistakes; now and then one is large.
+  // Most clusters are small, because many cases find more bugs than large ones.
   const nodes = number % 40 === 39 ? 64 : 2 + rng.below(15)
   const rounds = nodes > 16 ? 12 : 15 + rng.below(30)
   const ticksPerRound = 2 + rng.below(39)
@@ -40,7 +40,7 @@ export function drawScenario(number: number): Drawn {
     node: rng.below(nodes),
   }))
   const until = rounds * ticksPerRound
-  // Half of the scenarios are calm but for deaths, so that news can go a long way; so is every second large one.
+  // Half of the scenarios, including every second large one, have only kills, so that updates can spread far.
   const isCalm = number % 80 !== 79 && number % 2 === 1
   const count = isCalm ? 0 : 1 + rng.below(6)
   const storm = randomFaults({ faults: FAULTS, nodes, seed: rng.next(), from: 0, until, count })

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, vi } from 'vitest'
 
-/** A worker that does nothing by itself: what it is told is kept, and what it says the test says. */
+/** A fake worker that records the messages it receives and emits what the test tells it to. */
 export class DummyWorker {
   readonly told: unknown[] = []
   isEnded = false
@@ -21,7 +21,7 @@ export class DummyWorker {
   }
 }
 
-/** Each test of a file starts dummies for workers; the answer finds the latest. */
+/** Replaces workers with fakes in every test of a file. Returns a function that finds the latest one. */
 export function withDummyWorkers(): () => DummyWorker {
   let latest: DummyWorker
   class Noted extends DummyWorker {
@@ -41,5 +41,5 @@ export function withDummyWorkers(): () => DummyWorker {
   return () => latest
 }
 
-/** Lets all go on that waits for nothing but promises. */
+/** Flushes pending promises. */
 export const turn = (): Promise<void> => new Promise((done) => setImmediate(done))

@@ -2,7 +2,7 @@ import { QUIT } from '../../src/sim/core/event.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { hear, play } from './play.ts'
 
-/** The processes of a run that ended of their own accord, and when. */
+/** Returns the processes that exited by themselves, and when. */
 export function endsOf(scenario: Scenario, rounds: number): readonly { node: number; tick: number }[] {
   const ends: { node: number; tick: number }[] = []
   hear(play(scenario, rounds), {

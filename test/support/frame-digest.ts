@@ -1,7 +1,7 @@
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/sim/core/digest.ts'
 import type { Frame } from '../../src/sim/trace/frame.ts'
 
-/** All of a frame in a few characters: equal for equal frames. */
+/** Returns a short digest of a whole frame. */
 export function frameDigest(frame: Frame): string {
   const { tick, up, sinceTick, reason, stamps, beliefs, learnedTicks, notes } = frame
   let digest = foldDigest(EMPTY_DIGEST, new Uint32Array(new Float64Array([tick]).buffer))

@@ -1,4 +1,4 @@
-/** The graph's picture without a page. */
+/** Renders the graph without a page. */
 import { en } from '../../src/locales/en.ts'
 import { graphBackground, graphForeground } from '../../src/views/graph/scene.ts'
 import { readGraphInput } from '../../src/views/graph/scene-reader.ts'
@@ -11,7 +11,7 @@ export const SCREENS = {
   phone: { area: { width: 390, height: 330 }, textScale: 1 },
 }
 
-/** The stage of a run at rest. */
+/** Returns the stage of a paused run. */
 export function stageOf(run, view = {}, words = en) {
   const viewport = { ...SCREENS.laptop, zoom: NO_ZOOM, hovered: null, ...view }
   const stage = createGraphStage(run, viewport, words)
@@ -22,7 +22,7 @@ export function stageOf(run, view = {}, words = en) {
   return { stage, settle, step: () => stage.step(viewport, words) }
 }
 
-/** The picture at the drawn moment, once the nodes are at rest and the messages' contents have arrived. */
+/** Draws the current moment, once the layout has settled and the messages' contents have loaded. */
 export async function drawGraph(run, view = {}, words = en) {
   const staging = stageOf(run, view, words).settle()
   for (;;) {

@@ -1,6 +1,6 @@
 /** Hostile scripts. Each must end in a diagnostic, and none may reach the engine. */
 
-/** What is done in the function that a node starts with. */
+/** Bodies for a node's start function. */
 const LINES: readonly string[] = [
   // Time.
   'while (true) {}',
@@ -42,7 +42,7 @@ const LINES: readonly string[] = [
   `return [0]${'[0]'.repeat(4000)}`,
   `${'if (true) '.repeat(1500)}return`,
   `${'{'.repeat(5000)}${'}'.repeat(5000)}`,
-  // Room.
+  // Memory.
   "let a = 'x'\nwhile (true) a = a + a",
   "let a = 'x'\nwhile (true) a += 'xxxxxxxxxx'",
   'let a = [1]\nwhile (true) a = [a, a]',
@@ -104,7 +104,7 @@ const LINES: readonly string[] = [
   "sorted([1], 'a')",
   "sorted([{}], 'constructor')",
   "alarm = 'soon'",
-  // What belongs to the engine.
+  // JavaScript engine internals.
   'const a = {}\na.__proto__ = { b: 1 }',
   'const a = { __proto__: [] }',
   "const a = { '__proto__': [] }",
@@ -182,7 +182,7 @@ const LINES: readonly string[] = [
   'range = 1',
 ]
 
-/** What stands outside of functions. */
+/** Top-level code. */
 const WHOLE: readonly string[] = [
   '',
   'x'.repeat(20_000),

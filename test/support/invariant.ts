@@ -5,7 +5,7 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { PATIENCE_MS } from './cases.ts'
 import { type Case, type CaseOptions, cases } from './scenarios.ts'
 
-/** A law over random scenarios. When it fails, it prints the shrunk scenario as a link that opens it. */
+/** Checks an invariant over random scenarios. On failure, prints a link to the shrunk scenario. */
 export function invariant(
   sentence: string,
   numRuns: number,
@@ -33,13 +33,13 @@ export function invariant(
   )
 }
 
-/** The fragment that opens a case at its end. */
+/** Returns the URL fragment that opens a case at its end. */
 export function linkTo({ scenario, rounds }: Case): string {
   const tick = rounds * scenario.params.ticksPerRound
   return writeFragment({ scenario, tick, looks: {}, digest: null }, LOCAL_REGISTRY)
 }
 
-/** A claim about one event of very many: cheap as long as it holds. */
+/** An assertion for hot loops, which is cheap when it holds. */
 export function insist(holds: boolean, otherwise: () => string): void {
   if (!holds) throw new Error(otherwise())
 }

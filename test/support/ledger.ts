@@ -2,9 +2,9 @@ import { LINK_COPY } from '../../src/sim/core/event.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
 import { hear } from './play.ts'
 
-/** A stamp that was learned. */
+/** A timestamp that a node learned. */
 export interface LearnEntry {
-  /** Counts all entries: what has the smaller number happened before. */
+  /** A sequence number across all entries: smaller means earlier. */
   readonly order: number
   readonly tick: number
   readonly observer: number
@@ -24,23 +24,23 @@ export interface SendEntry {
   readonly life: number
 }
 
-/** What was learned and sent, written down event by event and never looked up backward: the tests' second opinion. */
+/** A forward-only log of what was learned and sent, which the tests use as an oracle. */
 export interface Ledger {
   readonly learns: readonly LearnEntry[]
-  /** By `observer subject stamp life`. */
+  /** Keyed by `observer subject stamp life`. */
   readonly learnsOf: ReadonlyMap<string, readonly LearnEntry[]>
-  /** By `from seq`, where a copy goes by its original's number. */
+  /** Keyed by `from seq`. A duplicate uses its original's number. */
   readonly sends: ReadonlyMap<string, SendEntry>
-  /** The messages of which a bit was turned over, as in `sends`. */
+  /** The messages with a flipped bit, keyed as in `sends`. */
   readonly garbled: ReadonlySet<string>
 }
 
-/** The name of a message; a copy goes by that of the message it was made of. */
+/** Returns a message's key. A duplicate has the key of its original. */
 export function messageName(from: number, seq: number): string {
   return `${from} ${seq % LINK_COPY}`
 }
 
-/** Writes the ledger of a run. */
+/** Builds the log of a run. */
 export function ledgerOf(chunks: readonly Chunk[], nodes: number): Ledger {
   const learns: LearnEntry[] = []
   const learnsOf = new Map<string, LearnEntry[]>()

@@ -5,7 +5,7 @@ import { INK_VARIABLES } from '../../src/ui/draw/palette.ts'
 
 const css = readFileSync(join(import.meta.dirname, '../../src/app/theme.css'), 'utf8')
 
-/** The colours of the light theme, read off its style sheet. */
+/** Reads the light theme's colours from its style sheet. */
 export function lightPalette(): Palette {
   const root = /:root \{([^}]*)\}/.exec(css)?.[1] ?? ''
   const inks = Object.entries(INK_VARIABLES).map(([ink, variable]) => {

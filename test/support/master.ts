@@ -7,7 +7,10 @@ import { type Alone, alone } from './alone.ts'
 
 export type Master = Alone<ReturnType<typeof redis.start>, typeof redis.parameters>
 
-/** Node 0 of a Redis Cluster, which all the others have answered at 0 ms, and have told which slots they serve. A tick is a millisecond. */
+/**
+ * Creates node 0 of a Redis Cluster. All other nodes have replied and announced their slots at 0 ms. A tick
+ * is a millisecond.
+ */
 export function masterOf(nodes: number, nodeTimeoutMs: number): Master {
   const others = Array.from({ length: nodes - 1 }, (_, i) => i + 1)
   const one = alone(redis, { nodes, seeds: others, params: { nodeTimeoutMs } })
@@ -17,19 +20,21 @@ export function masterOf(nodes: number, nodeTimeoutMs: number): Master {
   return one
 }
 
-/** Lets a member answer the node's ping. */
+/** Delivers a member's reply to the node's ping. */
 export function answer(one: Master, member: number): void {
   one.hear(member, PONG, { sender: member, epoch: member + 1, entries: [] })
 }
 
-/** Lets the node look after its links at a time, whatever it has to read before. No round begins then, unless it is said. */
+/**
+ * Runs the node's periodic link check at a given time, after any pending input. By default no round begins.
+ */
 export function lookAt(one: Master, clockMs: number, roundInMs = NEVER): readonly Outgoing[] {
   one.at(clockMs, roundInMs)
   const outgoing = one.tick()
   return one.state.isBehind ? one.tick() : outgoing
 }
 
-/** What somebody says of a member. */
+/** Builds gossip from a sender about a member. */
 export const saying = (sender: number, member: number, fails: boolean, answeredMs = 0) => ({
   sender,
   epoch: sender + 1,

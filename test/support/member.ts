@@ -10,16 +10,16 @@ import { ALIVE, type PlainState, SUSPECTED } from '../../src/sim/protocols/swim/
 import { createSuspicion } from '../../src/sim/protocols/swim/suspicion.ts'
 import { swim } from '../../src/sim/protocols/swim.ts'
 
-/** One member of a SWIM cluster by itself: a tick is a millisecond, and it moves only when it is told to. */
+/** An isolated SWIM member with a manual clock. A tick is a millisecond. */
 export interface Member {
   readonly state: PlainState
   readonly settings: SwimSettings
   readonly env: Env<SwimSettings>
-  /** Lets time pass up to a tick, and answers with what the member sent. */
+  /** Advances to a tick and returns the messages sent. */
   advance(tick: number): Outgoing[]
-  /** Lets it begin a protocol period now. */
+  /** Begins a protocol period now. */
   beginPeriod(): Outgoing[]
-  /** Lets a message come in, and whatever is due in that very tick happen. */
+  /** Delivers a message and runs whatever is due in the same tick. */
   hear(from: number, kind: number, body: unknown, transport?: Transport): Outgoing[]
 }
 
@@ -27,11 +27,11 @@ export interface MemberOptions {
   readonly nodes: number
   readonly self?: number
   readonly tick?: number
-  /** Taken as they are, even out of the bounds of a scenario. */
+  /** Not validated, so they may exceed a scenario's bounds. */
   readonly params?: Partial<SwimSettings>
 }
 
-/** A member that has just started, with an empty queue, and with no gossip and no push-pull unless they are asked for. */
+/** Creates a newly started member with an empty queue. Gossip and push-pull are off by default. */
 export function memberOf({ nodes, self = 0, tick = 0, params = {} }: MemberOptions): Member {
   const { dialect = 'paper' } = params
   const read = readParams(parametersOf(swim), { dialect })
@@ -91,7 +91,7 @@ export function memberOf({ nodes, self = 0, tick = 0, params = {} }: MemberOptio
   }
 }
 
-/** Puts others into a member's list as it would have them in some state, without any news of it. */
+/** Adds nodes to a member's list in a given state, without queuing updates. */
 export function knows(member: Member, other: number, incarnation: number, status = ALIVE): void {
   const { state, settings, env } = member
   if (!state.order.includes(other)) state.order.push(other)

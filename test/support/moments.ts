@@ -6,19 +6,19 @@ import { drawAt, openLocalRun } from './open-run.ts'
 import type { Case } from './scenarios.ts'
 import { Witness } from './witness.ts'
 
-/** The page after a round, and a witness who has read as far. */
+/** The page after a round, and a witness that has read up to the same point. */
 export interface Moment {
   readonly round: number
   readonly run: Run
   readonly witness: Witness
 }
 
-/** Node 0's stamp of this round is followed from then on. */
+/** Node 0's timestamp from this round is followed. */
 const FOLLOWED_ROUND = 3
 
-/** Goes through a run round by round, as the page draws it. */
+/** Steps through a run round by round, as the page draws it. */
 export async function* momentsOf({ scenario, rounds }: Case): AsyncGenerator<Moment> {
-  // Some parts of the page wait for their words otherwise.
+  // Otherwise some components would wait for their messages to load.
   await loadAllMessages('en')
   const run = openLocalRun(scenario)
   const witness = new Witness(scenario.nodes, absentNodes(scenario.actions, LOCAL_REGISTRY.faults))

@@ -40,7 +40,7 @@ const WORDS = [
   'true',
 ]
 
-/** A link that was damaged or forged: as it travels, or in the text inside it. */
+/** Returns a corrupted or forged link, mutated in either its encoded or its decoded form. */
 export function mutateLink(rng: Rng): string {
   const inside = rng.below(2) === 0
   let text = inside ? TEXT : writeFragment(shared, WORKER_REGISTRY).slice(5)

@@ -9,11 +9,11 @@ import {
   timestamps,
 } from '../../src/sim/protocols/timestamps.ts'
 
-/** One node by itself, with a clock that is set by hand: a tick is a millisecond. */
+/** An isolated node with a manual clock. A tick is a millisecond. */
 export interface Observer {
   env: Env<TimestampsSettings>
   readonly state: TimestampsState
-  /** Sets the clock; the node's next round begins then. */
+  /** Sets the clock. The node's next round begins at that time. */
   at(clockMs: number): void
 }
 
@@ -27,7 +27,7 @@ export interface ObserverOptions {
   readonly knows?: Readonly<Record<number, number>>
 }
 
-/** A node of the timestamps protocol that has just started and then learned what it is said to know. */
+/** Creates a newly started timestamps node that already knows the given members. */
 export function observer(options: ObserverOptions): Observer {
   const { nodes, self = 0, clockMs = 0, seeds = [], params = {}, knows = {} } = options
   const read = readParams(parametersOf(timestamps), params)
@@ -66,7 +66,7 @@ export function observer(options: ObserverOptions): Observer {
   return one
 }
 
-/** A message on the wire; only the sender, the kind and the list matter to the receiver. */
+/** Builds a message. Only the sender, the kind and the list matter to the receiver. */
 export function letter(from: number, to: number, kind: number, list: Float64Array): Message {
   return { from, to, kind, body: list, bytes: 0, seq: 0, sentTick: 0, dueTick: 0 }
 }

@@ -3,7 +3,7 @@ import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
 
-/** A run as the page has it, but that its fleet runs on one thread, unless the options say otherwise. */
+/** Opens a run as the page does, but by default with a single-thread engine. */
 export function openLocalRun(scenario: Scenario, options: Partial<RunOptions> = {}): Run {
   const startEngine = (next: Scenario) => createLocalRun(next, WORKER_REGISTRY)
   return createRun({
@@ -15,12 +15,12 @@ export function openLocalRun(scenario: Scenario, options: Partial<RunOptions> = 
   })
 }
 
-/** What the three owners of a run hold, beside each other. */
+/** Returns the combined state of a run's three stores. */
 export function stateOf(run: Run) {
   return { ...run.store.get(), ...run.player.store.get(), ...run.viewState.get() }
 }
 
-/** Brings a run and what is drawn of it to a position. */
+/** Moves a run and its drawing to a position. */
 export async function drawAt(run: Run, tick: number): Promise<void> {
   await run.player.seek(tick)
   run.player.draw(0, false)

@@ -4,7 +4,7 @@ import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { scenarioOf } from './play.ts'
 
 type Raw = Readonly<Record<string, unknown>>
-/** What befalls a node, with another in it where it takes two; `at` counts from when it begins. */
+/** A fault on a node, with a second node if it needs one. `at` is relative to the fault's start. */
 type Blow = (node: number, other: number, ticks: number) => readonly (Raw & { readonly at?: number })[]
 
 export const ORDEAL_TICKS = 300
@@ -67,7 +67,9 @@ const ORDEALS: Readonly<Record<string, readonly Blow[]>> = {
 
 export const ORDEAL_NAMES = Object.keys(ORDEALS)
 
-/** The blows of an ordeal in turn, upon whom and when the seed says. A tick is 100 ms, unless the parameters say otherwise. */
+/**
+ * Builds a scenario from a sequence of faults, with seeded targets and times. A tick is 100 ms by default.
+ */
 export function ordeal(name: string, protocol: string, params: Raw, seed: number, nodes = 5): Scenario {
   const blows = ORDEALS[name] ?? []
   const { below } = createRng(seed, 0, 0, name)
@@ -95,7 +97,7 @@ const LIFEGUARD = {
 const PHI = { threshold: 2, window: 4, pauseMs: 200, graceMs: 4000, quarantineMs: 3000 }
 const BASELINE = { plain: SOON, wary: WARY, hasty: { tFailMs: 1000 } }
 
-/** By protocol: settings that between them take every way that it offers. */
+/** For each protocol, settings that together cover all of its options. */
 export const VARIANTS = {
   timestamps: {
     push: SOON,
@@ -148,7 +150,7 @@ export const VARIANTS = {
   central: BASELINE,
 } satisfies Record<string, Record<string, Raw>>
 
-/** Each variant of a protocol in each ordeal. */
+/** Returns every combination of a protocol variant and a fault sequence. */
 export function ordealsOf(protocol: keyof typeof VARIANTS) {
   return Object.entries<Raw>(VARIANTS[protocol]).flatMap(([variant, params], nth) =>
     ORDEAL_NAMES.map((name) => ({

@@ -12,24 +12,24 @@ import type { NodeOpening, TickWindow, WindowReport } from '../../src/sim/engine
 import { createCoordinator } from '../../src/sim/engine/traced/coordinator.ts'
 import type { FinishedRun } from '../../src/sim/invariants/invariant.ts'
 
-/** What goes wrong; what is left out goes as it should. */
+/** A planted bug. Anything omitted behaves correctly. */
 export interface Bug {
   // biome-ignore lint/suspicious/noExplicitAny: a bug may look into the state of the protocol that it spoils.
   protocol?(protocol: Protocol<any>): Protocol<any>
-  /** The faults as the hosts know them. */
+  /** The faults as the hosts see them. */
   faults?(faults: readonly Fault[]): readonly Fault[]
-  /** What a process that starts is given of the one before it. */
+  /** The state that a new process inherits from its predecessor. */
   memory?(memory: NodeState | null, before: Host | null): NodeState | null
-  /** What has come in for the process before it. */
+  /** Whether a process inherits the messages received for its predecessor. */
   inherits?: boolean
   open?(host: Host, window: TickWindow, opening: NodeOpening): ReturnType<Host['open']>
   receive?(host: Host, message: Message): void
   account?(account: WindowReport): WindowReport
-  /** The nodes of a window run from the last to the first. */
+  /** Runs the nodes of a window in reverse order. */
   backward?: boolean
 }
 
-/** Plays a schedule with a bug in it. */
+/** Runs a schedule with a planted bug. */
 export function playPlanted({ scenario, rounds }: FuzzCase, registry: EngineRegistry, bug: Bug): FinishedRun {
   const real = findProtocol(scenario, registry)
   const protocol = bug.protocol?.(real) ?? real

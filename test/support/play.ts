@@ -8,34 +8,34 @@ import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { type EventListener, readEvents } from '../../src/sim/trace/reader.ts'
 import { createTrace, type Trace } from '../../src/sim/trace/trace.ts'
 
-/** A scenario from its lean form; throws when it is none. */
+/** Parses a scenario from its compact form. Throws if it is invalid. */
 export function scenarioOf(raw: unknown): Scenario {
   const read = readScenario(raw, LOCAL_REGISTRY)
   if (!read.ok) throw new Error(`no scenario: ${JSON.stringify(read.problem)}`)
   return read.value
 }
 
-/** The rounds of a scenario, straight from its start on one thread. */
+/** Runs a scenario from the start on one thread and returns its rounds. */
 export function play(scenario: Scenario, rounds: number): Chunk[] {
   return createLocalEngine({ scenario, registry: LOCAL_REGISTRY }).run(endTick(scenario, rounds))
 }
 
-/** The first tick after so many rounds. */
+/** Returns the first tick after the given number of rounds. */
 export function endTick(scenario: Scenario, rounds: number): number {
   return rounds * scenario.params.ticksPerRound
 }
 
-/** The digest at the end of some rounds. */
+/** Returns the digest at the end of the given rounds. */
 export function digestOf(chunks: readonly Chunk[]): string {
   return digestHex(chunks.at(-1)?.digest ?? EMPTY_DIGEST)
 }
 
-/** Reads the events of all rounds in their order. */
+/** Reads the events of all rounds in order. */
 export function hear(chunks: readonly Chunk[], listener: EventListener): void {
   for (const { words } of chunks) readEvents(words, listener)
 }
 
-/** The trace that the rounds make. */
+/** Builds a trace from rounds. */
 export function traceOf(scenario: Scenario, chunks: readonly Chunk[], budgetBytes?: number): Trace {
   const trace = createTrace({
     nodes: scenario.nodes,

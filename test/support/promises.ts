@@ -1,28 +1,32 @@
 import { MONITOR } from '../../src/sim/protocols/central.ts'
 
-/** What each protocol promises of a cluster in which next to nothing happens. The laws hold it to this. */
+/** What each protocol guarantees in an almost fault-free cluster. The invariant tests check this. */
 export interface Promised {
-  /** Which of the protocol's forms this is said of; left out, of all. */
+  /** The protocol variant that this applies to. Defaults to all. */
   readonly form?: string
-  /** Settings so patient that nobody is doubted in a quiet network of up to ten. */
+  /** Timeouts long enough that no node is suspected in a quiet network of up to ten nodes. */
   readonly patient: Readonly<Record<string, unknown>>
-  /** Within how many rounds after a death all others doubt the member, under these settings; null: they never do. */
+  /**
+   * The most rounds until all others suspect a dead member under these settings, or null if they never do.
+   */
   readonly noticedRounds: number | null
-  /** Of the death of this one nobody ever hears. */
+  /** A node whose failure is never detected. */
   readonly unwatched?: number
-  /** Nobody is believed live at first sight. */
+  /** A node is not considered alive on first contact. */
   readonly wary?: true
 }
 
 /** A round is a second, and messages arrive within it. */
 export const QUIET = { roundMs: 1000, ticksPerRound: 10, latencyMinTicks: 1, latencyMaxTicks: 9 }
 
-/** Sixty rounds are three times what so few nodes need for one mistake in a million (van Renesse 1998). */
+/**
+ * Sixty rounds is three times what so few nodes need for one false positive in a million (van Renesse 1998).
+ */
 const PATIENT_MS = 60_000
-/** Within which a piece of news has reached all of them, but for one run in very many. */
+/** The rounds in which an update reaches all nodes, with very high probability. */
 const SPREAD_ROUNDS = 25
 
-/** What SWIM needs in any dialect: an answer within the time that a probe waits, and the usual bounds. */
+/** What every SWIM dialect needs: an ack within the probe timeout, and the default bounds. */
 const PROMPT = {
   latencyMaxTicks: 1,
   probeTimeoutMs: 500,
@@ -65,27 +69,27 @@ export const PROMISES: Readonly<Record<string, readonly Promised[]>> = {
         threshold: 20,
         estimateMs: 5000,
         maxIntervalMs: 60_000,
-        // Who forgets the dead at once does not know the others either.
+        // A node that forgets the dead immediately does not know the others either.
         graceMs: 86_400_000,
       },
       noticedRounds: 105,
       wary: true,
     },
   ],
-  // Pings are answered in time, news are told often enough, and a suspicion lasts at most two dozen rounds.
+  // Pings are acked in time, updates are retransmitted often enough, and a suspicion lasts at most 24 rounds.
   swim: [
-    // Whole lists would bring back whom the paper deletes.
+    // Exchanging full lists would bring back the members that the paper deletes.
     { form: 'paper', patient: { dialect: 'paper', ...PROMPT, pushPullMs: 0 }, noticedRounds: 60 },
     {
       form: 'memberlist',
-      // Who joined while a piece of news was told no more hears of it by push-pull alone.
+      // A node that joins after an update's last retransmission learns it only through push-pull.
       patient: { dialect: 'memberlist', ...PROMPT, gossipIntervalMs: 200, pushPullMs: 10_000 },
       noticedRounds: 60,
     },
   ],
-  // Half the time-out until the ping, and the time-out.
+  // Half the timeout until the ping, plus the timeout.
   redis: [{ patient: { nodeTimeoutMs: 10_000 }, noticedRounds: 17 }],
-  // Nobody is ever doubted, and nothing but the rumour is learned.
+  // No node is ever suspected, and only the rumour is learned.
   rumour: [{ patient: {}, noticedRounds: null }],
   'all-to-all': [{ patient: { tFailMs: 5000 }, noticedRounds: 7 }],
   ring: [{ patient: { tFailMs: 5000 }, noticedRounds: 9 }],

@@ -16,13 +16,13 @@ import { plain, type Saying, textsOf } from './saying.tsx'
 import { endOf, type Witness } from './witness.ts'
 import { canPass } from './witness-sides.ts'
 
-/** Whose beliefs are looked at: another node after each round. */
+/** The observer whose beliefs are checked, which changes every round. */
 const observerIn = ({ frame, trace }: Run): number => (frame.tick / trace.ticksPerRound) % frame.nodes
 
 const beliefIn = ({ beliefs }: Witness, observer: number, member: number) =>
   BELIEFS[beliefs[observer]?.[member] ?? 0] as (typeof BELIEFS)[number]
 
-/** How old an observer's stamp of a member is, by the observer's own clocks. */
+/** Returns the age of an observer's timestamp for a member, by the observer's own clocks. */
 function ageMs({ plan, protocol, frame }: Run, witness: Witness, observer: number, member: number): number {
   if (protocol.stamp === 'timestamp')
     return plan.clockOf(observer).at(frame.tick) - (witness.stamps[observer]?.[member] as number)
@@ -30,7 +30,7 @@ function ageMs({ plan, protocol, frame }: Run, witness: Witness, observer: numbe
   return clock.at(frame.tick) - clock.at(witness.learned[observer]?.[member] as number)
 }
 
-/** The rows of a rumour and of Redis show notes and not stamps: views/graph/numbers.test.ts compares those. */
+/** Rumour and Redis rows show notes instead of timestamps. views/graph/numbers.test.ts checks those. */
 const showsStamps = ({ protocol }: Run): boolean =>
   protocol.stamp !== 'rumour' && protocol.evidence !== 'reports'
 
@@ -109,7 +109,7 @@ const cellSentences: Saying = {
   },
 }
 
-/** What a node is, since when. */
+/** Returns a node's true state and when it began. */
 function truthBy(witness: Witness, node: number, run: Run, { truth, ends }: Messages): string {
   const since = (tick: number): number =>
     clockAt(run.frame.tick, runTimeBase(run)) - clockAt(tick, runTimeBase(run))
@@ -146,12 +146,12 @@ const legend: Saying = {
       left: isGone(3),
       absent: isGone(4),
       cut: witness.nodes.some((a) => witness.nodes.some((b) => a !== b && !canPass(plan, a, b, frame.tick))),
-      // Only a graph that is drawn has crosses to explain.
+      // The legend explains crosses only when the graph is drawn.
       lost: false,
     }
     return Object.entries(states).flatMap(([state, text]) => (can[state as keyof typeof can] ? [text] : []))
   },
 }
 
-/** All that is held against the witness of single beliefs. */
+/** All checks of single beliefs against the witness. */
 export const CELLS: readonly Saying[] = [memberList, cells, cellSentences, legend]

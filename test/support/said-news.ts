@@ -13,12 +13,12 @@ export interface Told {
   readonly text: string
 }
 
-/** A fact of which there may be very many at once. */
+/** A fact that can occur in large numbers at once. */
 type Passing = Fact & { readonly node: number; readonly observer: number; readonly to: number }
 
 const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
 
-/** The lines of the news in the order of their first items. */
+/** Returns the lines of the event log, ordered by their first items. */
 export function linesByWitness(witness: Witness, run: Run, words: Messages): readonly Told[] {
   const faults = faultEventsOf(run.plan.activeFaults)
     .filter(({ tick }) => tick < run.frame.tick)
@@ -36,7 +36,7 @@ export function linesByWitness(witness: Witness, run: Run, words: Messages): rea
   })
 }
 
-/** Whether no news could come to an observer from whom it judged, as the tick was over. */
+/** Whether an observer was cut off from the subject at the end of the tick. */
 function cutOffBy(witness: Witness, { plan }: Run): (fact: Passing) => boolean {
   const known = new Map<number, readonly number[]>()
   return ({ tick, node, observer }) => {
@@ -48,8 +48,8 @@ function cutOffBy(witness: Witness, { plan }: Run): (fact: Passing) => boolean {
 }
 
 /**
- * What is to be told of what happened: that a cluster has converged not while it is cut, but when that ends, and never where
- * nobody doubts anybody.
+ * Returns the facts to report. Convergence during a partition is reported when the partition ends, and never
+ * if no node suspects another.
  */
 export function factsOf(
   witness: Witness,
@@ -71,7 +71,7 @@ export function factsOf(
   return [...late, ...told].sort((a, b) => a.tick - b.tick)
 }
 
-/** What the time line may say: of each group of the news one thing. */
+/** Returns what the timeline may show: one mark per group of events. */
 export function marksByWitness(
   witness: Witness,
   run: Run,
@@ -106,7 +106,7 @@ export function marksByWitness(
   )
 }
 
-/** Facts that are told together: between two that matter, all that pass. */
+/** Groups the facts: all minor ones between two major ones are reported together. */
 function groupsOf(
   facts: readonly Fact[],
   isCutOff: (fact: Passing) => boolean = () => false,
@@ -133,7 +133,10 @@ function groupsOf(
   return groups
 }
 
-/** At most two groups, the largest first, each of which shares the judged or the judge; or else all as one. */
+/**
+ * Splits facts into at most two groups, largest first, that each share a subject or an observer. Otherwise
+ * returns a single group.
+ */
 function starsOf(facts: readonly Passing[]): readonly (readonly Passing[])[] {
   if (facts.length === 0) return []
   const groups: (readonly Passing[])[] = []
@@ -148,7 +151,7 @@ function starsOf(facts: readonly Passing[]): readonly (readonly Passing[])[] {
   return rest.length === 0 ? groups : [facts]
 }
 
-/** What most of them share, the first of several, and how many do. */
+/** Returns the most common value and its count. The first wins a tie. */
 function mostOften(facts: readonly Passing[], field: 'node' | 'observer') {
   const counts = new Map<number, number>()
   for (const fact of facts) counts.set(fact[field], (counts.get(fact[field]) ?? 0) + 1)
@@ -177,7 +180,7 @@ function manyInWords(
   return isCutOff(first) ? cutOff(what()) : falseAlarm(what())
 }
 
-/** Facts that are told together, as a sentence. */
+/** Formats a group of facts as a sentence. */
 function inWords(
   facts: readonly Fact[],
   witness: Witness,

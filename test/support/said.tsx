@@ -66,7 +66,7 @@ function figuresOf(witness: Witness, run: Run, words: Messages): readonly string
     const [, live = 0, ...doubts] = witness.opinionsOf(node)
     return witness.truth[node] === 'down' && live > 0 && sum(doubts) === 0
   }).length
-  // A node measures how long it has heard nothing by the clock that nobody sets.
+  // A node measures silence with its monotonic clock.
   const clock = (observer: number) =>
     run.protocol.stamp === 'timestamp' ? run.plan.clockOf(observer) : run.plan.monotonicOf(observer)
   const now = run.frame.tick
@@ -94,7 +94,7 @@ function figuresOf(witness: Witness, run: Run, words: Messages): readonly string
   ]
 }
 
-/** Who is cut off from whom at the drawn moment. */
+/** Returns the partition sides at the drawn moment. */
 function sidesNow(witness: Witness, { plan, frame }: Run): readonly number[] {
   return sidesByWitness(
     plan,
@@ -103,7 +103,9 @@ function sidesNow(witness: Witness, { plan, frame }: Run): readonly number[] {
   )
 }
 
-/** Who is down, frozen or wrongly doubted, and how many have noticed: the first few. */
+/**
+ * Returns the first few nodes that are down, frozen or falsely suspected, and how many have detected each.
+ */
 function noticesOf(witness: Witness, run: Run, words: Messages): readonly string[] {
   if (!detectsFailures(run.protocol)) return []
   const { truth } = words.views
@@ -129,7 +131,7 @@ function noticesOf(witness: Witness, run: Run, words: Messages): readonly string
   return [...silent, ...alarms].slice(0, 4)
 }
 
-/** How the cluster is, in a sentence. */
+/** Returns the cluster's status as a sentence. */
 function conditionOf(witness: Witness, run: Run, words: Messages): string {
   const { truth } = words.views
   if (!witness.truth.includes('up')) return truth.nobody
@@ -158,7 +160,7 @@ function conditionOf(witness: Witness, run: Run, words: Messages): string {
   return truth.overlooked
 }
 
-/** The sizes of the groups of nodes that are up, of which any two have given each other up. */
+/** Returns the sizes of the groups of running nodes that have all given up on each other. */
 function splitBy(witness: Witness): number[] {
   const group = witness.nodes.map((node) => (witness.truth[node] === 'down' ? -1 : node))
   const doubts = (a: number, b: number): boolean => (witness.beliefs[a]?.[b] as number) > 1
@@ -345,7 +347,7 @@ const marks: Saying = {
       words,
     ).map(({ tick, text }) => `${tick}: ${text}`),
   should(witness, run, words) {
-    // Marks leave things out, and are asked for nothing but the truth: each has its like among what happened.
+    // Marks omit details, so only check that each matches something that happened.
     const said = marksByWitness(witness, run, words)
     return marks.says(run, words).filter((mark) => said.has(mark))
   },
@@ -370,12 +372,12 @@ const followed: Saying = {
   },
 }
 
-/** How many have a stamp, without after how many rounds they do. */
+/** Keeps how many nodes have a timestamp, and strips the number of rounds. */
 function withoutTime(text: string): string {
   return text.replace(/( after| within|\.).*/, '')
 }
 
-/** All that is held against the witness. */
+/** All checks against the witness. */
 export const SAYINGS: readonly Saying[] = [
   panel,
   acked,

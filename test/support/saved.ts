@@ -2,7 +2,7 @@ import type { Run } from '../../src/session/session.ts'
 import { type SavedRun, serializeRunFile } from '../../src/session/share/file.ts'
 import { saveFile } from '../../src/session/share/saving.ts'
 
-/** The text of a file that is not too long to be written. */
+/** Returns the text of a saved file, which must be within the size limit. */
 export function savedText(saved: Run | SavedRun): string {
   const text = 'store' in saved ? saveFile(saved) : serializeRunFile(saved)
   if (!text.ok) throw new Error(text.problem.code)

@@ -6,14 +6,14 @@ import type { Run } from '../../src/session/session.ts'
 import { MessagesContext } from '../../src/ui/messages.ts'
 import type { Witness } from './witness.ts'
 
-/** One thing that the page says: its words, and those that the witness would choose. */
+/** One text on the page: the actual text, and the text that the witness expects. */
 export interface Saying {
   readonly name: string
   says(run: Run, words: Messages): readonly string[]
   should(witness: Witness, run: Run, words: Messages): readonly string[]
 }
 
-/** The text of what a part of the page shows. */
+/** Returns the text that a component renders. */
 export function textsOf(part: ReactNode, words: Messages, within: RegExp): string[] {
   return textsIn(markupOf(part, words), within)
 }
@@ -27,8 +27,8 @@ export function markupOf(part: ReactNode, words: Messages): string {
 }
 
 /**
- * React notes of every element where in the code it was made, which takes longer than to write it. It sets a limit of its
- * own for that, and so the limit must not listen.
+ * React captures a stack trace for every element, which is slower than rendering it. React sets its own stack
+ * limit for that, so writes to the limit are ignored here.
  */
 function withoutStacks<Made>(make: () => Made): Made {
   const limit = Error.stackTraceLimit

@@ -8,23 +8,23 @@ import type { Parameter } from '../../src/sim/core/parameter.ts'
 import { type Action, readAction, readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 
-/** A scenario, and for how many rounds it is run. */
+/** A scenario and the number of rounds to run. */
 export interface Case {
   readonly scenario: Scenario
   readonly rounds: number
 }
 
 export interface CaseOptions {
-  /** Left out, every registered protocol. */
+  /** Defaults to every registered protocol. */
   readonly protocols?: readonly string[]
   readonly nodes?: { readonly min: number; readonly max: number }
   readonly rounds?: { readonly min: number; readonly max: number }
   readonly actions?: number
-  /** Parameters that are not drawn, by protocol. */
+  /** Fixed parameters, by protocol. */
   readonly params?: (protocol: string) => Readonly<Record<string, unknown>>
 }
 
-/** Most values are drawn small: large ones only make a run long, and are drawn now and then. */
+/** Most generated values are small, because large ones only lengthen a run. Large ones occur occasionally. */
 const USUAL_MAXIMUM = {
   count: 5,
   ms: 6000,
@@ -102,7 +102,7 @@ export function actionsOf(nodes: number, endTick: number, most: number): fc.Arbi
   })
   return fc.array(one, { maxLength: most }).map((drawn) =>
     drawn.flatMap((raw) => {
-      // What contradicts itself, as a cut from a node to itself does, is left out.
+      // Invalid actions, such as a cut from a node to itself, are dropped.
       const read = readAction(raw, { faults, nodes })
       return read.ok ? [read.value] : []
     }),

@@ -8,7 +8,7 @@ import { digestOf, play, scenarioOf } from './play.ts'
 
 export const scenario = scenarioOf({ nodes: 6, params: { tFailMs: 2000 } })
 
-/** A run of few nodes, and the fleets that it starts. */
+/** Opens a run with few nodes, and records the engines that it starts. */
 export function openSmallRun(one: Scenario = scenario, budgetBytes?: number) {
   const engines: { disposed: boolean; listener: EngineListener }[] = []
   const startEngine = (next: Scenario, listener: EngineListener) => {
@@ -20,13 +20,13 @@ export function openSmallRun(one: Scenario = scenario, budgetBytes?: number) {
   return { run: openLocalRun(one, { startEngine, budgetBytes }), engines }
 }
 
-/** Everything about a run that must not change when something was refused. */
+/** Returns the state of a run that a rejected command must not change. */
 export function pictureOf(run: Run) {
   const { problem: _, ...state } = stateOf(run)
   return { ...state, digest: run.digest(), frame: run.frameAtCursor() }
 }
 
-/** The digest of a scenario that is computed from its start. */
+/** Returns the digest of a scenario computed from the start. */
 export function digestFromStart(one: Scenario, rounds: number): string {
   return digestOf(play(one, rounds))
 }

@@ -13,7 +13,7 @@ export interface LocalWorker {
   onerror: ((event: { message: string; preventDefault(): void }) => void) | null
 }
 
-/** As much of a message event as the threads look at. */
+/** The part of a message event that the threads use. */
 interface Heard {
   readonly data: unknown
   readonly ports: readonly object[]
@@ -21,7 +21,7 @@ interface Heard {
 
 type Hear = (event: Heard) => void
 
-/** Gives a test the events of a page; the answer leaves the page, which ends what belongs to it. */
+/** Stubs the page's events. Returns a function that leaves the page, which shuts down what it owns. */
 export function stubPage(): () => void {
   const page = new EventTarget()
   for (const name of ['addEventListener', 'removeEventListener'] as const)
@@ -29,13 +29,13 @@ export function stubPage(): () => void {
   return () => void page.dispatchEvent(new Event('pagehide'))
 }
 
-/** Has the workers run until all of them are ended. `pick` chooses among so many channels; left out, each has its turn. */
+/** Runs the workers until all are terminated. `pick` chooses the next channel; the default is round-robin. */
 export function stubWorkers(pick: (count: number) => number = () => 0): {
   readonly workers: readonly LocalWorker[]
   end(): void
 } {
   const workers: LocalWorker[] = []
-  /** The ports for which something is under way. */
+  /** The ports with pending messages. */
   let waiting: Port[] = []
   let isPumping = false
 
@@ -43,11 +43,11 @@ export function stubWorkers(pick: (count: number) => number = () => 0): {
     isPumping = waiting.length > 0
     if (!isPumping) return
     waiting.splice(pick(waiting.length), 1)[0]?.hear()
-    // Whoever waits for a promise goes on first.
+    // Let pending promises settle first.
     setImmediate(pump)
   }
 
-  /** It keeps what comes until somebody listens. */
+  /** Buffers messages until a listener is attached. */
   class Port {
     other: Port = this
     private listener: Hear | null = null

@@ -13,14 +13,14 @@ import { compile, type Program } from '../../src/sim/script/program.ts'
 
 export { PROTOCOL_LISTINGS, type ProtocolListing, protocolListingOf }
 
-/** The program of a text that is one. */
+/** Compiles a valid script. */
 export function programOf(text: string, declaration: Declaration): Program {
   const compiled = compile(text, declaration)
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.complaints, null, 1))
   return compiled.program
 }
 
-/** The storm of a number over a protocol that is told. */
+/** Returns the fuzz case with this number for a scripted protocol. */
 export function drawTold(told: ProtocolListing, seed: number, number: number): FuzzCase {
   const protocol = findProtocol(told, LOCAL_REGISTRY)
   const registry = { ...LOCAL_REGISTRY, protocols: [protocol] }

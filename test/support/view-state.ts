@@ -1,6 +1,6 @@
 import { createViewState, type ViewState } from '../../src/session/view-state.ts'
 
-/** How a run is looked at by a page that opens these looks. */
+/** Returns the view state of a page that is opened with these settings. */
 export function viewStateFrom(opened: Partial<ViewState>): ViewState {
   const viewState = createViewState({ view: 'graph' })
   viewState.open(opened)

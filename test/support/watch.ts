@@ -4,17 +4,17 @@ import type { Frame } from '../../src/sim/trace/frame.ts'
 import { endTick, play, traceOf } from './play.ts'
 import { some } from './some.ts'
 
-/** A run that can be looked at at any round. */
+/** A run that can be inspected at any round. */
 export interface Watched {
-  /** The frame after all that happened before a round; one object that changes. */
+  /** Returns the frame at the start of a round. The same object is reused. */
   at(round: number): Frame
-  /** What the others that are up believe of a member at a round; there is one of them at least. */
+  /** Returns the other running nodes' beliefs about a member at a round. There must be at least one. */
   opinionsOf(subject: number, round: number): readonly number[]
-  /** Whether all others that are up believe a member live; there is one of them at least. */
+  /** Whether all other running nodes believe a member is alive. There must be at least one. */
   isLive(subject: number, round: number): boolean
 }
 
-/** Plays a scenario, to be looked at. */
+/** Runs a scenario for inspection. */
 export function watch(scenario: Scenario, rounds: number): Watched {
   const { nodes } = scenario
   const trace = traceOf(scenario, play(scenario, rounds))

@@ -1,7 +1,7 @@
 /** Finds the partitions by brute force: each link is tested under every random outcome. */
 import type { FaultSchedule } from '../../src/sim/core/schedule.ts'
 
-/** More faces than these no fault's dice have. */
+/** No fault has more random outcomes than this. */
 const FACES = 100
 
 /** Whether a datagram can get from one node to another at a tick. */
@@ -18,12 +18,12 @@ export function canPass(plan: FaultSchedule, from: number, to: number, tick: num
 }
 
 /**
- * For each node the lowest of those that news can come from or go to, by way of others that are there; −1 for one that is
- * not there itself.
+ * Returns, for each node, the lowest node connected to it in either direction through present nodes, or −1 if
+ * it is absent.
  */
 export function sidesByWitness(plan: FaultSchedule, tick: number, there: readonly boolean[]): number[] {
   const sides = there.map((is, node) => (is ? node : -1))
-  // Whoever is linked takes over the lower number, until nothing changes any more.
+  // Propagate the lower number along links until nothing changes.
   for (let changed = true; changed; ) {
     changed = false
     for (let a = 0; a < sides.length; a++)

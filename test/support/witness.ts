@@ -3,7 +3,7 @@
  * event. It shares no code with the page, so the page can be checked against it.
  */
 
-/** What each kind of event is, by its number, and how many words it takes. */
+/** The name and size in words of each event kind, indexed by its number. */
 const KINDS = [
   '',
   'tick',
@@ -26,7 +26,7 @@ const [UNKNOWN, LIVE, , REMOVED, SUSPECT, DEAD] = [0, 1, 2, 3, 4, 5]
 
 export type Truth = 'up' | 'frozen' | 'down'
 
-/** Something that happened, or that came to be so, and is to be told. */
+/** An event or state change to report. */
 export interface Fact {
   readonly tick: number
   readonly what: string
@@ -34,27 +34,27 @@ export interface Fact {
   readonly observer?: number
   readonly to?: number | null
   readonly reason?: number
-  /** Of an agreement, when somebody was wrong again. */
+  /** For an agreement, the tick at which some node was wrong again. */
   untilTick?: number
 }
 
-/** How a process ended, by the number that the trace has for it. */
+/** Decodes the trace's code for how a process ended. */
 export function endOf(reason = 0): 'killed' | 'crashed' | 'left' | 'quit' {
   return ({ 1: 'crashed', 3: 'left', 5: 'quit' } as const)[reason] ?? 'killed'
 }
 
-/** A time in which a node did not answer. */
+/** A period in which a node was unresponsive. */
 export interface Silence {
   readonly node: number
   readonly tick: number
   endTick: number | null
-  /** By observer that doubts the node: since when, as long as it runs, or did before a pause. */
+  /** When each observer began to suspect the node, for observers that are running or paused. */
   readonly since: Map<number, number>
-  /** How the others stand to it, by index into BELIEFS; as it ended, once it has. */
+  /** The others' beliefs about it, indexed like BELIEFS. Final once the period has ended. */
   opinions: number[]
-  /** Those who run and doubt it, with the tick. */
+  /** The running nodes that suspect it, each with the tick. */
   noticed: readonly (readonly [observer: number, tick: number])[]
-  /** The same of those who hold it dead, or have removed it. */
+  /** The same for nodes that consider it dead or have removed it. */
   readonly lostSince: Map<number, number>
   lost: readonly (readonly [observer: number, tick: number])[]
 }
@@ -70,9 +70,9 @@ export class Witness {
   readonly silences: Silence[] = []
   /** Every belief change of a running observer about a node that does not answer, with the number of facts before it. */
   private readonly detections: (Omit<Fact, 'what'> & { readonly after: number })[] = []
-  /** By kind of message: when somebody last read one from each node. */
+  /** By message kind: when a message from each node was last read. */
   readonly heard = new Map<number, (number | null)[]>()
-  /** When which process began or ended. */
+  /** When each process started or ended. */
   private readonly lives: { readonly tick: number; readonly node: number; readonly isUp: boolean }[]
   private readonly kinds = new Map<string, number>()
   /** In the last round. */
@@ -81,9 +81,12 @@ export class Witness {
   private tick = 0
   private actor = -1
   private converged = false
-  /** What has been told of a node since it fell silent, or, of one that runs, since it was last believed again. */
+  /**
+   * What has been reported about a node since it went silent or, if it is running, since it was last trusted
+   * again.
+   */
   private readonly told: Set<string>[]
-  /** Who is judging, and when. */
+  /** The current observer and tick. */
   private judging = ''
 
   constructor(count: number, absent: ReadonlySet<number>) {
@@ -98,7 +101,7 @@ export class Witness {
     this.converged = this.isConverged()
   }
 
-  /** By node: whether its process was there as a tick was over. */
+  /** Returns, for each node, whether its process existed at the end of a tick. */
   thereAfter(tick: number): boolean[] {
     return this.nodes.map(
       (node) => this.lives.findLast((life) => life.node === node && life.tick <= tick)?.isUp === true,
@@ -125,7 +128,7 @@ export class Witness {
     return this.facts.findLast((fact) => fact.node === node && fact.what === 'frozen')?.tick ?? 0
   }
 
-  /** How many of the others that run hold each belief of a node. */
+  /** Counts the other running nodes that hold each belief about a node. */
   opinionsOf(subject: number): number[] {
     return [0, 1, 2, 3, 4, 5].map(
       (belief) =>
@@ -135,7 +138,7 @@ export class Witness {
     )
   }
 
-  /** Whether a belief of a node is right; null where there is nothing to believe. */
+  /** Whether a belief about a node is correct, or null if no belief applies. */
   isRight(subject: number, belief: number): boolean | null {
     const truth = this.truth[subject]
     if (truth === 'up') return belief === LIVE
@@ -144,7 +147,7 @@ export class Witness {
     return belief !== LIVE && belief !== SUSPECT
   }
 
-  /** All pairs of one that runs and another node. */
+  /** Returns all pairs of a running node and another node. */
   pairs(): readonly { readonly observer: number; readonly subject: number; readonly belief: number }[] {
     return this.nodes
       .filter((observer) => this.truth[observer] === 'up')
@@ -184,7 +187,7 @@ export class Witness {
     if (kind === 'down' || kind === 'up') this.lives.push({ tick: this.tick, node, isUp: kind === 'up' })
     if (kind === 'down') this.fall(node, 'down', detail)
     if (kind === 'pause' && detail === 0) this.fall(node, 'frozen', 0)
-    // One that is frozen as it starts goes on later.
+    // A node that is frozen at its start resumes later.
     if (kind === 'up' && this.truth[node] !== 'frozen') this.rise(node, 'up')
     if (kind === 'pause' && detail === 1) this.rise(node, 'goes-on')
     if (kind === 'learn') {
@@ -199,14 +202,14 @@ export class Witness {
       this.heard.set(this.kinds.get(name) as number, ticks)
     }
     if (kind === 'send') {
-      // What is added says that it was sent by a stream.
+      // The added value marks a message sent over a stream.
       this.kinds.set(`${this.actor} ${a % 0x40000000}`, detail % 8192)
       this.messages++
       this.bytes += c
     }
   }
 
-  /** Another one judges, or the same at another tick: what was judged before is looked at as a whole. */
+  /** When the observer or the tick changes, evaluates the previous belief changes as a whole. */
   private judge(who: string): void {
     if (who !== '' && who === this.judging) return
     if (this.judging !== '') this.look(Number(this.judging.split(' ')[0]))
@@ -231,7 +234,7 @@ export class Witness {
       this.stamps[node]?.fill(null)
     }
     this.facts.push({ tick: this.tick, what: truth, node, reason })
-    // What is so already is not told again.
+    // An unchanged state is not reported again.
     this.told[node] = new Set(this.stagesOf(node))
     if (wasUp)
       this.silences.push({
@@ -283,7 +286,7 @@ export class Witness {
     }
   }
 
-  /** What is so of how a node is doubted. */
+  /** Returns the detection stages that a node has reached. */
   private stagesOf(node: number): string[] {
     const opinions = this.opinionsOf(node)
     const all = opinions.reduce((sum, count) => sum + count, 0)
@@ -297,7 +300,7 @@ export class Witness {
     ]
   }
 
-  /** Tells what has come to be so of nodes that do not answer, by what one has just judged, if one has. */
+  /** Reports the new stages of unresponsive nodes, given the latest belief changes, if any. */
   private tellAll(judged: Omit<Fact, 'what'> | null): void {
     for (const node of this.nodes) {
       if (this.truth[node] === 'up') continue
@@ -319,7 +322,7 @@ export class Witness {
     this.watch()
   }
 
-  /** Looks who doubts whom of those that do not answer. */
+  /** Updates which observers suspect each unresponsive node. */
   private watch(): void {
     for (const silence of this.silences) {
       if (silence.endTick !== null) continue

@@ -25,10 +25,10 @@ import {
 } from '../../src/sim/core/event.ts'
 import { createTrace, type Trace } from '../../src/sim/trace/trace.ts'
 
-/** What a message of these traces weighs. */
+/** The size of every message in these traces. */
 export const WRITTEN_BYTES = 8
 
-/** Writes one event after the other; what a node learns, judges, notes and sends belongs to its act before. */
+/** Writes events in order. What a node learns, judges, notes and sends belongs to its preceding act. */
 export interface Pen {
   tick(tick: number): Pen
   up(node: number): Pen
@@ -47,7 +47,7 @@ export interface Pen {
   send(to: number, seq: number, dueTick: number, kind?: number): Pen
 }
 
-/** The words of one round. */
+/** Returns the uint32 words of one round. */
 export function wordsBy(write: (pen: Pen) => unknown): Uint32Array<ArrayBuffer> {
   const writer = createEventWriter()
   const touch = (what: number, from: number, seq: number, to: number, dueTick: number): void =>
@@ -82,7 +82,7 @@ export function wordsBy(write: (pen: Pen) => unknown): Uint32Array<ArrayBuffer> 
   return writer.take()
 }
 
-/** A trace of three nodes and ten ticks to a round; each function writes one round. */
+/** Builds a trace with three nodes and ten ticks per round. Each function writes one round. */
 export function traceBy(...rounds: readonly ((pen: Pen) => unknown)[]): Trace {
   const trace = createTrace({ nodes: 3, ticksPerRound: 10 })
   for (const write of rounds)
