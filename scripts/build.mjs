@@ -1,4 +1,4 @@
-// The built page in dist, made again only when something that it is made of has changed.
+// Builds the page into dist, but only if one of its sources has changed.
 import { utimesSync } from 'node:fs'
 import { inProject, isFresh, runTool } from './project.mjs'
 
@@ -24,24 +24,24 @@ const sources = [
 const buildTo = (product, args) => {
   console.error('Building the page.')
   const began = new Date()
-  // Whoever builds from within tests would otherwise get a page for those, half as large again and slower.
+  // Otherwise a build started from a test would be a test build, which is 50% larger and slower.
   const env = { NODE_ENV: 'production' }
   const built = runTool('node_modules/vite/bin/vite.js', ['build', '--logLevel', 'warn', ...args], {
     stdout: 2,
     env,
   })
-  // The page is dated by the build's beginning: a file saved while it ran is newer than the page.
+  // Date the page at the start of the build, so that a file saved during the build counts as newer.
   if (built) utimesSync(inProject(product), began, began)
   return built
 }
 
-/** Builds the page, whether needed or not, and tells whether it went well. */
+/** Builds the page unconditionally and returns whether it succeeded. */
 export const build = () => buildTo(page, [])
 
 /** Builds the page if it is missing or out of date. */
 export const buildIfNeeded = () => isFresh(page, sources) || build()
 
-/** The page in one file. */
+/** The single-file build. */
 export const oneFile = 'dist-file/gossip-playground.html'
 
 /** Builds that file if it is missing or out of date. */
