@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { build } from 'vite'
 
-/** A file of this folder as one script without imports, for engines that have nothing but the language. */
+/** Bundles a file in this folder as one script without imports, for engines without host APIs. */
 export async function bundle(entry: string): Promise<string> {
   const built = await build({
     configFile: false,

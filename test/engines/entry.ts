@@ -15,7 +15,7 @@ function digestOf(scenario: string, rounds: number): string {
   return last ? digestHex(last.digest) : ''
 }
 
-/** The engine is the language alone: what a host would bring for copying plain data is brought here. */
+/** The engine has no host APIs, so this polyfills cloning for plain data. */
 function structuredClone(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(structuredClone)
   if (ArrayBuffer.isView(value)) return (value as Uint8Array).slice()

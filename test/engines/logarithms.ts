@@ -2,7 +2,7 @@ import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/sim/core/digest.t
 import { exp, ln, log10 } from '../../src/sim/core/math.ts'
 import { createRng } from '../../src/sim/core/rng.ts'
 
-/** The digest of all bits of so many logarithms and exponentials, of numbers whose own bits are drawn. */
+/** Returns a digest of the exact bits of `log` and `exp` for numbers with random bits. */
 export function logarithmDigest(seed: number, count: number): string {
   const rng = createRng(seed, 0, 0, 'logarithms')
   const words = new Uint32Array(2)

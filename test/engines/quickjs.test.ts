@@ -7,7 +7,7 @@ import { digestOf, play } from '../support/play.ts'
 import { cases } from '../support/scenarios.ts'
 import { logarithmDigest } from './logarithms.ts'
 
-/** The other engine, with the fleet in it. */
+/** QuickJS, with the simulation engine loaded. */
 let context: QuickJSContext
 
 beforeAll(async () => {

@@ -10,7 +10,7 @@ import { drawTold, PROTOCOL_LISTINGS } from '../support/told.ts'
 
 const ROUNDS = 3
 
-/** The digests of storms upon the clusters that a teaching text tells, whose nodes live by it. */
+/** Returns the digests of fuzzed scenarios whose nodes run a protocol's teaching script. */
 export function toldDigests(protocol: string, from: number, to: number): readonly string[] {
   const told = PROTOCOL_LISTINGS.find((one) => one.protocol === protocol)
   if (told === undefined) return []
@@ -25,7 +25,7 @@ export function toldDigests(protocol: string, from: number, to: number): readonl
   })
 }
 
-/** How texts end that mean harm, and after them texts with mistakes: at which line, and why. */
+/** Returns the line and reason of failure for hostile scripts, followed by buggy ones. */
 export function endsOf(from: number, to: number): readonly string[] {
   return Array.from({ length: to - from }, (_, i) => {
     const number = from + i - HOSTILE_TEXTS.length
@@ -43,7 +43,7 @@ export function endsOf(from: number, to: number): readonly string[] {
   })
 }
 
-/** So many letters are quickly sent and compared. */
+/** Shortens the results so that they are quick to send and compare. */
 export function inBrief(lines: readonly string[]): string {
   return lines.map((line) => (hashString(line) >>> 0).toString(36)).join()
 }

@@ -1,9 +1,9 @@
 /** A browser controlled with WebDriver commands, over any transport. */
 
-/** Sends a command, and answers with what the browser answers. */
+/** Sends a command and returns the browser's response. */
 export type Send = (command: Command, parameters?: object) => Promise<unknown>
 
-/** What is asked of a browser: the path of a request, for those that hear requests, and the name in Firefox's own tongue. */
+/** The browser commands: each has an HTTP path for WebDriver and a name for Firefox's Marionette. */
 export const COMMANDS = {
   open: { path: 'url', name: 'WebDriver:Navigate' },
   back: { path: 'back', name: 'WebDriver:Back' },
@@ -17,29 +17,29 @@ export type Command = keyof typeof COMMANDS
 
 export interface Browser {
   open(url: string): Promise<void>
-  /** Back in the tab's history. */
+  /** Goes back in the tab's history. */
   back(): Promise<void>
-  /** The window as a whole. */
+  /** Resizes the outer window. */
   resize(width: number, height: number): Promise<void>
-  /** Runs a function in the page, which knows nothing but its arguments, and answers with what it promises. */
+  /** Runs a function in the page and returns its awaited result. The function can use only its arguments. */
   run<Args extends readonly unknown[], Answer>(
     what: (...args: Args) => Answer,
     ...args: Args
   ): Promise<Awaited<Answer>>
-  /** Presses keys as a hand does, one after the other; a name such as `ArrowRight` is one key. */
+  /** Presses keys in sequence with native events. A name such as `ArrowRight` is one key. */
   press(...keys: readonly (keyof typeof KEYS | (string & {}))[]): Promise<void>
-  /** Clicks where the first element of a selector is seen. */
+  /** Clicks the first element that matches a selector. */
   click(selector: string): Promise<void>
   close(): Promise<void>
 }
 
-/** Keys that write nothing, by the code points that WebDriver gives them. */
+/** The WebDriver code points of non-printing keys. */
 const KEYS = { ArrowLeft: '\ue012', ArrowRight: '\ue014', Escape: '\ue00c', Enter: '\ue007', Tab: '\ue004' }
 
-/** How long a page may take to answer. */
+/** The timeout for a page to respond. */
 const PATIENCE_MS = 120_000
 
-/** A browser that has a session, behind whoever carries its commands. */
+/** Wraps a command transport with an open session as a browser. */
 export async function steer(send: Send, close: () => Promise<void>): Promise<Browser> {
   await send('patience', { script: PATIENCE_MS, pageLoad: PATIENCE_MS })
   const run: Browser['run'] = async (what, ...args) => {

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { type Browser, COMMANDS, steer } from './browser.ts'
 import { end, freePort, start, until } from './process.ts'
 
-/** Starts a Firefox with a profile of its own, as a newcomer has it but for its port and its own errands. */
+/** Starts Firefox with a fresh profile, changing only its port and its background requests. */
 export async function startFirefox(program: string): Promise<Browser> {
   const port = await freePort()
   const profile = await mkdtemp(join(tmpdir(), 'gossip-firefox-'))
@@ -49,7 +49,7 @@ function dial(port: number): Promise<Socket> {
   })
 }
 
-/** Each frame is the length of a text, a colon, and the text: a call with its number, or the answer to it. */
+/** Each frame is a length, a colon and a text: a numbered call or its response. */
 function speak(socket: Socket): (name: string, parameters?: object) => Promise<unknown> {
   const calls = new Map<number, (error: { message: string } | null, answer: unknown) => void>()
   let heard = Buffer.alloc(0)

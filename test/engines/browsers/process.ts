@@ -3,15 +3,14 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { setTimeout as wait } from 'node:timers/promises'
 
-/** A program with all that it starts, which ends as one. */
+/** A process and its children, which are terminated together. */
 export interface Started {
   readonly child: ChildProcess
   readonly name: string
-  /** What it has said of its errors. */
+  /** Returns its error output. */
   said(): string
 }
 
-/** Starts a program. */
 export function start(name: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Started {
   const options = { detached: true, env: { ...process.env, ...env } } as const
   const child = spawn(name, args, { ...options, stdio: ['ignore', 'ignore', 'pipe'] })
@@ -27,7 +26,7 @@ export function start(name: string, args: readonly string[], env: NodeJS.Process
 
 const PATIENCE_MS = 90_000
 
-/** Tries again and again, as long as the program runs and patience lasts. */
+/** Retries until the process exits or the timeout expires. */
 export async function until<T>(started: Started, attempt: () => Promise<T>): Promise<T> {
   const { child, name, said } = started
   const began = performance.now()
@@ -44,7 +43,7 @@ export async function until<T>(started: Started, attempt: () => Promise<T>): Pro
   }
 }
 
-/** Ends a program and what it started. */
+/** Terminates a process and its children. */
 export async function end({ child }: Started): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null) return
   const gone = once(child, 'exit')
@@ -54,7 +53,6 @@ export async function end({ child }: Started): Promise<void> {
   clearTimeout(patience)
 }
 
-/** A port that is free. */
 export async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')

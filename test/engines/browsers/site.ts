@@ -6,12 +6,13 @@ import { keepConnections } from '../../../scripts/serve.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** What notes all that the page complains of, from its first script on. */
+/** A script that records all of the page's errors, from its first script on. */
 const WATCH = `
   window.complaints = []
   const note = (text) => complaints.push(String(text))
   addEventListener('securitypolicyviolation', (event) => note(event.violatedDirective + ' ' + event.blockedURI))
-  // A size that changes again while it is told is told in the next frame: that is no error, but comes as one.
+  // A resize during a resize callback is delivered in the next frame. It is reported as an error, but is
+  // harmless.
   addEventListener('error', (event) => /^ResizeObserver loop/.test(event.message) || note(event.message ?? 'not loaded: ' + (event.target.src ?? event.target.href)), true)
   addEventListener('unhandledrejection', (event) => note(event.reason))
   for (const kind of ['error', 'warn']) console[kind] = (...all) => note(all.join(' '))
@@ -41,7 +42,7 @@ const watched = (): Plugin => ({
   },
 })
 
-/** Serves the built page, watched, on a free port. */
+/** Serves the built page with error recording on a free port. */
 export async function serveWatched(): Promise<{ readonly url: string; close(): Promise<void> }> {
   const where = { port: 0, host: '127.0.0.1' }
   const server = await preview({ root, logLevel: 'warn', preview: where, plugins: [watched()] })

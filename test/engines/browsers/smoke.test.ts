@@ -21,7 +21,7 @@ declare global {
   interface Window {
     /** The text of the file that was saved last. */
     readonly saved?: string
-    /** How a page speaks to its workers, before a test puts in a word. */
+    /** The original `postMessage`, before a test intercepts it. */
     post?: Worker['postMessage']
   }
 }
@@ -31,7 +31,7 @@ const ENGINES = [
     name: 'Firefox',
     program: findProgram('firefox'),
     start: startFirefox,
-    // It keeps pages that were left, and lets 512 workers run.
+    // It caches closed pages, and allows 512 workers.
     documents: [256, 256, ...Array<number>(10).fill(64)],
   },
   {
@@ -56,10 +56,10 @@ const PLAN = {
   seed: 5,
 }
 
-/** Waits until a claim holds; a busy machine takes its time. */
+/** Polls until an assertion holds, allowing for a busy machine. */
 const soon = <Value>(claim: () => Promise<Value>) => vi.waitFor(claim, { timeout: 30_000, interval: 30 })
 
-/** The link of one run, made in whichever engine came first. */
+/** The link to one run, created by the first engine tested. */
 let made: string | null = null
 
 let site: Awaited<ReturnType<typeof serveWatched>>
@@ -79,12 +79,14 @@ for (const { name, program, start, documents } of ENGINES) {
     afterEach(async () => expect(await browser.run(() => window.complaints)).toEqual([]))
 
     let pages = 0
-    /** Opens the page as another document, and waits until its door is open. */
+    /** Opens the page as a new document and waits for its API. */
     const openPage = async (fragment = '') => {
       await browser.open(`${site.url}?page=${++pages}${fragment}`)
       await arrive()
     }
-    /** Waits until the newest page is there: WebKit's driver may answer while the last one still is. */
+    /**
+     * Waits for the newest page, because WebKit's driver may respond while the previous one is still loaded.
+     */
     const arrive = () =>
       soon(async () =>
         expect(
@@ -98,7 +100,7 @@ for (const { name, program, start, documents } of ENGINES) {
       expect(await browser.run((one) => document.querySelector(one) !== null, selector), selector).toBe(true)
     const state = () => browser.run(() => window.playground.state())
     const digest = () => browser.run(() => window.playground.digest())
-    /** Loads a scenario, steps through its rounds, and answers with the digest. */
+    /** Loads a scenario, steps through its rounds and returns the digest. */
     const load = (scenario: object, rounds: number) =>
       browser.run(
         async (given, count) => {
@@ -109,7 +111,7 @@ for (const { name, program, start, documents } of ENGINES) {
         scenario,
         rounds,
       )
-    /** Has the clusters of this page run in so many workers, or in one a node where there are fewer nodes. */
+    /** Makes the page's clusters use this many workers, or one per node if there are fewer nodes. */
     const runIn = (shards: number) =>
       browser.run((most) => {
         window.post ??= Worker.prototype.postMessage
@@ -119,7 +121,7 @@ for (const { name, program, start, documents } of ENGINES) {
           Reflect.apply(post, this, [message, ...rest])
         }
       }, shards)
-    /** From now on the text of the last file that was saved can be read. */
+    /** Starts capturing the text of the last saved file. */
     const keepSaved = () =>
       browser.run(() => {
         const { createObjectURL } = URL
@@ -128,7 +130,7 @@ for (const { name, program, start, documents } of ENGINES) {
           return createObjectURL(blob)
         }
       })
-    /** What a button of a dialog saves, as soon as it is there. */
+    /** Returns the file that a dialog's button saves, once it is available. */
     const savedBy = (name: string) =>
       soon(() =>
         browser.run((wanted) => {
@@ -217,7 +219,7 @@ for (const { name, program, start, documents } of ENGINES) {
       const beyondTheEdge = () =>
         browser.run(() =>
           [...document.querySelectorAll('body *')]
-            // What scrolls in its own place may be as long as it likes, and what only a screen reader hears has no place.
+            // Ignore the contents of scroll containers, and text that is only for screen readers.
             .filter((one) => one.closest('.view, .tabs, .unseen') === null)
             .filter((one) => one.getBoundingClientRect().right > document.documentElement.clientWidth + 1)
             .map(({ localName, className }) => `${localName} ${className}`),
@@ -244,7 +246,7 @@ for (const { name, program, start, documents } of ENGINES) {
         })
       const { field, lines, rows } = await heights()
       expect(field).toBe(lines)
-      expect(lines, 'some lines go on below').toBeGreaterThan(24 * rows)
+      expect(lines, 'some lines wrap').toBeGreaterThan(24 * rows)
       await browser.run(() => {
         const text = document.querySelector('textarea')
         text?.focus()
@@ -305,7 +307,7 @@ for (const { name, program, start, documents } of ENGINES) {
       })
       await browser.open(`${site.url}favicon.svg`)
       await browser.back()
-      // What a browser has kept has no cluster any more, and opens itself anew.
+      // A page restored from the back/forward cache has lost its cluster, and reloads.
       await soon(() => see('html:not([data-left])'))
       await arrive()
       await soon(async () => expect((await state()).round).toBe(ROUNDS))

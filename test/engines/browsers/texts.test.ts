@@ -21,10 +21,10 @@ const ENGINES = [
 ]
 const STORMS = Number(process.env.STORMS ?? 10)
 const ENDS = Number(process.env.ENDS ?? 400)
-/** So many at once do not try anybody's patience. */
+/** A batch size that stays within the timeouts. */
 const PART = 50
 
-/** What they come to here; no engine changes that, so it is computed once for all. */
+/** The results in Node, computed once and shared by all engines. */
 const known = new Map<string, string>()
 function digestsHere(protocol: string, from: number, to: number): string {
   const key = `${protocol} ${from} ${to}`
@@ -44,7 +44,7 @@ for (const { name, program, start } of ENGINES) {
     beforeAll(async () => {
       browser = await start(program as string)
       await browser.open('about:blank')
-      // This page has no policy.
+      // This page has no CSP.
       await browser.run((code) => {
         const element = document.createElement('script')
         element.textContent = code
@@ -57,7 +57,7 @@ for (const { name, program, start } of ENGINES) {
       for (let from = 0; from < STORMS; from += PART) {
         const to = Math.min(STORMS, from + PART)
         const there = browser.run((...which) => window.toldInBrief(...which), protocol, from, to)
-        // The same meanwhile here.
+        // Meanwhile, compute the same in Node.
         const here = digestsHere(protocol, from, to)
         expect(await there).toBe(here)
       }

@@ -2,12 +2,12 @@
 import { type Browser, COMMANDS, steer } from './browser.ts'
 import { end, freePort, start, until } from './process.ts'
 
-/** Starts a WebKit behind its driver. */
+/** Starts WebKit and its driver. */
 export async function startWebKit(program: string): Promise<Browser> {
   const port = await freePort()
   const driver = [program, '--host=127.0.0.1', `--port=${port}`]
   const screen = ['--auto-servernum', '--server-args=-screen 0 1440x900x24']
-  // Without a graphics card it would wait for one.
+  // Otherwise it would wait for a GPU that does not exist.
   const env = { WEBKIT_DISABLE_DMABUF_RENDERER: '1', GTK_A11Y: 'none' }
   const process = start('xvfb-run', [...screen, 'dbus-run-session', '--', ...driver], env)
   const ask = async (method: string, path: string, body?: object): Promise<unknown> => {
