@@ -1,7 +1,7 @@
 import { importsOf, isRelative, target } from './imports.ts'
 import { isScript, type Rule, type Source, within } from './source.ts'
 
-/** What each file of src imports of src, types too. */
+/** Returns the import graph of src, including type imports. */
 const graphOf = (sources: readonly Source[]): ReadonlyMap<string, readonly string[]> => {
   const scripts = sources.filter(within('src')).filter(isScript)
   const paths = new Set(scripts.map(({ path }) => path))
@@ -15,7 +15,7 @@ const graphOf = (sources: readonly Source[]): ReadonlyMap<string, readonly strin
   )
 }
 
-/** A shortest way along imports from a file back to itself; null when there is none. */
+/** Returns a shortest import cycle through a file, or null if there is none. */
 const circleThrough = (
   start: string,
   graph: ReadonlyMap<string, readonly string[]>,

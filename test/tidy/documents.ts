@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { root } from './source.ts'
 
-/** What a document names of the project's own files and is not there. */
+/** Returns the project files that a document names but that do not exist. */
 export const namedInVain = (text: string, isThere = (path: string) => existsSync(join(root, path))) =>
   [...text.matchAll(/`((?:src|test|scripts)\/[\w./-]+)`/g)]
     .map(([, path = '']) => path)
@@ -10,7 +10,7 @@ export const namedInVain = (text: string, isThere = (path: string) => existsSync
 
 export const readDocument = (name: string): string => readFileSync(join(root, name), 'utf8')
 
-/** Every page that people read, by its path in the project. */
+/** The paths of all documentation pages. */
 export const documents = [
   'README.md',
   'README.zh.md',
@@ -20,7 +20,7 @@ export const documents = [
     .map((name) => `docs/${name}`),
 ]
 
-/** Where a page's links lead nowhere: to a file that is not there, or to a heading that the other page lacks. */
+/** Returns a page's broken links, to missing files or missing headings. */
 export const linkedInVain = (page: string, text: string, read = readIfThere): string[] =>
   [...text.matchAll(/\]\((?!https?:|#)([^)#\s]+)(?:#([\w-]+))?\)/g)]
     .filter(([, path = '', heading]) => {

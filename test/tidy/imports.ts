@@ -12,20 +12,20 @@ import {
 } from './source.ts'
 
 /**
- * Who may import whom: folders of src and packages. Files of one folder may always import each
- * other, and the three that stand in src itself or speak to a machine are named as such.
+ * The allowed imports between the folders of src, and of packages. Files in one folder may always import each
+ * other. The three files that are in src itself or access the machine are listed by name.
  */
 export const table: Readonly<Record<string, readonly string[]>> = {
   'sim/core': [],
   'sim/protocols': ['sim/core'],
   'sim/faults': ['sim/core'],
   'sim/trace': ['sim/core'],
-  // Data and predicates: what a lesson runs is a scenario, and what it says a trace.
+  // Data and predicates only: a lesson runs a scenario and reads its results from a trace.
   lessons: ['sim/core', 'sim/trace'],
   'sim/invariants': ['sim/core', 'sim/protocols', 'sim/faults', 'sim/trace', 'sim/engine', 'sim/script'],
   'sim/engine': ['sim/core', 'sim/protocols', 'sim/faults', 'sim/script'],
   session: ['sim/core', 'sim/protocols', 'sim/faults', 'sim/trace', 'sim/engine', 'sim/script'],
-  // A program that somebody wrote knows nothing but what it is handed.
+  // A user's script can access only what is passed to it.
   'sim/script': ['sim/core', 'acorn'],
   experiments: [
     'sim/invariants',
@@ -36,7 +36,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'sim/engine',
     'sim/script',
   ],
-  // Nodes among real ones are for the terminal too.
+  // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack/msgpack'],
   // It reaches into app only for the list of lessons, which it exports.
   cli: [
@@ -62,7 +62,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
   'index.ts': ['sim/core', 'experiments', 'sim/invariants', 'library'],
   element: ['session', 'app'],
   locales: ['sim/core'],
-  // What every picture is made of, and what every part of the page is made of: they know no run.
+  // The building blocks of pictures and of the UI, which do not depend on a run.
   'ui/draw': ['locales', 'react'],
   ui: ['locales', 'react'],
   views: ['sim/core', 'sim/trace', 'session', 'sim/script', 'ui/draw', 'ui', 'locales', 'react', 'd3'],
@@ -85,11 +85,11 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'react-dom',
     'lean-qr',
   ],
-  // It alone brings the shell and the threads together.
+  // Only this connects the shell to the threads.
   'main.tsx': ['app', 'sim/engine'],
 }
 
-/** Where everything starts. What nothing here leads to is dead, even if a unit test keeps it warm. */
+/** The entry points. Code that they do not reach is dead, even if a unit test uses it. */
 const isEntry = ({ path }: Source) =>
   ['src/main.tsx', 'src/index.ts', 'src/cli/main.ts', 'src/element/index.ts'].includes(path) ||
   /^test\/(bench|browser)\//.test(path)
@@ -98,14 +98,14 @@ type Import = { readonly specifier: string | undefined; readonly start: number }
 
 type StaticImport = {
   readonly specifier: string
-  /** What it takes by name. */
+  /** The named imports. */
   readonly names: readonly string[]
-  /** Whether it is gone when the types are. */
+  /** Whether the import is type-only. */
   readonly isOfTypes: boolean
   readonly start: number
 }
 
-/** What a file imports or passes on before it runs. */
+/** Returns a file's static imports and re-exports. */
 export const staticImportsOf = (source: Source): readonly StaticImport[] => {
   const { staticImports, staticExports } = moduleOf(source)
   const passedOn = staticExports.flatMap((one) => {
@@ -120,7 +120,7 @@ export const staticImportsOf = (source: Source): readonly StaticImport[] => {
   }))
 }
 
-/** All imports of a file, types and re-exports too. One without a literal address has no specifier. */
+/** Returns all of a file's imports, including types and re-exports. A non-literal import has no specifier. */
 export const importsOf = (source: Source): readonly Import[] => {
   const known = imports.get(source)
   if (known) return known
@@ -140,7 +140,7 @@ const imports = new WeakMap<Source, readonly Import[]>()
 
 export const isRelative = (specifier: string) => specifier.startsWith('.')
 
-/** The file that a relative import means; a query such as ?worker&url says only how it is wanted. */
+/** Resolves a relative import to a file, ignoring a query such as ?worker&url. */
 export const target = (source: Source, specifier: string) =>
   posix.join(posix.dirname(source.path), specifier.replace(/\?.*$/, ''))
 
@@ -221,7 +221,7 @@ export const importTable: Rule = {
   ],
 }
 
-/** A house in which every row of the table is at home and imports what it may. */
+/** A sample project in which every row of the table exists and imports what it may. */
 const wholeHouse: House = Object.fromEntries(
   Object.entries(table).map(([row, allowed]) => [
     row.includes('.') ? `src/${row}` : `src/${row}/a.ts`,
@@ -237,7 +237,7 @@ const wholeHouse: House = Object.fromEntries(
 export const tableIsThere: Rule = {
   sentence: 'the import table names only folders and packages that exist',
   complaints: (sources) => {
-    // A house without a door yet is still being built.
+    // A project without an entry point is still incomplete.
     if (!sources.some(({ path }) => path === 'src/main.tsx')) return []
     const imported = new Map<string, Set<string>>()
     for (const source of inSrc(sources)) {
@@ -313,7 +313,7 @@ export const noDeadFiles: Rule = {
   sentence:
     'every file is reached from the page, a program for the terminal, the bench or a test in the browser',
   complaints: (sources) => {
-    // A house without a door yet has no dead rooms.
+    // A project without an entry point has no dead code yet.
     if (!sources.some(({ path }) => path === 'src/main.tsx')) return []
     const reached = reach(sources)
     return sources

@@ -1,10 +1,10 @@
-/** A table of messages: texts, functions that make a text, and tables of these. */
+/** A message table: strings, functions that return a string, and nested tables. */
 export type Messages = { readonly [key: string]: unknown }
 
 const isTable = (value: unknown): value is Messages =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Every message of a table as "group.key kind", so that a text and a function differ too. */
+/** Lists every message as "group.key kind", so that a string and a function also differ. */
 const listed = (messages: Messages, prefix = ''): readonly string[] =>
   Object.entries(messages).flatMap(([key, value]) =>
     isTable(value) ? listed(value, `${prefix}${key}.`) : [`${prefix}${key} (${typeof value})`],
@@ -17,7 +17,7 @@ const lacking = (name: string, messages: Messages, other: Messages) => {
     .map((message) => `${name} lacks ${message}`)
 }
 
-/** What one of the two languages says and the other does not; a language that is missing says nothing. */
+/** Returns the messages that only one language has. A missing language counts as empty. */
 export const differences = (en: Messages | undefined, zh: Messages | undefined): readonly string[] => [
   ...lacking('en', en ?? {}, zh ?? {}),
   ...lacking('zh', zh ?? {}, en ?? {}),

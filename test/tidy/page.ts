@@ -3,7 +3,7 @@ import { at, childrenOf, isScript, type Node, nodesOf, type Rule, type Source, w
 /** Two letters make a word; one Chinese character is a word. A single letter is a symbol. */
 const hasWord = (text: string) => /\p{L}{2,}|\p{Script=Han}/u.test(text)
 
-/** The fields of an expression through which a text can become its value. */
+/** The fields of an expression through which a string can become its value. */
 const passing: Readonly<Record<string, readonly string[]>> = {
   JSXExpressionContainer: ['expression'],
   ConditionalExpression: ['consequent', 'alternate'],
@@ -19,7 +19,7 @@ const passing: Readonly<Record<string, readonly string[]>> = {
 
 const comparisons = new Set(['===', '!==', '==', '!=', '<', '>', '<=', '>=', 'in', 'instanceof'])
 
-/** The texts that an expression shows as they stand: not what is a key, an argument or compared. */
+/** Returns the strings that an expression displays verbatim, excluding keys, arguments and comparisons. */
 const textsIn = (node: Node): readonly { readonly text: string; readonly start: number }[] => {
   const { type, start, value } = node
   if (type === 'JSXText' || type === 'Literal')

@@ -2,7 +2,7 @@ import { at, type Rule, type Source, within } from './source.ts'
 
 const isSheet = ({ path }: Source) => path.endsWith('.css')
 
-/** Comments and quoted texts as blanks, so that what is left is where it was. */
+/** Blanks out comments and strings, preserving the positions of everything else. */
 const bare = (text: string) =>
   text.replace(/\/\*[\s\S]*?\*\/|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g, (one) => one.replace(/[^\n]/g, ' '))
 
@@ -32,7 +32,10 @@ export const sheetsAreLayered: Rule = {
   ],
 }
 
-/** With one such rule, Chromium works out the style of the whole page again whenever an element comes or goes anywhere. */
+/**
+ * A single such rule makes Chromium recalculate the whole page's style whenever an element is added or
+ * removed.
+ */
 export const hasNamesItsSubject: Rule = {
   sentence: 'what is styled below a :has() is named by its class or its tag',
   complaints: (sources) =>

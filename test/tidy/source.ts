@@ -20,7 +20,7 @@ export type Rule = {
   readonly innocent: readonly House[]
 }
 
-/** A node of a parsed file, in the shape that ESTree has for all of them. */
+/** A generic ESTree node. */
 export type Node = { readonly type: string; readonly start: number; readonly end: number } & {
   readonly [key: string]: unknown
 }
@@ -53,7 +53,7 @@ type Parsed = ReturnType<typeof parseSync>
 
 const parsed = new WeakMap<Source, Parsed>()
 
-/** What a real parser, which tells comments and strings from code, makes of a script; made once. */
+/** Parses a script and caches the result. A real parser distinguishes comments and strings from code. */
 const parse = (source: Source): Parsed => {
   const known = parsed.get(source)
   if (known) return known
@@ -64,7 +64,7 @@ const parse = (source: Source): Parsed => {
   return fresh
 }
 
-/** What a script imports and exports, which is known without its syntax tree. */
+/** Returns a script's imports and exports, without building its syntax tree. */
 export const moduleOf = (source: Source): Parsed['module'] => parse(source).module
 
 const commentsOf = (source: Source): Parsed['comments'] => parse(source).comments
@@ -93,7 +93,7 @@ export const childrenOf = (node: Node): readonly Node[] => Object.values(node).f
 
 type Held = readonly [Node, Node | undefined]
 
-/** The node and all below it, each with the node that holds it. */
+/** Returns a node and all its descendants, each with its parent. */
 const walk = (node: Node, parent?: Node, found: Held[] = []): readonly Held[] => {
   found.push([node, parent])
   for (const value of Object.values(node))
@@ -106,8 +106,8 @@ const walk = (node: Node, parent?: Node, found: Held[] = []): readonly Held[] =>
 const walked = new WeakMap<Source, readonly Held[]>()
 
 /**
- * All nodes of a script, walked once for all rules. To make the tree takes ten times as long as to read the text: a rule
- * names letters without which it has nothing to look at, and a script that lacks them has no nodes for it.
+ * Returns all nodes of a script, walked once for all rules. Building the tree is ten times slower than
+ * reading the text, so a rule names text that must occur, and a script without it yields no nodes.
  */
 export const nodesOf = (source: Source, letters?: RegExp): readonly Held[] => {
   if (letters && !(letters.test(source.text) && letters.test(codeOf(source)))) return []
@@ -116,6 +116,6 @@ export const nodesOf = (source: Source, letters?: RegExp): readonly Held[] => {
   return known
 }
 
-/** A complaint that names the place, so that an editor can jump there. */
+/** Formats a violation with its location, so that an editor can jump to it. */
 export const at = (source: Source, offset: number, what: string) =>
   `${source.path}:${lineAt(source.text, offset)} ${what}`

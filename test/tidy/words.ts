@@ -1,7 +1,7 @@
 import { importsOf } from './imports.ts'
 import { at, isScript, type Node, nodesOf, type Rule, type Source, within } from './source.ts'
 
-/** Where virtual time and the same bits everywhere are promised. */
+/** The code that must use virtual time and be bit-identical everywhere. */
 const belowRun = within('src/sim', 'src/interop', 'src/lessons')
 
 /** The exceptions, each with its reason. There is no other way around a banned word. */
@@ -35,8 +35,8 @@ const propertyOf = ({ property, computed }: Node) => {
 type Mention = { readonly name: string; readonly node: Node; readonly parent: Node | undefined }
 
 /**
- * Every mention of one of these names that can mean a global: a bare name that is neither a member nor a key, or a member
- * of one of the global objects.
+ * Returns every use of these names that can refer to a global: a bare name that is neither a member nor a
+ * key, or a member of a global object.
  */
 const mentions = (
   source: Source,
@@ -111,7 +111,7 @@ export const virtualTime: Rule = {
   ],
 }
 
-/** What every engine calculates to the last bit alike. */
+/** The operations that are bit-identical in every engine. */
 const exact = new Set([
   'floor',
   'ceil',
@@ -207,11 +207,11 @@ const network = new Set([
 
 const sockets = new Set(['net', 'dgram', 'dns', 'http', 'http2', 'https', 'tls', 'inspector'])
 
-/** Whether an import brings a socket of Node's. */
+/** Whether an import is one of Node's socket modules. */
 const isSocket = (specifier = '') =>
   specifier.startsWith('node:') && sockets.has(specifier.slice('node:'.length).split('/')[0] ?? '')
 
-/** What `gossip-playground serve` listens with. */
+/** The modules that `gossip-playground serve` listens with. */
 const isServerModule = (specifier = '') => ['node:http', 'node:net'].includes(specifier)
 
 export const noNetwork: Rule = {
