@@ -96,7 +96,7 @@ const palette = Object.assign(
   { font: 'sans-serif', textScale: 1 },
 ) as unknown as Parameters<typeof sceneSvg>[1]
 
-/** A run, played as far as the sight goes, with its news. */
+/** Plays a run up to the round that the case shows, and collects its events. */
 function playSight({ scenario, rounds }: Sight) {
   const trace = traceOf(scenario, play(scenario, rounds))
   return { trace, news: clusterEventsOf(trace) }
@@ -137,7 +137,7 @@ function spaceTimeOf(sight: Sight): string {
   return pictures.join('\n')
 }
 
-/** What a part of the page is in the language of the code. */
+/** Renders a component in English. */
 function inEnglish(part: ReactNode): string {
   return renderToStaticMarkup(<MessagesContext value={enLazy}>{part}</MessagesContext>)
 }
@@ -205,6 +205,6 @@ test('the band is drawn only where the theory applies', () => {
   const drawn = (name: string): boolean => spreadOf(SIGHTS[name] as Sight).includes('class="band"')
   expect(drawn('push')).toBe(true)
   expect(drawn('push-pull')).toBe(true)
-  expect(drawn('killed and restarted'), 'somebody died meanwhile').toBe(false)
-  expect(drawn('false alarms'), 'answers take longer than a round').toBe(false)
+  expect(drawn('killed and restarted'), 'a node died in the meantime').toBe(false)
+  expect(drawn('false alarms'), 'responses take longer than a round').toBe(false)
 })

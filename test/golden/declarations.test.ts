@@ -12,7 +12,7 @@ const inWords = (value: unknown): string =>
     .replaceAll(':', ' ')
     .replaceAll(',', ', ')
 
-/** All that follows from some settings, fact by fact. */
+/** Lists everything derived from the given settings. */
 function factsUnder(declaration: Declaration, given: Params): string[] {
   const read = readParams(parametersOf(declaration), given)
   if (!read.ok) return [inWords(read.problem)]
@@ -30,7 +30,10 @@ function factsUnder(declaration: Declaration, given: Params): string[] {
   ]
 }
 
-/** Each choice, also with rounds that nothing divides and with the shortest; each switch; each number at its least. */
+/**
+ * Returns the settings to try: each choice (also with an indivisible and the shortest round length), each
+ * switch, and each number at its minimum.
+ */
 function settingsOf({ parameters, presets = [] }: Declaration): Params[] {
   const turned = parameters.flatMap((one): Params[] => {
     if (one.kind === 'number') return [{ [one.name]: one.minimum }]
@@ -40,7 +43,7 @@ function settingsOf({ parameters, presets = [] }: Declaration): Params[] {
   return [...presets.map(({ params }) => params), ...turned, { latencyMinTicks: 9 }]
 }
 
-/** Those to which links may lead. A new protocol is free to change until it is named here. */
+/** The protocols that links may refer to. A new protocol is free to change until it is listed here. */
 const PUBLISHED = [
   'timestamps',
   'heartbeats',

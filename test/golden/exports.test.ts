@@ -23,7 +23,7 @@ test.each(EXPORTS.flatMap((to) => Object.entries(RUNS).map(([name, raw]) => [to,
   async (to, name, raw) => {
     const run = openLocalRun(scenarioOf({ nodes: 3, actions: TROUBLE, ...raw }))
     await run.player.seek(93)
-    // Goldens break a long line where it has spaces.
+    // Golden files wrap long lines at spaces.
     const text = (await run.export(to)).join('').replaceAll(',"', ', "')
     expectKept(`export-${to.name}-of-${name}`, text)
   },

@@ -9,15 +9,15 @@ import { expect } from 'vitest'
 const writes = process.env.GOLDEN === 'write'
 const folder = join(import.meta.dirname, 'kept')
 
-/** No line of a golden is longer. */
+/** The maximum line length of a golden file. */
 const WIDTH = 160
-/** What was broken off a line begins with this, and no line of a text does. */
+/** The prefix of a continuation line. No original line starts with it. */
 const CONTINUED = '\n    '
 
-/** Where a line that is too long is broken, from the coarse to the fine: between elements, sub-paths, points, clauses. */
+/** Where long lines are wrapped, from coarse to fine: between elements, sub-paths, points and clauses. */
 const SEAMS = [/(?<=>)(?=<)/, /(?<=[\dZ"])(?=M-?[\d.])/, /(?<=[\dZ])(?=[A-Z]-?[\d.])/, /(?<=[.;:] )/]
 
-/** Expects a text to be what it has always been. */
+/** Expects a text to match its golden file. */
 export function expectKept(name: string, text: string): void {
   const path = join(folder, `${name}.golden.txt`)
   const folded = fold(text)
@@ -25,7 +25,7 @@ export function expectKept(name: string, text: string): void {
   expect(folded).toBe(readFileSync(path, 'utf8'))
 }
 
-/** The same for a table whose rows are tried one by one, each by its name. */
+/** The same for a table whose rows are checked individually by name. */
 export function keptRows(name: string, rows: ReadonlyMap<string, () => string>): (row: string) => void {
   const path = join(folder, `${name}.golden.txt`)
   const lineOf = (row: string): string => `${row}: ${rows.get(row)?.()}`
@@ -36,7 +36,7 @@ export function keptRows(name: string, rows: ReadonlyMap<string, () => string>):
   }
 }
 
-/** The text with its long lines broken where they have seams, so that a difference shows what moved. Nothing is lost. */
+/** Losslessly wraps long lines at separators, so that a diff shows what changed. */
 export function fold(text: string): string {
   if (text.includes(CONTINUED)) throw new Error('a line of this text looks like one that was broken off')
   return text
@@ -45,7 +45,7 @@ export function fold(text: string): string {
     .join('\n')
 }
 
-/** The text as it was before it was folded. */
+/** Reverses `fold`. */
 export function unfold(folded: string): string {
   return folded.replaceAll(CONTINUED, '')
 }
@@ -57,7 +57,7 @@ function broken(line: string, [seam, ...finer]: readonly RegExp[]): readonly str
     : line.split(seam).flatMap((part) => broken(part, finer))
 }
 
-/** Words in as few lines as they fit. */
+/** Packs words into as few lines as possible. */
 function filled(words: readonly string[]): readonly string[] {
   const lines = ['']
   for (const word of words) {

@@ -24,7 +24,7 @@ interface Picture {
   readonly name: string
   readonly scenario: object
   readonly tick: number
-  /** What a person has chosen. */
+  /** Applies the user's selections. */
   choose?(run: Run): void
 }
 
@@ -79,7 +79,9 @@ const pictures: readonly Picture[] = [
   },
 ]
 
-/** The graph at the drawn moment. Where the nodes stand depends on how one got there, so they settle anew. */
+/**
+ * Renders the graph at the drawn moment. Node positions depend on history, so the layout is settled afresh.
+ */
 async function graphOf(run: Run): Promise<string> {
   const { ground, front } = await drawGraph(run, { area: size })
   return sceneSvg(flattenLayers(ground, front), palette, size)

@@ -56,9 +56,9 @@ const RUNS = {
 interface Asked {
   readonly trace: Trace
   readonly scenario: Scenario
-  /** The same scenario, with other dice. */
+  /** The same scenario with another seed. */
   readonly other: Trace
-  /** A position, and the round in which it is. */
+  /** A position and its round. */
   readonly at: number
   readonly round: number
 }
@@ -66,13 +66,13 @@ interface Asked {
 const nodes = [0, 1, 2, 3, 4]
 const flightsAt = ({ trace, round }: Asked) => messagesSentBetween(trace, round, round)
 const planIn = ({ scenario }: Asked) => scheduleOf(scenario, LOCAL_REGISTRY.faults)
-/** The newest stamp of a member that anybody else had some rounds earlier. */
+/** Returns a member's newest timestamp that any other node had some rounds earlier. */
 const stampOf = ({ trace, at }: Asked, member: number) => {
   const { stamps } = frameAt(trace, Math.max(0, at - 40))
   return Math.max(...nodes.map((node) => (node === member ? 0 : (stamps[node * 5 + member] ?? 0))))
 }
 
-/** Who was told by whom, without all that came before. */
+/** Returns who infected whom, without the preceding chain. */
 const bare = (one: Infection | null) => one && { ...one, parent: one.parent?.node }
 
 const QUESTIONS: Readonly<Record<string, (asked: Asked) => unknown>> = {
@@ -146,7 +146,10 @@ const opened = Object.entries(RUNS).map(([name, scenario]) => {
   return { name, scenario, trace: open(scenario), other: open(changed) }
 })
 
-/** An answer with its parts below each other; spaces at the start of a line are how goldens break what is too long. */
+/**
+ * Formats a result with one part per line. There is no indentation, which marks wrapped lines in golden
+ * files.
+ */
 const written = (answer: unknown): string =>
   inspect(answer, { depth: null, maxArrayLength: null, breakLength: 140, compact: 3, sorted: true }).replace(
     /^ +/gm,

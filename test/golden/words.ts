@@ -8,7 +8,7 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
 import { digestOf, hear } from '../support/play.ts'
 
-/** The text of a run. */
+/** Formats a run as text. */
 export function inWords(scenario: Scenario, chunks: readonly Chunk[]): string {
   const { messageKinds } = findProtocol(scenario, LOCAL_REGISTRY)
   const ticksPerRound = scenario.params.ticksPerRound
