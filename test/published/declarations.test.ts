@@ -14,7 +14,7 @@ const published = JSON.parse(readFileSync(join(import.meta.dirname, 'declaration
   readonly faults: Readonly<Record<string, object>>
 }
 
-/** What is declared now, without the choices and parameters in its lists that were not there then. */
+/** Returns the current declaration without the choices and parameters added since publication. */
 function asFarAsThen(now: object | undefined, then: object): unknown {
   const known = new Set(JSON.stringify(then).match(/"[^"]*"/g))
   return JSON.parse(JSON.stringify(now), (_key, value) =>

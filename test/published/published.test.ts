@@ -11,7 +11,7 @@ import { IS_FULL, someOf } from '../support/cases.ts'
 import { digestOf, play, traceOf } from '../support/play.ts'
 import { viewStateFrom } from '../support/view-state.ts'
 
-/** How many of each ten are computed: a quick run has time for one of every other ten. */
+/** How many of every ten are computed. A quick run computes one in twenty. */
 const OF_TEN = IS_FULL ? 10 : 1
 
 const published = (name: string) => JSON.parse(readFileSync(join(import.meta.dirname, name), 'utf8'))
@@ -35,7 +35,7 @@ const digestAt = (scenario: Parameters<typeof play>[0], tick: number): string =>
   return digestHex(traceOf(scenario, play(scenario, rounds)).digestAt(tick))
 }
 
-/** By the number of a scenario: which rule became truer to the real systems since, so that it goes another way. */
+/** By scenario number: the rule that has since changed to match the real systems, which changes the run. */
 const CHANGED: ReadonlyMap<number, string> = new Map(
   Object.entries({
     'a node that was there before it joins is told to join by an operator': [129, 131, 162, 179],
@@ -47,7 +47,7 @@ const CHANGED: ReadonlyMap<number, string> = new Map(
 )
 
 describe('a published scenario', () => {
-  // They were drawn once and are kept as they were: one more protocol, fault or parameter moves none of them.
+  // They were generated once and stored, so a new protocol, fault or parameter changes none of them.
   const scenarios: readonly Published[] = published('scenarios.json')
   const tens = Array.from({ length: 20 }, (_, ten) => ({ from: 10 * ten, until: 10 * ten + OF_TEN }))
 
@@ -75,7 +75,7 @@ describe('a published link', () => {
     expect(read).toMatchObject({ ok: true, value: { scenario, tick, digest } })
     if (!read.ok) return
     expect(viewStateFrom(read.value.looks)).toEqual(viewStateFrom(looks))
-    // Two show a leave that is announced now, and a wall clock that no detector minds any more: they say that rules changed.
+    // Two links report changed rules: a leave is now announced, and detectors now ignore the wall clock.
     expect(digestAt(read.value.scenario, tick) === digest).toBe(tick !== 180 && tick !== 230)
   })
 })
