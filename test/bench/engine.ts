@@ -15,9 +15,9 @@ const PLANS: readonly Plan[] = [
   { nodes: 64, first: 50, next: 50, warmUp: 450, rounds: 100, steps: 50 },
   { nodes: 256, first: 20, next: 80, warmUp: 70, rounds: 40, steps: 20 },
 ]
-/** The page is fetched and translated, and hardly anything is run. */
+/** Loads and compiles the page while running almost nothing. */
 const WARMING = { first: 1, next: 0, warmUp: 1, rounds: 1, steps: 1 }
-/** By so much a brief measurement is shorter. */
+/** The factor by which a brief measurement is shorter. */
 const BRIEF = 4
 const SUBJECTS: readonly SubjectName[] = ['ours', 'bare', 'local']
 const TIMES = ['readyMs', 'firstMs', 'earlyMs', 'roundMs', 'stepMs'] as const
@@ -28,9 +28,9 @@ const NAMES = {
   roundMs: 'a round',
   stepMs: 'a round, stepped',
 }
-/** How much longer than the bare mesh ours may take. */
+/** The maximum ratio of the engine's time to the baseline mesh's. */
 const BARS = { readyMs: 1.5, firstMs: 1.5, earlyMs: 2, roundMs: 1.5, stepMs: 1.5 }
-/** The operating system gives a terminated page's threads back in its own time. */
+/** The operating system takes a while to release a closed page's threads. */
 const REST_MS = 300
 
 export interface EngineFigure {
@@ -44,8 +44,9 @@ export interface EngineFigure {
 }
 
 /**
- * Measures each size `repeats` times, prints the table and answers with its figures. A brief measurement has fewer rounds, and
- * so less of what the browser has optimised by then. `engineFlags` are for V8, to find out what limits the fleet.
+ * Measures each size `repeats` times, prints the table and returns its figures. A brief measurement has fewer
+ * rounds, and so benefits less from JIT optimisation. `engineFlags` are V8 flags for finding the engine's
+ * bottleneck.
  */
 export async function benchEngine(
   repeats: number,
@@ -85,7 +86,7 @@ type Samples = Record<SubjectName, Sample[]>
 
 async function sampleInTurns(page: Page, url: string, plan: Plan, repeats: number): Promise<Samples> {
   const samples: Samples = { ours: [], bare: [], local: [] }
-  // The first turn only warms the browser's caches.
+  // The first iteration only warms the browser's caches.
   for (let turn = -1; turn < repeats; turn++)
     for (const name of SUBJECTS) {
       await page.goto(url)

@@ -17,7 +17,7 @@ const VIEWS = ['graph', 'matrix', 'space-time', 'spread', 'table'] as const
 
 type ViewName = (typeof VIEWS)[number]
 
-/** What is on the page while it is measured. */
+/** What the page shows during a measurement. */
 interface Subject {
   readonly nodes: number
   readonly view: ViewName
@@ -29,7 +29,7 @@ export interface FrameFigures extends Subject {
   readonly p50Ms: number
   readonly p95Ms: number
   readonly maxMs: number
-  /** Work of the page's thread for a frame, on average: all of it, and the part that is script. */
+  /** Mean main-thread work per frame: in total, and in scripts. */
   readonly workMs: number
   readonly scriptMs: number
   readonly roundsPerSecond: number
@@ -49,9 +49,9 @@ const SUBJECTS: readonly Subject[] = [
 ]
 
 /**
- * Plays push-pull on the built page at `url`, prints the frames' figures and answers with them. Each subject is measured
- * `repeats` times, in turn with the others, so that a busy moment of the machine strikes all of them. `only` leaves
- * those whose name holds a text, such as "matrix" or "256".
+ * Plays push-pull on the built page at `url`, prints the frame figures and returns them. Each subject is
+ * measured `repeats` times, interleaved so that machine load affects all equally. `only` filters the subjects
+ * by a substring of their name, such as "matrix" or "256".
  */
 export async function benchFrames(
   url: string,
@@ -81,7 +81,7 @@ function nameOf({ nodes, view, beside }: Subject): string {
   return `${nodes} ${beside === null ? view : `${view} + ${beside}`}`
 }
 
-/** Opens the page with its views, and lets it play. */
+/** Opens the page with its views and starts playback. */
 async function prepare(page: Page, url: string, { nodes, view, beside }: Subject): Promise<void> {
   await page.goto(url)
   await page.locator('.position b').waitFor()
@@ -90,7 +90,7 @@ async function prepare(page: Page, url: string, { nodes, view, beside }: Subject
     nodes,
   )
   await page.evaluate(() => window.playground.step(20))
-  // What is followed gives the views that show it something to draw.
+  // Following a timestamp gives the views that show it something to draw.
   await page.evaluate(async () => {
     const { timestamps } = await window.playground.frame()
     await window.playground.follow(3, timestamps[3]?.[3] ?? 0)
@@ -108,7 +108,7 @@ async function prepare(page: Page, url: string, { nodes, view, beside }: Subject
   await page.waitForTimeout(WARM_UP_MS)
 }
 
-/** The frames of a page that plays. */
+/** Measures the frames during playback. */
 export async function measureFrames(page: Page): Promise<Omit<FrameFigures, keyof Subject>> {
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable')
@@ -126,7 +126,7 @@ export async function measureFrames(page: Page): Promise<Omit<FrameFigures, keyo
   }
 }
 
-/** Runs in the page: the times between frames, as the browser dates them, and how many rounds went by. */
+/** Runs in the page. Returns the intervals between frame timestamps and the number of rounds played. */
 export async function watchFrames(forMs: number): Promise<{ intervals: number[]; rounds: number }> {
   const { round: first } = await window.playground.state()
   const times = await new Promise<number[]>((resolve) => {
@@ -142,7 +142,7 @@ export async function watchFrames(forMs: number): Promise<{ intervals: number[];
   return { intervals: times.slice(1).map((ms, i) => ms - (times[i] as number)), rounds: last - first }
 }
 
-/** What the page's thread has done since it was first asked. */
+/** Returns the main thread's work since the first call. */
 export async function workOf(session: CDPSession): Promise<{ taskMs: number; scriptMs: number }> {
   const { metrics } = await session.send('Performance.getMetrics')
   const ms = (name: string): number => 1000 * (metrics.find((metric) => metric.name === name)?.value ?? 0)

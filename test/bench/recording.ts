@@ -21,12 +21,15 @@ export interface RecordingFigures {
   readonly actMs: number
   readonly traceMegabytes: number
   readonly longTraceMegabytes: number
-  /** After a run five times as long under a small budget: whether an early frame is still the same, and how soon it is there. */
+  /**
+   * After a run five times as long on a small budget: whether an early frame is unchanged, and how long it
+   * takes to load.
+   */
   readonly earlySame: boolean
   readonly earlyMs: number
 }
 
-/** Measures on the built page at `url`, prints the figures with their bars and answers with them. */
+/** Benchmarks the built page at `url`, prints the figures with their targets and returns them. */
 export async function benchRecording(url: string): Promise<RecordingFigures> {
   const browser = await launchBrowser()
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
@@ -64,7 +67,7 @@ export async function benchRecording(url: string): Promise<RecordingFigures> {
   return figures
 }
 
-/** Looks at an early round, goes on until it was let go, and looks again. */
+/** Reads an early round, runs until it is evicted, and reads it again. */
 async function lookBack(page: Page, url: string): Promise<Pick<RecordingFigures, 'earlySame' | 'earlyMs'>> {
   await openPage(page, `${url}?budget=${SMALL_BUDGET_MEGABYTES}`)
   return page.evaluate(
@@ -84,13 +87,13 @@ async function lookBack(page: Page, url: string): Promise<Pick<RecordingFigures,
   )
 }
 
-/** Each seek goes somewhere at random, and ends when the frame there can be read. */
+/** Times random seeks, each until its frame can be read. */
 function timeSeeks(page: Page): Promise<number[]> {
   return page.evaluate(
     async ([seeks, last]) => {
       const times: number[] = []
       for (let i = 0; i < (seeks as number); i++) {
-        // Steps of a large prime wander over the whole run without a pattern.
+        // Stepping by a large prime covers the whole run without a pattern.
         const tick = (i * 7919) % (last as number)
         const began = performance.now()
         await window.playground.seek(tick)
@@ -103,7 +106,7 @@ function timeSeeks(page: Page): Promise<number[]> {
   )
 }
 
-/** Acts at round 900 of what had been seen to round 1,000; the cluster runs again when the act is done. */
+/** Times an action at round 900 of a run played to round 1,000, until the cluster is running again. */
 function timeAct(page: Page, node: number): Promise<number> {
   return page.evaluate(
     async ([victim, at, end]) => {
@@ -118,7 +121,7 @@ function timeAct(page: Page, node: number): Promise<number> {
   )
 }
 
-/** What the trace weighs after so many rounds; it is the same on any thread. */
+/** Returns the size of the trace after the given rounds, which is the same on any thread. */
 function traceMegabytes(rounds: number): number {
   const scenario = scenarioOf({ nodes: NODES })
   const trace = createTrace({ nodes: NODES, ticksPerRound: 10 })

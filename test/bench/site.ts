@@ -11,7 +11,7 @@ export interface Site {
 /** Both this file and its bundle in .cache/bench lie two folders below the project. */
 export const project = fileURLToPath(new URL('../../', import.meta.url))
 
-/** Builds and serves the bench page the way the real page is served: from built files that the browser may keep. */
+/** Builds the bench page and serves it like the real page, from cacheable built files. */
 export async function openSite(): Promise<Site> {
   const { build, preview } = await import('vite')
   const shared = {

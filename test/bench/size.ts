@@ -3,23 +3,23 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { formatTable, verdict } from './table.ts'
 
-/** What opening the page loads may take this much, in the language that weighs more. */
+/** The size budget for the initial load, in the larger language. */
 const BAR_BYTES = 160_000
 
-/** What a language says when the page opens, before the mark that the build gives to each file. */
+/** Matches a language's initial messages by the file name before the build hash. */
 const LANGUAGE = /^(en|zh)-[\w-]{8}\.js$/
 
 export interface SizeFigures {
-  /** What opening the page loads, with its language and without the workers. */
+  /** The initial load, including its language and excluding the workers. */
   readonly pageBytes: number
   readonly workerBytes: number
-  /** What is loaded only when somebody asks for it. */
+  /** What is loaded only on demand. */
   readonly laterBytes: number
   readonly totalBytes: number
   readonly passes: boolean
 }
 
-/** Weighs the built page in the folder `dist`, prints the figures and answers with them. */
+/** Measures the size of the built page in `dist`, prints the figures and returns them. */
 export function benchSize(dist: string): SizeFigures {
   const scripts = new Map(
     readdirSync(`${dist}/assets`)
@@ -45,7 +45,7 @@ export function benchSize(dist: string): SizeFigures {
   return figures
 }
 
-/** The scripts that a text loads at once, by name, and those that they load. */
+/** Returns the names of the scripts that a file loads statically, including transitive ones. */
 function importedBy(
   text: string,
   scripts: ReadonlyMap<string, string>,

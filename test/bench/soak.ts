@@ -21,7 +21,7 @@ export interface SoakFigures {
   readonly browserMegabytes: readonly number[]
 }
 
-/** Runs so many rounds at `url` with a kill and a restart every 50, and prints what the memory did. */
+/** Runs the given rounds at `url` with a kill and a restart every 50, and prints the memory use. */
 export async function soak(url: string, rounds: number): Promise<SoakFigures> {
   const browser = await launchBrowser()
   const page = await browser.newPage()
@@ -63,7 +63,7 @@ function scenarioFor(rounds: number) {
   return { nodes: NODES, actions }
 }
 
-/** What the page's heap and its buffers hold after everything unused was given back. */
+/** Returns the size of the page's heap and buffers after garbage collection. */
 async function heapMegabytes(session: CDPSession): Promise<number> {
   await session.send('HeapProfiler.collectGarbage')
   const usage = (await session.send('Runtime.getHeapUsage')) as {
@@ -73,7 +73,7 @@ async function heapMegabytes(session: CDPSession): Promise<number> {
   return Math.round((usage.usedSize + (usage.backingStorageSize ?? 0)) / 1024 / 1024)
 }
 
-/** The resident memory of this browser's renderers; the workers live in the page's. */
+/** Returns the resident memory of the browser's renderers. The workers run in the page's renderer. */
 async function browserMemory(session: CDPSession): Promise<number> {
   const { processInfo } = await session.send('SystemInfo.getProcessInfo')
   const pids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => String(id))

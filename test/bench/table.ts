@@ -15,7 +15,7 @@ export function formatTable(rows: readonly (readonly string[])[]): string {
     .join('\n')
 }
 
-/** The word at the end of a line that a bar is measured by. */
+/** Returns the word that says whether a target was met. */
 export function verdict(passes: boolean): string {
   return passes ? 'pass' : 'FAIL'
 }

@@ -22,11 +22,11 @@ const WARM_UP_MS = 4_000
 const BARS = { openMs: 1000, frameP95Ms: 20 }
 
 export interface TextFigures {
-  /** From asking for a link until all nodes of its cluster are painted. */
+  /** From requesting a link until all nodes of its cluster are painted. */
   readonly openMs: number
-  /** The same until it has gone through a round. */
+  /** The same, until the first round has completed. */
   readonly roundMs: number
-  /** The frames; null when the cluster was not played. */
+  /** Null if the cluster was not played. */
   readonly frameP95Ms: number | null
   readonly roundsPerSecond: number | null
 }
@@ -40,13 +40,13 @@ interface Played {
   readonly roundsPerSecond: number
 }
 
-/** The teaching text of timestamps, made as long as it takes by a comment. */
+/** The timestamps teaching script, padded to the required length with a comment. */
 const TEXT = `${TIMESTAMPS}//${' …'.repeat(TEXT_CHARACTERS)}`.slice(0, TEXT_CHARACTERS)
 
 /**
- * Measures the same cluster by the text and by the built-in protocol, in turn, so that a busy moment of the machine strikes
- * both. With no repeats it is opened only, and not played. Prints the figures, of which the first have bars, and answers
- * with them.
+ * Measures the same cluster with the script and with the built-in protocol, alternating so that machine load
+ * affects both. With no repeats it is only opened, not played. Prints the figures, the first of which have
+ * targets, and returns them.
  */
 export async function benchTexts(
   url: string,
@@ -60,7 +60,7 @@ export async function benchTexts(
   const played: Played[][] = links.map(() => [])
   const browser = await launchBrowser()
   const visit = async (look: (page: Page) => Promise<void>): Promise<void> => {
-    // Nothing is kept from the last time, as for somebody who was sent the link.
+    // Start with an empty cache, like someone who was sent the link.
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en' })
     await look(await context.newPage())
     await context.close()
@@ -82,7 +82,9 @@ export async function benchTexts(
   return { text, builtIn }
 }
 
-/** The page itself notes when its cluster is seen: asked from here, it would answer between other work, and later. */
+/**
+ * The page records when its cluster appears, because polling from here would be delayed by its other work.
+ */
 async function timeToOpen(page: Page, link: string): Promise<Opened> {
   await page.addInitScript(noteWhenSeen, NODES)
   await page.goto(link, { waitUntil: 'commit' })
@@ -94,7 +96,7 @@ async function timeToOpen(page: Page, link: string): Promise<Opened> {
   return { openMs, roundMs }
 }
 
-/** Promises the moment at which all nodes are painted and shown, in ms since the address was asked for. */
+/** Resolves to the time at which all nodes are painted and shown, in ms since navigation began. */
 function noteWhenSeen(nodes: number): void {
   const isPainted = (node: Element): boolean => {
     const canvas = document.querySelector<HTMLCanvasElement>('#view-graph canvas')
@@ -107,7 +109,7 @@ function noteWhenSeen(nodes: number): void {
   }
   window.clusterSeenMs = new Promise((seen) => {
     const { port1, port2 } = new MessageChannel()
-    // A message that is sent while a frame is made comes in when that frame is on its way to the screen.
+    // A message posted during a frame arrives once that frame is on its way to the screen.
     const look = (): void => port2.postMessage(null)
     port1.onmessage = () => {
       const nowMs = performance.now()

@@ -13,13 +13,13 @@ const BARS = { frameP95Ms: 20, seekP95Ms: 16 }
 
 export interface TwinFigures {
   readonly frameP95Ms: number
-  /** Until the commands have been answered, as for a run that stands alone. */
+  /** Until the commands have returned, as for a single run. */
   readonly seekP95Ms: number
-  /** Until the twin is drawn there, too. */
+  /** Until the comparison run is drawn there too. */
   readonly bothP95Ms: number
 }
 
-/** Measures on the built page at `url`, prints the figures with their bars and answers with them. */
+/** Benchmarks the built page at `url`, prints the figures with their targets and returns them. */
 export async function benchTwins(url: string, repeats: number): Promise<TwinFigures> {
   const browser = await launchBrowser()
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en' })
@@ -59,7 +59,7 @@ export async function benchTwins(url: string, repeats: number): Promise<TwinFigu
   return figures
 }
 
-/** Each seek goes somewhere at random: until the run's frame there can be read, and until its twin's can. */
+/** Times random seeks, until the run's frame can be read and until the comparison run's can. */
 function timeSeeks(page: Page): Promise<(readonly [one: number, both: number])[]> {
   return page.evaluate(
     async ([seeks, last]) => {

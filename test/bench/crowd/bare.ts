@@ -5,7 +5,7 @@
 import { type MessagePort, Worker } from 'node:worker_threads'
 
 export interface BareCrowd {
-  /** Goes through one round in all threads. */
+  /** Runs one round on all threads. */
   round(): Promise<void>
   end(): Promise<void>
 }
@@ -16,7 +16,7 @@ interface Part {
   readonly shard: number
 }
 
-/** So many nodes in so many threads. */
+/** Starts the given number of nodes on the given number of threads. */
 export function startBareCrowd(nodes: number, shards: number): BareCrowd {
   const workers = Array.from({ length: shards }, (_, shard) => {
     const workerData: Part = { nodes, shards, shard }
@@ -43,7 +43,7 @@ export function startBareCrowd(nodes: number, shards: number): BareCrowd {
   }
 }
 
-/** Runs in a worker of its own, and knows nothing of this file. */
+/** Runs in its own worker, so it cannot use anything else in this file. */
 function runShard({ workerData, parentPort }: typeof import('node:worker_threads')): void {
   const { nodes, shards, shard } = workerData as Part
   const firstOf = (part: number): number => Math.ceil((part * nodes) / shards)
@@ -53,7 +53,7 @@ function runShard({ workerData, parentPort }: typeof import('node:worker_threads
   const ports: MessagePort[] = []
   let seed = 1 + shard
   let blocks: Uint16Array[][] = []
-  /** Below so many, by a linear congruence: good enough to scatter. */
+  /** Returns a number below the limit from a linear congruential generator, which is random enough here. */
   const below = (limit: number): number => {
     seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0
     return Math.floor((seed / 4294967296) * limit)
@@ -64,7 +64,7 @@ function runShard({ workerData, parentPort }: typeof import('node:worker_threads
       if (number > (mine[member] as number)) mine[member] = number
     }
   }
-  /** Each block holds whom it is for, and then the list. */
+  /** Each block holds its recipient, followed by the list. */
   const finish = (): void => {
     if (blocks.filter(Boolean).length < shards) return
     for (const block of blocks)

@@ -9,19 +9,19 @@ import { openCrowd } from './open.ts'
 import { measureSwimAlone, rowsOf, type SwimFigures } from './swim.ts'
 
 export const NODES = 10_000
-/** By then everybody knows everybody. */
+/** By then every node knows every other. */
 const WARM_ROUNDS = 26
 const SHARDS = [1, 2, 4]
-/** How much longer than the fastest bare loop a round may take. */
+/** The maximum ratio of a round's time to that of the fastest baseline loop. */
 const BAR = 1.2
 const MEMORY_BAR = 0.2
 const MEGABYTE = 1_000_000
-/** How many rounds a second there are to be. */
+/** The target rounds per second. */
 const PER_SECOND = { rumour: 20 } as const
 
 export interface CrowdFigures {
   readonly roundMs: number
-  /** By how many threads there are. */
+  /** By thread count. */
   readonly bareMs: Readonly<Record<number, number>>
   readonly ratio: number
   readonly startMs: number
@@ -31,7 +31,7 @@ export interface CrowdFigures {
   readonly swim: readonly SwimFigures[]
 }
 
-/** Measures and prints. */
+/** Runs the benchmark and prints the results. */
 export async function benchCrowd(repeats: number): Promise<CrowdFigures> {
   const before = process.memoryUsage.rss()
   const startedMs = performance.now()
@@ -47,7 +47,7 @@ export async function benchCrowd(repeats: number): Promise<CrowdFigures> {
     times: [] as number[],
   }))
   const ours: number[] = []
-  // In the first turns the engine compiles, and the system hands out memory.
+  // The first iterations include JIT compilation and memory allocation.
   for (let turn = -2; turn < repeats; turn++) {
     const times = [await timed(async () => crowd.next())]
     for (const each of bare) times.push(await timed(each.crowd.round))
@@ -73,7 +73,7 @@ export async function benchCrowd(repeats: number): Promise<CrowdFigures> {
   return figures
 }
 
-/** How many rounds a second there are while a rumour goes through ten thousand. */
+/** Measures rounds per second while a rumour spreads through 10,000 nodes. */
 async function rumours(): Promise<number> {
   const rounds = 30
   openCrowd(NODES, 'rumour', {}).next()

@@ -5,11 +5,11 @@ import { type RoundSends, readRoundSample } from '../../../src/sim/engine/fast/r
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 export interface Crowd {
-  /** Runs a round, and reads of it what the page is told. */
+  /** Runs a round and reads what the page would receive. */
   next(): void
 }
 
-/** A crowd of which nobody has run yet. */
+/** Creates a large cluster that has not run yet. */
 export function openCrowd(
   nodes: number,
   protocol: string,

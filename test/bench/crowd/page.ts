@@ -10,17 +10,17 @@ import { formatTable, verdict } from '../table.ts'
 
 const NODES = 10_000
 const REGISTRY = { ...LOCAL_REGISTRY, maximumNodes: NODES }
-/** So many rounds lie behind whoever goes back. Those of a rumour are run in no time, and weigh as much as any. */
+/** The length of the history to rewind. Rumour rounds are quick to run and as large as any others. */
 const ROUNDS = 1000
 const STEPS = 100
 const PLAYED_MS = 8_000
-/** In its first seconds a page fetches all that it may show later, which is no work of a crowd. */
+/** The page prefetches its lazy chunks in the first seconds, which must not count towards the cluster. */
 const OPENING_MS = 4_000
 const BARS = { startMs: 3000, frameP95Ms: 18, scrubMs: 16, leapMs: 16 }
 
 export type CrowdPageFigures = Readonly<Record<keyof typeof BARS, number>>
 
-/** Measures on the built page at `url`, prints the figures with their bars and answers with them. */
+/** Benchmarks the built page at `url`, prints the figures with their targets and returns them. */
 export async function benchCrowdPage(url: string): Promise<CrowdPageFigures> {
   const browser = await launchBrowser()
   try {
@@ -45,7 +45,10 @@ export async function benchCrowdPage(url: string): Promise<CrowdPageFigures> {
   }
 }
 
-/** Runs in the page: from the click that starts a crowd to the frame that shows it, in place of the one that was suggested. */
+/**
+ * Runs in the page. Times from the click that starts a large cluster to the frame that shows it in place of
+ * the suggested one.
+ */
 function timeStart(): Promise<number> {
   const beganMs = performance.now()
   document.querySelector<HTMLElement>('.crowd-form button')?.click()
@@ -60,8 +63,8 @@ function timeStart(): Promise<number> {
 }
 
 /**
- * The work of the page's thread for each step of the slider, with a thousand rounds behind it; and for each leap from one end
- * to the other, by which all nodes look different.
+ * Measures main-thread work for each slider step over a thousand rounds, and for each end-to-end jump, which
+ * changes every node.
  */
 async function timeScrubbing(page: Page, url: string): Promise<Pick<CrowdPageFigures, 'scrubMs' | 'leapMs'>> {
   const read = readScenario({ protocol: 'rumour', nodes: NODES }, REGISTRY)

@@ -35,7 +35,7 @@ const CASES = {
   'paper, halves': swim('paper', { kind: 'partition', members: `0-${NODES / 2 - 1}` }),
 }
 
-/** Measures the cases whose names hold `part`, and prints. */
+/** Measures and prints the cases whose names contain `part`. */
 export async function benchCrowdShards(url: string, part: string): Promise<readonly string[][]> {
   const rows = [['', 'workers', 'a round, ms', 'MB', 'said', '']]
   for (const [name, raw] of Object.entries(CASES).filter(([name]) => name.includes(part))) {
@@ -44,7 +44,7 @@ export async function benchCrowdShards(url: string, part: string): Promise<reado
     for (const shards of [1, 2, 4]) {
       const { roundMs, megabytes } = await measure(url, read.value, shards)
       const said = estimateMegabytes(read.value.nodes, read.value, shards)
-      // Of thousands that fail at once the page says only that they take far more.
+      // For thousands of simultaneous failures, the page says only that they take far more.
       const judged = name.includes('halves') ? '' : verdict(Math.abs(megabytes / said - 1) <= MEMORY_BAR)
       rows.push([name, ...[shards, roundMs, megabytes, said].map((figure) => figure.toFixed(0)), judged])
     }

@@ -7,17 +7,17 @@ import { verdict } from '../table.ts'
 import { openCrowd } from './open.ts'
 
 const WARM_ROUNDS = 5
-/** In the first of these it is noticed, and in the last all hold the member dead. */
+/** The failure is detected in the first of these rounds, and known to all nodes in the last. */
 const ROUNDS_OF_DEATH = 50
 const TICKS_PER_ROUND = 20
-/** Among 10,000, memberlist exchanges whole lists in these rounds: each member once. */
+/** With 10,000 nodes, each memberlist member exchanges full lists once during these rounds. */
 const PUSH_PULL_ROUNDS = { from: 300, count: 30 }
 const PER_SECOND = 5
 
 export interface SwimFigures {
   readonly dialect: string
   readonly startMs: number
-  /** Of the middle round while nothing happens, and while a death comes round. */
+  /** For the median round, when idle and while a failure spreads. */
   readonly perSecond: number
   readonly perSecondAfterDeath: number
   readonly perSecondLater: number
@@ -25,8 +25,8 @@ export interface SwimFigures {
 }
 
 /**
- * Measures one dialect in a process of its own, by the part `crowd-DIALECT` of this program: this one still gives back the
- * memory of what was measured before.
+ * Measures one dialect in a separate process, using this program's `crowd-DIALECT` part, because this process
+ * is still releasing memory from earlier measurements.
  */
 export function measureSwimAlone(dialect: string, repeats: number): SwimFigures {
   const part = `crowd-${dialect}`
@@ -58,7 +58,7 @@ export function measureSwim(nodes: number, dialect: string, repeats: number): Sw
   }
 }
 
-/** Its rows in the table. */
+/** Returns a dialect's table rows. */
 export function rowsOf({ dialect, perSecondLater, ...figures }: SwimFigures): string[][] {
   const { startMs, perSecond, perSecondAfterDeath, slowestMs } = figures
   return [

@@ -7,7 +7,7 @@
 import type { SweepTrial } from '../../../src/experiments/sweep/measure.ts'
 import { createRng } from '../../../src/sim/core/rng.ts'
 
-/** In which round all know what the trial's node says of itself after its tick. */
+/** Returns the round by which all nodes know the entry that the trial's node has after its tick. */
 export function spreadBarely({ scenario, tick: settled, node }: SweepTrial): number {
   const { nodes, seed, params } = scenario
   const { roundMs, ticksPerRound, latencyMinTicks: least, latencyMaxTicks: most, seeds } = params

@@ -9,7 +9,7 @@ import { formatTable, verdict } from '../table.ts'
 import { spreadBarely } from './bare.ts'
 
 const TRIALS = 100
-/** How much longer than the bare loop ours may take. */
+/** The maximum ratio of a trial's time to the baseline loop's. */
 const BAR = 3
 
 const PLAN = {
@@ -20,21 +20,21 @@ const PLAN = {
 }
 
 export interface LabFigures {
-  /** In a second of one core. */
+  /** Per second on one core. */
   readonly trials: number
   readonly bareTrials: number
   readonly ratio: number
   readonly passes: boolean
 }
 
-/** Measures both in turn, prints the ratio and answers with it. @throws when they do not agree. */
+/** Measures both alternately, prints the ratio and returns it. @throws if their results differ. */
 export function benchLab(repeats: number): LabFigures {
   const plan = readPlan(PLAN, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
   const trials = Array.from({ length: TRIALS }, (_, number) => prepareTrial(plan.value, 0, number))
   const ours: number[] = []
   const bare: number[] = []
-  // The first two turns only let the engine compile.
+  // The first two iterations only warm up the JIT.
   for (let turn = -2; turn < repeats; turn++) {
     const [found, oursMs] = timed(() => trials.map((trial) => spreading(trial).allKnow))
     const [wanted, bareMs] = timed(() => trials.map(spreadBarely))
@@ -56,7 +56,7 @@ export function benchLab(repeats: number): LabFigures {
   return figures
 }
 
-/** What some work answers, and how long the processor took for it. */
+/** Returns a function's result and the CPU time that it took. */
 function timed<Answer>(work: () => Answer): readonly [Answer, number] {
   const before = process.cpuUsage()
   const answer = work()

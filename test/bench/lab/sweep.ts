@@ -13,24 +13,24 @@ import { measureFrames } from '../frames.ts'
 import { project } from '../site.ts'
 import { formatTable, verdict } from '../table.ts'
 
-/** Of the hundred trials that the example has in each of its 96 clusters. */
+/** Out of the example's hundred trials for each of its 96 clusters. */
 const TRIALS = 10
-/** How much faster than one thread two are at least, and the page for each thread that it uses. */
+/** The minimum speed-up over one thread: for two threads, and for the page per thread used. */
 const BARS = { twoThreads: 1.6, page: 0.8, frameP95Ms: 20 }
 
 export interface SweepFigures {
   readonly oneThreadMs: number
   readonly twoThreads: number
-  /** What the cores themselves allow: the same by two processes that share nothing. */
+  /** The hardware limit: the same work in two independent processes. */
   readonly twoProcesses: number
   readonly page: number
-  /** While the page measures. */
+  /** While the page runs the sweep. */
   readonly frameP95Ms: number
-  /** While it measures and plays its cluster: then three of them want two cores. */
+  /** While it also plays its cluster, so that three threads compete for two cores. */
   readonly playingP95Ms: number
 }
 
-/** Measures all in turn on the built page at `url`, prints how they compare, and answers with it. */
+/** Measures each variant on the built page at `url`, prints the comparison and returns it. */
 export async function benchSweep(url: string): Promise<SweepFigures> {
   const example = JSON.parse(readFileSync(`${project}docs/plans/suspicion.json`, 'utf8')) as object
   const text = JSON.stringify({ ...example, trials: TRIALS })
@@ -84,7 +84,7 @@ async function timeTerminal(plan: string, options: readonly string[]): Promise<n
   return performance.now() - began
 }
 
-/** From when the page is there until it has measured all. */
+/** Times from page load to the end of the sweep. */
 function timePage(url: string, plan: string): Promise<number> {
   return inPage(url, plan, async (page) => {
     const began = performance.now()
@@ -93,7 +93,7 @@ function timePage(url: string, plan: string): Promise<number> {
   })
 }
 
-/** The frames of a page whose first results are there and whose last are not. */
+/** Measures the frames between the sweep's first and last results. */
 function framesMeanwhile(url: string, plan: string, plays: boolean): Promise<number> {
   return inPage(url, plan, async (page) => {
     await page.locator('svg.chart').first().waitFor({ timeout: 600_000 })
@@ -104,7 +104,7 @@ function framesMeanwhile(url: string, plan: string, plays: boolean): Promise<num
   })
 }
 
-/** Has a page of its own measure a plan, which its link holds. */
+/** Runs a plan in a new page, passing it in the link. */
 async function inPage(url: string, plan: string, look: (page: Page) => Promise<number>): Promise<number> {
   const browser = await launchBrowser()
   const page = await browser.newPage({ locale: 'en' })

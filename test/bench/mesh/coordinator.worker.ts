@@ -6,7 +6,7 @@
 import { type FromNode, NOBODY, type ToCoordinator, type ToNode } from './wire.ts'
 
 let workers: Worker[] = []
-/** By node: lists sent to it on this trip. */
+/** By node: the number of lists sent to it on this trip. */
 let addressed: Int32Array
 let open = 0
 let done: () => void

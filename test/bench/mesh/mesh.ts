@@ -8,12 +8,12 @@ import nodeUrl from './node.worker.ts?worker&url'
 import type { ToCoordinator } from './wire.ts'
 
 export interface BareMesh {
-  /** Answers when all rounds before `round` have ended. */
+  /** Resolves when all rounds before `round` have ended. */
   advance(round: number): Promise<void>
   dispose(): void
 }
 
-/** Starts the workers at once. */
+/** Starts the workers immediately. */
 export function createBareMesh(nodes: number): BareMesh {
   const worker = new Worker(coordinatorUrl, { type: 'module' })
   const tell = (message: ToCoordinator): void => worker.postMessage(message)

@@ -3,10 +3,10 @@ import { type FromNode, NOBODY, type ToNode } from './wire.ts'
 
 let me = 0
 let nodes = 0
-/** The members' counters; the last slot says in which round the list was sent. */
+/** The members' counters. The last slot holds the round in which the list was sent. */
 let list = new Float64Array(0)
 let round = 0
-/** Lists that came, by even and odd rounds: a quick peer may be one round ahead, and never two. */
+/** Lists received, by round parity: a fast peer may be one round ahead, but never two. */
 const received: [number, number] = [0, 0]
 let waiting: { readonly expect: number; readonly sends: boolean } | null = null
 const peers = new Map<number, MessagePort>()

@@ -3,29 +3,29 @@ import { createSubject, type SubjectName } from './subject.ts'
 
 export interface Plan {
   readonly nodes: number
-  /** Rounds right after the start, when every worker still runs code that its engine has not compiled. */
+  /** Rounds right after the start, when the workers still run uncompiled code. */
   readonly first: number
-  /** Rounds after them that are still early ones. */
+  /** The early rounds that follow. */
   readonly next: number
-  /** Rounds until all engines have compiled. */
+  /** Rounds until the JIT has warmed up in every worker. */
   readonly warmUp: number
-  /** Rounds asked for in one call, as the page does when it runs ahead. */
+  /** Rounds requested in one call, as when the page runs ahead. */
   readonly rounds: number
-  /** Rounds asked for one by one, as when somebody steps. */
+  /** Rounds requested one by one, as when the user steps. */
   readonly steps: number
 }
 
 export interface Sample {
-  /** From creating the fleet to the end of the first round. */
+  /** From creating the engine to the end of the first round. */
   readonly readyMs: number
-  /** One of the first rounds. */
+  /** Time per round in the first rounds. */
   readonly firstMs: number
-  /** One of the first and the next rounds. */
+  /** Time per round in the first and the next rounds. */
   readonly earlyMs: number
-  /** A round later on. */
+  /** Time per round after the warm-up. */
   readonly roundMs: number
   readonly stepMs: number
-  /** Words of trace a round. */
+  /** Trace words per round. */
   readonly words: number
 }
 

@@ -9,7 +9,7 @@ import { createBareMesh } from '../mesh/mesh.ts'
 export type SubjectName = 'ours' | 'bare' | 'local'
 
 export interface Subject {
-  /** Ends all rounds before `round`, and answers with the words of trace that came of it. */
+  /** Completes all rounds before `round` and returns the number of trace words produced. */
   advance(round: number): Promise<number>
   dispose(): void
 }
@@ -18,7 +18,7 @@ export interface Subject {
 export function createSubject(name: SubjectName, nodes: number): Subject {
   switch (name) {
     case 'ours':
-      // A worker for each node, as the bare mesh has, also where the page would let some share one.
+      // One worker per node, like the baseline mesh, even where the page would share workers.
       return fromEngine(createWorkerEngine(scenarioOf(nodes), { crashed: complain, failed: complain }, nodes))
     case 'local':
       return fromEngine(createLocalRun(scenarioOf(nodes), LOCAL_REGISTRY))
@@ -46,7 +46,7 @@ function scenarioOf(nodes: number): Scenario {
 }
 
 function complain(what: unknown): void {
-  // A broken fleet never answers; an error that nobody catches ends the measurement instead.
+  // A broken engine never responds, so an uncaught error ends the measurement instead.
   setTimeout(() => {
     throw new Error(JSON.stringify(what))
   })
