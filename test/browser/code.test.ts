@@ -301,7 +301,7 @@ test("a wrong script is tested, its divergence is shown, and the user's run can 
   await expect(back).toBeVisible()
   expect(await nodes()).not.toBe(8)
   await judge.click()
-  await expect.poll(nodes, 'whoever judges has his own run again').toBe(8)
+  await expect.poll(nodes, 'running the tests restores the original run').toBe(8)
   await expect(back).toHaveCount(0)
 })
 

@@ -176,7 +176,9 @@ test.describe('a lesson', () => {
         await expect(page.locator('.lesson h2')).toHaveText(said.question)
         await expect(page.locator('.lesson input, .lesson button').first()).toBeEnabled()
         if (number === 0)
-          await expect.poll(() => violations(page), { message: 'when it asks', timeout: 30_000 }).toEqual([])
+          await expect
+            .poll(() => violations(page), { message: 'during the question', timeout: 30_000 })
+            .toEqual([])
         const { answer, figures } = outcomeOf(question)
         const go = (selector: string) =>
           byTouch ? page.locator(selector).tap() : reach(page, selector, 'Enter')
@@ -350,5 +352,5 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   const [, round] = /round (\d+)/.exec((await standing.textContent()) ?? '') ?? []
   await expect(page.getByRole('img', { name: `Goal: round ${round}` })).toBeVisible()
   await page.getByRole('button', { name: 'Leave the challenge' }).click()
-  await expect.poll(() => call(page, 'digest'), 'and the own run is there again').toBe(digest)
+  await expect.poll(() => call(page, 'digest'), 'the original run is restored').toBe(digest)
 })

@@ -56,7 +56,7 @@ test("many runs are measured alongside the page's run, and the command line give
   const other = await page.context().newPage()
   await openPage(other, address ?? '')
   const findVictim = async () => (await call(other, 'state')).nodes.findIndex(({ truth }) => truth === 'down')
-  await expect.poll(findVictim, 'the link leads to the death').toBeGreaterThanOrEqual(0)
+  await expect.poll(findVictim, 'the link leads to the failure').toBeGreaterThanOrEqual(0)
   const victim = await findVictim()
   await call(other, 'step', Math.ceil(highest / 250) + 1)
   const { beliefs } = await call(other, 'frame')

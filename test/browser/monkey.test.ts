@@ -135,7 +135,7 @@ test(`${EVENTS} random events cause no error, dead control or divergence from on
   await call(page, 'seek', 0)
   const button = (name: string) => page.locator('.transport').locator(`button.${name}`)
   await button('step').click()
-  await expect.poll(async () => (await call(page, 'state')).round, 'a round is a round').toBe(1)
+  await expect.poll(async () => (await call(page, 'state')).round, 'a step is one round').toBe(1)
   await page.locator('.buttons .big').click()
   await expect.poll(async () => (await call(page, 'state')).playing, 'it plays').toBe(true)
   await expect.poll(async () => (await call(page, 'state')).round).toBeGreaterThan(1)

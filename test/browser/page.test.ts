@@ -14,7 +14,7 @@ test('the page opens and twelve nodes start @smoke', async ({ page }) => {
   await openPage(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Gossip Playground')
   await expect(page.locator('.graph-node')).toHaveCount(12)
-  await expect.poll(() => page.workers().length, 'a conductor and twelve nodes').toBe(13)
+  await expect.poll(() => page.workers().length, 'a coordinator and twelve nodes').toBe(13)
   await call(page, 'step', SPREAD_ROUNDS)
   await expect(page.getByText('All beliefs are correct.', { exact: true })).toBeVisible()
   const { beliefs } = await call(page, 'frame')

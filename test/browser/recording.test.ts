@@ -159,7 +159,7 @@ test('the URL tracks the run without adding history entries', async ({ page }) =
   for (let i = 0; i < 4; i++) await call(page, 'step', 1)
   await expect.poll(() => page.url()).toBe(await call(page, 'link'))
   await call(page, 'select', 3)
-  await expect.poll(() => page.url(), 'how it is looked at, too').toBe(await call(page, 'link'))
+  await expect.poll(() => page.url(), 'the view state too').toBe(await call(page, 'link'))
   expect(await page.evaluate(() => history.length)).toBe(pages)
 })
 

@@ -26,7 +26,7 @@ for (const shards of [1, 2, 3, 4])
     test.setTimeout(300_000)
     await runIn(page, shards)
     await openPage(page)
-    await expect.poll(() => page.workers().length, 'the conductor and its shards').toBe(1 + shards)
+    await expect.poll(() => page.workers().length, 'the coordinator and its shards').toBe(1 + shards)
     for (let number = 0; number < STORMS; number++) {
       const { scenario, rounds } = generateFuzzCase(100 + shards, number, WORKER_REGISTRY)
       await call(page, 'load', scenario)

@@ -53,7 +53,7 @@ test('every step in the space-time view is reachable by keyboard, described, and
   await expect(caption).toContainText('n3 was killed')
   await expect(
     page.getByRole('heading', { name: 'n3' }),
-    'what is chosen here is chosen everywhere',
+    'the selection is shared by all views',
   ).toBeVisible()
   await page.keyboard.press('ArrowLeft')
   await expect(caption).not.toContainText('n3 was killed')

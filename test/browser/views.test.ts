@@ -111,7 +111,7 @@ test('the matrix is navigated by keyboard, and a cell lists the messages that ca
   await expect(answer).toBeVisible()
   await expect(
     page.getByRole('heading', { name: 'n10', exact: true }),
-    'the observer is chosen everywhere',
+    'the observer is selected in every view',
   ).toBeVisible()
   const hops = answer.locator('.chain button')
   const texts = await hops.allInnerTexts()
@@ -215,7 +215,7 @@ test('events are filtered by kind and by node, and link to their moment', async 
   await expect(items.first(), 'the newest comes first').toContainText('converged')
   await expect(
     items,
-    'two deaths, each detected by some and by all, the first of them forgotten so too, and three agreements',
+    'two failures, each detected by some and by all, the first also forgotten, and three agreements',
   ).toHaveCount(11)
   await news.getByRole('button', { name: 'Converged', exact: true }).click()
   await expect(items).toHaveCount(8)
