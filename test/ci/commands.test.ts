@@ -8,20 +8,20 @@ import { isFresh, root } from '../../scripts/project.mjs'
 describe('the packages count as installed', () => {
   const wanted = { '': {}, 'node_modules/a': { version: '1.0.0' } }
 
-  test('only if every one is there in its version', () => {
+  test('only if every one is present at the required version', () => {
     expect(isComplete(wanted, { 'node_modules/a': { version: '1.0.0' } })).toBe(true)
     expect(isComplete(wanted, { 'node_modules/a': { version: '1.0.1' } })).toBe(false)
     expect(isComplete(wanted, {})).toBe(false)
   })
 
-  test('without what is optional, but not with another version of it', () => {
+  test('if an optional one is missing, but not if it has the wrong version', () => {
     const optional = { 'node_modules/a': { version: '1.0.0', optional: true } }
     expect(isComplete(optional, {})).toBe(true)
     expect(isComplete(optional, { 'node_modules/a': { version: '0.9.0' } })).toBe(false)
   })
 })
 
-describe('a product is made again', () => {
+describe('an artifact is rebuilt', () => {
   let folder = ''
   const path = (name: string) => join(relative(root, folder), name)
   const date = (name: string, second: number) => utimesSync(join(folder, name), second, second)
@@ -43,7 +43,7 @@ describe('a product is made again', () => {
     expect(fresh()).toBe(false)
   })
 
-  test('if a source is younger', () => {
+  test('if a source is newer', () => {
     date('sources/deep/a', 300)
     expect(fresh()).toBe(false)
   })

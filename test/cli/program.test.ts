@@ -17,7 +17,7 @@ describe('help', () => {
     for (const name of commands) expect(stdout).toMatch(new RegExp(`^  ${name} `, 'm'))
   })
 
-  test.each(commands)('%s has its own, with an example that uses only its options', async (name) => {
+  test.each(commands)('%s has its own help, with an example that uses only its options', async (name) => {
     const { stdout, code } = await cli([name, '-h'])
     const [usage = '', examples = ''] = stdout.split(/^Examples?:$/m)
     expect(code).toBe(0)
@@ -32,7 +32,7 @@ describe('help', () => {
   })
 })
 
-describe('a mistake exits with 2 and a sentence', () => {
+describe('a usage error exits with 2 and a message', () => {
   test.each([
     ['swep', "unknown command 'swep'\n(Did you mean sweep?)"],
     ['merge a.jsonl --cvs', "unknown option '--cvs'\n(Did you mean --csv?)"],

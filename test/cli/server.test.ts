@@ -29,7 +29,7 @@ test.each([
   ['assets/missing.js', 404, 'no-cache'],
   ['..%2foutside.txt', 404, 'no-cache'],
   ['%E0%A4%A', 404, 'no-cache'],
-])('/%s is answered with %i and the security headers', async (path, status, cache) => {
+])('/%s responds with %i and the security headers', async (path, status, cache) => {
   const response = await get(path)
   expect(response.status).toBe(status)
   expect(Object.fromEntries(response.headers)).toMatchObject({
@@ -48,7 +48,7 @@ test('scripts are compressed, and sent whole even if the range is malformed', as
   expect(await (await get('assets/page-1234.js', { range: 'bytes=20-10' })).text()).toBe(SCRIPT)
 })
 
-test('a port that is taken gives way to a higher one', async () => {
+test('falls back to a higher port if the port is in use', async () => {
   const portOf = ({ urls }: PageServer) => Number(new URL(urls[0] ?? '').port)
   const second = await startServer({ folder, port: portOf(server), host: '127.0.0.1' })
   await second.close()

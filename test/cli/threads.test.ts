@@ -45,7 +45,7 @@ test('there are never more threads than nodes', async () => {
 test.each([
   [2, '(n0, n1, n2|n3, n4)'],
   [5, 'n\\d'],
-])('a run in %i threads that crash names the nodes of one instead of reporting', async (shards, nodes) => {
+])('a run in %i threads that crash fails with the names of one thread’s nodes', async (shards, nodes) => {
   expect(await cli(runIn(shards), { stdin: input, workerFile: './no-such-program.mjs' })).toEqual({
     stdout: '',
     stderr: expect.stringMatching(`The thread running ${nodes} crashed`),

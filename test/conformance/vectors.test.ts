@@ -56,7 +56,7 @@ for (const folder of others ? [own, others] : [own])
         if (conform) {
           test(vector.name, () => conform(vector))
           if (folder === own)
-            test(`${vector.name}: nothing else would pass`, () => {
+            test(`${vector.name}: fails when mutated`, () => {
               for (const other of altered(vector))
                 expect(() => conform(other), JSON.stringify(other)).toThrow()
             })
@@ -65,7 +65,7 @@ for (const folder of others ? [own, others] : [own])
       test('has vectors', () => expect(vectors.length).toBeGreaterThan(0))
     })
 
-describe('a vector of a built dialect', () => {
+describe('a vector of an implemented dialect', () => {
   const vector: Vector = {
     name: 'made here',
     source: '',

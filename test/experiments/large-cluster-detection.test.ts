@@ -48,7 +48,7 @@ measured.each([
   [1000, 'paper'],
   [256, 'memberlist'],
 ])(
-  'the first of %i notices a death after e / (e − 1) periods: %s',
+  'the first of %i detects a failure after e / (e − 1) periods: %s',
   (nodes, dialect) => {
     const { found } = detectInLargeCluster(crowdOf(nodes, dialect), {
       trials: 300,

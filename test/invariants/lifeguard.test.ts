@@ -83,7 +83,7 @@ const meanOf = (runs: readonly Found[], what: keyof Found): number =>
 
 describe('with datagram loss, as in the real library,', () => {
   measured.for(REAL)(
-    'members with awareness %s and dynamic suspicion %s err as often in %o',
+    'members with awareness %s and dynamic suspicion %s have similar false positive rates in %o',
     { timeout: PATIENCE_MS },
     ([awareness, dynamicSuspicion, cluster, real]) => {
       const loss = [{ at: from, kind: 'loss', percent: cluster.percent }]

@@ -74,7 +74,7 @@ function tryPaths(
 
 describe('the chain of messages', () => {
   test(
-    `of every stamp learned in ${RUNS} runs leads from the member itself to the observer`,
+    `of every stamp learned in ${RUNS} runs leads from the member to the observer`,
     () => {
       let tried = 0
       let longest = 0

@@ -66,7 +66,7 @@ describe('serf force-leave', () => {
 describe('Cassandra’s removenode', () => {
   const cassandra = { form: 'cassandra', threshold: 2 }
 
-  test('reaches everybody by gossip', () => {
+  test('reaches every node by gossip', () => {
     const [before, after] = opinions('phi', cassandra, [kill, remove(500)], [49, 65])
     expect([before, after]).toEqual([all(STALE), all(REMOVED)])
   })

@@ -127,7 +127,7 @@ const EVENTFUL = {
   rounds: 24,
 }
 
-test('a planted falsehood is caught, and a true statement is not', { timeout: 5 * PATIENCE_MS }, async () => {
+test('a planted false statement is caught, and a true one is not', { timeout: 5 * PATIENCE_MS }, async () => {
   const free = new Set(Object.keys(LIES))
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break

@@ -94,7 +94,7 @@ test.each([
   [{ members: () => [{ belief: 'alive' }] }, '"alive" is not a belief.'],
   [{ members: () => [{ belief: 'live', timestamp: 0.5 }] }, 'A timestamp must be an integer'],
   [{ start: (node: library.NodeContext) => node.random(0) }, 'random() must be between 1 and'],
-])('mistake %#: %j is explained', (change, sentence) => {
+])('error %#: %j is explained', (change, sentence) => {
   expect(() => {
     registerProtocol({ ...counter, ...change } as never)
     simulate({ protocol: 'counter' }, { rounds: 1 })

@@ -11,7 +11,7 @@ const samples = ({ time }: typeof en): string[] =>
     time.axisLabel(5, 250),
   ].map((text) => text.replaceAll('\u00a0', ' '))
 
-test('rounds have their seconds beside them', () => {
+test('rounds are shown with their time in seconds', () => {
   expect(samples(en)).toEqual([
     'round 20 (5 s)',
     'rounds 20 – 30 (5 – 7.5 s)',

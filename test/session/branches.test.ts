@@ -27,7 +27,7 @@ describe('two scenarios', () => {
     expect(divergence(withAction(plain, kill), withAction(withAction(plain, kill), later), FAULTS)).toBe(90)
   })
 
-  test('of another seed, size or parameter share no beginning', () => {
+  test('with a different seed, size or parameter share no prefix', () => {
     expect(divergence(plain, scenarioOf({ seed: 8 }), FAULTS)).toBe(-1)
     expect(divergence(plain, scenarioOf({ nodes: 13 }), FAULTS)).toBe(-1)
     expect(divergence(plain, scenarioOf({ params: { fanout: 2 } }), FAULTS)).toBe(-1)

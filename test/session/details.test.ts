@@ -54,18 +54,21 @@ describe('a message carries every stamp that its receiver learns from it, under 
 test.each([
   ['swim', 'ack', SUSPECT],
   ['redis', 'fail', DEAD],
-])('with %s, a message of kind %s carries what is said of a killed node', async (protocol, kind, belief) => {
-  const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
-  const run = openLocalRun(
-    scenarioOf({ protocol, nodes: 6, params, actions: [{ at: 100, kind: 'kill', node: 3 }] }),
-  )
-  await drawAt(run, 300)
-  const said = []
-  for (const flight of messagesSentBetween(run.trace, 0, 14))
-    if (run.protocol.messageKinds[flight.kind].name === kind)
-      said.push(...(await fetched(run, (details) => details.contentOf(flight, 300))))
-  expect(said.filter((entry) => entry.belief === belief).map(({ member }) => member)).toContain(3)
-})
+])(
+  'with %s, a message of kind %s carries the updates about a killed node',
+  async (protocol, kind, belief) => {
+    const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
+    const run = openLocalRun(
+      scenarioOf({ protocol, nodes: 6, params, actions: [{ at: 100, kind: 'kill', node: 3 }] }),
+    )
+    await drawAt(run, 300)
+    const said = []
+    for (const flight of messagesSentBetween(run.trace, 0, 14))
+      if (run.protocol.messageKinds[flight.kind].name === kind)
+        said.push(...(await fetched(run, (details) => details.contentOf(flight, 300))))
+    expect(said.filter((entry) => entry.belief === belief).map(({ member }) => member)).toContain(3)
+  },
+)
 
 test('a flipped bit shows from the tick at which it is flipped, and is gone again after undo', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 4, params: { latencyMinTicks: 6 } }))

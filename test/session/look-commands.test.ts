@@ -11,7 +11,7 @@ describe('two views side by side', () => {
   const alone = { view: 'graph', beside: null }
   const two = { view: 'graph', beside: 'matrix' }
 
-  test('are never the same: choosing one for the other’s place swaps them', () => {
+  test('are never the same: choosing the other side’s view swaps them', () => {
     const viewState = createViewState(two)
     showView(viewState, 'matrix')
     expect(viewState.get()).toMatchObject({ view: 'matrix', beside: 'graph' })

@@ -9,7 +9,7 @@ const explained = async (text: string) => {
 }
 
 describe('the glossary', () => {
-  test.each(LANGUAGES)('finds each of its words in a sentence, in %s', async (language) => {
+  test.each(LANGUAGES)('finds each of its terms in a sentence, in %s', async (language) => {
     const { glossary } = await loadAllMessages(language)
     for (const { word, means } of Object.values(glossary)) {
       const parts = splitAtTerms(`${word}: ${means}`, Object.values(glossary))
@@ -18,7 +18,7 @@ describe('the glossary', () => {
     }
   })
 
-  test('explains a word where it stands first, and no word that only begins like it', async () => {
+  test('explains a term at its first occurrence, and ignores words that only share its prefix', async () => {
     expect((await explained('Two rounds, then a round, around it')).map(({ piece }) => piece)).toEqual([
       'rounds',
     ])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { addPainter, paintAll, suspendPainting } from '../../src/ui/painters.ts'
 
-test('what moves is painted, but not while something lies over the page', () => {
+test('animations are painted, except while an overlay covers the page', () => {
   let painted = 0
   const leave = addPainter(() => void painted++)
   paintAll()

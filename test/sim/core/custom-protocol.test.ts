@@ -65,7 +65,7 @@ describe('a custom protocol', () => {
     ],
     ['with more than is known', { else: 3 }, 'not-a-scenario'],
     ['with no lists', { settings: 3 }, 'not-a-scenario'],
-  ])('is refused in a sentence %s', (_, change, code) => {
+  ])('is rejected with a message %s', (_, change, code) => {
     const isWhole = 'code' in change || 'protocol' in change
     const raw = isWhole ? change : { code: { text, declares: { ...declares, ...change } } }
     expect(read(raw)).toMatchObject({ ok: false, problem: { code } })

@@ -128,7 +128,7 @@ describe('random sampling', () => {
     expect(rng.next()).toBe(other.next())
   })
 
-  test.each([3, 8, 9, 20])('picks %i as a shuffle that is written out would', (count) => {
+  test.each([3, 8, 9, 20])('picks %i like an explicit shuffle', (count) => {
     for (let tick = 0; tick < 50; tick++) {
       const shuffled = Array.from({ length: 20 }, (_, i) => i)
       const rng = createRng(1, 0, tick, 'target')

@@ -49,7 +49,7 @@ describe('the engine in threads', () => {
     ['redis', scenarioOf({ protocol: 'redis', nodes: 6, actions: [...eventful.actions, removal] })],
   ] as const
 
-  test.each(scenarios)('is the same run as on one thread: %s', async (_, scenario) => {
+  test.each(scenarios)('gives the same run as on one thread: %s', async (_, scenario) => {
     const engine = open(scenario)
     const chunks = [...(await engine.advance(7)), ...(await engine.advance(20, true))]
     expect(chunks.map(({ round }) => round)).toEqual(Array.from({ length: 20 }, (_, round) => round))

@@ -55,22 +55,19 @@ function scenariosOf({ name: protocol, parameters }: Declaration): Scenario[] {
   )
 }
 
-test.each(DECLARATIONS)(
-  '$name declares what its nodes believe, what they send, and whether they answer',
-  (declaration) => {
-    const { messageKinds, beliefs } = declaration
-    const runs = scenariosOf(declaration).map((scenario) => ({ scenario, ...doings(scenario) }))
-    expect(inOrder(runs.flatMap((run) => run.beliefs))).toEqual(inOrder(beliefs))
-    expect(inOrder(runs.flatMap(({ kinds }) => kinds))).toEqual([...messageKinds.keys()])
-    for (const { scenario, kinds, answered } of runs) {
-      const inUse = kindsInUse(declaration, scenario.params)
-      for (const kind of kinds) expect(inUse).toContain(messageKinds[kind])
-      if (answered) expect(declaration.answers(scenario.params)).toBe(true)
-    }
-    const answering = runs.some(({ scenario }) => declaration.answers(scenario.params))
-    expect(answering).toBe(runs.some(({ answered }) => answered))
-  },
-)
+test.each(DECLARATIONS)('$name declares its beliefs, its messages, and whether it replies', (declaration) => {
+  const { messageKinds, beliefs } = declaration
+  const runs = scenariosOf(declaration).map((scenario) => ({ scenario, ...doings(scenario) }))
+  expect(inOrder(runs.flatMap((run) => run.beliefs))).toEqual(inOrder(beliefs))
+  expect(inOrder(runs.flatMap(({ kinds }) => kinds))).toEqual([...messageKinds.keys()])
+  for (const { scenario, kinds, answered } of runs) {
+    const inUse = kindsInUse(declaration, scenario.params)
+    for (const kind of kinds) expect(inUse).toContain(messageKinds[kind])
+    if (answered) expect(declaration.answers(scenario.params)).toBe(true)
+  }
+  const answering = runs.some(({ scenario }) => declaration.answers(scenario.params))
+  expect(answering).toBe(runs.some(({ answered }) => answered))
+})
 
 test.each(DECLARATIONS)(
   '$name has presets that differ from each other',

@@ -49,7 +49,7 @@ function secondsUntilGone(one: Alone<PhiState>): number {
 }
 
 describe('a steady member that falls silent', () => {
-  test('is convicted when its form says so, checked once per round', () => {
+  test('is convicted at the time that its form defines, checked once per round', () => {
     for (const [form, seconds] of [
       ['pekko', 5],
       ['cassandra', 19],
@@ -149,26 +149,29 @@ test('gossip gets a reply only in push-pull', () => {
 })
 
 describe('in the forms of Cassandra and Pekko', () => {
-  test.each(['cassandra', 'pekko'])('%s: who had been stopped itself accuses nobody for a while', (form) => {
-    const one = node({ params: { form, roundMs: 1000 } })
-    hearSeconds(one, 200)
-    one.at(one.env.clockMs + 60_000)
-    one.tick()
-    expect(one.state.beliefs[1]).toBe(LIVE)
-    one.at(one.env.clockMs + 4000)
-    one.tick()
-    expect(one.state.beliefs[1]).toBe(LIVE)
-    one.at(one.env.clockMs + 1000)
-    one.tick()
-    expect(one.state.beliefs[1]).toBe(STALE)
-    const rash = node({ params: { form: 'chitchat', roundMs: 1000 } })
-    hearSeconds(rash, 20)
-    rash.at(rash.env.clockMs + 60_000)
-    rash.tick()
-    expect(rash.state.beliefs[1]).toBe(STALE)
-  })
+  test.each(['cassandra', 'pekko'])(
+    '%s: a node that was itself paused convicts no one for a while',
+    (form) => {
+      const one = node({ params: { form, roundMs: 1000 } })
+      hearSeconds(one, 200)
+      one.at(one.env.clockMs + 60_000)
+      one.tick()
+      expect(one.state.beliefs[1]).toBe(LIVE)
+      one.at(one.env.clockMs + 4000)
+      one.tick()
+      expect(one.state.beliefs[1]).toBe(LIVE)
+      one.at(one.env.clockMs + 1000)
+      one.tick()
+      expect(one.state.beliefs[1]).toBe(STALE)
+      const rash = node({ params: { form: 'chitchat', roundMs: 1000 } })
+      hearSeconds(rash, 20)
+      rash.at(rash.env.clockMs + 60_000)
+      rash.tick()
+      expect(rash.state.beliefs[1]).toBe(STALE)
+    },
+  )
 
-  test.each(['cassandra', 'pekko'])('%s: who takes leave is gone at once, and stays so', (form) => {
+  test.each(['cassandra', 'pekko'])('%s: a leaving member is down at once, and stays down', (form) => {
     const one = node({ params: { form, roundMs: 1000 } })
     hearSeconds(one, 20)
     one.hear(1, FAREWELL, list({ 1: 5000 }))
@@ -191,15 +194,12 @@ describe('a process restarted with memory', () => {
     phi.resume?.(one.state, one.env)
   }
 
-  test.each(['pekko', 'chitchat'])(
-    '%s: counts the time in which it was away for nobody’s silence',
-    (form) => {
-      const [away, there] = [again(form), again(form)]
-      resume(away)
-      expect(secondsUntilGone(away)).toBe(secondsUntilGone(there))
-      expect(secondsUntilGone(there)).toBeLessThan(60)
-    },
-  )
+  test.each(['pekko', 'chitchat'])('%s: does not count its downtime as silence of other members', (form) => {
+    const [away, there] = [again(form), again(form)]
+    resume(away)
+    expect(secondsUntilGone(away)).toBe(secondsUntilGone(there))
+    expect(secondsUntilGone(there)).toBeLessThan(60)
+  })
 
   test('does not count the downtime towards how long others have been dead', () => {
     const one = again('pekko')

@@ -220,7 +220,7 @@ test('a paused node reads its backlog before it flags anyone PFAIL', () => {
   expect([1, 2, 3, 4, 5].map((subject) => belief(0, subject))).toEqual(Array(5).fill(LIVE))
 })
 
-describe('as four masters of redis-server 7.0 did,', () => {
+describe('matching four masters of redis-server 7.0,', () => {
   const cluster = (actions: readonly object[]) =>
     watch(scenarioOf({ protocol: 'redis', nodes: 4, params: { nodeTimeoutMs: TIMEOUT_MS }, actions }), 90)
 
@@ -236,7 +236,7 @@ describe('as four masters of redis-server 7.0 did,', () => {
     }
   })
 
-  test('a newcomer knows at once who has failed', () => {
+  test('a new node learns at once which members have failed', () => {
     const seen = cluster([
       { at: 150, kind: 'kill', node: 2 },
       { at: 210, kind: 'join', node: 3, through: 0 },

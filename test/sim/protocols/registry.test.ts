@@ -30,7 +30,7 @@ test('a message kind’s constant is its index in the declaration', () => {
 })
 
 test.each(PROTOCOLS)(
-  'a node of $name that knows nobody says that it sends when it wakes next',
+  'a node of $name with no known members declares that it sends when it next wakes',
   (protocol) => {
     const node = alone(protocol, { nodes: 2 })
     expect(node.state.sendTick).toBe(node.state.wakeTick)

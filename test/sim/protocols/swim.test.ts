@@ -7,7 +7,7 @@ import { memberOf } from '../../support/member.ts'
 test.each([
   [32, 12],
   [33, 6],
-])('among %i, lists that are due each millisecond are exchanged %i times in twelve', (nodes, times) => {
+])('among %i, a push-pull that is due every millisecond runs %i times in twelve', (nodes, times) => {
   const member = memberOf({ nodes, params: { acquainted: true, pushPullMs: 1 } })
   member.beginPeriod()
   expect(member.advance(12).filter(({ kind }) => kind === PUSH_PULL)).toHaveLength(times)

@@ -139,7 +139,7 @@ describe('errors are reported with their line, in words that a beginner can act 
     ['count = 3', 'Line 4: `count` is new. Write `let count = …` the first time.'],
     ['memberlist = 3', 'Line 4: `memberlist` is not defined. Did you mean `memberList`?'],
     ['else now()', 'Line 4: `else` must come right after the `}` of an `if (…) { … }`.'],
-  ])('in the words of Python: %s', (lines, sentence) => {
+  ])('for Python syntax: %s', (lines, sentence) => {
     expect(saidOf(lines)).toEqual([sentence])
   })
 

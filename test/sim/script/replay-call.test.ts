@@ -78,7 +78,7 @@ const recordOf = (named: readonly { readonly name: string; readonly value: unkno
 
 describe('a replayed call', () => {
   test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
-    '%s: has the lines, the values and the messages that the engine itself comes by',
+    '%s: has the same lines, values and messages as native JavaScript execution',
     (_, told) => {
       let calls = 0
       for (let number = 0; calls < share(1000); number++)

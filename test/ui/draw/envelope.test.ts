@@ -40,21 +40,21 @@ function fillsOf(scene: Scene): readonly { readonly colour: string; readonly cor
 }
 
 describe('small messages', () => {
-  test('that look alike are filled in one go, each of them where it is', () => {
+  test('of the same style are filled in one batch, each at its own position', () => {
     const fills = fillsOf([message(10), message(20), message(30)])
     expect(fills).toHaveLength(1)
     expect(fills[0]?.corners).toEqual([10, 20, 30].map((x) => x - 3.5))
     expect(fills[0]?.colour).toBe(palette.ink)
   })
 
-  test('that look otherwise are told apart: by kind and by what they bring', () => {
+  test('of different styles are batched separately, by kind and by payload', () => {
     const scene = [message(10), message(30, { look: 'answer' }), message(40, { ink: 'follow' })]
     const fills = fillsOf(scene)
     expect(fills.map(({ corners }) => corners.length)).toEqual([1, 1, 1])
     expect(fills.map(({ colour }) => colour)).toEqual([palette.ink, palette.ink, palette.follow])
   })
 
-  test('are as many as there are, beside those that are large enough for a letter', () => {
+  test('are all drawn, alongside those large enough for a letter', () => {
     const small = Array.from({ length: 500 }, (_, i) => message(i))
     const fills = fillsOf([...small, message(900, { size: SMALL_SIZE })])
     expect(

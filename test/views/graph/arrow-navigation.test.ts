@@ -12,7 +12,7 @@ describe('an arrow key', () => {
     { x: 3, y: 30 },
   ]
 
-  test('leads to the nearest node on its side, and nowhere where there is none', () => {
+  test('moves to the nearest node in its direction, or nowhere if there is none', () => {
     expect(nodeInDirection(places, 0, 'ArrowRight')).toBe(1)
     expect(nodeInDirection(places, 1, 'ArrowRight')).toBe(2)
     expect(nodeInDirection(places, 0, 'ArrowDown')).toBe(3)
@@ -21,7 +21,7 @@ describe('an arrow key', () => {
     expect(nodeInDirection(places, 0, 'Enter')).toBeNull()
   })
 
-  test.each([2, 5, 12, 40])('of a cluster of %i leads to every node sooner or later', (nodes) => {
+  test.each([2, 5, 12, 40])('can reach every node in a cluster of %i', (nodes) => {
     const layout = stageOf(openLocalRun(scenarioOf({ nodes }))).settle()
     const reached = [0]
     for (const node of reached)

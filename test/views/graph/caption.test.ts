@@ -44,7 +44,7 @@ describe('a round of the opening run', () => {
     }
   })
 
-  test('that is asked for twice skips to the second', async () => {
+  test('that is requested twice skips to the second', async () => {
     const run = await opening()
     await run.player.nextRound()
     await run.player.nextRound()
@@ -66,7 +66,7 @@ describe('a round of the opening run', () => {
     expect(run.store.get().branches).toHaveLength(1)
   })
 
-  test('goes on with its next message when that is asked for midway', async () => {
+  test('continues with its next message when that is requested midway', async () => {
     const run = await opening()
     await drawAt(run, 80)
     await run.player.nextRound()

@@ -7,7 +7,7 @@ import { scenarioOf } from '../../support/play.ts'
 const open = (scenario) => openLocalRun(scenarioOf(scenario))
 
 describe('the layout', () => {
-  test('parts the sides of a partition, and joins them when it heals', async () => {
+  test('separates the sides of a partition, and joins them when it heals', async () => {
     const actions = [{ at: 10, kind: 'partition', members: '0,2,4,6,8,10', forTicks: 20 }]
     const run = open({ nodes: 12, actions })
     const { settle } = stageOf(run)

@@ -9,14 +9,14 @@ const at = (...pairs: (readonly [number, number])[]): Point[] => pairs.map(([x, 
 const CORNERS = at([100, 100], [300, 100], [100, 300], [300, 300], [200, 200])
 
 describe('a line through the cluster', () => {
-  test('divides it, even if it does not reach its rim', () => {
+  test('splits it, even if it does not reach its edge', () => {
     expect(splitByLine(at([150, 50], [150, 350]), CORNERS)).toEqual([0, 2])
     expect(splitByLine(at([150, 150], [150, 250]), CORNERS)).toEqual([0, 2])
     expect(splitByLine(at([50, 250], [350, 250]), CORNERS)).toEqual([2, 3])
     expect(splitByLine(at([350, 250], [50, 250]), CORNERS)).toEqual([2, 3])
   })
 
-  test('may be as crooked as a hand draws it', () => {
+  test('may be a crooked freehand line', () => {
     expect(splitByLine(at([130, 40], [170, 120], [120, 200], [170, 280], [140, 360]), CORNERS)).toEqual([
       0, 2,
     ])
@@ -26,18 +26,18 @@ describe('a line through the cluster', () => {
     ).toEqual([1, 3])
   })
 
-  test('that comes back to where it began takes out what it goes around', () => {
+  test('that forms a loop splits off the nodes inside', () => {
     expect(splitByLine(at([160, 160], [240, 160], [240, 240], [160, 240], [158, 165]), CORNERS)).toEqual([4])
   })
 
-  test('that has everybody on one side divides nobody, and neither does a point', () => {
+  test('with all nodes on one side splits nothing, and neither does a point', () => {
     expect(splitByLine(at([20, 0], [20, 400]), CORNERS)).toBeNull()
     expect(splitByLine(at([150, 150]), CORNERS)).toBeNull()
     expect(splitByLine(at([150, 150], [150, 150]), CORNERS)).toBeNull()
     expect(splitByLine([], CORNERS)).toBeNull()
   })
 
-  test('that is straight divides as the plane does, whichever way it is drawn', () => {
+  test('that is straight splits it into half-planes, in either drawing direction', () => {
     const point = fc.record({ x: fc.integer({ min: 0, max: 600 }), y: fc.integer({ min: 0, max: 400 }) })
     fc.assert(
       fc.property(point, point, fc.array(point, { minLength: 2, maxLength: 20 }), (a, b, places) => {

@@ -14,7 +14,7 @@ const forces = (): [Force<Particle, undefined>, Force<Particle, undefined>] => [
 ]
 
 describe('the simulation', () => {
-  test('moves bodies exactly as that of d3 does', () => {
+  test('moves bodies exactly like d3’s simulation', () => {
     const ours = bodiesAt(0, 30, 44, 90)
     const theirs = bodiesAt(0, 30, 44, 90)
     const simulation = createForceSimulation(ours)
@@ -33,7 +33,7 @@ describe('the simulation', () => {
     }
   })
 
-  test('parts two bodies in the very same place', () => {
+  test('separates two bodies at the same position', () => {
     const bodies = [...bodiesAt(5), { ...(bodiesAt(5)[0] as Particle), index: 1 }]
     const simulation = createForceSimulation(bodies)
     simulation.apply([forceCollide<Particle>(9)])
@@ -44,7 +44,7 @@ describe('the simulation', () => {
     expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(17)
   })
 
-  test('comes to rest, and goes on when it is warmed', () => {
+  test('comes to rest, and resumes when reheated', () => {
     const simulation = createForceSimulation(bodiesAt(0))
     let steps = 0
     while (simulation.tick()) steps++

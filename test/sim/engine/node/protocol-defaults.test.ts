@@ -3,7 +3,7 @@ import { LIVE, REMOVED, STALE } from '../../../../src/sim/core/belief.ts'
 import type { Env } from '../../../../src/sim/core/protocol.ts'
 import { glanceAt } from '../../../../src/sim/engine/node/protocol-defaults.ts'
 
-test('a glance at one member also counts the live members', () => {
+test('querying one member also counts the live members', () => {
   const beliefs = Uint8Array.of(LIVE, STALE, LIVE, REMOVED, LIVE)
   const stamps = Float64Array.of(10, 20, 30, 40, 50)
   const protocol = { members: () => ({ beliefs, stamps }) } as unknown as Parameters<typeof glanceAt>[0]

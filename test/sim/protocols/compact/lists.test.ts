@@ -42,21 +42,18 @@ test('a shift increments one member’s ranks from a given one, in all lists', (
   expect([0, 1, 2].map((list) => lists.at(list).join())).toEqual(['5,6', '5,4', '5,7'])
 })
 
-test.each([100, 128])(
-  'lists that nobody uses are taken again, but not the last hundred (%i nodes)',
-  (nodes) => {
-    const { lists, pages } = listsOf(nodes)
-    const taken = Array.from({ length: 1500 }, lists.take)
-    expect(taken.filter((list, nth) => taken.slice(Math.max(0, nth - 100), nth).includes(list))).toEqual([])
-    expect([Math.min(...taken), pages()]).toEqual([nodes, pagesFor(nodes)])
-  },
-)
+test.each([100, 128])('unused lists are reclaimed, except the last hundred (%i nodes)', (nodes) => {
+  const { lists, pages } = listsOf(nodes)
+  const taken = Array.from({ length: 1500 }, lists.take)
+  expect(taken.filter((list, nth) => taken.slice(Math.max(0, nth - 100), nth).includes(list))).toEqual([])
+  expect([Math.min(...taken), pages()]).toEqual([nodes, pagesFor(nodes)])
+})
 
 test.each([
   [100, [2, 3, 4, 5, 6]],
   [500, [19, 24, 29, 34]],
 ])(
-  'memory grows by a part when all lists of %i nodes are in use, and each has room of its own',
+  'memory grows incrementally when all lists of %i nodes are in use, and no two lists overlap',
   (nodes, sizes) => {
     const { lists, used, pages } = listsOf(nodes)
     const seen = new Set<number>()

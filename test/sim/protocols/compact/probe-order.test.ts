@@ -17,17 +17,20 @@ const answersOf = (order: ProbeOrder, nodes: number): string =>
     upTo(nodes).map((member) => order.indexOf(member)),
   ].join('\n')
 
-test.each([13, 1, 2, 3, 8, 21, 34])('an order of %i goes round by any stride that meets all', (nodes) => {
-  const order = createOrders(nodes, { row: nodes - 1 })
-  for (let stride = 1; stride <= nodes; stride++) {
-    const array = round(nodes, stride - 1, stride)
-    if (new Set(array).size < nodes) continue
-    order.setStrided(stride - 1, stride)
-    expect(answersOf(order, nodes)).toBe(answersOf(array, nodes))
-  }
-})
+test.each([13, 1, 2, 3, 8, 21, 34])(
+  'an order of %i cycles with any stride that visits every member',
+  (nodes) => {
+    const order = createOrders(nodes, { row: nodes - 1 })
+    for (let stride = 1; stride <= nodes; stride++) {
+      const array = round(nodes, stride - 1, stride)
+      if (new Set(array).size < nodes) continue
+      order.setStrided(stride - 1, stride)
+      expect(answersOf(order, nodes)).toBe(answersOf(array, nodes))
+    }
+  },
+)
 
-test.each(upTo(8))('the orders of neighbours are arrays of their own (seed %i)', (seed) => {
+test.each(upTo(8))('the orders of adjacent nodes behave like independent arrays (seed %i)', (seed) => {
   const nodes = 7
   const { below } = createRng(seed, 0, 0, 'orders')
   const turn = { row: 0 }

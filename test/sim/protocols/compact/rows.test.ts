@@ -119,31 +119,28 @@ test('a strided order skips removed members', () => {
   }
 })
 
-test.each([1, 2, 3, 4])(
-  'rows in which more and more members differ leave each other alone (seed %i)',
-  (seed) => {
-    const { below } = createRng(seed, 0, 0, 'rows')
-    const rows = createRows(MEMBERS, [0, 0])
-    const arrays = new Map([0, 1, 2, MEMBERS - 1].map((row) => [row, new Array<number>(MEMBERS).fill(0)]))
-    for (let step = 0; step < 90; step++) {
-      for (const [row, array] of arrays) {
-        const [member, value] = [below(MEMBERS), below(9)]
-        if (step % 45 === 0) rows.clear(row)
-        if (step % 45 === 0 || step === 40) {
-          rows.fill(row, 1, value)
-          array.fill(value)
-        }
-        rows.write(row, 1, member, value)
-        array[member] = value
+test.each([1, 2, 3, 4])('rows stay independent as more and more members differ (seed %i)', (seed) => {
+  const { below } = createRng(seed, 0, 0, 'rows')
+  const rows = createRows(MEMBERS, [0, 0])
+  const arrays = new Map([0, 1, 2, MEMBERS - 1].map((row) => [row, new Array<number>(MEMBERS).fill(0)]))
+  for (let step = 0; step < 90; step++) {
+    for (const [row, array] of arrays) {
+      const [member, value] = [below(MEMBERS), below(9)]
+      if (step % 45 === 0) rows.clear(row)
+      if (step % 45 === 0 || step === 40) {
+        rows.fill(row, 1, value)
+        array.fill(value)
       }
-      const held = [...arrays].map(([row, array]) => array.map((_, member) => rows.read(row, 1, member)))
-      expect(held.join('\n')).toBe([...arrays.values()].join('\n'))
+      rows.write(row, 1, member, value)
+      array[member] = value
     }
-  },
-)
+    const held = [...arrays].map(([row, array]) => array.map((_, member) => rows.read(row, 1, member)))
+    expect(held.join('\n')).toBe([...arrays.values()].join('\n'))
+  }
+})
 
 describe('the members that differ from a row’s fill value', () => {
-  test.each([17, 0, 1, 16, 256, 257])('are named as long as they are no more than 256: %i', (count) => {
+  test.each([17, 0, 1, 16, 256, 257])('are listed as long as there are at most 256: %i', (count) => {
     const rows = createRows(300, FIRST)
     const members = Array.from({ length: count }, (_, nth) => nth)
     rows.fill(2, 0, 5)
@@ -152,7 +149,7 @@ describe('the members that differ from a row’s fill value', () => {
     expect(rows.othersIn(2)).toEqual(count > 256 ? null : members)
   })
 
-  test.each([1, 20])('are not known of a row that was not filled since it was cleared: %i', (count) => {
+  test.each([1, 20])('are unknown for a row that was not filled since it was cleared: %i', (count) => {
     const rows = createRows(MEMBERS, FIRST)
     rows.fill(2, 0, 5)
     rows.clear(2)

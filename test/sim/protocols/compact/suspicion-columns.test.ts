@@ -31,7 +31,7 @@ test('the used range starts at the first remaining suspicion', () => {
   expect(begins).toEqual([0, 2, 2, 4])
 })
 
-test('compacting removes the gaps and leaves half as many again plus four spare', () => {
+test('compacting removes the gaps and leaves a spare capacity of 50 % plus four', () => {
   const columns = columnsOf(5, 6, 7, 8)
   for (const place of [1, 3]) removeSuspicionAt(columns, place)
   const { members, numbers, accusers, begin, end, count } = compactColumns(columns, 2)

@@ -49,7 +49,7 @@ const answersOf = (suspicions: Suspicions, tick: number): string =>
     MEMBERS.map((member) => suspicions.get(member)),
   ])
 
-test.each([...Array(12).keys()])('suspicions in columns answer as a map does (seed %i)', (seed) => {
+test.each([...Array(12).keys()])('columnar suspicions behave like a map (seed %i)', (seed) => {
   const { below } = createRng(seed, 0, 0, 'suspicions')
   const most = 3 - (seed % 3)
   const kinds = [most - 1, most >> 1, 0].map((confirmations) => ({ ...PATIENCE, confirmations }))

@@ -15,7 +15,7 @@ import { scenarioOf } from '../../../support/play.ts'
 
 // The laws compare both in storms, of which `npm test` tries too few for this.
 test.each([false, true])(
-  'a process that starts again in a crowd knows what any other would (memory: %s)',
+  'a process restarted in a large cluster has the same state as a plain one (memory: %s)',
   (memory) => {
     const params = { dialect: 'memberlist', freshAddress: true }
     const actions = [{ at: 200, kind: 'restart', node: 3, memory }]

@@ -12,26 +12,29 @@ function numberingOf(shift: (member: number, from: number) => void = () => undef
   return createNumbering(3, () => usual, shift)
 }
 
-test.each([1, 2, 3, 4, 5, 6])('numbers keep their meaning, and compare as times do (seed %i)', (seed) => {
-  const { below } = createRng(seed, 0, 0, 'numbering')
-  const given: { member: number; ms: number; number: number }[] = []
-  const numbering = numberingOf((member, from) => {
-    for (const one of given) if (one.member === member && one.number >= from) one.number++
-  })
-  const bounds = new Uint16Array(3)
-  for (let step = 0; step < 40; step++) {
-    const [member, ms, oldestMs] = [below(3), below(4) === 0 ? below(100) : 10 * below(10), 5 * below(20)]
-    given.push({ member, ms, number: numbering.numberOf(member, ms) })
-    numbering.bound(oldestMs, bounds)
-    const wrong = given.filter(
-      (one) =>
-        one.number <= FORGOTTEN ||
-        numbering.stampMsOf(one.member, one.number) !== one.ms ||
-        one.number >= (bounds[one.member] as number) !== one.ms >= oldestMs,
-    )
-    expect(wrong).toEqual([])
-  }
-})
+test.each([1, 2, 3, 4, 5, 6])(
+  'ranks keep their meaning, and compare like their timestamps (seed %i)',
+  (seed) => {
+    const { below } = createRng(seed, 0, 0, 'numbering')
+    const given: { member: number; ms: number; number: number }[] = []
+    const numbering = numberingOf((member, from) => {
+      for (const one of given) if (one.member === member && one.number >= from) one.number++
+    })
+    const bounds = new Uint16Array(3)
+    for (let step = 0; step < 40; step++) {
+      const [member, ms, oldestMs] = [below(3), below(4) === 0 ? below(100) : 10 * below(10), 5 * below(20)]
+      given.push({ member, ms, number: numbering.numberOf(member, ms) })
+      numbering.bound(oldestMs, bounds)
+      const wrong = given.filter(
+        (one) =>
+          one.number <= FORGOTTEN ||
+          numbering.stampMsOf(one.member, one.number) !== one.ms ||
+          one.number >= (bounds[one.member] as number) !== one.ms >= oldestMs,
+      )
+      expect(wrong).toEqual([])
+    }
+  },
+)
 
 test('a member that deviates from the regular times keeps only those it has reached', () => {
   const shifts: number[][] = []

@@ -20,7 +20,7 @@ test.each([
   [19, 1],
   [20, 2],
   [110, 11],
-])('in a round of %i ticks a node looks after its links every %i', (ticksPerRound, every) => {
+])('in a round of %i ticks a node checks its links every %i', (ticksPerRound, every) => {
   const { env } = masterOf(2, TIMEOUT_MS)
   expect(cronTicks({ ...env, params: { ...env.params, ticksPerRound } })).toBe(every)
 })
@@ -79,7 +79,7 @@ describe('an unknown node awaiting a MEET', () => {
     ['a second', 300, 1000],
     ['the time-out', 2000, 2000],
   ])(
-    'has %s to answer; then its address is forgotten, until a member speaks of it',
+    'has %s to reply; then its address is forgotten until a member gossips about it',
     (_, timeoutMs, lastMs) => {
       const one = alone(redis, { nodes: 4, seeds: [1, 2], params: { nodeTimeoutMs: timeoutMs } })
       expect(calls(lookAt(one, 0))).toEqual([

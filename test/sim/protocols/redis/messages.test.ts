@@ -26,7 +26,7 @@ describe('a heartbeat', () => {
     [40, 4],
     [60, 6],
   ])(
-    'among %i nodes speaks of %i: one in ten, three at least, and never all but the two',
+    'among %i nodes gossips about %i: a tenth, at least three, and never all of the others',
     (nodes, spokenOf) => {
       const one = masterOf(nodes, 2000)
       const { bytes } = heartbeatMessage(one.state, 1, PING, one.env)

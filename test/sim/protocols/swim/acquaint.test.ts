@@ -16,7 +16,7 @@ test('a converged start lists the initial members as alive and the rest as unkno
   expect(state.order.toSorted()).toEqual([0, 1, 3, 4, 5])
 })
 
-test.each([[[]], [[2]]])('an order in little room becomes what an array does (absent: %j)', (absent) => {
+test.each([[[]], [[2]]])('a compact order ends up the same as an array (absent: %j)', (absent) => {
   const [array, small] = [[], createOrders(6, { row: 0 })].map((order) => {
     startConverged({ ...initialSwimState(env), order }, 1, { ...env, absent: new Set(absent) })
     return [...order]

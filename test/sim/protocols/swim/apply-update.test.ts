@@ -48,15 +48,18 @@ test.each([
   [0, 99, false],
   [1, 1, false],
   [1, 2, true],
-])('with %i ms to wait, the name of one dead for %i ms is free: %s', (deadReclaimMs, tick, isFree) => {
-  const { state, hears } = hearer({ dialect: 'memberlist', deadReclaimMs })
-  hears(aliveUpdate(1, 1, 0, 0))
-  hears(accusationUpdate('dead', 1, 1, 3))
-  hears(aliveUpdate(1, 1, 0, 0, 2), tick)
-  expect([state.statuses[1], nameHolder(state, 1), state.notes[CONFLICTS][1]]).toEqual(
-    isFree ? [ALIVE, 2, 0] : [STATUS_DEAD, 1, 1],
-  )
-})
+])(
+  'with a reclaim time of %i ms, the name of a member dead for %i ms is free: %s',
+  (deadReclaimMs, tick, isFree) => {
+    const { state, hears } = hearer({ dialect: 'memberlist', deadReclaimMs })
+    hears(aliveUpdate(1, 1, 0, 0))
+    hears(accusationUpdate('dead', 1, 1, 3))
+    hears(aliveUpdate(1, 1, 0, 0, 2), tick)
+    expect([state.statuses[1], nameHolder(state, 1), state.notes[CONFLICTS][1]]).toEqual(
+      isFree ? [ALIVE, 2, 0] : [STATUS_DEAD, 1, 1],
+    )
+  },
+)
 
 test('in the paper a confirm at an old incarnation is rebroadcast at the stored one, and any other unchanged', () => {
   const { state, hears } = hearer({})

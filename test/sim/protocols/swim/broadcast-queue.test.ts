@@ -66,7 +66,7 @@ describe('the broadcast queue', () => {
 })
 
 test.each([...Array(12).keys()])(
-  'a queue gives what a list would that is sorted each time (seed %i)',
+  'a queue behaves like a list that is sorted on every read (seed %i)',
   (seed) => {
     const { below } = createRng(seed, 0, 0, 'queue')
     const queue = emptyQueue<number>()

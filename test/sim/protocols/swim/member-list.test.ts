@@ -32,7 +32,7 @@ test.each([
   [1, 2],
   [2, 3],
   [3, 2],
-])('who is struck off at place %i is nobody, and %i is probed next', (member, next) => {
+])('a member removed at index %i becomes unknown, and %i is probed next', (member, next) => {
   const { state, env } = oneOf(4)
   state.order.sort()
   state.next = 2
@@ -41,7 +41,7 @@ test.each([
   expect([state.order.length, state.order[state.next], state.incarnations[member]]).toEqual([3, next, 0])
 })
 
-test.each([250, 9, 100])('of %i, others are picked as from a list of all that fit', (nodes) => {
+test.each([250, 9, 100])('of %i, peers are picked as from a list of all eligible members', (nodes) => {
   const member = oneOf(nodes)
   const { state, env } = member
   const [first = 0, suspect = 0, struck = 0, healthy = 0] = state.order.filter((other) => other !== 0)

@@ -41,7 +41,7 @@ test('a response goes to the asking node, and other messages to the name’s hol
   expect(ways).toEqual([...Array(4).fill([2, 7]), ...Array(4).fill([1, ANYWHERE])])
 })
 
-test.each([0, 2])('node %i gets the letters of whoever gives its address', (to) => {
+test.each([0, 2])('node %i receives the messages for any member that advertises its address', (to) => {
   expect(writer().write(PING, { address: foreignAddress(to) })).toMatchObject({
     to,
     body: { address: ANYWHERE },

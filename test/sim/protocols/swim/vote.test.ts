@@ -18,13 +18,16 @@ const voter = (nodes = 4, acquainted = true) =>
 test.each([
   [10, 160],
   [11, 320],
-])('among %i of whom one is dead a question is out for %i ms, and is asked once', (nodes, endTick) => {
-  const member = voter(nodes)
-  const { state, settings, env } = member
-  knows(member, 1, 1, STATUS_DEAD)
-  for (const tick of [0, 5]) startConflictQuery(state, settings, { ...env, tick })
-  expect([state.vote?.endTick, state.queue.updates]).toEqual([endTick, [conflictQuery(0, 0, 0, 0)]])
-})
+])(
+  'among %i with one dead, a name-conflict query stays open for %i ms and is sent once',
+  (nodes, endTick) => {
+    const member = voter(nodes)
+    const { state, settings, env } = member
+    knows(member, 1, 1, STATUS_DEAD)
+    for (const tick of [0, 5]) startConflictQuery(state, settings, { ...env, tick })
+    expect([state.vote?.endTick, state.queue.updates]).toEqual([endTick, [conflictQuery(0, 0, 0, 0)]])
+  },
+)
 
 test.each([
   [[], 161],
@@ -32,7 +35,7 @@ test.each([
   [[0, 1], 161],
   [[0, 0, 1], undefined],
   [[0, 0, 1, 1], 161],
-])('a process stays only if most answers to its question name it: %j', (answers, quitTick) => {
+])('a process stays only if most responses to its query name it: %j', (answers, quitTick) => {
   const { state, settings, env } = voter()
   countVote(state, 0, 0, env)
   startConflictQuery(state, settings, env)

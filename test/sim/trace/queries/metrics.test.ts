@@ -43,7 +43,7 @@ describe('a cluster is', () => {
     expect(conditionOf(frameOf(1))).toBe('converged')
   })
 
-  test('meeting while a member is unknown, and overlooks a failure until all have detected it', () => {
+  test('meeting while a member is unknown, and has an undetected failure until all have detected it', () => {
     expect(conditionOf(frameOf(4, [[0, 1, UNKNOWN]]))).toBe('meeting')
     const dead = frameOf(4)
     dead.up[2] = 0

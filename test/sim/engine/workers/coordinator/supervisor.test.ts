@@ -124,7 +124,7 @@ describe('the port of a new channel', () => {
     expect(posted.mock.calls).toEqual([[{ type: 'dialled', callers: [0] }, [end]]])
   })
 
-  test('to a missing worker is closed, and the callers hang up once when it is back', () => {
+  test('to a missing worker is closed, and its peers disconnect once when it is back', () => {
     const { dummies, workers, spawn, told } = open()
     const close = vi.fn()
     const renew = (callers: readonly DummyWorker[]) => {
