@@ -1,4 +1,4 @@
-/** What CONTRIBUTING.md shows of a protocol and of a fault runs as it stands there. */
+/** The protocol and fault examples in CONTRIBUTING.md run as written. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -24,7 +24,7 @@ mkdirSync(join(root, '.cache'), { recursive: true })
 const folder = mkdtempSync(join(root, '.cache/example-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** Loads the example that declares a name; it stands in the document without its imports. */
+/** Loads the example that declares a name. The document omits its imports. */
 async function load<Example>(name: string, wrap = (code: string) => code): Promise<Example> {
   const examples = [...readDocument('CONTRIBUTING.md').matchAll(/```ts\n(.*?)```/gs)].map(
     ([, code = '']) => code,
@@ -34,7 +34,7 @@ async function load<Example>(name: string, wrap = (code: string) => code): Promi
   return import(path)
 }
 
-/** What nodes 0 and 1 believe of each other after 20 rounds, when something is done to node 1 after 10. */
+/** Returns the beliefs of nodes 0 and 1 about each other after 20 rounds, with a fault on node 1 after 10. */
 function beliefsAfter(kind: string, protocol: Protocol<never>, faults: readonly Fault[]): readonly unknown[] {
   const registry = { ...LOCAL_REGISTRY, protocols: [protocol], faults }
   const raw = { protocol: protocol.name, nodes: 4, actions: [{ at: 100, kind, node: 1 }] }

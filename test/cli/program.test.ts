@@ -93,7 +93,7 @@ test("npm run lab reads from the caller's folder, and falls back to the project 
   const caller = mkdtempSync(join(tmpdir(), 'caller-'))
   onTestFinished(() => rmSync(caller, { recursive: true }))
   writeFileSync(join(caller, 'scenario.json'), '{ "nodes": 3 }')
-  // What npm sets up for a script.
+  // The environment that npm sets up for a script.
   const env = { ...process.env, INIT_CWD: caller, npm_lifecycle_event: 'lab' }
   const run = (path: string) =>
     execFileSync(process.execPath, ['scripts/lab.mjs', 'run', path], { cwd: root, env, stdio: 'pipe' })

@@ -5,7 +5,7 @@ import { measured, PATIENCE_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { scenarioOf } from '../support/play.ts'
 
-/** In four shards n4 is alone, so that its thread ends with it and another begins. */
+/** With four shards n4 is alone, so its thread ends with it and a new one starts. */
 const scenario = scenarioOf({
   protocol: 'swim',
   nodes: 5,

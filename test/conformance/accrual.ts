@@ -23,7 +23,7 @@ import { claim, stepsOf } from './compare.ts'
 import { conformEndpoints, speaksOfEndpoints } from './endpoints.ts'
 import { type Fields, type Reader, readFields, readInitial, takeAny, type Vector } from './vector.ts'
 
-/** The dialects of φ, and what each system takes for granted. */
+/** The φ dialects, with each system's defaults. */
 const DIALECTS: Readonly<Record<string, PhiRules>> = {
   akka: rules('pekko', { estimateMs: 1000, minSdMs: 100, pauseMs: 3000 }),
   pekko: rules('pekko', { estimateMs: 1000, minSdMs: 100, pauseMs: 3000 }),
@@ -40,17 +40,20 @@ interface Case {
   readonly rules: PhiRules
   readonly unitMs: number
   readonly arrivals: Arrivals
-  /** A distribution that is given and not learned. */
+  /** A fixed distribution, given instead of learned. */
   readonly given: { readonly mean: number; readonly sd: number } | null
-  /** When the node looked last, and for how long it may be stopped without noticing; Cassandra's five seconds. */
+  /**
+   * The time of the node's last check, and the longest local pause that it ignores (five seconds in
+   * Cassandra).
+   */
   readonly pause: LocalPause
   readonly longestPauseMs: number
-  /** How long chitchat keeps its dead. */
+  /** How long chitchat retains dead members. */
   readonly graceMs: number
   readonly dead: Dead
-  /** The time, where events do not say one. */
+  /** The current time, for events that give none. */
   nowMs: number
-  /** Whether chitchat's dead were collected at that time. */
+  /** Whether chitchat's dead members were garbage-collected at that time. */
   isCollected: boolean
 }
 
@@ -58,7 +61,7 @@ function rules(form: PhiForm, own: Partial<PhiRules>): PhiRules {
   return { form, threshold: 8, window: 1000, minSdMs: 0, pauseMs: 0, estimateMs: 0, maxIntervalMs: 0, ...own }
 }
 
-/** Carries a vector out; throws when the outcome is another, or when the vector says what is not understood. */
+/** Runs a vector. Throws if the outcome differs or the vector has an unknown field. */
 export function conformPhi(vector: Vector): void {
   if (vector.dialect === 'cassandra' && speaksOfEndpoints(vector)) {
     conformEndpoints(vector)
@@ -75,7 +78,7 @@ function begin({ dialect, component, initial, event }: Vector): Case {
   const defaults = DIALECTS[dialect] as PhiRules
   const window = Number(takeAny(fields, ['window', 'windowSize', 'sampleSize', 'size']) ?? defaults.window)
   const time = (usualMs: number, ...keys: string[]): number => timeIn(fields, unitMs, usualMs, keys)
-  // A vector that says nothing of pauses speaks of a detector that has looked all the time.
+  // If a vector does not mention pauses, the detector has been checking continuously.
   const speaksOfPause = /pause|lastInterpret/i.test(JSON.stringify([component, initial, event]))
   const usualMs = speaksOfPause ? LONGEST_PAUSE_MS : Number.POSITIVE_INFINITY
   const longestPauseMs = time(usualMs, 'maxLocalPause', 'localPause')
@@ -95,13 +98,13 @@ function begin({ dialect, component, initial, event }: Vector): Case {
   return { rules: spoken, unitMs, arrivals, given, pause, longestPauseMs, graceMs, dead, nowMs, isCollected }
 }
 
-/** Detectors count in ms, and so does whatever names a time that would be a quarter of an hour in seconds. */
+/** Detectors count in ms. A time that would be a quarter of an hour in seconds is also taken as ms. */
 function countsMs(component: string, parts: readonly Fields[]): boolean {
   const numbers = JSON.stringify(parts).match(/\d+(\.\d+)?/g) ?? []
   return /phi|arrival|window/.test(component) || numbers.some((number) => Number(number) >= 900)
 }
 
-/** A time that goes by one of these names, in ms. */
+/** Reads a time under any of these keys, in ms. */
 function timeIn(fields: Reader, unitMs: number, usualMs: number, keys: readonly string[]): number {
   const key = keys.find((candidate) => fields.has(candidate))
   return key === undefined ? usualMs : fields.number(key) * unitMs
@@ -126,7 +129,7 @@ function rulesOf(fields: Reader, defaults: PhiRules, unitMs: number): PhiRules {
     pauseMs: time(pauseMs, 'acceptablePause'),
     maxIntervalMs: time(maxIntervalMs, 'maxInterval', 'maxIntervalSize'),
   }
-  // The weight of the prior is chitchat's own, and no parameter.
+  // chitchat hard-codes the weight of the prior.
   if (fields.has('priorWeight'))
     claim(fields.number('priorWeight') === PRIOR_WEIGHT, `a prior counts for ${PRIOR_WEIGHT} intervals`)
   return read
@@ -137,7 +140,7 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
   const wanted = readFields(expected, `what ${what} leads to`)
   const { rules: spoken, unitMs, arrivals, given } = one
   const said = fields.string('type')
-  // φ is asked for after some silence, or at a time.
+  // φ is queried after a given silence, or at a given time.
   const type = said === 'phi' && !fields.has('elapsed') ? 'phi-at' : said
   switch (type) {
     case 'sequence':
@@ -156,7 +159,8 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
       break
     }
     case 'interpret': {
-      // Cassandra's detector looks at these times, and at no others, unless it is said for how long it had not.
+      // Cassandra's detector checks only at these times, unless the vector gives the time since its last
+      // check.
       const times = fields.has('at') ? numbersIn(fields, 'at').map((at) => at * unitMs) : [one.nowMs]
       const pausedMs = timeIn(fields, unitMs, -1, ['pausedFor', 'localPause', 'pause'])
       if (pausedMs >= 0) one.pause.checkedMs = (times[0] as number) - pausedMs
@@ -222,7 +226,7 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
   wanted.end()
 }
 
-/** What may be claimed after any event: the statistics, and who is available at a time that the key names. */
+/** Checks what any event may expect: the statistics, and availability at a time given in the key. */
 function compareRest(one: Case, wanted: Reader): void {
   const { rules: spoken, unitMs, arrivals } = one
   if (spoken.form === 'chitchat') compareCollection(wanted, collect(one.dead, one.graceMs, one.nowMs))
@@ -240,7 +244,7 @@ function compareRest(one: Case, wanted: Reader): void {
   }
 }
 
-/** The intervals in the window, the oldest first. */
+/** The intervals in the window, oldest first. */
 function inOrder({ intervals, oldest }: Arrivals, unitMs: number): readonly number[] {
   return [...intervals.slice(oldest), ...intervals.slice(0, oldest)].map((ms) => ms / unitMs)
 }

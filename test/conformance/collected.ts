@@ -6,12 +6,12 @@ import { alone } from '../support/alone.ts'
 import { claim } from './compare.ts'
 import type { Reader } from './vector.ts'
 
-/** When each has died, in ms; the one member of a vector that names none is called nothing. */
+/** Each member's time of death, in ms. An unnamed single member has the empty name. */
 export type Dead = Map<string, number>
 
 const NAMELESS = ''
 
-/** Who is dead when a case begins: times by name, or one time. */
+/** The members that are dead initially: times by name, or a single time. */
 export function deadIn(fields: Reader, unitMs: number): Dead {
   const dead: Dead = new Map()
   for (const key of ['dead', 'deadNodes', 'deadSince', 'diedAt', 'timeOfDeath']) {
@@ -24,30 +24,30 @@ export function deadIn(fields: Reader, unitMs: number): Dead {
   return dead
 }
 
-/** A time, or the one that an object says. */
+/** Reads a time, given directly or in an object. */
 function timeIn(said: unknown): number {
   return typeof said === 'object' && said !== null
     ? Number(Object.values(said).find((value) => typeof value === 'number'))
     : Number(said)
 }
 
-/** The one member is found dead or alive; its time of death is when it was first found dead. */
+/** The single member is found dead or alive. Its time of death is when it was first found dead. */
 export function findDead(dead: Dead, isGone: boolean, nowMs: number): void {
   if (!isGone) dead.delete(NAMELESS)
   else if (!dead.has(NAMELESS)) dead.set(NAMELESS, nowMs)
 }
 
-/** What a node of chitchat's form makes of its dead at a time. */
+/** How a chitchat node classifies its dead members at a given time. */
 export interface Collection {
-  /** Whom it forgets. */
+  /** The members that it removes. */
   readonly collected: readonly string[]
-  /** Who stays in its list, dead. */
+  /** The members that stay in its list as dead. */
   readonly dead: readonly string[]
-  /** Of whom it tells nobody any more, because it will forget them soon. */
+  /** The members that it no longer gossips, because they are scheduled for deletion. */
   readonly scheduledForDeletion: readonly string[]
 }
 
-/** Lets a real node look at its dead, and asks it for its list. */
+/** Runs a real node's garbage collection and requests its list. */
 export function collect(dead: Dead, graceMs: number, nowMs: number): Collection {
   const names = [...dead.keys()]
   const params = { form: 'chitchat', graceMs }
@@ -70,7 +70,7 @@ export function collect(dead: Dead, graceMs: number, nowMs: number): Collection 
   }
 }
 
-/** Who has been collected is not dead any more when the next are. */
+/** Collected members no longer count as dead in the next collection. */
 export function forgetCollected(dead: Dead, { collected }: Collection): void {
   for (const name of collected) dead.delete(name)
 }
@@ -83,7 +83,7 @@ const SAID: Readonly<Record<string, keyof Collection>> = {
   scheduledForDeletionNodes: 'scheduledForDeletion',
 }
 
-/** Each of them is said by a yes or no, by how many they are, or by their names. */
+/** Each group is given as a boolean, a count, or a list of names. */
 export function compareCollection(wanted: Reader, collection: Collection): void {
   for (const key of wanted.left().filter((one) => Object.hasOwn(SAID, one))) {
     const found = collection[SAID[key] as keyof Collection]

@@ -1,12 +1,12 @@
 /** Assertions shared by all vector adapters. */
 import { type Reader, readFields } from './vector.ts'
 
-/** Throws when something is not so. */
+/** Throws if the check fails. */
 export function claim(holds: boolean, otherwise: string): void {
   if (!holds) throw new Error(otherwise)
 }
 
-/** A list of names stands for exactly these, whether or not the node itself is among them. */
+/** A list of names must match exactly, ignoring the node itself. */
 export function compareNames(
   fields: Reader,
   key: string,
@@ -18,7 +18,7 @@ export function compareNames(
   claim([...wanted].sort().join() === [...found].sort().join(), `${key} are ${found.join(', ') || 'none'}`)
 }
 
-/** Who was called, by their number or by their names. */
+/** Checks the contacted members, given as a count or as names. */
 export function compareCalled(
   fields: Reader,
   key: string,
@@ -34,7 +34,7 @@ export function compareCalled(
   } else throw new Error(`${key} is neither a number nor a list of names`)
 }
 
-/** Seconds may have a fraction that no binary number has; a clock reads whole milliseconds. */
+/** Fractional seconds may be inexact in binary, and a clock reads whole milliseconds. */
 export function milliseconds(seconds: number): number {
   return Math.round(seconds * 1000)
 }
@@ -46,7 +46,7 @@ export function stepsOf(fields: Reader, what: string): readonly unknown[] {
   return steps
 }
 
-/** What a node's own clock reads when a case begins: the time, and how far ahead of it the clock is. */
+/** Returns the node's initial clock reading: the time plus the clock's offset. */
 export function clockOf(fields: Reader, self: string | undefined): number {
   const trueMs = milliseconds(fields.has('clock') ? fields.number('clock') : fields.number('now', 100))
   if (!fields.has('clockOffset')) return trueMs
@@ -55,7 +55,7 @@ export function clockOf(fields: Reader, self: string | undefined): number {
   return trueMs + milliseconds(readFields(offset, 'clockOffset').number(self ?? '', 0))
 }
 
-/** The list that went out last holds exactly these entries. */
+/** Checks that the last list sent holds exactly these entries. */
 export function compareSent(
   fields: Reader,
   sent: Float64Array | null,

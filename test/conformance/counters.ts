@@ -11,7 +11,7 @@ import { claim, compareCalled, compareNames, compareSent, milliseconds, stepsOf 
 import { indexOf, namesIn } from './names.ts'
 import { type Fields, type Reader, readFields, readInitial, type Vector } from './vector.ts'
 
-/** The dialects that the heartbeats protocol speaks. */
+/** The dialects that the heartbeats protocol implements. */
 export const COUNTER_DIALECTS = ['van-renesse']
 
 const NAMELESS = '?'
@@ -19,12 +19,12 @@ const NAMELESS = '?'
 interface Case {
   readonly names: readonly string[]
   readonly node: Alone<HeartbeatState, typeof heartbeats.parameters>
-  /** Whom it has called since the case began, and with what at last. */
+  /** The members contacted since the case began, and the last list sent. */
   readonly called: number[]
   sent: Float64Array | null
 }
 
-/** Carries a vector out; throws when the outcome is another, or when the vector says what is not understood. */
+/** Runs a vector. Throws if the outcome differs or the vector has an unknown field. */
 export function conformCounters({ initial, event, expected }: Vector): void {
   const one = begin(initial, namesIn(initial, event, expected))
   happen(one, event, 'event')
@@ -36,7 +36,7 @@ function begin(initial: Fields, named: readonly string[]): Case {
   const names = named.length > 1 ? named : [...named, NAMELESS]
   const self = indexOf(names, fields.string('self', 'A'))
   const clockMs = milliseconds(fields.has('clock') ? fields.number('clock') : fields.number('now', 100))
-  // It measures how long ago it heard of somebody, for which it makes no difference what the time of day is.
+  // The protocol measures elapsed time, so the wall clock is irrelevant.
   fields.take('clockOffset')
   const given = fields.has('seeds') ? fields.names('seeds') : names.filter((name) => name === NAMELESS)
   const seeds = given.map((name) => indexOf(names, name))
@@ -111,7 +111,7 @@ function happen(one: Case, event: unknown, what: string): void {
     }
     case 'sweep':
     case 'tick':
-      // A node sweeps whenever it wakes; a tick of the vectors is a whole round.
+      // A node sweeps whenever it wakes. One tick in a vector is a whole round.
       state.roundTick = type === 'tick' ? env.tick : env.tick + 1
       for (const { to, body } of node.tick()) {
         one.called.push(to)

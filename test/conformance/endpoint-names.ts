@@ -4,7 +4,7 @@
  */
 import { type Fields, type Reader, takeAny } from './vector.ts'
 
-/** The one endpoint of a vector that gives it no name. */
+/** The name used for a vector's single unnamed endpoint. */
 export const NAMELESS = 'B'
 
 export const NAMES = {
@@ -30,8 +30,8 @@ export const NAMES = {
 const STATE_KEYS: readonly string[] = [...NAMES.generation, ...NAMES.version, ...NAMES.alive]
 
 /**
- * The states of endpoints that an object gives, whatever it calls them: by name, one of a name of its own, or one that has
- * none. Each is known by what it says, a generation or a version.
+ * Returns the endpoint states in an object, under any key: a map by name, a single named state, or an unnamed
+ * one. A state is recognised by its generation or version field.
  */
 export function statesIn(fields: Reader): readonly (readonly [string, Fields])[] {
   const own = Object.fromEntries(
@@ -57,7 +57,7 @@ function isState(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && STATE_KEYS.some((key) => Object.hasOwn(value, key))
 }
 
-/** Whether it is the state of an endpoint, or those of several by their names. */
+/** Whether a value is an endpoint state, or a map of them by name. */
 export function isStates(value: unknown): boolean {
   if (isState(value)) return true
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false
@@ -65,7 +65,7 @@ export function isStates(value: unknown): boolean {
   return parts.length > 0 && parts.every(isState)
 }
 
-/** Who was removed, and when: a list, times by name, one time, or just that it was. */
+/** Returns the removed endpoints and their times, given as a list, times by name, a single time or a flag. */
 export function removalsIn(
   fields: Reader,
   nowMs: number,
@@ -84,7 +84,7 @@ export function removalsIn(
   ]
 }
 
-/** Everybody who is named, and the one who is not. */
+/** Returns all named endpoints, plus the unnamed one. */
 export function namedIn(all: readonly unknown[]): readonly string[] {
   const names = new Set([NAMELESS])
   const visit = (value: unknown): void => {
@@ -102,7 +102,7 @@ export function namedIn(all: readonly unknown[]): readonly string[] {
   return [...names]
 }
 
-/** All versions that are named, in their order. */
+/** Returns all versions mentioned, in order. */
 export function versionsIn(all: readonly unknown[]): readonly number[] {
   const versions = new Set([0])
   const visit = (value: unknown): void => {

@@ -13,12 +13,12 @@ import { isStates, NAMELESS, NAMES, namedIn, removalsIn, statesIn, versionsIn } 
 import { type Fields, type Reader, readFields, takeAny, type Vector } from './vector.ts'
 
 const MS_PER_S = 1000
-/** A clock that reads more than this counts in ms. */
+/** A clock reading above this is in ms. */
 const LATEST_S = 1e11
-/** Whoever tells the node of the endpoints. */
+/** The member that gossips the endpoint states to the node. */
 const TELLER = 1
 
-/** What became of an endpoint, and what that may be called. */
+/** The possible outcomes for an endpoint, with their aliases. */
 const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
   restart: [
     'accepted',
@@ -38,20 +38,20 @@ const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
 interface Case {
   readonly names: readonly string[]
   readonly versions: readonly number[]
-  /** How many ms one of the vector's units of time is. */
+  /** Milliseconds per time unit of the vector. */
   readonly unitMs: number
   readonly node: Alone<PhiState, typeof phi.parameters>
   outcome: string
   readonly echoed: string[]
 }
 
-/** Whether a vector speaks of endpoints, and not of one detector's intervals. */
+/** Whether a vector is about endpoints rather than a single detector's intervals. */
 export function speaksOfEndpoints({ initial }: Vector): boolean {
   const keys = ['localTime', ...NAMES.endpoint, ...NAMES.generation, ...NAMES.removed]
   return keys.some((key) => Object.hasOwn(initial, key)) || Object.values(initial).some(isStates)
 }
 
-/** Carries a vector out; throws when the outcome is another, or when the vector says what is not understood. */
+/** Runs a vector. Throws if the outcome differs or the vector has an unknown field. */
 export function conformEndpoints({ initial, event, expected }: Vector): void {
   const one = begin(initial, [initial, event, expected])
   happen(one, event, 'event')
@@ -76,7 +76,7 @@ function begin(initial: Fields, all: readonly Fields[]): Case {
   }
   config.end()
   const names = [String(fields.take('self') ?? 'A'), 'the teller', ...namedIn(all)]
-  // A generation of the very second is no later than the clock.
+  // A generation from the current second must not be ahead of the clock.
   const node = alone(phi, { nodes: names.length, clockMs: clock * unitMs + unitMs - 1, params })
   const one: Case = { names, versions: versionsIn(all), unitMs, node, outcome: 'nothing', echoed: [] }
   for (const [name, state] of statesIn(fields)) install(one, name, state)
@@ -100,12 +100,12 @@ function happen(one: Case, event: unknown, what: string): void {
   const clock = takeAny(fields, NAMES.clock)
   if (clock !== undefined) node.at(Number(clock) * one.unitMs + one.unitMs - 1)
   const type = fields.string('type')
-  // It makes no difference who tells.
+  // The sender is irrelevant.
   fields.take('from')
   if (type === 'sequence')
     for (const [i, step] of stepsOf(fields, what).entries()) happen(one, step, `${what}.steps[${i}]`)
   else if (type === 'check') {
-    // Only what is expected says anything.
+    // Only the expectations carry information.
   } else if (type === 'advance') node.at(node.env.clockMs + fields.number('seconds') * MS_PER_S)
   else if (/remove|assassinate|evict/.test(type)) {
     const member = names.indexOf(String(takeAny(fields, NAMES.endpoint) ?? NAMELESS))
@@ -122,7 +122,7 @@ function happen(one: Case, event: unknown, what: string): void {
   fields.end()
 }
 
-/** Another member tells of an endpoint. */
+/** Delivers gossip about an endpoint from another member. */
 function tell(one: Case, name: string, state: Reader): void {
   const { node, names, unitMs } = one
   const member = names.indexOf(name)

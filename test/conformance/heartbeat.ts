@@ -10,18 +10,18 @@ import { claim, clockOf, compareCalled, compareNames, compareSent, milliseconds,
 import { indexOf, namesIn } from './names.ts'
 import { type Fields, type Reader, readFields, readInitial, type Vector } from './vector.ts'
 
-/** The dialects that the timestamps protocol speaks. */
+/** The dialects that the timestamps protocol implements. */
 export const HEARTBEAT_DIALECTS = ['seed', 'seed-hardened']
 
 interface Case {
   readonly names: readonly string[]
   readonly node: Observer
-  /** Whom it has called since the case began, and with what at last. */
+  /** The members contacted since the case began, and the last list sent. */
   readonly called: number[]
   sent: Float64Array | null
 }
 
-/** Carries a vector out; throws when the outcome is another, or when the vector says what is not understood. */
+/** Runs a vector. Throws if the outcome differs or the vector has an unknown field. */
 export function conformHeartbeat({ initial, event, expected }: Vector): void {
   const one = begin(initial, namesIn(initial, event, expected))
   happen(one, event, 'event')
@@ -91,7 +91,7 @@ function happen(one: Case, event: unknown, what: string): void {
     }
     case 'sweep':
     case 'tick':
-      // A node sweeps whenever it wakes; a tick of the vectors is a whole round.
+      // A node sweeps whenever it wakes. One tick in a vector is a whole round.
       node.state.roundTick = type === 'tick' ? node.env.tick : node.env.tick + 1
       for (const { to, body } of timestamps.onTick(node.state, node.env)) {
         one.called.push(to)

@@ -1,6 +1,6 @@
 import type { Fields } from './vector.ts'
 
-/** Every name in the vector, and as many more as it says there are nodes; each name's place is its index. */
+/** Returns every name in the vector, padded to its node count. A name's position is its node index. */
 export function namesIn(initial: Fields, ...rest: readonly Fields[]): readonly string[] {
   const names = new Set<string>([String(initial.self ?? 'A')])
   const { nodes } = initial
@@ -11,7 +11,7 @@ export function namesIn(initial: Fields, ...rest: readonly Fields[]): readonly s
   return [...names].sort()
 }
 
-/** Where names stand in a list. */
+/** The lists that contain names. */
 const NAMING = ['present', 'absent', 'live', 'failed', 'stale', 'removed', 'sentTo', 'seeds']
 
 function collectNames(value: unknown, names: Set<string>): void {
@@ -25,7 +25,7 @@ function collectNames(value: unknown, names: Set<string>): void {
   }
 }
 
-/** The index that a name stands for. */
+/** Returns the index of a name. */
 export function indexOf(names: readonly string[], name: string): number {
   const index = names.indexOf(name)
   if (index < 0) throw new Error(`nobody is called ${name}`)

@@ -22,7 +22,7 @@ interface Asked {
   readonly except: number
 }
 
-/** Calls somebody, or nobody, with the dice of a world. */
+/** Contacts a member, or none, using the world's RNG. */
 type Call = (state: PlainState, env: Member['env'], asked: Asked) => readonly number[]
 
 const CALLS: Readonly<Record<string, Call>> = {
@@ -38,12 +38,15 @@ const CALLS: Readonly<Record<string, Call>> = {
   'indirect-probe': (state, env, { count, except }) => pickHelpers(state, count, except, env.params, env),
 }
 
-/** Whether an event is that the member calls somebody. */
+/** Whether an event makes the member contact another. */
 export function isCall(type: unknown): boolean {
   return Object.hasOwn(CALLS, String(type))
 }
 
-/** Everybody whom the member may call. It stays as it is, for it only might; where its order is said, it does probe. */
+/**
+ * Returns every member that may be contacted. The state is unchanged, unless the vector gives the probe
+ * order, in which case the member really probes.
+ */
 export function calledIn({ names, member, isOrdered }: SwimCase, type: string, event: Reader): Called {
   const { env, settings } = member
   const { indirectChecks, gossipNodes } = settings
@@ -66,7 +69,7 @@ export function calledIn({ names, member, isOrdered }: SwimCase, type: string, e
   return { names: called, most }
 }
 
-/** Whatever is left of what is expected says who is allowed, or who is not. */
+/** The remaining expectations list the allowed or the forbidden members. */
 export function compareAllowed(wanted: Reader, { names: called, most }: Called): void {
   if (wanted.has('count')) claim(wanted.number('count') === most, `${most} are called at once`)
   for (const key of wanted.left()) {

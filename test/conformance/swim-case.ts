@@ -15,7 +15,7 @@ import { type Member, memberOf } from '../support/member.ts'
 import { indexOf } from './names.ts'
 import { type Reader, readFields } from './vector.ts'
 
-/** What the states of the vectors are called here. */
+/** Maps the vectors' state names to ours. */
 const STATUSES: Readonly<Record<string, number>> = {
   alive: ALIVE,
   suspect: SUSPECTED,
@@ -23,7 +23,7 @@ const STATUSES: Readonly<Record<string, number>> = {
   left: STATUS_LEFT,
 }
 
-/** Everybody whom a member might call, and how many of them at once. */
+/** Every member that may be contacted, and how many are contacted at once. */
 export interface Called {
   readonly names: ReadonlySet<string>
   readonly most: number
@@ -33,19 +33,19 @@ export interface SwimCase {
   readonly names: readonly string[]
   readonly dialect: string
   readonly member: Member
-  /** What addresses and what members say of themselves are called: a text's place is its number. */
+  /** Interned addresses and metadata: a string's index is its id. */
   readonly texts: string[]
-  /** Who joined, left, or said something new of itself, since somebody last asked. */
+  /** The members that joined, left or changed their metadata since the last check. */
   notified: string[]
-  /** Whom the last news was about. */
+  /** The subject of the last update. */
   subject: number | null
-  /** Whom the member might call, where the last event was that it calls somebody. */
+  /** The possible targets, if the last event was a contact. */
   called: Called | null
-  /** Whether it is said in which order the member probes, so that it does, and does not only might. */
+  /** Whether the vector gives the probe order, in which case the member really probes. */
   readonly isOrdered: boolean
 }
 
-/** A member as it stands when the case begins; what is left of the fields is the caller's. */
+/** Builds the member in its initial state. The caller handles the remaining fields. */
 export function beginCase(fields: Reader, dialect: string, names: readonly string[]): SwimCase {
   const self = indexOf(names, fields.string('self', 'A'))
   const members = fields.object('members')
@@ -75,27 +75,27 @@ export function beginCase(fields: Reader, dialect: string, names: readonly strin
   return one
 }
 
-/** These stand in the member's list in this order, and whoever is not named after them. */
+/** These come first in the member's list, in this order, followed by the rest. */
 function putInOrder({ names, member }: SwimCase, said: readonly string[]): void {
   const { order } = member.state
   const first = said.map((name) => indexOf(names, name))
   order.splice(0, order.length, ...new Set([...first, ...order]))
 }
 
-/** The one other member that there is, or the member itself where it is alone: whom news may be about without a name. */
+/** Returns the default subject of an update: the only other member, or the member itself if it is alone. */
 function onlyOther(listed: readonly string[], names: readonly string[], self: number): number | null {
   const [other, ...more] = listed.filter((name) => name !== names[self])
   if (more.length > 0) return null
   return other === undefined ? self : indexOf(names, other)
 }
 
-/** The parameters that a configuration names; what is left of it is the caller's. */
+/** Reads the parameters from a configuration. The caller handles the remaining fields. */
 export function paramsOf(fields: Reader): Record<string, unknown> {
   const params: Record<string, unknown> = {}
   for (const [key, name] of Object.entries(TIMES))
     if (fields.has(key)) params[name] = milliseconds(fields.number(key))
   for (const [key, name] of Object.entries(COUNTS)) if (fields.has(key)) params[name] = fields.number(key)
-  // A member that is told when to do something does not ask how often.
+  // The vector triggers each step explicitly, so the intervals are irrelevant.
   for (const key of ['gossipInterval', 'pushPullInterval']) fields.take(key)
   return params
 }
@@ -136,11 +136,11 @@ function place(one: SwimCase, index: number, said: unknown, nowMs: number): void
   const accusers = fields.has('suspectedBy') ? fields.names('suspectedBy') : []
   const [named, ...rest] = accusers.map((name) => indexOf(names, name))
   fields.end()
-  // Who is suspected has been accused by somebody, whether a vector says so or not.
+  // Every suspect has an accuser, even if the vector names none.
   const first = named ?? (status === SUSPECTED ? env.self : undefined)
   if (first === undefined) return
   const patience = suspicionBounds(state.order.length, settings)
-  // Whom a vector calls a suspect is one still: where our patience would be at its end by now, it begins now.
+  // A suspect in the vector must still be one, so a timeout that would already have expired starts now.
   const then = { ...env, tick: changedMs, clockMs: changedMs }
   const isOver = createSuspicion(index, first, patience, then).deadlineTick <= nowMs
   let suspicion = createSuspicion(index, first, patience, isOver ? env : then)
@@ -149,7 +149,7 @@ function place(one: SwimCase, index: number, said: unknown, nowMs: number): void
   state.suspicions.set(index, suspicion)
 }
 
-/** The number that stands for a text; nothing is zero. */
+/** Returns the id of a string, or 0 for none. */
 export function numberOf({ texts }: SwimCase, text: unknown): number {
   if (text === undefined || text === null) return 0
   if (typeof text !== 'string') throw new Error(`${JSON.stringify(text)} is no text`)
@@ -157,7 +157,7 @@ export function numberOf({ texts }: SwimCase, text: unknown): number {
   return texts.indexOf(text)
 }
 
-/** Does something to the member, and notes who joined and who left by it. */
+/** Applies an operation to the member, and records the resulting joins and leaves. */
 export function happening(one: SwimCase, act: () => void): void {
   const { statuses, metas } = one.member.state
   const before = { statuses: statuses.slice(), metas: metas.slice() }
@@ -174,7 +174,7 @@ function isListed(status: number | undefined): boolean {
   return status === ALIVE || status === SUSPECTED
 }
 
-/** Compares what is so with what is expected; takes only what it understands. */
+/** Compares the state with the expectations, consuming only the fields that it knows. */
 export function compareCase(one: SwimCase, fields: Reader): void {
   const { names, member, dialect } = one
   const { state } = member
@@ -228,7 +228,7 @@ function wordOf({ statuses }: PlainState, index: number): string {
   return entry?.[0] ?? 'unknown'
 }
 
-/** The queue holds exactly these, in whatever order. */
+/** Checks that the queue holds exactly these, in any order. */
 function compareQueue({ names, member }: SwimCase, wanted: unknown): void {
   if (!Array.isArray(wanted)) throw new Error('queued is no list')
   const left = member.state.queue.updates
@@ -253,7 +253,7 @@ function compareQueue({ names, member }: SwimCase, wanted: unknown): void {
   claim(left.length === 0, `${JSON.stringify(left)} is queued too`)
 }
 
-/** What is told of one member comes in this order; several may change at once. */
+/** Events for one member come in this order; several members may change at once. */
 function compareNotified({ notified }: SwimCase, wanted: readonly string[]): void {
   const byName = (told: readonly string[]): string =>
     JSON.stringify([...told].sort((a, b) => nameIn(a).localeCompare(nameIn(b))))
@@ -264,7 +264,7 @@ function nameIn(told: string): string {
   return told.slice(told.indexOf(':') + 1)
 }
 
-/** Seconds may have a fraction that no binary number has; a clock reads whole milliseconds. */
+/** Fractional seconds may be inexact in binary, and a clock reads whole milliseconds. */
 export function milliseconds(seconds: number): number {
   return Math.round(seconds * 1000)
 }

@@ -10,7 +10,7 @@ import { beginCase, compareCase, happening, milliseconds, numberOf, type SwimCas
 import { SOMEBODY, swimNames } from './swim-names.ts'
 import { type Reader, readFields, readInitial, type Vector } from './vector.ts'
 
-/** Carries a vector out; throws when the outcome is another, or when the vector says what is not understood. */
+/** Runs a vector. Throws if the outcome differs or the vector has an unknown field. */
 export function conformMembership({ dialect, initial, event, expected }: Vector): void {
   const names = swimNames(initial, event, expected)
   const fields = readInitial(event.now === undefined ? initial : { now: event.now, ...initial })
@@ -79,10 +79,10 @@ function tell({ names, member }: SwimCase, kind: number, updates: readonly Updat
   member.hear(indexOf(names, SOMEBODY), kind, body)
 }
 
-/** An update that the member hears. Where nothing is said of an address, it is the one that is known. */
+/** An update that the member receives. The address defaults to the known one. */
 function updateOf(one: SwimCase, type: string, fields: Reader): Update {
   const { names, member } = one
-  // A step that names nobody goes on about whom the last one was.
+  // A step that names no member has the same subject as the previous one.
   const node = fields.has('node') ? indexOf(names, fields.string('node')) : one.subject
   if (node === null) throw new Error(`${type} is about nobody`)
   one.subject = node
@@ -105,7 +105,7 @@ function updateOf(one: SwimCase, type: string, fields: Reader): Update {
   }
 }
 
-/** An entry of another's list. Only who left says itself that it is dead. */
+/** An entry of a remote list. Only a member that left reports its own death. */
 function entryOf(one: SwimCase, name: string, said: unknown): Update {
   const { names, member } = one
   const fields = readFields(said, `the remote ${name}`)

@@ -1,9 +1,9 @@
 import type { Fields } from './vector.ts'
 
-/** Somebody whom no vector names, who accuses where it is not said who does. */
+/** The default accuser, which no vector names. */
 export const SOMEBODY = '(somebody)'
 
-/** Under these keys an object has names for keys, a text is a name, a list is one of names. */
+/** Keys whose values hold names: as object keys, as a string, or as a list. */
 const NAMED = ['members', 'nodes', 'remote', 'at']
 const NAMING = ['self', 'node', 'from', 'target', 'prober']
 const LISTING = [
@@ -18,7 +18,7 @@ const LISTING = [
   'order',
 ]
 
-/** Every name in the vector, sorted; a name's place is its index. */
+/** Returns every name in the vector, sorted. A name's position is its node index. */
 export function swimNames(...parts: readonly Fields[]): readonly string[] {
   const names = new Set<string>([SOMEBODY])
   if (typeof parts[0]?.self !== 'string') names.add('A')

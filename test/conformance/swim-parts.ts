@@ -26,7 +26,7 @@ const EMPTY: SwimBody = {
   updates: [],
 }
 
-/** Lists of numbers, as some vectors have them where others have one. */
+/** Some vectors give a list of numbers where others give a single one. */
 function numbers(fields: Reader, key: string): readonly number[] {
   const found = fields.take(key)
   const list = Array.isArray(found) ? found : [found]
@@ -78,7 +78,9 @@ export function conformSuspicion({ dialect, initial, event, expected }: Vector):
   for (const one of [fields, asked, wanted]) one.end()
 }
 
-/** How long after a failed probe a member is dead, if so many confirm at once. */
+/**
+ * Returns the time from a failed probe to the declaration of death, given this many immediate confirmations.
+ */
 function deadAfterMs(dialect: string, fields: Reader, confirmations: number): number {
   const nodes = fields.number('clusterSize')
   const params = paramsOf(fields)
@@ -187,7 +189,7 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
   switch (asked.string('type')) {
     case 'enqueue-names':
       for (const name of asked.names('names')) enqueue(queue, subjectOf(name), name, 0)
-      // The vectors list what goes last first.
+      // The vectors list the queue in reverse sending order.
       compareList(wanted, 'order', queue.updates)
       break
     case 'drain': {
@@ -223,7 +225,7 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
 
 const subjects: string[] = []
 
-/** Messages about one name are about one subject. */
+/** Messages with the same name have the same subject. */
 function subjectOf(name: string): number {
   if (!subjects.includes(name)) subjects.push(name)
   return 1000 + subjects.indexOf(name)
@@ -267,7 +269,7 @@ function compareHelpers(dialect: string, fields: Reader, count: number, wanted: 
   claim(picked.length === size, `${picked.join(', ')} were picked`)
 }
 
-/** Whom a real member pings, period after period, when everyone answers at once. */
+/** Returns the members that a real member pings in successive periods when all ack at once. */
 function compareGaps(dialect: string, fields: Reader, rounds: number, wanted: Reader): void {
   const others = fields.number('members')
   const params = { dialect: dialectOf(dialect), targets: 'round-robin' as const }

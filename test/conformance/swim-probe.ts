@@ -26,7 +26,7 @@ export function conformProbe(vector: Vector): void {
   else conformProbeAmong(vector)
 }
 
-/** The others are only what they answer. */
+/** The other members are stubs that only reply. */
 function conformProbeByOne({ dialect, initial, event, expected }: Vector): void {
   const names = swimNames(initial, event, expected)
   const fields = readInitial(initial)
@@ -61,7 +61,7 @@ function answersOf(fields: Reader, nacks: string): Answers {
   }
 }
 
-/** Probes one member, and lets so many answer. */
+/** Probes one member, with the given number of replies. */
 function probe(member: Member, target: number, { direct, indirect, nacks }: Answers) {
   const { state, env } = member
   const startTick = env.tick
@@ -76,7 +76,7 @@ function probe(member: Member, target: number, { direct, indirect, nacks }: Answ
     sent.push(...member.advance(timeoutTick))
     const helpers = sent.filter(({ kind }) => kind === PING_REQ).map(({ to }) => to)
     claim(indirect + nacks <= helpers.length, `only ${helpers.length} help`)
-    // Who helps and gets an answer passes it on; whoever gets none says so at the very last moment.
+    // A helper forwards any ack that it gets, and otherwise sends a nack at the last moment.
     for (const helper of helpers.slice(0, indirect)) member.hear(helper, ACK, letter({ ping }))
     for (const helper of helpers.slice(indirect, indirect + nacks))
       member.hear(helper, NACK, letter({ ping }))
@@ -85,14 +85,14 @@ function probe(member: Member, target: number, { direct, indirect, nacks }: Answ
   return { sent, ticks: member.env.tick - startTick }
 }
 
-/** Makes a member the next that is probed. */
+/** Makes a member the next probe target. */
 function aim({ state }: Member, target: number): void {
   const rest = state.order.filter((member) => member !== target)
   state.order.splice(0, state.order.length, target, ...rest)
   state.next = 0
 }
 
-/** Several real members; what the prober sends to the target reaches it, and what that answers comes back. */
+/** Uses several real members, delivering the prober's messages to the target and the replies back. */
 function conformProbeAmong({ dialect, initial, event, expected }: Vector): void {
   const names = swimNames(initial, event, expected)
   const top = readFields(initial, 'initial')
@@ -136,7 +136,7 @@ function caseOf(cases: ReadonlyMap<string, SwimCase>, name: string): SwimCase {
   return found
 }
 
-/** What was sent, as the vectors write it: ping:B, suspect:B@1, ping-req:C. */
+/** Formats the sent messages as the vectors do: ping:B, suspect:B@1, ping-req:C. */
 function compareSent(fields: Reader, sent: readonly Outgoing[], names: readonly string[]): void {
   const found = sent.flatMap(({ to, kind, body }) => {
     const name = kind === PING ? 'ping' : kind === PING_REQ ? 'ping-req' : 'other'
@@ -161,7 +161,7 @@ function letter(fields: Partial<SwimBody>): SwimBody {
   return { address: ANYWHERE, ...empty, ...fields }
 }
 
-/** The score of a member's own health, by probes or by itself. */
+/** Checks the local health score, through probes or in isolation. */
 export function conformLocalHealth({ dialect, initial, event, expected }: Vector): void {
   const fields = readInitial(initial)
   const params = paramsOf(fields)
@@ -206,7 +206,7 @@ function compareDeltas(
       claim(JSON.stringify(wanted.take(key)) === JSON.stringify(found), `${key} is ${found.join()}`)
 }
 
-/** The target is member 1, and as many others are there as are expected to send a nack. */
+/** The target is member 1, with one other member per expected nack. */
 function compareHealth(asked: Reader, score: number, params: Fields, wanted: Reader): void {
   const helpers = asked.number('nacksExpected', 0)
   const answers = answersOf(asked, 'nacksReceived')

@@ -5,7 +5,7 @@ import { conformFormula, conformQueue, conformSuspicion, conformTargets } from '
 import { conformLocalHealth, conformProbe } from './swim-probe.ts'
 import type { Vector } from './vector.ts'
 
-/** The dialects that SWIM speaks. */
+/** The dialects that SWIM implements. */
 export const SWIM_DIALECTS = ['swim-paper', 'memberlist']
 
 const COMPONENTS: Readonly<Record<string, (vector: Vector) => void>> = {
@@ -18,7 +18,7 @@ const COMPONENTS: Readonly<Record<string, (vector: Vector) => void>> = {
   'broadcast-queue': conformQueue,
 }
 
-/** Carries a vector out; throws when the outcome is another, or when the vector says what is not understood. */
+/** Runs a vector. Throws if the outcome differs or the vector has an unknown field. */
 export function conformSwim(vector: Vector): void {
   const known = Object.hasOwn(COMPONENTS, vector.component) ? COMPONENTS[vector.component] : undefined
   const { type } = vector.event

@@ -14,10 +14,12 @@ export interface Vector {
 
 export type Fields = Readonly<Record<string, unknown>>
 
-/** Takes a vector's objects apart. What nobody took is not understood, and a case half understood proves nothing. */
+/**
+ * Consumes the fields of a vector. Unread fields are errors, since a partly understood case proves nothing.
+ */
 export interface Reader {
   take(key: string): unknown
-  /** What is said, which stays to be taken. */
+  /** Returns a field without consuming it. */
   peek(key: string): unknown
   number(key: string, fallback?: number): number
   string(key: string, fallback?: string): string
@@ -25,17 +27,17 @@ export interface Reader {
   object(key: string): Fields
   has(key: string): boolean
   keys(): readonly string[]
-  /** What nobody has taken yet. */
+  /** Returns what has not been consumed yet. */
   left(): readonly string[]
-  /** Throws when something is left. */
+  /** Throws if any field is unconsumed. */
   end(): void
 }
 
-/** A reader of one object; `what` names it in complaints. */
+/** Creates a reader for one object. `what` names it in errors. */
 export function readFields(value: unknown, what: string): Reader {
   const fields = asObject(value, what)
   const left = new Set(Object.keys(fields))
-  // These are for people.
+  // These fields are only documentation.
   for (const key of ['note', 'comment']) left.delete(key)
   const take = (key: string): unknown => {
     left.delete(key)
@@ -67,12 +69,12 @@ export function readFields(value: unknown, what: string): Reader {
   }
 }
 
-/** What a case begins with. A configuration may stand by itself or among the rest. */
+/** Returns a case's initial state. The configuration may be separate or inline. */
 export function readInitial({ config = {}, ...rest }: Fields): Reader {
   return readFields({ ...asObject(config, 'initial.config'), ...rest }, 'initial')
 }
 
-/** The first of several names that a thing may go by, as it is said; they come from several hands. */
+/** Returns the first of a field's aliases that is present. The vectors come from several sources. */
 export function takeAny(fields: Reader, keys: readonly string[]): unknown {
   const key = keys.find((candidate) => fields.has(candidate))
   return key === undefined ? undefined : fields.take(key)

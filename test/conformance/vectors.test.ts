@@ -11,7 +11,7 @@ import type { Vector } from './vector.ts'
 const own = join(import.meta.dirname, 'vectors')
 const others = process.env.CONFORMANCE_VECTORS
 
-/** What is built, by protocol and dialect. A vector of anything else is reported as skipped, never as passed. */
+/** The adapters, by protocol and dialect. Any other vector is reported as skipped, never as passed. */
 const built = new Map<string, (vector: Vector) => void>([
   ...HEARTBEAT_DIALECTS.map((dialect) => [`heartbeat/${dialect}`, conformHeartbeat] as const),
   ...PHI_DIALECTS.map((dialect) => [`heartbeat/${dialect}`, conformPhi] as const),
@@ -19,7 +19,7 @@ const built = new Map<string, (vector: Vector) => void>([
   ...SWIM_DIALECTS.map((dialect) => [`swim/${dialect}`, conformSwim] as const),
 ])
 
-/** The vector with one claim changed, or one word more than can be understood; in every possible way. */
+/** Returns every variant of the vector with one expectation changed or one unknown field added. */
 function altered(vector: Vector): Vector[] {
   const parts = ['initial', 'event', 'expected'] as const
   return [
@@ -38,9 +38,9 @@ function changes(value: unknown): unknown[] {
   return Object.entries(value as object)
     .filter(([key]) => !/^(note|comment|tolerance)/.test(key))
     .flatMap(([key, part]) => {
-      // Any stranger is absent too, but who is absent is not present.
+      // An unknown name would be absent too, so the mutation claims that the absent member is present.
       if (key === 'absent') return [{ ...(value as object), absent: [], present: part }]
-      // A bound that is reached is broken by the next smaller one.
+      // A tight bound fails when it is lowered by one.
       const others = key.startsWith('max') && typeof part === 'number' ? [part - 1] : changes(part)
       return others.map((changed) => ({ ...(value as object), [key]: changed }))
     })

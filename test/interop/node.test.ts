@@ -20,7 +20,7 @@ const anyPort = { host: '127.0.0.1', port: 0 }
 const NOTHING = new Uint8Array()
 const profile = { meta: NOTHING, versions: Uint8Array.of(1, 5, 2, 0, 0, 0) }
 
-/** A node that waits for others, and what it came to believe. */
+/** Starts a node that waits for others to join, and records its beliefs. */
 async function found(name: string) {
   let node: RealNode | null = null
   const sockets = await openSockets(anyPort, {
@@ -53,7 +53,7 @@ const sentence = async (at: Address, options: { name?: string; bind?: Address } 
   return node.ok ? 'joined' : formatConnectionError(node.trouble)
 }
 
-/** What a node believes of another at last. */
+/** Returns a node's latest belief about another. */
 const believed = (news: readonly AgentEvent[], member: string) =>
   news.flatMap((item) => (item.event === 'belief' && item.member === member ? [item.belief] : [])).at(-1)
 
@@ -134,11 +134,11 @@ test(`a node survives ${MUTATIONS} mutated datagrams and lists`, async () => {
   const rng = createRng(1, 0, 0, 'mutated datagrams to a node')
   const mutated = (original: Uint8Array): Uint8Array => {
     const bytes = Uint8Array.from(original[0] === 12 ? original.subarray(5) : original)
-    // Numbers, names and addresses, with what they are called left as it is.
+    // Mutates numbers, names and addresses, leaving the keys unchanged.
     for (let turns = rng.below(4); turns > 0; turns--) bytes[rng.below(bytes.length)] = rng.below(256)
     return bytes
   }
-  // Nobody can be answered at port 0.
+  // Port 0 cannot be replied to.
   const ping = writePart({ kind: 'ping', seq: 8, node: 'fuzzed', source: null })
   node.handlers.datagram(ping, { host: '127.9.9.9', port: 0 })
   for (let i = 0; i < MUTATIONS; i++) {
@@ -150,12 +150,12 @@ test(`a node survives ${MUTATIONS} mutated datagrams and lists`, async () => {
   }
   const ack = await converse(address, writePart({ kind: 'ping', seq: 9, node: 'fuzzed', source: null }))
   expect(ack).toEqual({ ok: true, value: { kind: 'ack', seq: 9 } })
-  // It has taken some of it for true, or it would not have been asked much.
+  // It must have accepted some of the input, or the test would exercise little.
   expect(news.filter(({ event }) => event === 'belief').length).toBeGreaterThan(5)
   await node.leave()
 })
 
-/** Says something on a stream, and hears all of the answer. */
+/** Writes to a stream and reads the whole reply. */
 async function converse(to: Address, bytes: Uint8Array) {
   const socket = connect(to)
   socket.on('error', () => {})
@@ -167,7 +167,7 @@ async function converse(to: Address, bytes: Uint8Array) {
 }
 
 describe('a failed join reports the reason', () => {
-  /** Somebody who answers every caller with the same bytes. */
+  /** Starts a server that replies to every connection with the same bytes. */
   const answering = async (bytes: Uint8Array) => {
     const server = createServer((socket) => {
       socket.on('error', () => {})

@@ -42,7 +42,7 @@ const alive = (node: string, port: number, changes: Partial<Alive> = {}): Alive 
 })
 const nothing = { address: ANYWHERE, ping: 0, incarnation: 0, sender: 0, target: 0, nack: false, updates: [] }
 
-/** Our node and two others, s1 and s2, that it has heard of. */
+/** Our node and two known members, s1 and s2. */
 function cluster() {
   const book = createMemberDirectory('ts1', at(7960), profile)
   const guests = createGuests()
@@ -159,7 +159,7 @@ describe('outgoing translation', () => {
     const { hear, parts, s2 } = cluster()
     const said = alive('s1', 7971, { profile: { meta: Uint8Array.of(1, 2, 3), versions: Uint8Array.of() } })
     const updates = hear(said)[0]?.body.updates ?? []
-    // Meanwhile another says otherwise.
+    // Meanwhile a conflicting update arrives.
     hear(alive('s1', 7972, { incarnation: 2 }))
     expect(parts(GOSSIP, s2, { updates })).toEqual([said])
   })
@@ -202,7 +202,7 @@ describe('outgoing translation', () => {
     const to = (message: Outgoing) => destinationOf(message, book, guests)
     expect(to(say(PING, s1, { address: 2 }))).toEqual(at(7952))
     expect(to(say(ACK, s1))).toEqual(at(7951))
-    // A member that is not in the protocol's list has the number 0 there, which is our own address.
+    // A member that is not in the protocol's list has address id 0 there, which is our own address.
     expect(to(say(PING, s1, { address: 0 }))).toEqual(at(7951))
     expect(to(say(PING, 77))).toBe(undefined)
     hear({ kind: 'indirect-ping', seq: 1, node: 's9', target: at(7959), nack: false, source: null })

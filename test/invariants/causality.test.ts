@@ -10,14 +10,14 @@ import { CASES } from '../support/cases.ts'
 import { insist, invariant } from '../support/invariant.ts'
 import { hear, play, scenarioOf, traceOf } from '../support/play.ts'
 
-/** Every step with those right after it: on its node and, by each message, on another. */
+/** Maps each step to its successors: the next step on its node, and the receipt of each message it sent. */
 interface Web {
   readonly keys: readonly number[]
   readonly next: ReadonlyMap<number, readonly number[]>
   readonly before: ReadonlyMap<number, readonly number[]>
 }
 
-/** The web of all arrows, drawn from the events one by one. */
+/** Builds the happened-before graph from the events. */
 function webOf(chunks: readonly Chunk[]): Web {
   const keys: number[] = []
   const next = new Map<number, number[]>()
@@ -55,7 +55,7 @@ function webOf(chunks: readonly Chunk[]): Web {
   return { keys, next, before }
 }
 
-/** All that can be reached along arrows. */
+/** Returns all steps reachable along the edges. */
 function closure(from: number, arrows: ReadonlyMap<number, readonly number[]>): ReadonlySet<number> {
   const reached = new Set<number>()
   const queue = [from]

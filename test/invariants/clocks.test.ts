@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { LIVE } from '../../src/sim/core/belief.ts'
 import { hear, play, scenarioOf } from '../support/play.ts'
 
-/** How often somebody gave up a member after 40 rounds in which all is well but a wall clock. */
+/** Counts the false positives after 40 rounds in which the only fault is a wall clock step. */
 function alarms(protocol: string, params: object, aheadMs: number): number {
   const actions = [0, 2].map((node) => ({ at: 600, kind: 'offset', node, aheadMs }))
   const scenario = scenarioOf({

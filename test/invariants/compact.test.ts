@@ -13,7 +13,7 @@ import type { Case } from '../support/scenarios.ts'
 
 const registry = LOCAL_REGISTRY
 
-/** Writes down what is sent, without what it says. */
+/** Records the sent messages, without their bodies. */
 function listen() {
   const sent: string[] = []
   const nothing = (): void => undefined
@@ -30,7 +30,7 @@ function listen() {
   return { sent, recordOf: () => record }
 }
 
-/** The same scenario without the faults that a crowd does not know. */
+/** Returns the scenario without the faults that large clusters do not support. */
 const known = (scenario: Scenario): Scenario => ({
   ...scenario,
   actions: scenario.actions.filter((action) =>
@@ -38,14 +38,14 @@ const known = (scenario: Scenario): Scenario => ({
   ),
 })
 
-/** All that the nodes believe, by node, each in a line: of hundreds of nodes these are soon compared. */
+/** Returns each node's beliefs as one string, which is fast to compare for hundreds of nodes. */
 const beliefs = ({ hosts }: Pick<FastEngine, 'hosts'>) =>
   hosts.map((host) => {
     const { stamps, beliefs } = host?.members() ?? { stamps: [], beliefs: [] }
     return { stamps: stamps.join(' '), beliefs: beliefs.join(' ') }
   })
 
-/** Two lists under way for each node, and no broadcast, which would only take long. */
+/** Two lists in flight per node, and no broadcast, which would only be slow. */
 const BUSY = { spread: 'gossip', exchange: 'push-pull', fanout: 2, ticksPerRound: 10, latencyMaxTicks: 8 }
 
 const options = { protocols: ['timestamps'], actions: 10 }
@@ -65,12 +65,12 @@ describe('compact lists give the same result as full ones', () => {
     for (let round = 1; round <= rounds; round++) {
       for (const engine of [whole, compact]) engine.run(round * scenario.params.ticksPerRound)
       expect(beliefs(compact), `round ${round}`).toEqual(beliefs(whole))
-      // What was compared is not compared again.
+      // Skip what was already compared.
       expect(heardCompact.sent.splice(0).sort()).toEqual(heard.sent.splice(0).sort())
     }
   })
 
-  // So many that lists are used again and again.
+  // Enough for lists to be reused many times.
   const many = {
     ...options,
     nodes: IS_FULL ? { min: 100, max: 200 } : { min: 60, max: 70 },
@@ -95,7 +95,7 @@ describe('compact lists give the same result as full ones', () => {
     const crowd = createCrowdEngine({ ...scenario, actions: [] }, registry)
     const { ticksPerRound } = scenario.params
     for (let round = 1; round <= rounds; round++) {
-      // It hears of what comes when it comes.
+      // It receives each action only when that is due.
       crowd.follow({ ...scenario, actions: actions.filter(({ at }) => at < round * ticksPerRound) })
       for (const engine of [whole, crowd]) engine.run(round * ticksPerRound)
       expect(beliefs(crowd), `round ${round}`).toEqual(beliefs(whole))
@@ -120,7 +120,7 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
   }
 
   const swim = { protocols: ['swim'], actions: 10 }
-  // All of them take minutes where others are at work, too.
+  // The full set takes minutes on a busy machine.
   const patienceMs = 5 * PATIENCE_MS
   invariant('in a storm', share(150), swim, agree, patienceMs)
 

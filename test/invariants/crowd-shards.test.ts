@@ -10,7 +10,7 @@ import { invariant } from '../support/invariant.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
 
-/** The shards hear of each action only in its round, as they do when a person acts. */
+/** The shards receive each action only in its round, as they do when a user injects it. */
 async function agree(scenario: Scenario, rounds: number, ...shardCounts: number[]): Promise<void> {
   const { nodes, params } = scenario
   const one = openCrowdHere(1)
@@ -68,7 +68,7 @@ measured('a list that waits to be shipped is not written over when room runs out
   return agree(scenarioOf({ nodes: 1024, params }), 3, 2)
 })
 
-// In a storm such a fault strikes few messages, and seldom one that matters.
+// In a fuzzed run such a fault hits few messages, and rarely one that matters.
 const OF_SOME_MESSAGES = registry.faults.filter(({ fields }) => fields.some(({ name }) => name === 'percent'))
 describe.each(['timestamps', 'heartbeats', 'swim', 'rumour'])(
   'a large cluster of %s is the same when sharded',

@@ -14,7 +14,7 @@ import { invariant } from '../support/invariant.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
 
-/** Writes down what is sent, and answers with what was since it was last asked. */
+/** Records the sent messages, and returns those since the previous call. */
 function listen() {
   const sent: string[] = []
   return {
@@ -50,7 +50,7 @@ function agree(scenario: Scenario, rounds: number): void {
   }
 }
 
-/** Most storms have a fault that takes the whole fleet: so each is tried without those, too. */
+/** Most fuzzed runs have a fault that needs the traced engine, so each is also tried without those. */
 function agreeInBothEngines({ scenario, rounds }: Case): void {
   const actions = scenario.actions.filter((action) =>
     supportsFastEngine({ ...scenario, actions: [action] }, registry),

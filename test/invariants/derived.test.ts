@@ -25,14 +25,14 @@ import { CASES, PATIENCE_MS } from '../support/cases.ts'
 
 const nodes = Array.from({ length: BATTERED_NODES }, (_, node) => node)
 
-/** The figures are the last of all figures. */
+/** The statistics are a suffix of the full statistics. */
 function insistOnHistory(trace: Trace, whole: Trace, round: number): void {
   const told = roundStatsBefore(trace, round)
   const all = roundStatsBefore(whole, round)
   expect(told).toEqual(all.slice(all.length - told.length))
 }
 
-/** The outages are the last of all outages, from the first round on that is known. */
+/** The outages are a suffix of all outages, starting at the first known round. */
 function insistOnOutages(trace: Trace, whole: Trace, tick: number): void {
   const told = outagesAt(trace, tick)
   const all = outagesAt(whole, tick)
@@ -42,7 +42,9 @@ function insistOnOutages(trace: Trace, whole: Trace, tick: number): void {
   expect(told.length).toBeGreaterThanOrEqual(later.length)
 }
 
-/** Who has it is known at every position at hand; since when, if it was not there before what was read. */
+/**
+ * Who has the stamp is known at every position in memory; since when, only if that is within the rounds read.
+ */
 function insistOnSpread(trace: Trace, whole: Trace, tick: number): void {
   for (const [member, stamp] of [
     [0, 1000],
@@ -70,7 +72,7 @@ function insistOnPaths(trace: Trace, whole: Trace, tick: number): void {
   }
 }
 
-/** All that can be asked of the rounds before one, of one trace as of the other. */
+/** Compares every query about the rounds before a given one on both traces. */
 function insistOnAll(trace: Trace, whole: Trace, round: number): void {
   const until = Math.min(round, trace.rounds)
   const { ticksPerRound } = trace
@@ -97,7 +99,9 @@ function insistOnAll(trace: Trace, whole: Trace, round: number): void {
   insistOnPaths(trace, whole, tick)
 }
 
-/** Other futures are written twice over rounds that have been asked about, and what was let go comes back. */
+/**
+ * Rounds that were already queried are overwritten twice by other futures, and evicted rounds are restored.
+ */
 const REWRITTEN: readonly Blow[] = [
   { does: 'append', rounds: 100 },
   { does: 'ask', round: 100 },

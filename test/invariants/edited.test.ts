@@ -22,7 +22,7 @@ interface Edited {
   readonly rounds: number
 }
 
-/** A storm over nodes of which some or all live by a text with mistakes, which is a program all the same. */
+/** A fuzzed run in which some or all nodes run a mutated script that still compiles. */
 function drawEdited(number: number): Edited {
   const told = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
   if (told === undefined) throw new Error('no text tells a protocol')

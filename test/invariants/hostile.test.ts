@@ -7,7 +7,7 @@ import { inChinese } from '../support/complaints.ts'
 import { HOSTILE_TEXTS } from '../support/hostile-texts.ts'
 import { scenarioOf } from '../support/play.ts'
 
-/** A cluster of which one node lives by a text. */
+/** A cluster in which one node runs a script. */
 function runWith(text: string) {
   const scenario = scenarioOf({ nodes: 4, code: { text, members: '2' } })
   const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })

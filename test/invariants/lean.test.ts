@@ -13,7 +13,7 @@ import { invariant } from '../support/invariant.ts'
 
 const registry = LOCAL_REGISTRY
 
-/** The same scenario without the faults that the lean fleet does not know. */
+/** Returns the scenario without the faults that the fast engine does not support. */
 const known = (scenario: Scenario): Scenario => ({
   ...scenario,
   actions: scenario.actions.filter((action) =>
@@ -21,7 +21,7 @@ const known = (scenario: Scenario): Scenario => ({
   ),
 })
 
-/** All that the nodes are, by node. */
+/** Returns the full state of each node. */
 const memories = ({ hosts }: FastEngine) =>
   hosts.map((host) => host && structuredClone({ memory: host.memory(), members: host.members() }))
 

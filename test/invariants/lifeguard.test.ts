@@ -10,11 +10,11 @@ import { measured, PATIENCE_MS } from '../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'
 
 interface Found {
-  /** How often a member's own timer made it hold another dead. */
+  /** How often a member's own timer made it declare another dead. */
   readonly deaths: number
-  /** How often a member went on in a new incarnation. */
+  /** How often a member incremented its incarnation number. */
   readonly refutations: number
-  /** The mean of all members' scores. */
+  /** The mean health score of all members. */
   readonly health: number
 }
 
@@ -39,7 +39,7 @@ const REAL: readonly (readonly [awareness: boolean, dynamicSuspicion: boolean, C
   [false, true, SIXTEEN, { deaths: 0, refutations: 65.5, health: 0 }],
   [false, false, SIXTEEN, { deaths: 1.25, refutations: 63, health: 0 }],
 ]
-/** So few deaths are as good as none. */
+/** So few deaths are indistinguishable from none. */
 const HARDLY_ANY = 2
 
 const NETWORK = { ticksPerRound: 200, latencyMinTicks: 1, latencyMaxTicks: 1, stagger: true }
@@ -93,7 +93,7 @@ describe('with datagram loss, as in the real library,', () => {
       const mean = (what: keyof Found) => meanOf(runs, what)
       expect(Math.abs(mean('refutations') / real.refutations - 1)).toBeLessThan(0.15)
       expect(Math.abs(mean('health') - real.health)).toBeLessThan(0.5)
-      // A few real runs say little of what is rare.
+      // A few real runs say little about rare events.
       const isRare = real.deaths < HARDLY_ANY
       expect(mean('deaths')).toBeGreaterThanOrEqual(isRare ? 0 : real.deaths / 2)
       expect(mean('deaths')).toBeLessThan(isRare ? HARDLY_ANY : real.deaths * 2)
@@ -116,7 +116,7 @@ measured.for([
       minTicks: ticks,
       maxTicks: ticks,
     })
-    // Between two of them both are late.
+    // Between two slow members, both sides are late.
     const slow = [late('9-11', '9-11', 120), late('9-11', '0-8', 60), late('0-8', '9-11', 60)]
     const twelve = { nodes: 12, rounds: 60, percent: 0 }
     const runs = Array.from({ length: SEEDS }, (_, seed) => run(twelve, { awareness }, slow, seed))
@@ -140,7 +140,7 @@ measured(
     const runs = Array.from({ length: SEEDS }, (_, seed) =>
       run(EIGHT, {}, [...stops(6, (31 * seed) % 200), ...stops(7, (83 * seed) % 200)], seed),
     )
-    // The two had 0.37 in the mean, and the other six less than 0.05.
+    // Those two had a mean of 0.37, and the other six less than 0.05.
     const ofTwo = (meanOf(runs, 'health') * EIGHT.nodes) / 2
     expect(ofTwo).toBeGreaterThan(0.25)
     expect(ofTwo).toBeLessThan(0.6)

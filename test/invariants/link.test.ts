@@ -6,7 +6,7 @@ import { PATIENCE_MS, share } from '../support/cases.ts'
 import { mutateLink } from '../support/mutated-links.ts'
 import { viewStateFrom } from '../support/view-state.ts'
 
-/** LAWS_RUNS=50 makes a million of them. */
+/** LAWS_RUNS=50 raises this to a million. */
 const LINKS = share(20_000)
 
 const sentence = `${LINKS} mutated links are read or refused, and never throw`
@@ -28,7 +28,7 @@ test(sentence, { timeout: PATIENCE_MS }, () => {
     for (const node of [selected, observer, pair?.subject, followed?.member])
       expect(node ?? 0).toBeLessThan(scenario.nodes)
   }
-  // Some mutations must pass and most must not, or the test would say nothing of either.
+  // Some mutations must be accepted and most rejected, so that both paths are tested.
   expect(opened).toBeGreaterThan(LINKS / 100)
   expect(opened).toBeLessThan(LINKS / 2)
 })

@@ -40,7 +40,7 @@ describe('the same scenario gives the same digest', () => {
       const { nodes } = scenario
       const shards = rng(fc.constantFrom, ...[1, 2, 3, 4].filter((count) => count < nodes), nodes)
       const order = createRng(rng(fc.nat), 0, 0, 'order')
-      // What was sent last is likely to come first.
+      // Later messages tend to arrive first.
       const { end } = stubWorkers((count) => Math.max(order.below(count), order.below(count)))
       const told: object[] = []
       const tell = (what: object) => told.push(what)
@@ -123,7 +123,7 @@ describe('an action', () => {
   })
 })
 
-/** The scenario with one more action of any kind; a case in which none can be done is passed over. */
+/** Adds one action of any kind to the scenario. Cases in which none applies are skipped. */
 function act(scenario: Scenario, rounds: number, rng: fc.GeneratorValue): { next: Scenario; at: number } {
   const [first] = rng(actionsOf, scenario.nodes, endTick(scenario, rounds), 8).flatMap((action) => {
     const next = withEdits(scenario, [{ old: null, next: action }], 0, registry)

@@ -17,8 +17,8 @@ const clusterOf = (nodes: number, params: object, actions: readonly object[], se
   scenarioOf({ protocol: 'swim', nodes, seed, params: { dialect: 'memberlist', ...params }, actions })
 
 /**
- * How many probes end without any answer in 100 periods, and how many with one that came by a stream only, among 8 members
- * that lose 30 % of their datagrams.
+ * Counts the probes in 100 periods that get no ack, and those acked only over a stream, among 8 members with
+ * 30 % datagram loss.
  */
 function failures(params: object, seed: number) {
   const count = { unanswered: 0, saved: 0 }
@@ -69,7 +69,7 @@ describe('after a partition that outlasts the retention of dead members', () => 
   const healed = (rounds: number): number =>
     seeds.filter((seed) => areTogether(clusterOf(12, {}, [cut(400, '0-5', rounds)], seed), 120)).length
 
-  // Four trials each say no more than that it is the rule, and here it is.
+  // Four trials each show only that this is the usual outcome, as it is here.
   measured(
     'two halves stay apart, and after a short one they heal: 4 of 4 after 12 s, 0 of 4 after 30 s',
     {

@@ -12,7 +12,7 @@ const CLOCK_MS = 10_000
 const stamp = fc.oneof(
   fc.constant(ABSENT),
   fc.integer({ min: -5, max: 20_000 }),
-  // Right at the edges of what is too old and what is too far in the future.
+  // Values at the boundaries of too old and too far in the future.
   fc.constantFrom(CLOCK_MS - 2001, CLOCK_MS - 2000, CLOCK_MS - 1999, CLOCK_MS + 1000, CLOCK_MS + 1001),
 )
 const list = fc
@@ -20,7 +20,7 @@ const list = fc
   .map((stamps) => Float64Array.from(stamps))
 const params = fc.record({ tFailMs: fc.constant(2000), maxFutureMs: fc.constantFrom(0, 1000) })
 
-/** What is believed when lists came in one after the other. */
+/** Returns the beliefs after receiving the lists in order. */
 function mergeAll(given: Record<string, number>, lists: readonly Float64Array[]): Members {
   const { env, state } = observer({ nodes: NODES, clockMs: CLOCK_MS, params: given })
   for (const one of lists) merge(state, one, env.params, env)

@@ -10,7 +10,7 @@ import { endTick, hear, play, scenarioOf } from '../support/play.ts'
 import { some } from '../support/some.ts'
 
 const NODES = 6
-/** Everybody knows everybody by then: round 30 of ten ticks each. */
+/** The cluster has converged by round 30, at ten ticks per round. */
 const CALM = 300
 
 interface Case {
@@ -18,7 +18,9 @@ interface Case {
   readonly actions?: readonly object[]
 }
 
-/** What each node believes of each after so many rounds; of who is down, nothing. */
+/**
+ * Returns each node's belief about each member after the given rounds, and nothing for nodes that are down.
+ */
 function beliefsAfter(protocol: string, one: Case, rounds: number): readonly (readonly number[])[] {
   const scenario = scenarioOf({ protocol, nodes: NODES, seed: 1, ...one })
   const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
@@ -26,12 +28,12 @@ function beliefsAfter(protocol: string, one: Case, rounds: number): readonly (re
   return engine.hosts.map((host) => [...(host?.members().beliefs ?? [])])
 }
 
-/** What the others believe of one. */
+/** Returns the other nodes' beliefs about one member. */
 function opinionsOf(subject: number, beliefs: readonly (readonly number[])[]): readonly number[] {
   return some(beliefs.flatMap((row, observer) => (observer === subject ? [] : (row[subject] ?? []))))
 }
 
-/** Who gave somebody up that is well, when everybody had found everybody. */
+/** Returns the nodes that had a false positive after the cluster converged. */
 function accusers(protocol: string, one: Case, rounds: number, accused: number): readonly number[] {
   const found = new Set<number>()
   hear(play(scenarioOf({ protocol, nodes: NODES, seed: 1, ...one }), rounds), {
@@ -43,7 +45,7 @@ function accusers(protocol: string, one: Case, rounds: number, accused: number):
 }
 
 const others = (belief: number): readonly number[] => Array<number>(NODES - 1).fill(belief)
-/** Who believes what of whom where two halves believe this of each other. */
+/** Returns the belief matrix of two halves that hold the given belief about each other. */
 const halvesThat = (belief: number): readonly (readonly number[])[] =>
   Array.from({ length: NODES }, (_, observer) =>
     Array.from({ length: NODES }, (_, subject) => (observer < 3 === subject < 3 ? LIVE : belief)),
@@ -61,7 +63,7 @@ describe('gossip', () => {
   test.each(['heartbeats', 'timestamps'])(
     'of %s reunites two sides only after they have removed each other',
     (protocol) => {
-      // Failed after 20 rounds, forgotten after 100; the network is whole again after 45.
+      // Members fail after 20 rounds and are removed after 100; the partition heals after 45.
       const one = { params: { tCleanupMs: 25_000 }, actions: [{ ...halves, forTicks: 450 }] }
       for (const rounds of [30 + 46, 30 + 80])
         expect(beliefsAfter(protocol, one, rounds)).toEqual(halvesThat(STALE))

@@ -12,18 +12,21 @@ import { insist, invariant } from '../support/invariant.ts'
 import { type LearnEntry, type Ledger, ledgerOf, messageName } from '../support/ledger.ts'
 import { endTick, play, scenarioOf, traceOf } from '../support/play.ts'
 
-/** Fifty where all is tried; from this one on some have long chains. */
+/** Fifty seeds in a full run. Starting from this one, some have long chains. */
 const RUNS = share(50)
 const FIRST = 70
 
-/** Insists that a path leads from the member itself to the learning, by messages that were sent after they were known. */
+/**
+ * Asserts that a path leads from the member to the learn event, by messages sent after their senders had the
+ * stamp.
+ */
 function insistOnPath(path: Path | null, { learnsOf, sends, garbled }: Ledger, learned: LearnEntry): void {
   const says = (what: string) => () => `${JSON.stringify(path)} to ${JSON.stringify(learned)}: ${what}`
   insist(path !== null && path.end !== 'let-go', says('there is none'))
   const { stamp, hops, origin, originTick, end } = path as Path
   const [first] = hops
   const isGarbled = first !== undefined && garbled.has(messageName(first.from, first.seq))
-  // Of a message with a bit turned over nobody can say where it has it from.
+  // A stamp in a corrupted message has no traceable origin.
   insist(end === 'whole' || isGarbled, says('not whole'))
   const { subject } = learned
   insist(stamp === learned.stamp, says('another stamp'))
@@ -49,7 +52,7 @@ function insistOnPath(path: Path | null, { learnsOf, sends, garbled }: Ledger, l
   insist(origin === subject || entry.from === -1, says('does not begin with the member'))
 }
 
-/** Asks for the path of every stamp right after it was learned; answers how many there were. */
+/** Queries the path of every stamp right after it was learned. Returns the number of paths. */
 function tryPaths(
   scenario: Scenario,
   chunks: readonly Chunk[],
@@ -86,7 +89,7 @@ describe('the chain of messages', () => {
         })
       }
       expect(tried).toBeGreaterThan(400 * RUNS)
-      // Few runs have no such long chains.
+      // A small sample of runs may have no chains this long.
       expect(longest).toBeGreaterThan(RUNS < 50 ? 3 : 5)
     },
     PATIENCE_MS,
@@ -119,7 +122,7 @@ describe('the chain of messages', () => {
   )
 })
 
-/** Insists that an infection is the first learning of its spell, and that its cause was known to the one who told. */
+/** Asserts that an infection is the first learn event of its interval, and that its sender had the stamp. */
 function insistOnInfection(infection: Infection, ledger: Ledger, member: number, stamp: number): void {
   const says = (what: string) => () =>
     `${JSON.stringify({ ...infection, parent: infection.parent?.node })}: ${what}`

@@ -17,7 +17,7 @@ import { scenarioOf } from '../support/play.ts'
 
 interface Planted {
   readonly law: string
-  /** What shows the mistake, in 60 rounds. */
+  /** A scenario that exposes the bug within 60 rounds. */
   readonly scenario: object
   readonly bug: Bug
 }
@@ -30,7 +30,7 @@ const swim = (params: object, actions: readonly object[]) => ({
 })
 const isStopped = (kind: string) => [{ at: 200, kind, from: 1, to: 0 }]
 
-/** Hosts that take a cut for one of datagrams only. */
+/** Hosts that apply a cut to datagrams only. */
 const streamsPass = (kind: string): Bug => ({
   faults: (faults) =>
     faults.map((fault) =>
@@ -44,7 +44,7 @@ const streamsPass = (kind: string): Bug => ({
     ),
 })
 
-/** A protocol that is given another world. */
+/** Wraps a protocol so that it sees a modified world. */
 const inWorld = (change: (env: Env) => Partial<Env>): Bug => ({
   protocol(protocol) {
     const other = (env: Env): Env => ({ ...env, ...change(env) })
@@ -185,7 +185,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     scenario: {
       protocol: 'all-to-all',
       nodes: 5,
-      // All heartbeats of the round are there, and the next look at them follows.
+      // All heartbeats of the round have arrived, and the next check follows.
       actions: [{ at: 209, kind: 'offset', node: 2, aheadMs: 60_000 }],
     },
     bug: inWorld((env) => ({ monotonicMs: env.clockMs, tickAfterMonotonic: env.tickAfterClock })),

@@ -24,26 +24,26 @@ import { type Bug, playPlanted } from '../support/planted.ts'
 import { digestOf } from '../support/play.ts'
 
 const SEED = 1
-/** Half of the bugs are in this protocol, and the others are in any. */
+/** Half of the bugs are specific to this protocol; the others apply to any. */
 const REGISTRY = { ...LOCAL_REGISTRY, protocols: [timestamps] }
-/** A mistake that so many schedules do not show is not caught. */
+/** A bug counts as missed if this many schedules do not expose it. */
 const MAX_SCHEDULES = 3000
 const WITHOUT_BUG = share(100)
 
 type Timestamps = Protocol<TimestampsState>
 
-/** A mistake in the timestamps protocol; the others are left alone. */
+/** Plants a bug in the timestamps protocol, leaving the others unchanged. */
 const inTimestamps = (spoil: (protocol: Timestamps) => Partial<Timestamps>): Bug => ({
   protocol: (protocol) => (protocol.name === 'timestamps' ? { ...protocol, ...spoil(protocol) } : protocol),
 })
 
-/** A fault as the hosts misunderstand it. */
+/** A fault that the hosts implement incorrectly. */
 const misread = (kind: string, change: (fault: Fault) => object): Bug => ({
   faults: (faults) =>
     faults.map((fault) => (fault.kind === kind ? ({ ...fault, ...change(fault) } as Fault) : fault)),
 })
 
-/** A fault that the hosts have never heard of. */
+/** A fault that the hosts ignore. */
 const unheardOf = (kind: string): Bug => ({
   faults: (faults) => faults.filter((fault) => fault.kind !== kind),
 })
@@ -199,7 +199,7 @@ describe('a bug is caught by one invariant alone:', () => {
 
   test('there is one for every invariant', () => {
     const asked = new Set(Object.values(BUGS).flatMap(({ laws }) => laws))
-    // Those about the real systems have mistakes of their own.
+    // The invariants about real systems have their own planted bugs.
     const all = INVARIANTS.filter(
       (invariant) => ![...REAL_SYSTEM_INVARIANTS, ...AGREEMENT_INVARIANTS].includes(invariant),
     )
@@ -251,8 +251,8 @@ describe('an RNG shared between nodes', () => {
 const found = new Map<string, FuzzCase | null>()
 
 /**
- * The first schedule in which a bug breaks a law, of which no other law is asked; null if there is none among very many.
- * A search is made once.
+ * Returns the first schedule in which a bug violates an invariant, checking only that one, or null if a long
+ * search finds none. The result is cached.
  */
 function firstCaught(name: string, invariant: string): FuzzCase | null {
   const key = `${name} ${invariant}`
@@ -297,12 +297,12 @@ function eachEntry(message: Message, env: Env, see: (member: number, stamp: numb
   })
 }
 
-/** The postings as if no message were a copy of another. */
+/** Returns the postings with no message marked as a duplicate. */
 function withoutCopies({ posted }: WindowReport): number[] {
   return Array.from(posted, (word, i) => (i % 2 === 0 ? word & 0x7ffffff : word))
 }
 
-/** The events with each of a kind written twice. */
+/** Returns the events with each event of one kind written twice. */
 function doubled(words: Uint32Array, kind: number): Uint32Array {
   const all: number[] = []
   for (let at = 0; at < words.length; ) {

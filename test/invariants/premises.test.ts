@@ -11,14 +11,14 @@ import { hear, play, scenarioOf } from '../support/play.ts'
 
 const HEALTH = 1
 
-/** What settings break, by the code of its sentence; null when they break nothing. */
+/** Returns the message code of the assumption that the settings break, or null. */
 function brokenBy(declaration: Declaration, said: Params): string | null {
   const read = readParams(parametersOf(declaration), said)
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
   return declaration.premise?.(read.value)?.code ?? null
 }
 
-/** How much longer the next period is that is tried; more in `npm test`. */
+/** The step between tested period lengths; larger in `npm test`. */
 const STEP_MS = IS_FULL ? 10 : 330
 
 const namedSwim = DECLARATIONS.find(({ name }) => name === 'swim') as Declaration

@@ -12,7 +12,7 @@ import { endTick, hear, play, traceOf } from '../support/play.ts'
 import { PROMISES, QUIET } from '../support/promises.ts'
 import type { CaseOptions } from '../support/scenarios.ts'
 
-/** Long enough for all to know each other, and for the slowest to notice a death. */
+/** Long enough for the cluster to converge, and for the slowest protocol to detect a failure. */
 const ROUNDS = 160
 const DEATH_ROUND = 50
 

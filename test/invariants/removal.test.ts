@@ -13,7 +13,7 @@ const kill = { at: 100, kind: 'kill', node: DEAD_NODE }
 const restart = (at: number) => ({ at, kind: 'restart', node: DEAD_NODE })
 const remove = (at: number, by = 0) => ({ at, kind: 'remove', node: DEAD_NODE, by })
 
-/** Plays a cluster of five, rounds of a second and ten ticks, and answers with what the first four believe of the last. */
+/** Runs five nodes with one-second rounds of ten ticks. Returns the first four's beliefs about the last. */
 function opinions(protocol: string, params: object, actions: readonly Action[], rounds: readonly number[]) {
   const common = { roundMs: 1000, ticksPerRound: 10 }
   const scenario = scenarioOf({

@@ -15,7 +15,7 @@ import { momentsOf } from '../support/moments.ts'
 import { scenarioOf } from '../support/play.ts'
 import { SAYINGS } from '../support/said.tsx'
 
-/** So many runs of each protocol; all that is said of a moment takes a while to be said. */
+/** Runs per protocol. Rendering every statement about a moment is slow. */
 const RUNS = IS_FULL ? share(200) : 1
 const SIZES = { nodes: { min: 1, max: IS_FULL ? 6 : 5 }, rounds: { min: 3, max: IS_FULL ? 24 : 8 } }
 
@@ -34,13 +34,13 @@ describe('the page’s statements are true after every round of any run', () => 
     )
 })
 
-/** A lie: the page reads something else than what is so, or says something else than what it reads. */
+/** A planted error: the page reads the wrong data, or misreports what it reads. */
 interface Lie {
   run?(run: Run): Partial<Run>
   words?(words: Messages): Partial<Messages>
 }
 
-/** The page reads another frame. */
+/** The page reads the wrong frame. */
 const inFrame = (spoil: (frame: Frame, run: Run) => void): Lie => ({
   run(run) {
     const frame = cloneFrame(run.frame)
@@ -49,7 +49,7 @@ const inFrame = (spoil: (frame: Frame, run: Run) => void): Lie => ({
   },
 })
 
-/** The page takes one belief for another. */
+/** The page confuses two beliefs. */
 const mistaking = (one: number, other: number): Lie =>
   inFrame(({ beliefs }) => beliefs.set(beliefs.map((belief) => (belief === one ? other : belief))))
 
@@ -109,7 +109,7 @@ const LIES: Readonly<Record<string, Lie>> = {
   },
 }
 
-/** A run with something to lie about: two are killed, one freezes, messages get lost, and some are cut off. */
+/** An eventful run: two nodes are killed, one freezes, messages are lost, and some nodes are partitioned. */
 const EVENTFUL = {
   scenario: scenarioOf({
     protocol: 'swim',

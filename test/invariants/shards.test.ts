@@ -7,10 +7,10 @@ import { PATIENCE_MS, share } from '../support/cases.ts'
 import { digestOf, play } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'
 
-/** In how many workers, beside one for each node. */
+/** The worker counts to test, in addition to one worker per node. */
 const COUNTS = [1, 2, 3, 4]
 
-/** Each runs in up to five engines. */
+/** Each scenario runs in up to five engines. */
 const STORMS = share(300)
 
 let stub: ReturnType<typeof stubWorkers>

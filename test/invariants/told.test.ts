@@ -5,7 +5,7 @@ import { measured, PATIENCE_MS, share } from '../support/cases.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 import { drawTold, PROTOCOL_LISTINGS, type ProtocolListing } from '../support/told.ts'
 
-/** Lines that a text may have; protocols in which members speak about each other take twice as many. */
+/** The line limit for a script. Protocols in which members gossip about each other take twice as many. */
 const MAX_LINES: Readonly<Record<string, number>> = { swim: 180, redis: 185 }
 
 describe('a teaching script reproduces its protocol’s runs, event for event', () => {
@@ -14,7 +14,7 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
     (_, told) => {
       for (let number = 0; number < share(200); number++) {
         const { scenario, rounds } = drawTold(told, 16, number)
-        // In some, others do as the protocol itself does: they speak the same language.
+        // In some runs, other nodes use the built-in protocol, which has the same messages.
         const coded = { ...scenario, code: { text: told.text, members: number % 2 === 0 ? '' : '1-2' } }
         const digest = digestOf(play(coded, rounds))
         expect(digest, `storm ${number} of seed 16`).toBe(digestOf(play(scenario, rounds)))

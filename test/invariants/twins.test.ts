@@ -15,13 +15,13 @@ import { PATIENCE_MS, share } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { digestOf, endTick, hear, play, traceOf } from '../support/play.ts'
 
-/** Every event but that a node took its turn, a line each. */
+/** Returns one line per event, except for a node's turn markers. */
 function linesOf(chunks: readonly Chunk[]): readonly (readonly [tick: number, line: string])[] {
   const lines: [number, string][] = []
   const write =
     (kind: string) =>
     (...said: readonly (number | boolean)[]) =>
-      // The last number is where the event stands, which turns without events move.
+      // The last number is the event's offset, which empty turns shift.
       lines.push([Number(said[0]), `${kind} ${said.slice(0, -1).join(' ')}`])
   const kinds = [
     'down',
@@ -70,7 +70,7 @@ const changing =
   (name: string, valueIn: (params: Readonly<Record<string, ParameterValue>>) => ParameterValue) =>
   ({ params }: Scenario): Partial<Difference> => ({ changes: [{ name, value: valueIn(params) }] })
 
-/** What is different, and what a run does first for which it matters. */
+/** Each difference, with the first event of a run that it affects. */
 const TOUCHED: Readonly<
   Record<
     string,
@@ -84,7 +84,7 @@ const TOUCHED: Readonly<
         { name: 'tCleanupMs', value: Number(params.tCleanupMs) * 2 },
       ],
     }),
-    // Who is too old is not put into a list, nor taken from one.
+    // Entries that are too old are neither sent nor merged.
     kinds: ['judge', 'send', 'learn'],
   },
   'how many are called at once': {
@@ -97,7 +97,7 @@ const TOUCHED: Readonly<
   },
   'how many messages get lost': { difference: changing('loss', () => 30), kinds: ['drop'] },
   'a death': {
-    // After all else: a process that comes up later was not there from the start, unless it died before.
+    // Checked last: a process that starts later was absent at the start, unless it died before.
     difference: ({ actions }) => ({ also: [{ at: (actions.at(-1)?.at ?? 0) + 1, kind: 'kill', node: 1 }] }),
     kinds: ['down'],
   },

@@ -11,12 +11,12 @@ import { measured, share } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const TICKS_PER_ROUND = 2
-/** Everybody knows everybody. */
+/** The cluster has converged. */
 const DEATH_ROUND = 30
 const END_ROUND = 630
 const TRIALS = share(100)
 
-/** The share of clusters in which a process that ended is still listed by somebody ten minutes later. */
+/** Returns the fraction of clusters in which some node still lists a dead process ten minutes later. */
 function shareListed(params: Readonly<Record<string, unknown>>): number {
   let listed = 0
   for (let seed = 0; seed < TRIALS; seed++) {

@@ -13,7 +13,7 @@ import { VIEWS } from '../../src/views/registry.ts'
 
 type Words = Readonly<Record<string, unknown>>
 
-/** Each word that is wanted and not there, in a sentence. */
+/** Returns a description of each missing message. */
 const lacking = (language: string, what: string, words: unknown, wanted: readonly string[]): string[] =>
   wanted
     .filter((name) => {

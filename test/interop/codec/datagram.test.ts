@@ -47,7 +47,7 @@ describe('the datagrams of five Serf agents', () => {
       const said = partsIn(datagram)
       const written = writeDatagrams(said.map(writePart), datagram[0] === 12)
       expect(written).toHaveLength(1)
-      // An ack of Serf's carries its coordinates as well, which are nothing to us.
+      // Serf's acks also carry network coordinates, which we ignore.
       expect(partsIn(written[0] as Uint8Array)).toEqual(said)
     }
   })
@@ -69,7 +69,7 @@ describe('the datagrams of five Serf agents', () => {
       for (let length = 0; length < datagram.length; length++)
         if (!readDatagram(datagram.subarray(0, length)).ok) refusals++
     const cuts = DATAGRAMS.reduce((sum, { length }) => sum + length, 0)
-    // Only one that is cut down to nothing but its type could still say something, and none does.
+    // Only a datagram truncated to its type byte could still be valid, and none is.
     expect(refusals).toBe(cuts)
   })
 })
@@ -82,7 +82,7 @@ test(`${MUTATIONS} mutations are decoded or rejected`, {
   const rng = createRng(1, 0, 0, 'mutated datagrams')
   const mutations = Array.from({ length: MUTATIONS }, () => mutateDatagram(DATAGRAMS, rng))
   const read = mutations.filter((bytes) => readDatagram(bytes).ok).length
-  // Some must pass and most must not, or the test would say nothing of either.
+  // Some mutations must be accepted and most rejected, so that both paths are tested.
   expect(read).toBeGreaterThan(MUTATIONS / 100)
   expect(read).toBeLessThan(MUTATIONS / 2)
 })

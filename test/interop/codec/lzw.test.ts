@@ -15,7 +15,7 @@ const read = (bytes: Uint8Array, most = 1_000_000) => {
   return text.ok ? Uint8Array.from(text.value) : text.why
 }
 
-/** Whether these bytes are read as they were written. */
+/** Whether these bytes survive a round trip. */
 const isBackAs = (bytes: Uint8Array): boolean => {
   const back = decompress(compress(bytes), 1_000_000)
   return back.ok && Buffer.from(back.value).equals(bytes)
@@ -55,7 +55,7 @@ describe('LZW compatibility with Go', () => {
     const bytes = bytesOf('p3_0.lzw')
     for (let length = 0; length < bytes.length; length++)
       expect(['truncated', 'malformed']).toContain(read(bytes.subarray(0, length)))
-    // A code above all literals, where none has been learned.
+    // A code above all literals, while the table is still empty.
     expect(read(Uint8Array.of(0x00, 0x05, 0x02))).toBe('malformed')
   })
 })

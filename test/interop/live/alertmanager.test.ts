@@ -20,7 +20,7 @@ describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two of our no
   let ours: Ours[] = []
   const liveOf = ({ beliefs }: Ours) => Object.values(beliefs).filter((belief) => belief === 'live').length
 
-  /** Waits until everybody knows everybody. */
+  /** Waits until every member knows every other. */
   const whole = () =>
     soon(async () => {
       for (const node of ours) expect(liveOf(node)).toBe(3)

@@ -6,13 +6,14 @@ import { inCalm } from './support/calm.ts'
 import { endAll, endOf, soon } from './support/processes.ts'
 import { type Agent, SERF, startAgent } from './support/serf.ts'
 
-/** What a busy machine, and the log of a process that begins, take more, in seconds. */
+/** Slack for a busy machine and for a starting process's log, in seconds. */
 const SLACK_S = 1
 
-/** Which of ours end by themselves, and how many seconds after another process has taken the name of node 0. */
+/** Returns which simulated nodes shut down, and how many seconds after another process took node 0's name. */
 function oursAmong(nodes: number) {
   const actions = [{ at: 2000, kind: 'conflict', node: nodes, other: 0 }]
-  // All periods begin together, so that the process calls its first member as soon as it is there, like an agent that joins.
+  // Periods are synchronous, so the process contacts its first member as soon as it starts, like a joining
+  // agent.
   const params = { dialect: 'serf', stagger: false }
   const scenario = liveScenario({ protocol: 'swim', nodes: nodes + 1, params, actions })
   return endsOf(scenario, 40).map(({ node, tick }) => ({ node, seconds: (tick - 2000) / 100 }))

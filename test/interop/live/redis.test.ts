@@ -7,7 +7,7 @@ import { endServers, REDIS, type Server, startCluster } from './support/redis.ts
 const NODES = 6
 const NODE_TIMEOUT_MS = 2000
 const TRIALS = 4
-/** What a busy machine and asking for it take more, in seconds. */
+/** Slack for a busy machine and for polling, in seconds. */
 const SLACK_S = 0.5
 
 describe.skipIf(REDIS === undefined)(`${NODES} masters of a real Redis Cluster`, () => {
@@ -22,19 +22,19 @@ describe.skipIf(REDIS === undefined)(`${NODES} masters of a real Redis Cluster`,
   })
   afterAll(endServers)
 
-  /** Stops one until all have condemned it; answers when the first doubted and condemned it, in seconds. */
+  /** Stops one server until all flag it FAIL. Returns the times of the first PFAIL and FAIL, in seconds. */
   const stopAndGoOn = async (victim: Server) => {
     const others = servers.filter((server) => server !== victim)
     const flags = () => Promise.all(others.map((server) => server.flagsOf(victim.port)))
     const stoppedMs = performance.now()
     const since = () => (performance.now() - stoppedMs) / 1000
     victim.kill('SIGSTOP')
-    /** When the first says of it what begins or ends like this. */
+    /** Returns when a server first reports flags for it that start or end like this. */
     const until = async (sign: RegExp): Promise<number> => {
       while (!(await flags()).some((flag) => sign.test(flag)) && since() < 30) await sleep(0.02)
       return since()
     }
-    // Who is doubted is `fail?`, who is condemned `fail`; one who asks late finds only the second.
+    // PFAIL shows as `fail?` and FAIL as `fail`. A late poll sees only the latter.
     const found = { doubted: await until(/fail/), condemned: await until(/fail$/) }
     await soon(async () => expect(await flags()).toEqual(Array(NODES - 1).fill('master,fail')))
     victim.kill('SIGCONT')
@@ -55,7 +55,7 @@ describe.skipIf(REDIS === undefined)(`${NODES} masters of a real Redis Cluster`,
   })
 })
 
-/** As it is said of our masters in test/sim/protocols/redis.test.ts. */
+/** The same behaviour as our masters show in test/sim/protocols/redis.test.ts. */
 describe.skipIf(REDIS === undefined)('among four real masters', () => {
   let servers: readonly Server[] = []
   const held = (by: Server, of: readonly Server[]) => Promise.all(of.map(({ port }) => by.flagsOf(port)))
@@ -73,13 +73,13 @@ describe.skipIf(REDIS === undefined)('among four real masters', () => {
     const [first, , second, third] = servers as [Server, Server, Server, Server]
     await end(third)
     await soon(async () => expect(await first.flagsOf(third.port)).toBe('master,fail'))
-    // A verdict stands for two time-outs.
+    // A FAIL flag lasts two node timeouts.
     await sleep((2 * NODE_TIMEOUT_MS) / 1000)
     await end(second)
     await soon(async () => expect(await first.flagsOf(second.port)).toBe('master,fail?'))
     expect(third.saved(second.port), 'in its nodes.conf nobody is doubted').toBe('master')
     const back = third.again()
-    // Were it not well at once, the verdict would stand for two time-outs more.
+    // If it were not healthy at once, the FAIL flag would last two more node timeouts.
     await soon(
       async () => expect(await first.flagsOf(third.port)).toBe('master'),
       (2 * NODE_TIMEOUT_MS) / 1000,

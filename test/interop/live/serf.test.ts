@@ -15,15 +15,15 @@ import {
 } from './support/processes.ts'
 import { type Agent, SERF, startAgent } from './support/serf.ts'
 
-/** How long nobody may be doubted. */
+/** How long the cluster must run without a suspicion. */
 const QUIET_S = Number(process.env.QUIET_S ?? 60)
-/** What messages, the other's log and the pipe between take more in reality, in periods of a second. */
+/** Slack for real message latency, Serf's logging and the pipe, in one-second periods. */
 const SLACK = 0.5
 
 describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', () => {
   let agents: Agent[] = []
   let ours: Ours[] = []
-  /** Who was killed or stopped, and when. */
+  /** The members that were killed or stopped, and when. */
   const struck: { readonly name: string; readonly atMs: number }[] = []
   const strike = ({ name, kill }: Agent | Ours, signal: NodeJS.Signals) => {
     const atMs = performance.now()
@@ -35,12 +35,12 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
   const all = () => [...agents, ...ours].map(({ name }) => name)
 
   let names = 3
-  /** Nobody comes back under the name of one who was killed. */
+  /** The name of a killed member is never reused. */
   const nextName = (kind: 'a' | 'ts') => `${kind}${++names}`
 
-  /** Lets what is under way arrive. */
+  /** Waits for in-flight messages to arrive. */
   const rest = () => sleep(1)
-  /** Waits until everybody holds everybody alive. */
+  /** Waits until every member believes every other alive. */
   const whole = () =>
     soon(async () => {
       for (const agent of agents)
@@ -49,9 +49,9 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
         const others = all().filter((name) => name !== node.name)
         expect(node.beliefs).toMatchObject(Object.fromEntries(others.map((name) => [name, 'live'])))
       }
-      // Whom gossip misses, as it may in a small cluster, hears of it when lists are exchanged.
+      // Gossip may miss a member in a small cluster; that member then catches up by push/pull.
     }, 60).then(rest)
-  /** What the agents hold of a member. */
+  /** Returns the agents' statuses for a member. */
   const heldBySerf = (name: string) => Promise.all(agents.map(async (agent) => (await agent.members())[name]))
   const join = async (name: string) => {
     const [port = 0] = await freePorts(1)
@@ -66,7 +66,7 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
     }
   }
 
-  /** Whether a node went straight from holding a member live to striking it off its list. */
+  /** Whether a node removed a member directly from the live state. */
   const saidGoodBye = ({ news }: Ours, name: string) =>
     news.some(
       (item) =>
@@ -102,7 +102,7 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
     const agent = agents.at(-1) as Agent
     await agent.leave()
     agents = without(agents, agent)
-    // What the agents make of each other is theirs: they pass the intent to leave on, and our nodes do not.
+    // The agents' views of each other are not checked: they forward leave intents, and our nodes do not.
     await soon(() => {
       for (const node of ours) expect(['removed', 'dead']).toContain(node.beliefs[agent.name])
     })
@@ -114,7 +114,8 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
       for (const other of ours) expect(['removed', 'dead']).toContain(other.beliefs[node.name])
     })
     expect(node.news.at(-1)?.event).toBe('left')
-    // Whom gossip misses, as it may in a small cluster, can only hold it dead: but that is not the rule.
+    // Gossip may miss a node in a small cluster, which then declares the member dead, but this must be the
+    // exception.
     for (const { name } of [agent, node])
       expect(ours.filter((other) => saidGoodBye(other, name)).length).toBeGreaterThan(0)
     agents = [...agents, await startAgent(nextName('a'), agents[0])]
@@ -138,7 +139,7 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
       return { killed: victim.name, suspected: since('suspect'), dead: since('dead') }
     })
     console.log({ ...found, band })
-    // Who misses a suspicion hears of the death.
+    // A node that misses the suspicion still learns of the death.
     inBand(
       found.suspected.filter((value) => !Number.isNaN(value)),
       band.suspected,
@@ -154,7 +155,7 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
       const failures = () =>
         agents.flatMap((agent) => agent.said(`EventMemberFailed: ${victim.name} `, killedMs)[0] ?? [])
       await soon(() => expect(failures()).toHaveLength(3))
-      // The others hear of it a moment later.
+      // The others learn of it shortly afterwards.
       await soon(async () => {
         expect(await heldBySerf(victim.name)).toEqual(['failed', 'failed', 'failed'])
         for (const node of ours) expect(node.beliefs[victim.name]).toBe('dead')

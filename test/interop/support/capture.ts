@@ -12,12 +12,12 @@ export function packetsOf(bytes = CAPTURE): readonly Packet[] {
   return packets
 }
 
-/** What its datagrams hold. */
+/** The contents of its datagrams. */
 export const DATAGRAMS = packetsOf()
   .filter(({ protocol }) => protocol === 'udp')
   .map(({ payload }) => payload)
 
-/** What was said on its streams, each time in one segment. */
+/** The contents of its streams, each message in one segment. */
 export const STREAMS = packetsOf()
   .filter(({ protocol, payload }) => protocol === 'tcp' && payload.length > 0)
   .map(({ payload }) => payload)

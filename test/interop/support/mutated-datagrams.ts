@@ -5,10 +5,10 @@ import type { Rng } from '../../../src/sim/core/rng.ts'
 export const packed = (text: Uint8Array) =>
   Buffer.concat([Uint8Array.of(9), encode({ Algo: 0, Buf: compress(text) })])
 
-/** A datagram that was damaged or forged. */
+/** A corrupted or forged datagram. */
 export function mutateDatagram(datagrams: readonly Uint8Array[], rng: Rng): Uint8Array {
   let bytes = Buffer.from(datagrams[rng.below(datagrams.length)] as Uint8Array)
-  // Behind a checksum nothing else would be tried.
+  // A checksum would reject the mutation before any other code ran.
   if (bytes[0] === 12) bytes = bytes.subarray(5)
   for (let i = 1 + rng.below(3); i > 0; i--) {
     const at = rng.below(bytes.length + 1)

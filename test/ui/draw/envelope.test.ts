@@ -1,4 +1,4 @@
-/** Small messages are painted together, and none of them may get lost or change its looks on the way. */
+/** Small messages are painted in batches, which must not drop any or change their appearance. */
 import { describe, expect, test } from 'vitest'
 import { paintScene } from '../../../src/ui/draw/canvas.ts'
 import { SMALL_SIZE } from '../../../src/ui/draw/envelope.ts'
@@ -21,7 +21,7 @@ const message = (x: number, given: Partial<Envelope> = {}): Envelope => ({
   ...given,
 })
 
-/** What was filled, path by path: its colour and its first corners. */
+/** Returns the colour and first corners of each filled path. */
 function fillsOf(scene: Scene): readonly { readonly colour: string; readonly corners: readonly number[] }[] {
   const fills: { colour: string; corners: number[] }[] = []
   let corners: number[] = []

@@ -4,19 +4,19 @@ import { join } from 'node:path'
 import { findProgram } from '../../../../scripts/programs.mjs'
 import { freePorts, type Talker, talk } from './processes.ts'
 
-/** The program; undefined where there is none. */
+/** The path of the executable, or undefined if it is not installed. */
 export const ALERTMANAGER = findProgram('alertmanager')
 
 /** A real Alertmanager, which embeds memberlist without Serf. */
 export interface Manager extends Talker {
   readonly port: number
-  /** Where it tells of its cluster. */
+  /** Where it reports its cluster status. */
   peers(): Promise<readonly string[]>
 }
 
 const CONFIGURATION = 'route:\n  receiver: nobody\nreceivers:\n  - name: nobody\n'
 
-/** Starts one, alone or in the cluster of another. */
+/** Starts an Alertmanager, alone or joining another's cluster. */
 export async function startManager(name: string, through?: Manager): Promise<Manager> {
   const [port = 0, web = 0] = await freePorts(2)
   const folder = mkdtempSync(join(tmpdir(), 'gossip-alertmanager-'))

@@ -4,14 +4,14 @@ import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 
 const TRIALS = 500
 
-/** What the lab finds for a cluster of memberlist's of this size. */
+/** Simulated results for a memberlist cluster of a given size. */
 export function bandOf(nodes: number) {
   const scenarioOf = (params: object): Scenario =>
     liveScenario({ protocol: 'swim', nodes, params: { dialect: 'memberlist', ...params } })
   return bandIn(scenarioOf({ pushPullMs: 0 }), scenarioOf({}))
 }
 
-/** A scenario whose nodes begin their periods when chance says, and whose network is quick, as real ones are. */
+/** Returns a scenario with random phases and a fast network, like a real cluster. */
 export function liveScenario({
   params,
   ...rest
@@ -25,7 +25,7 @@ export function liveScenario({
   return scenario.value
 }
 
-/** The least and the most that the lab finds in many trials, in periods since a kill at a random moment. */
+/** Returns the minimum and maximum over many simulated trials, in periods since a kill at a random time. */
 export function bandIn(scenario: Scenario, warm = scenario) {
   const found = detectMany(scenario, warmUp(warm), TRIALS, 40)
   const all = (key: 'firstSuspicion' | 'allSuspicion' | 'firstDead' | 'allDead') =>

@@ -3,11 +3,11 @@
  * counts only if the machine did not stall during it. The result itself never decides that.
  */
 
-/** A probe waits for half a second; who stood still for less is not missed. */
+/** The probe timeout is half a second, so a shorter stall goes unnoticed. */
 const STALL_MS = 250
 const MAX_TRIALS = 5
 
-/** Does something, and once more whenever the machine stood still meanwhile; what the last time found is the answer. */
+/** Runs a task, retrying whenever the machine stalled during it. Returns the last result. */
 export async function inCalm<Found>(trial: () => Promise<Found>): Promise<Found> {
   for (let left = MAX_TRIALS - 1; ; left--) {
     const { found, stalledMs } = await timed(trial)
@@ -16,7 +16,7 @@ export async function inCalm<Found>(trial: () => Promise<Found>): Promise<Found>
   }
 }
 
-/** Watches how long this process had to wait for its turn while something is done. */
+/** Measures how long this process is stalled while a task runs. */
 async function timed<Found>(trial: () => Promise<Found>): Promise<{ found: Found; stalledMs: number }> {
   const everyMs = 20
   let [lastMs, stalledMs] = [performance.now(), 0]

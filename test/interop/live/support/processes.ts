@@ -6,13 +6,13 @@ import { fileURLToPath } from 'node:url'
 import { vi } from 'vitest'
 import type { AgentEvent } from '../../../../src/interop/events.ts'
 
-/** A line that a process has said, and when it was heard. */
+/** A line of a process's output, with the time it was read. */
 export interface Line {
   readonly atMs: number
   readonly text: string
 }
 
-/** A process, and all that it has said. */
+/** A process and its output so far. */
 export interface Talker {
   readonly name: string
   readonly process: ChildProcess
@@ -22,7 +22,7 @@ export interface Talker {
 
 const running = new Set<ChildProcess>()
 
-/** Starts a program, under its own name or another, and listens to both of its outputs. */
+/** Starts a program, optionally under another name, and captures stdout and stderr. */
 export function talk(name: string, program: string, args: readonly string[], argv0 = program): Talker {
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], argv0 })
   running.add(child)
@@ -33,12 +33,12 @@ export function talk(name: string, program: string, args: readonly string[], arg
   return { name, process: child, lines, kill: (signal) => void child.kill(signal) }
 }
 
-/** Waits for the end of a process, which may have come already. */
+/** Waits for a process to exit, if it has not already. */
 export async function endOf({ process }: Talker): Promise<void> {
   if (process.exitCode === null && process.signalCode === null) await once(process, 'exit')
 }
 
-/** Ends all that still runs, also what was stopped. */
+/** Kills all remaining processes, including stopped ones. */
 export async function endAll(): Promise<void> {
   await Promise.all(
     [...running].map(async (child) => {
@@ -48,7 +48,7 @@ export async function endAll(): Promise<void> {
   )
 }
 
-/** So many ports that are free. */
+/** Returns the given number of free ports. */
 export async function freePorts(count: number): Promise<number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
   await Promise.all(servers.map((server) => once(server, 'listening')))
@@ -57,7 +57,7 @@ export async function freePorts(count: number): Promise<number[]> {
   return ports
 }
 
-/** Whether nobody listens at a port of this machine. */
+/** Whether a local port is free. */
 export function isFree(port: number): Promise<boolean> {
   const server = createServer()
   return new Promise((tell) => {
@@ -66,7 +66,7 @@ export function isFree(port: number): Promise<boolean> {
   })
 }
 
-/** Waits until a claim holds, for so many seconds. */
+/** Waits up to the given number of seconds for a condition to hold. */
 export function soon(claim: () => void | Promise<void>, seconds = 30): Promise<void> {
   return vi.waitFor(claim, { timeout: 1000 * seconds, interval: 100 })
 }
@@ -74,18 +74,18 @@ export function soon(claim: () => void | Promise<void>, seconds = 30): Promise<v
 /** One of our nodes, in a process of its own. */
 export interface Ours extends Talker {
   readonly news: readonly (AgentEvent & { readonly heardMs: number })[]
-  /** What it believes at last of each member that it has heard of. */
+  /** Its latest belief about each known member. */
   readonly beliefs: Readonly<Record<string, string>>
 }
 
 const LIVE = fileURLToPath(new URL('../../../../scripts/live.mjs', import.meta.url))
 
-/** Builds the program of our nodes, so that none of them begins by doing so. */
+/** Builds our node's program up front, so that no node has to build it on start. */
 export async function build(): Promise<void> {
   await once(talk('build', process.execPath, [LIVE, '--help']).process, 'exit')
 }
 
-/** Starts a node of ours, which joins through a port of this machine. */
+/** Starts one of our nodes, which joins through a local port. */
 export function joinThrough(port: number, name: string, at: number): Ours {
   const words = ['join', `127.0.0.1:${port}`, '--name', name, '--bind', `127.0.0.1:${at}`, '--json']
   const talker = talk(name, process.execPath, [LIVE, ...words])
@@ -104,7 +104,9 @@ export function joinThrough(port: number, name: string, at: number): Ours {
   }
 }
 
-/** When a node first came to believe something of a member, no earlier than a moment; NaN when it did not. */
+/**
+ * Returns when a node first held a belief about a member, at or after a given time, or NaN if it never did.
+ */
 export function whenBelieved({ news }: Ours, member: string, belief: string, fromMs: number): number {
   const found = news.find(
     (item) =>
@@ -113,7 +115,7 @@ export function whenBelieved({ news }: Ours, member: string, belief: string, fro
   return found?.heardMs ?? Number.NaN
 }
 
-/** Whatever says that somebody was doubted, from a moment on. */
+/** Returns all reports of a suspicion from a given time on. */
 export function doubts({ news }: Ours, fromMs: number): readonly AgentEvent[] {
   return news.filter(
     (item) =>

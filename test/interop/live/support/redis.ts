@@ -6,37 +6,37 @@ import { join } from 'node:path'
 import { findProgram } from '../../../../scripts/programs.mjs'
 import { endAll, isFree, soon, type Talker, talk } from './processes.ts'
 
-/** The program; undefined where there is none. */
+/** The path of the executable, or undefined if it is not installed. */
 export const REDIS = findProgram('redis')
 
 /** A real server of a Redis Cluster. */
 export interface Server extends Talker {
   readonly port: number
-  /** Sends a command, and answers with the text that comes back. */
+  /** Sends a command and returns the reply. */
   ask(...words: readonly (string | number)[]): Promise<string>
-  /** What it holds of the server at a port: `master`, `master,fail?` or `master,fail`, for example. */
+  /** Returns its flags for the server at a port, such as `master`, `master,fail?` or `master,fail`. */
   flagsOf(port: number): Promise<string>
-  /** The same as it stands in its nodes.conf. */
+  /** The same flags, as saved in its nodes.conf. */
   saved(port: number): string
-  /** Starts the server again, when it has ended, with its nodes.conf. */
+  /** Restarts the server with its nodes.conf after it has exited. */
   again(): Server
 }
 
 const SLOTS = 16_384
-/** The port at which the servers talk to each other lies so far above their own. */
+/** The offset of the cluster bus port from the client port. */
 const BUS = 10_000
 
 const folders = new Set<string>()
 
-/** Ends all servers, and leaves nothing behind. */
+/** Stops all servers and cleans up. */
 export async function endServers(): Promise<void> {
   await endAll()
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 }
 
 /**
- * So many ports that are free with those of the bus, and below the ones that connections are given. Processes side by side
- * look elsewhere.
+ * Returns free ports whose bus ports are also free, below the ephemeral range. Concurrent processes search
+ * different ranges.
  */
 async function portsFor(servers: number): Promise<number[]> {
   const ports: number[] = []
@@ -45,7 +45,7 @@ async function portsFor(servers: number): Promise<number[]> {
   return ports
 }
 
-/** Starts so many masters that know each other and which slots each of them serves. */
+/** Starts the given number of masters, which know each other and each other's slots. */
 export async function startCluster(servers: number, nodeTimeoutMs: number): Promise<readonly Server[]> {
   const ports = await portsFor(servers)
   const all = ports.map((port, i) => startServer(`r${i}`, port, nodeTimeoutMs))
@@ -61,7 +61,7 @@ export async function startCluster(servers: number, nodeTimeoutMs: number): Prom
       for (const port of ports)
         if (!(await server.flagsOf(port)).endsWith('master'))
           throw new Error('they do not know each other yet')
-    // A majority is one of those that are known to serve slots: before, a single one may condemn.
+    // The majority counts only masters known to serve slots. Until then, a single one could flag FAIL.
     for (const server of all)
       if (!(await server.ask('CLUSTER', 'INFO')).includes(`cluster_size:${servers}`))
         throw new Error('they do not know yet who serves slots')
@@ -92,7 +92,7 @@ function startServer(
     '--cluster-node-timeout',
     `${nodeTimeoutMs}`,
   ]
-  // The same program is also a tool that looks files through, under another name.
+  // Under another name, the same executable acts as a file checker.
   const talker = talk(name, REDIS ?? 'redis-server', settings, 'redis-server')
   const ask = (...words: readonly (string | number)[]): Promise<string> => askAt(port, words.join(' '))
   return {
@@ -105,13 +105,13 @@ function startServer(
   }
 }
 
-/** A list of nodes has a line for each, whether it is asked for or saved. */
+/** A node list has one line per node, whether queried or saved. */
 function flagsIn(nodes: string, port: number): string {
   const line = nodes.split('\n').find((text) => text.includes(`:${port}@`))
   return line?.split(' ')[2] ?? 'unknown'
 }
 
-/** One command over a connection of its own; what is an error for Redis is one here. */
+/** Sends one command on a new connection. A Redis error becomes an error here. */
 async function askAt(port: number, line: string): Promise<string> {
   const socket = connect(port, '127.0.0.1')
   await once(socket, 'connect')

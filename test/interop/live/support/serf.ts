@@ -3,21 +3,21 @@ import { promisify } from 'node:util'
 import { findProgram } from '../../../../scripts/programs.mjs'
 import { freePorts, type Line, type Talker, talk } from './processes.ts'
 
-/** The program; undefined where there is none. */
+/** The path of the executable, or undefined if it is not installed. */
 export const SERF = findProgram('serf')
 
-/** A real agent of Serf's. */
+/** A real Serf agent. */
 export interface Agent extends Talker {
   readonly port: number
-  /** What it holds of each member. */
+  /** Returns its status for each member. */
   members(): Promise<Readonly<Record<string, string>>>
-  /** Leaves politely. */
+  /** Leaves gracefully. */
   leave(): Promise<void>
-  /** The lines of its log that say some words. */
+  /** Returns the log lines that contain the given text. */
   said(words: string | RegExp, fromMs?: number): readonly Line[]
 }
 
-/** Starts an agent, alone or in the cluster of another. */
+/** Starts an agent, alone or joining another's cluster. */
 export async function startAgent(name: string, through?: Agent): Promise<Agent> {
   const program = SERF ?? 'serf'
   const [port = 0, rpc = 0] = await freePorts(2)
