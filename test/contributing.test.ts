@@ -45,7 +45,7 @@ function beliefsAfter(kind: string, protocol: Protocol<never>, faults: readonly 
   return [engine.hosts[0]?.members().beliefs[1], engine.hosts[1]?.members().beliefs[0]]
 }
 
-test('the example protocol detects a silent node, and the example fault mutes a node that still receives', async () => {
+test('the example protocol detects silence, and a muted node still receives', async () => {
   const { drums } = await load<{ drums: Protocol<never> }>('drums')
   const { mute } = await load<{ mute: Fault }>('mute', (code) => `export const [mute] = [${code}]`)
   const faults = [...LOCAL_REGISTRY.faults, mute]

@@ -98,7 +98,9 @@ function begin({ dialect, component, initial, event }: Vector): Case {
   return { rules: spoken, unitMs, arrivals, given, pause, longestPauseMs, graceMs, dead, nowMs, isCollected }
 }
 
-/** Detectors count in ms. A time that would be a quarter of an hour in seconds is also taken as ms. */
+/**
+ * Whether times are in ms: true for detectors, and for any value that would be 15 minutes or more in seconds.
+ */
 function countsMs(component: string, parts: readonly Fields[]): boolean {
   const numbers = JSON.stringify(parts).match(/\d+(\.\d+)?/g) ?? []
   return /phi|arrival|window/.test(component) || numbers.some((number) => Number(number) >= 900)

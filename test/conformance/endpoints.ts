@@ -105,7 +105,7 @@ function happen(one: Case, event: unknown, what: string): void {
   if (type === 'sequence')
     for (const [i, step] of stepsOf(fields, what).entries()) happen(one, step, `${what}.steps[${i}]`)
   else if (type === 'check') {
-    // Only the expectations carry information.
+    // A check step has only expectations.
   } else if (type === 'advance') node.at(node.env.clockMs + fields.number('seconds') * MS_PER_S)
   else if (/remove|assassinate|evict/.test(type)) {
     const member = names.indexOf(String(takeAny(fields, NAMES.endpoint) ?? NAMELESS))

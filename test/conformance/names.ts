@@ -11,7 +11,7 @@ export function namesIn(initial: Fields, ...rest: readonly Fields[]): readonly s
   return [...names].sort()
 }
 
-/** The lists that contain names. */
+/** The keys whose values are lists of names. */
 const NAMING = ['present', 'absent', 'live', 'failed', 'stale', 'removed', 'sentTo', 'seeds']
 
 function collectNames(value: unknown, names: Set<string>): void {

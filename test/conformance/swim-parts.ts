@@ -26,7 +26,7 @@ const EMPTY: SwimBody = {
   updates: [],
 }
 
-/** Some vectors give a list of numbers where others give a single one. */
+/** Reads a list of numbers, accepting a single number too. */
 function numbers(fields: Reader, key: string): readonly number[] {
   const found = fields.take(key)
   const list = Array.isArray(found) ? found : [found]

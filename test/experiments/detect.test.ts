@@ -10,7 +10,7 @@ const detect = async (line: string): Promise<DetectReport> => {
   expect(stderr).toBe('')
   return JSON.parse(stdout) as DetectReport
 }
-/** `npm test` has time for few trials; their mean is allowed some standard errors more. */
+/** `npm test` runs few trials, so their mean gets a few standard errors of extra tolerance. */
 const slack = ({ sd = 0 } = {}, trials: number, wanted: number): number =>
   IS_FULL ? 0 : (100 * 3 * sd) / Math.sqrt(trials) / wanted
 const within = (found: number | undefined, wanted: number, percent: number): void => {
@@ -106,7 +106,8 @@ describe('the detect experiment', () => {
         expect(report, name).toMatchObject({ protocol: name, nodes: 5, trials: 2, seed: 1 })
         const notices = beliefs.length > 1
         expect(report.firstSuspicion === null, name).toBe(!notices)
-        // Who is only ever doubted is found out when all doubt; of a rumour nobody finds out anything.
+        // If a protocol only suspects, a failure is detected once all suspect it. The rumour protocol detects
+        // nothing.
         expect(report.unfinished, name).toBe(notices ? 0 : 2)
         expect(report.messagesPerNodePeriod.sent, name).toBeGreaterThanOrEqual(notices ? 1 : 0)
       }
@@ -132,7 +133,7 @@ describe('the detect experiment', () => {
     )
     expect(falseAlarmsPerNodeHour).toBeGreaterThan(100)
     expect(falseDeathsPerNodeHour).toBeLessThan((falseAlarmsPerNodeHour ?? 0) / 10)
-    // Where nobody is only suspected, nobody can object.
+    // Without suspicion, a member has no chance to refute.
     const rash = await detect(`${line} --loss 20 --param indirectChecks=0 --param suspicion=false`)
     expect(rash.falseDeathsPerNodeHour).toBeGreaterThan(100)
   })

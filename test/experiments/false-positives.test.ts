@@ -49,7 +49,7 @@ function simulate(nodes: number, rounds: number, loss: number, seed: number): nu
 const LOSSES = IS_FULL ? [0, 10, 20, 30] : [0, 30]
 const found = new Map<number, number>()
 
-/** The share that the lab finds; measured once. */
+/** The fraction that the simulator measures, computed once. */
 function shareAt(loss: number): number {
   const known = found.get(loss)
   if (known !== undefined) return known

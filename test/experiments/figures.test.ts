@@ -24,7 +24,7 @@ const ways = {
   'pushpull-sync': { ...gossip, exchange: 'push-pull', snapshot: true },
   'push-async-periodic': { ...gossip, exchange: 'push', stagger: true },
 }
-/** As many trials as a test has time for; the more, the closer the mean must be. */
+/** As many trials as a test has time for. The tolerance shrinks with more. */
 const TRIALS = new Map([
   [10, 300],
   [32, 80],
@@ -68,7 +68,7 @@ describe('the spread of a timestamp', () => {
   })
 
   measured('is by chance among three: by push two rounds, or three, or more', () => {
-    // The first to know tells one of two; then the third stays ignorant of two senders with probability 1/4.
+    // The origin infects one of two; then both senders miss the third with probability 1/4.
     const expected = 1 + 1 / (1 - 1 / 4)
     const trials = IS_FULL ? 1000 : 200
     const { mean, sd } = spreadOf(3, trials, ways['push-sync'])

@@ -3,7 +3,7 @@ import { detectInLargeCluster } from '../../src/experiments/large-cluster-detect
 import { IS_FULL, measured } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
-/** Three hundred deaths in a crowd take half a minute, and more where others work beside it. */
+/** Three hundred failures in a large cluster take half a minute, and longer on a busy machine. */
 const LONG_MS = 300_000
 
 const crowdOf = (nodes: number, dialect: string, actions: readonly object[] = []) =>

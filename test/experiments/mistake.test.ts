@@ -10,7 +10,7 @@ describe('lab mistake', () => {
     expect(report).toMatchObject({ nodes: 50, failed: 0, loss: 0, tfailRounds: 20 })
     expect(report.roundsNeeded['1e-3']).toBeCloseTo(20.9, 1)
     expect(report.roundsNeeded['1e-6']).toBeCloseTo(28.2, 1)
-    // Twenty rounds are a little less than the 20.9 that a thousandth takes.
+    // Twenty rounds are slightly fewer than the 20.9 that a probability of 0.001 requires.
     expect(report.mistake).toBeGreaterThan(1e-3)
     expect(report.mistake).toBeLessThan(1e-2)
   })

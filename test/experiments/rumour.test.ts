@@ -11,7 +11,7 @@ import { measured, PATIENCE_MS, share } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
 const NODES = 1000
-/** Where less is left over, more trials are needed to see any of it. */
+/** A smaller residue needs more trials to be observed. */
 const TRIALS = 20
 
 interface Row {
@@ -53,14 +53,14 @@ const TABLES: readonly { readonly name: string; readonly params: object; readonl
 ]
 
 const NOISE = 4
-/** What a trial varies by at the least, in m and in the last delivery: a few of them may happen to be alike. */
+/** The minimum standard deviation of m and of the last delivery, since a few trials may agree by chance. */
 const MIN_SD = { m: 0.03, tLast: 1.2 }
 
-/** What is rarely left over varies as rare things do, even where a few trials show nothing of it. */
+/** A small residue has the variance of a rare event, even if a few trials show none. */
 const rareSd = (s: number): number => Math.sqrt(s / NODES)
-/** How far a mean may be from what is printed: by so much, and by chance. */
+/** The allowed distance of a mean from the published value: a fixed tolerance plus sampling error. */
 const roomFor = (room: number, sd: number, trials: number): number => room + (NOISE * sd) / Math.sqrt(trials)
-/** Whether so many trials would show it if nobody were left over at all. */
+/** Whether this many trials can tell the residue from zero. */
 const showsNone = (s: number, trials: number): boolean => roomFor(0.1 * s, rareSd(s), trials) < s
 
 function expectPrinted(

@@ -44,7 +44,7 @@ describe('a run from the command line', () => {
   })
 
   test('reports a failure that only some nodes detected', () => {
-    // A message takes up to two rounds, so the last news of the dead reaches some later than others.
+    // A message takes up to two rounds, so the dead node's last update reaches some nodes later than others.
     const params = { tFailMs: 1500, latencyMinTicks: 1, latencyMaxTicks: 20 }
     const slow = scenarioOf({ params, actions: [{ at: 100, kind: 'kill', node: 3 }] })
     const ticks = Array.from({ length: 12 }, (_, i) => runScenario(slow, 8 + i).killed[0])

@@ -31,8 +31,9 @@ function shareOf(raw: object, outcome: string, truth: number): number {
 measured(
   'of 200 plans with a known answer 90 ± 5 % have it in their interval',
   () => {
-    // Of two, the survivor doubts the other one 21 ticks after the start of the last round that it began, since T_fail is 20.
-    // It dies 1 to 9 ticks after that start or, when it does not live to begin another one, 10.
+    // With two nodes and T_fail = 20, the survivor marks the other stale 21 ticks after the start of that
+    // node's last round. The node dies 1 to 9 ticks after that start, or 10 if it dies just before beginning
+    // another.
     const noticing = {
       measure: 'noticing',
       trials: 30,
@@ -40,7 +41,7 @@ measured(
       scenario: { params: { tFailMs: 500 } },
     }
     const noticedTicks = 21 - (1 + 10) / 2
-    // Of three, the first to know tells one; then the third is missed by both with probability 1/4 in each round.
+    // With three nodes, the origin infects one; then both miss the third with probability 1/4 in each round.
     const spreading = {
       measure: 'spreading',
       trials: 60,
@@ -59,7 +60,7 @@ measured(
   PATIENCE_MS,
 )
 
-/** So many trials, in each of which one event in `rarity` trials comes, as a swarm of `size`. */
+/** Generates trials in which a burst of `size` events occurs once in `rarity` trials. */
 function countsOf(seed: number, trials: number, rarity: number, size: number): number[] {
   const rng = createRng(seed, 0, 0, 'events')
   return Array.from({ length: trials }, () => (rng.below(rarity) === 0 ? size : 0))

@@ -134,7 +134,7 @@ test(`a node survives ${MUTATIONS} mutated datagrams and lists`, async () => {
   const rng = createRng(1, 0, 0, 'mutated datagrams to a node')
   const mutated = (original: Uint8Array): Uint8Array => {
     const bytes = Uint8Array.from(original[0] === 12 ? original.subarray(5) : original)
-    // Mutates numbers, names and addresses, leaving the keys unchanged.
+    // Overwrite up to three random bytes, which mostly hits numbers, names and addresses rather than keys.
     for (let turns = rng.below(4); turns > 0; turns--) bytes[rng.below(bytes.length)] = rng.below(256)
     return bytes
   }

@@ -97,7 +97,7 @@ const TOUCHED: Readonly<
   },
   'how many messages get lost': { difference: changing('loss', () => 30), kinds: ['drop'] },
   'a death': {
-    // Checked last: a process that starts later was absent at the start, unless it died before.
+    // After all other actions: a node that joins later is absent at the start, unless it was killed before.
     difference: ({ actions }) => ({ also: [{ at: (actions.at(-1)?.at ?? 0) + 1, kind: 'kill', node: 1 }] }),
     kinds: ['down'],
   },

@@ -9,7 +9,7 @@ const MAX_WORDS = { en: 20, zh: 45 } as const
 const MAX_WHY = { en: 60, zh: 130 } as const
 const MAX_MINUTES = 6
 
-/** Words in English, signs in Chinese. */
+/** Words in English, characters in Chinese. */
 const lengthOf = (text: string, language: 'en' | 'zh') =>
   language === 'en' ? text.split(/\s+/).filter((word) => /[\p{L}\p{N}{]/u.test(word)).length : text.length
 

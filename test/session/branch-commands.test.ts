@@ -143,7 +143,7 @@ describe('at the branch limit', () => {
     expect(await run.act({ kind: 'kill', node: 2 })).toEqual({ ok: false, problem: refused })
     expect(await run.revise([{ old: null, next: { kind: 'heal' } }])).toEqual({ ok: false, problem: refused })
     expect(pictureOf(run)).toEqual(full)
-    // The first step back leads to a branch that is there, the second would make one.
+    // The first undo returns to an existing branch; the second would create one.
     await run.undo()
     const before = pictureOf(run)
     expect(before.history).toHaveLength(1)

@@ -8,7 +8,7 @@ import { insist, invariant } from '../support/invariant.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 
-/** Asks until the rounds that the answer needs have been fetched. */
+/** Repeats the query until the rounds that it needs have been fetched. */
 async function fetched(run, read) {
   for (;;) {
     const { version } = run.details

@@ -25,7 +25,7 @@ const open = (scenario: Scenario = planned): Run =>
   openLocalRun(scenario, {
     startEngine: (next) => ({ ...createLocalRun(next, WORKER_REGISTRY), dispose() {} }),
   })
-/** What the run would be if its scenario had been so from the start. */
+/** Returns a fresh run of the current scenario. */
 const digestFromStart = (run: Run): string => {
   const { scenario } = run.store.get()
   const { cursorTick } = run.player.store.get()
@@ -64,7 +64,7 @@ describe('an edit of a scheduled action', () => {
       })
       expect(run.digest()).toBe(digestFromStart(run))
       expect(run.digest()).not.toBe(before)
-      // Up to the earlier of the two nothing has changed.
+      // Nothing changes before the earlier of the two ticks.
       await run.player.seek(Math.min(at, to))
       const common = run.digest()
       await run.switchBranch(0)
@@ -127,7 +127,7 @@ describe('an edit of a scheduled action', () => {
   test('targets the action at that index when requested, whatever is inserted meanwhile', async () => {
     const run = open()
     await run.player.seek(50)
-    // The first puts an action before the one that the second means.
+    // The first edit inserts an action before the one that the second targets.
     void run.act({ kind: 'kill', node: 4 })
     await run.edit(0, { ...KILL, at: 70 })
     expect(actionsOf(run).map(({ at, node }) => [at, node])).toEqual([
@@ -287,7 +287,7 @@ describe('invariant', () => {
             await run.player.seek(400)
             expect(run.digest()).toBe(digestFromStart(run))
           }
-          // What a file brings back is every branch, and how each came to be.
+          // A file restores every branch and its origin.
           const saved = parseRunFile(savedText(run), LOCAL_REGISTRY)
           const told = run.store.get().branches.map(({ change, cause }) => ({ change, cause }))
           expect(saved).toMatchObject({ ok: true, value: { branches: told } })

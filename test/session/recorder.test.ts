@@ -23,7 +23,7 @@ describe('the events after a fork', () => {
         return {
           ...engine,
           fork(...where) {
-            // The page draws on meanwhile.
+            // The page keeps drawing meanwhile.
             void run.events
             return engine.fork(...where)
           },
@@ -87,7 +87,7 @@ describe('an unscheduled crash', () => {
   test('is also added if it happens while the cluster is being enlarged for a join', async () => {
     const { run, engines } = openSmallRun()
     await run.player.step(3)
-    // What can be done is fetched when it is first wanted, which takes longer than what is looked at here.
+    // The commands are loaded lazily, which takes longer than the behaviour under test.
     expect(await run.act({ kind: 'join', node: 9, through: 0 })).toMatchObject({ ok: false })
     const joined = run.act({ kind: 'join', node: 6, through: 0 })
     for (let i = 0; i < 200 && engines.length < 2; i++) await Promise.resolve()

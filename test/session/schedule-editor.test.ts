@@ -20,7 +20,7 @@ function open(one: Scenario = scenario) {
   return { run: openLocalRun(one, { startEngine }), engines: () => engines }
 }
 
-/** The run on the page must be the one that its scenario gives from the start. */
+/** The run on the page must equal a fresh run of its scenario. */
 function isTrue(run: Run): void {
   const { scenario: now } = run.store.get()
   const { cursorTick } = run.player.store.get()

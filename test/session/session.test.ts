@@ -64,7 +64,7 @@ test('the nodes start after the awaited promise, and a step requested earlier ru
   expect(run.player.store.get().cursorTick).toBe(10)
 })
 
-/** What a newcomer meets. */
+/** What a first-time visitor sees. */
 const opening = scenarioOf({
   params: { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 },
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createViewState, readViewState, type ViewState } from '../../src/session/view-state.ts'
 
-/** Every look is another than it is at first. */
+/** Every field differs from its default. */
 const chosen: ViewState = {
   selected: 4,
   view: 'matrix',

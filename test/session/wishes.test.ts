@@ -10,7 +10,7 @@ type Wish = (run: Run) => void
 
 const RUNS = Math.max(8, share(400))
 
-/** Whatever somebody does to a run while something else of it is still under way. */
+/** The commands that a user can issue while another is still running. */
 const wishes: fc.Arbitrary<Wish> = fc.oneof(
   fc.constant((run: Run) => run.player.play()).map(named('play')),
   fc.constant((run: Run) => run.player.play(true)).map(named('play back')),
@@ -26,12 +26,12 @@ const wishes: fc.Arbitrary<Wish> = fc.oneof(
   fc.integer({ min: 1, max: 120 }).map((ms) => named(`draw ${ms}`)((run) => run.player.draw(ms, true))),
 )
 
-/** A counterexample says what was done. */
+/** Makes a counterexample show the commands. */
 function named(name: string): (wish: Wish) => Wish {
   return (wish) => Object.assign((run: Run) => wish(run), { [fc.toStringMethod]: () => name })
 }
 
-/** Wishes, each with how many turns of the engine come after it; with 12 all has settled. */
+/** Commands, each with the number of engine turns that follow it. After 12, everything has settled. */
 const haste = fc.array(fc.tuple(wishes, fc.integer({ min: 0, max: 12 })), { maxLength: 8 })
 
 async function pass(turns: number): Promise<void> {
@@ -39,9 +39,9 @@ async function pass(turns: number): Promise<void> {
   else for (let turn = 0; turn < turns; turn++) await Promise.resolve()
 }
 
-/** Draws until nothing is under way any more. */
+/** Draws frames until no work is pending. */
 async function settle(run: Run): Promise<void> {
-  // Whoever asks for nothing new has his turn when all others had theirs.
+  // An empty edit runs only after all queued commands.
   for (let round = 0; round < 3; round++) {
     await run.revise([])
     run.player.draw(50, true)

@@ -14,7 +14,7 @@ const frameOf = (nodes: number) => {
 test('two runs differ where an observer that runs in both holds different beliefs', () => {
   const [here, there] = [frameOf(4), frameOf(5)]
   expect(countDifferingBeliefs(here, there, 2)).toBe(0)
-  // Of different sizes, the same node stands at another place in the list.
+  // With different cluster sizes, the same node has a different index in the list.
   there.beliefs[1 * 5 + 2] = SUSPECT
   there.beliefs[3 * 5 + 2] = DEAD
   expect(beliefDiffers(here, there, 1, 2)).toBe(true)

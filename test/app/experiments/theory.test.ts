@@ -16,7 +16,7 @@ const expected = (raw: object, outcome = 'allKnow') => {
 
 test('theory gives the rounds to full spread where it applies, and otherwise the reason why not', () => {
   const { values, theory, lack } = expected({})
-  // Among three the first tells one, and then the third is missed by both with probability 1/4.
+  // With three nodes, the first infects one, and then both miss the third with probability 1/4.
   expect(values).toEqual([1, expect.closeTo(1 + 1 / (1 - 1 / 4), 9)])
   expect([theory, lack]).toEqual(['spread', null])
   expect(expected({ scenario: { params: { stagger: true } } })).toEqual({
@@ -33,7 +33,7 @@ test('theory gives nothing for other outcomes', () => {
   expect(expected({ measure: 'calm', scenario: { protocol: 'swim' } }, 'bytes')).toEqual(nothing)
 })
 
-/** What was found in each cluster of a plan, beside what theory says of it. */
+/** Returns the measured result for each cluster of a plan, with the theoretical value. */
 const held = (raw: object, ...outcomes: readonly string[]) => {
   const plan = readPlan(raw, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)

@@ -7,7 +7,7 @@ test.each([
   ['м', 'KeyV', 'v'],
   ['Я', 'KeyZ', 'z'],
   ['х', 'BracketLeft', '['],
-  // A French or a German hand finds a letter where it is written, and not where others have it.
+  // On a French or German layout, a shortcut follows the printed letter, not the key's position.
   ['a', 'KeyQ', 'a'],
   ['z', 'KeyY', 'z'],
   ['é', 'Digit2', 'é'],

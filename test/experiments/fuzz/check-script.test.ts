@@ -20,21 +20,21 @@ function living(text: string): Scenario {
   return read.value
 }
 
-/** What is known of a text in the end. */
+/** Returns the final result of checking a script. */
 function verdictOn(text: string, runs: number): ScriptCheckResult {
   const verdict = [...checkScriptInvariants({ scenario: living(text), runs, hasTrueClocks: false })].at(-1)
   if (!verdict) throw new Error('nothing is known')
   return verdict
 }
 
-/** The first run of those that judge a task in which a law falls. */
+/** Returns the first of an exercise's test runs that violates an invariant. */
 function firstBreach(text: string, most = 100): number | null {
   const order = { scenario: living(text), runs: most, hasTrueClocks: true }
   for (const { runs, broken } of checkScriptInvariants(order)) if (broken.length > 0) return runs
   return null
 }
 
-/** What a student writes who follows the hint: the task, the piece that he changes, and what he makes of it. */
+/** The fix of a student who follows the hint: the exercise, the code to replace, and its replacement. */
 const MENDS = [
   [
     'mute',

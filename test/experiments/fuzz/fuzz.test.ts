@@ -13,13 +13,13 @@ import { scenarioOf } from '../../support/play.ts'
 
 const MANY = 2000
 const SCHEDULES = Math.max(10, share(MANY))
-/** Fewer than these would not show each kind of fault. */
+/** Fewer would not cover every kind of fault. */
 const SHOWS_KINDS = SCHEDULES >= 50
 const FEW = IS_FULL ? 20 : 2
-/** What takes hold so rarely, because it has to meet with something, that few schedules may not show it. */
+/** Faults that take effect only when they coincide with something else, so a few schedules may miss them. */
 const RARE = ['thaw', 'remove', 'sync', 'drop', 'delay', 'deliver', 'duplicate', 'flip', 'healed partition']
 const spared = SCHEDULES < MANY ? RARE : []
-/** Which faults few schedules draw is another with each new kind of them: one or two may be missing. */
+/** Each new kind of fault changes what a few schedules draw, so one or two may be missing. */
 const MISSABLE = SCHEDULES < MANY ? 2 : 0
 
 describe('the fuzzer', () => {
@@ -35,7 +35,8 @@ describe('the fuzzer', () => {
     )
   }, 120_000)
 
-  // One in a hundred thousand drew it: what was heard under a second name shows when the first one dies.
+  // One fuzzed run in 100,000 hit this: a stamp learned under a second name surfaces when the first name's
+  // holder dies.
   test('reports no invented stamp for a node that has had two names', () => {
     const params = {
       dialect: 'serf',
@@ -132,7 +133,7 @@ describe('a random fault schedule', () => {
   })
 })
 
-/** A fault that lasts for ever. */
+/** A permanent fault. */
 function lasting(fault: Fault): Fault {
   const forTicks = {
     kind: 'number',

@@ -9,7 +9,7 @@ import { lastCall } from '../../../src/sim/trace/queries/handler-calls.ts'
 import { PATIENCE_MS } from '../../support/cases.ts'
 import { play, traceOf } from '../../support/play.ts'
 
-/** Of each task the line at which a student can see the mistake in the values: it is in it, or where it is missing. */
+/** For each exercise, the line whose values reveal the bug: the faulty line, or where code is missing. */
 const TELLING = [
   ['mute', 'Gossip()'],
   ['unstamped', 'onAlarm()'],
@@ -32,7 +32,7 @@ test.each(TELLING)(
       [...checkScriptInvariants({ scenario: read.value, runs, hasTrueClocks: true })]
         .at(-1)
         ?.broken.find(({ law }) => law === 'same')
-    // Which run shows it depends on what faults there are to draw from; a task is judged by a hundred.
+    // Which run exposes it depends on the available faults. An exercise is checked with a hundred.
     const found = foundIn(10) ?? foundIn(100)
     if (!found?.line) throw new Error('no line is found')
     const { scenario, line } = found

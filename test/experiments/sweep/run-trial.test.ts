@@ -9,7 +9,7 @@ import { IS_FULL } from '../../support/cases.ts'
 
 const NODES = IS_FULL ? 32 : 16
 const TRIALS = IS_FULL ? 40 : 10
-/** What a timestamp weighs in a list. */
+/** The size of a timestamp in a list, in bytes. */
 const ENTRY_BYTES = 8
 
 test('the cost of an update in a large cluster is one full list per node and round', () => {

@@ -64,7 +64,7 @@ describe('the streams of a Serf agent', () => {
       for (let length = 0; length < stream.length; length++)
         expect(why(stream.subarray(0, length))).toBe('truncated')
       expect(why(stream)).toBe('read')
-      // The decoder does not wait for more than the announced length.
+      // Data beyond the announced length is not waited for.
       expect(why(Buffer.concat([stream, stream]))).toBe('read')
     }
   })

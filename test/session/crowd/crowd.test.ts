@@ -8,7 +8,9 @@ import { scenarioOf } from '../../support/play.ts'
 
 const THEORY = spreadTheory(8, 'push', 1)
 
-/** A worker that answers when the test says so; `live` is the share that it says are right about the member. */
+/**
+ * A stub worker that responds on demand. `live` is the fraction that it reports as right about the member.
+ */
 function open(live = 1) {
   const orders: CrowdRequest[] = []
   const reckoned: unknown[] = []
@@ -60,7 +62,7 @@ function open(live = 1) {
   }
 }
 
-/** The same with a crowd that stands still before its first round. */
+/** The same, with a large cluster paused before its first round. */
 async function openStill(nodes = 8) {
   const all = open()
   all.crowd.begin(scenarioOf({ nodes }), null)

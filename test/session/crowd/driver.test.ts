@@ -12,11 +12,11 @@ import { scenarioOf } from '../../support/play.ts'
 const NODES = 8
 const TICKS = 10
 
-/** What has happened to a cluster when a round is over. */
+/** The state of a cluster at the end of a round. */
 const pastOf = ({ actions }: Scenario, round: number): number[] =>
   actions.filter(({ at }) => at < round * TICKS).map(({ at, node }) => at * NODES + Number(node))
 
-/** Workers that insist on being asked as real ones must be, and answer one after the other when the test says so. */
+/** Stub workers that enforce the real request protocol, and respond one at a time on demand. */
 function openWorkers() {
   const waiting: (() => void)[] = []
   let alive = 0
@@ -49,7 +49,7 @@ function openWorkers() {
         return new Promise((resolve) => {
           waiting.push(() => {
             isBusy = false
-            // Whoever is ended says nothing any more.
+            // A terminated worker sends nothing more.
             if (!isOver) resolve(column)
           })
         })
@@ -116,7 +116,7 @@ afterEach(() => void vi.useRealTimers())
 test(
   'a large cluster settles with the correct sample of the focus member for every round',
   async () => {
-    /** What is done, how many answers come after it, and how long a person waits then. */
+    /** A command, the number of responses that follow it, and how long the user then waits. */
     const sessions = fc.array(fc.tuple(wishes, fc.nat(4), fc.constantFrom(0, 0, 100, 600)), { maxLength: 14 })
     await fc.assert(
       fc.asyncProperty(sessions, fc.boolean(), round, async (done, isOpened, until) => {
@@ -149,7 +149,7 @@ test(
         expect(marks).toEqual([...new Set(marks)].sort((a, b) => a - b))
         expect([state.awaited, state.past, state.playing, state.lost]).toEqual([null, null, false, null])
         expect(countAlive(), 'who found out the past is gone').toBe(1)
-        // It goes on from here.
+        // The cluster can continue from here.
         crowd.show(samples.length)
         crowd.step()
         while (waiting.length > 0) await answer()

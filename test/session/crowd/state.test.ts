@@ -7,7 +7,7 @@ import { scenarioOf } from '../../support/play.ts'
 const KILL = { at: 40, kind: 'kill', node: 3 }
 const scenario = scenarioOf({ nodes: 8, actions: [KILL] })
 
-/** A crowd that stands at round 9, after a kill. */
+/** A large cluster at round 9, after a kill. */
 async function open() {
   const crowd = createCrowd(() => openCrowdHere(1))
   const state = () => crowd.get().state

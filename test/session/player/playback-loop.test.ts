@@ -5,7 +5,7 @@ import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-/** A run that has been seen for forty rounds, of ten ticks each, and stands at a tick. */
+/** A run that has been shown for forty rounds of ten ticks, with the cursor at a given tick. */
 async function openAt(tick: number) {
   const run = openLocalRun(scenarioOf({ nodes: 3 }))
   await run.player.seek(400)
@@ -194,10 +194,10 @@ test('switching to the current branch has no effect', async () => {
   expect(stateOf(run).history).toEqual([])
 })
 
-/** Lets everything happen that waits for nothing outside. */
+/** Flushes all work that does not wait for an external event. */
 const settle = () => new Promise((done) => setTimeout(done))
 
-/** A run at the start of a round, and what its fleet is asked for from then on. */
+/** A run at the start of a round, and the requests that its engine gets from then on. */
 async function openWatched(round: number) {
   const asked: (readonly [rounds: number, calmly: boolean | undefined])[] = []
   const recalled: number[] = []

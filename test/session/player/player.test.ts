@@ -118,7 +118,7 @@ test('pressing Play during a link’s long seek plays from the target', async ()
     },
   })
   const { player } = run
-  // So long that the page says that it computes.
+  // Long enough for the page to show that it is computing.
   await turn()
   const longAfterMs = performance.now() + 250
   const clock = vi.spyOn(performance, 'now').mockReturnValue(longAfterMs)

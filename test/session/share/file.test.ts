@@ -61,12 +61,12 @@ describe('a saved file', () => {
     })
     const lengths = [1, 2].map((count) => savedText(withBranches(count)).length)
     const [one, two] = lengths as [number, number]
-    // A branch whose number has more digits is longer by these.
+    // A branch whose number has more digits is this much longer.
     const fit = Math.floor((20_000_000 - one) / (two - one + 2))
     const longest = savedText(withBranches(fit))
     expect(longest.length).toBeGreaterThan(19_800_000)
     expect(serializeRunFile(withBranches(fit + 2))).toMatchObject({ problem: { code: 'too-long-for-file' } })
-    // What is as long as that is opened again; beyond it, nothing is.
+    // A file of the maximum length opens; a longer one does not.
     const short = savedText(withBranches(1))
     expect(parseRunFile(short.padEnd(longest.length), LOCAL_REGISTRY).ok).toBe(true)
     expect(parseRunFile(short.padEnd(20_000_001), LOCAL_REGISTRY)).toMatchObject({

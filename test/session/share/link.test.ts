@@ -13,7 +13,7 @@ const codeOf = (fragment: string) => {
   const result = read(fragment)
   return result.ok ? null : result.problem.code
 }
-/** How a page looks at the run that a link leads to. */
+/** Returns the view state that a link opens with. */
 const looksOf = (fragment: string) => {
   const result = read(fragment)
   if (!result.ok) throw new Error(result.problem.code)
@@ -50,7 +50,7 @@ describe('a link', () => {
               followed: followed && { ...followed, member: followed.member % one.scenario.nodes },
             },
             digest: hex,
-            // Where no edition of the rules is named, the defaults of the first are meant.
+            // A link without a rules edition uses the defaults of the first.
             rules: RULES_EDITION,
           }
           const fragment = writeFragment(shared, WORKER_REGISTRY)

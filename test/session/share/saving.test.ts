@@ -11,7 +11,7 @@ describe('opening a file', () => {
     const saved = savedText(run)
     const other = openSmallRun().run
     await other.player.step(1)
-    // Where the way is broken off, only a part of it has been settled.
+    // A cancelled seek has settled only some of its rounds.
     other.player.store.watch(() => other.store.get().branches.length > 1 && other.player.pause())
     await openFile(other, saved)
     expect(stateOf(other)).toMatchObject({ cursorTick: 0, problem: null })

@@ -23,7 +23,7 @@ import { digestFromStart } from '../../support/small-run.ts'
 const twinOn = (run: Run, scenario: Scenario): Twin =>
   openTwin(run, scenario, (next) => createLocalRun(next, WORKER_REGISTRY))
 
-/** Lets the twin go where the run is drawn. */
+/** Moves the twin to the run's drawn position. */
 async function catchUp(run: Run, twin: Twin): Promise<void> {
   const ratio = msPerTick(run.store.get().scenario) / msPerTick(twin.run.store.get().scenario)
   for (let turns = 0; twin.run.frame.tick !== run.frame.tick * ratio; turns++) {
@@ -33,7 +33,7 @@ async function catchUp(run: Run, twin: Twin): Promise<void> {
   }
 }
 
-/** The scenario of the twin as the run's looks name it now. */
+/** Returns the twin's scenario according to the run's current view state. */
 function twinNow(run: Run): Scenario {
   const { scenario } = run.store.get()
   const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
@@ -81,7 +81,7 @@ test('a playing run waits for its twin until that is closed', async () => {
   expect(run.player.store.get().awaitedTick).toBeGreaterThan(1_000_000)
 })
 
-/** A run that is compared with one of another seed, and the twin as its picture has it. */
+/** A run that is compared with another seed, and the twin that its view shows. */
 async function openCompared(both: boolean) {
   const run = openLocalRun(scenarioOf({ nodes: 6 }))
   const difference = { ...NO_DIFFERENCE, changes: [{ name: 'seed', value: 8 }] }
@@ -139,7 +139,9 @@ test('links in the original single-change format keep their meaning', () => {
 })
 
 describe('the twin of a playing run', () => {
-  /** Both have been seen for forty rounds and stand at the tenth; the twin's are of twice as many ticks. */
+  /**
+   * Both have been shown for forty rounds and are at round 10. The twin's rounds have twice as many ticks.
+   */
   async function openPlaying(speed: number, backward = false, frames: readonly number[] = [50, 100, 70]) {
     const run = openLocalRun(scenarioOf({ nodes: 5 }))
     const twin = twinOn(run, scenarioOf({ nodes: 5, params: { ticksPerRound: 20 } }))

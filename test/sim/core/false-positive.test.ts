@@ -4,11 +4,11 @@
 import { describe, expect, test } from 'vitest'
 import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../../../src/sim/core/false-positive.ts'
 
-/** Rounds of the whole cluster that make a mistake as unlikely as wanted: T_fail / T_gossip. */
+/** The gossip rounds needed to reach the target false positive probability: T_fail / T_gossip. */
 const rounds = (gossipers: GossipModel, wanted: number): number =>
   gossipsNeeded(gossipers, wanted) / gossipers.members
 
-/** What a table prints with one digit. */
+/** Rounds to one digit, as the tables do. */
 function expectPrinted(found: number, printed: number): void {
   expect(Math.abs(found - printed)).toBeLessThanOrEqual(0.0500001)
 }
@@ -29,7 +29,7 @@ describe('the required T_fail, in rounds', () => {
     expectPrinted(rounds({ members }, 1e-6), millionth)
   })
 
-  // The paper's figure 1: 250 bytes a second, 8 bytes an entry, so that a round takes longer the more members there are.
+  // The paper's figure 1: 250 bytes per second and 8 bytes per entry, so rounds get longer with more members.
   test.each([
     [10, 5.3, 7.9, 10.4],
     [25, 15.4, 21.4, 27.4],

@@ -5,10 +5,10 @@ import { exp, ln, log10 } from '../../../src/sim/core/math.ts'
 import { share } from '../../support/cases.ts'
 
 const TOLERANCE = 1e-12
-/** Far more than the other laws try, for one try costs nothing. */
+/** Far more runs than the other property tests use, because each is cheap. */
 const RUNS = share(20_000)
 
-/** Any positive number: as many small ones as large ones, since their bits are drawn. */
+/** Any positive number. Drawing the bits makes small and large magnitudes equally likely. */
 const positive = fc.double({ min: 0, minExcluded: true, noNaN: true, noDefaultInfinity: true })
 const nearOne = fc.double({ min: -0.5, max: 0.5, noNaN: true }).map((x) => 1 + x * x * x)
 

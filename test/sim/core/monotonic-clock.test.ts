@@ -41,7 +41,7 @@ describe('the monotonic clock', () => {
         const clock = clockUnder(...sorted.map(({ at, ppt, forTicks }) => drift(at, ppt, forTicks)))
         const readings = Array.from({ length: 200 }, (_, tick) => clock.at(tick))
         expect(readings).toEqual([...readings].sort((a, b) => a - b))
-        // What will be done to it later it cannot know.
+        // The clock cannot know about future faults.
         const last = clockUnder(
           ...sorted
             .filter(({ at }) => at <= now)

@@ -15,7 +15,7 @@ const networkOf = (...actions: readonly object[]) => {
       network.judge(0, to, seq, kind, tick, by),
   }
 }
-/** What becomes of a message from node 0 to another. */
+/** Returns the fate of a message from node 0 to another node. */
 const judge = (tick: number, ...actions: readonly object[]) => networkOf(...actions).judge(1, 4, 0, tick)
 const usual = (tick: number, seq = 4) => latencyTicks(clean, 0, tick, 1, seq)
 

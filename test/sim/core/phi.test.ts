@@ -24,14 +24,14 @@ const PEKKO: PhiRules = {
 const CASSANDRA: PhiRules = { ...PEKKO, form: 'cassandra', estimateMs: 2000, maxIntervalMs: 2000 }
 const CHITCHAT: PhiRules = { ...PEKKO, form: 'chitchat', estimateMs: 5000, maxIntervalMs: 10_000 }
 
-/** A member that was heard of at these times. */
+/** A member with heartbeats at these times. */
 function heard(rules: PhiRules, ...times: number[]): Arrivals {
   const arrivals = emptyArrivals()
   for (const nowMs of times) recordArrival(arrivals, nowMs, rules)
   return arrivals
 }
 
-/** The first millisecond after the last heartbeat at which the member is taken for gone. */
+/** Returns the first millisecond after the last heartbeat at which the member is convicted. */
 function goneAfter(arrivals: Arrivals, rules: PhiRules): number {
   let elapsedMs = 0
   while (!exceedsPhiThreshold(phiAt(arrivals, (arrivals.lastMs as number) + elapsedMs, rules), rules))

@@ -27,7 +27,7 @@ const storm = draw([tempest])
 const all = (field: string) => storm.map((action) => action[field])
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i)
 const seen = (field: string) => [...new Set(all(field))].sort((a, b) => Number(a) - Number(b))
-/** In how many of a hundred actions a field is this. */
+/** Returns the percentage of actions in which a field has this value. */
 const percentOf = (field: string, value: unknown) =>
   Math.round((100 * all(field).filter((one) => one === value).length) / storm.length)
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createRng, drawOnce, pickSome } from '../../../src/sim/core/rng.ts'
 
-// A change here changes every run that anybody has linked to.
+// A change here changes every run that has been shared by link.
 const PINNED = {
   target: ['bb06a5a1', 'dbed8da5', '6625694f', '30134ec6'],
   latency: ['01a6c6b4', 'd7ece331', '959a4eb9', 'ec65e755'],
@@ -15,7 +15,7 @@ function words(key: readonly [number, number, number, string, number?], count = 
   return Array.from({ length: count }, () => rng.next().toString(16).padStart(8, '0'))
 }
 
-/** How far counts stray from an even share, as Pearson's chi-square. */
+/** Returns Pearson's chi-square statistic against a uniform distribution. */
 function chiSquare(counts: readonly number[]): number {
   const total = counts.reduce((sum, count) => sum + count, 0)
   const even = total / counts.length
@@ -31,7 +31,7 @@ function countFaces(faces: number, throws: number, next: (i: number) => number):
   return counts
 }
 
-// For 9 degrees of freedom one in a million lies above 44; the dice are fixed, so the bound never fails by chance.
+// With 9 degrees of freedom, one in a million exceeds 44. The seed is fixed, so this cannot flake.
 const SUSPICIOUS = 44
 
 describe('the keyed RNG', () => {
@@ -84,14 +84,14 @@ describe('the keyed RNG', () => {
   })
 
   test('rejects draws that would cause modulo bias', () => {
-    // Three quarters of 2³²: without throwing again the lower third would come twice as often.
+    // Three quarters of 2³²: without rejection sampling the lower third would be twice as likely.
     const rng = createRng(1, 2, 3, 'target')
     const thirds = countFaces(3, 30_000, () => Math.floor(rng.below(3221225472) / 1073741824))
     expect(chiSquare(thirds)).toBeLessThan(SUSPICIOUS)
   })
 
   test('gives the same value for a single draw as for a stream', () => {
-    // Of the last every fourth throw is thrown again.
+    // For the last bound, one draw in four is rejected.
     for (const count of [1, 6, 10_000, 3221225472])
       for (let tick = 0; tick < 50; tick++)
         expect(drawOnce(count, 7, 1, tick, 'latency', 9)).toBe(

@@ -44,7 +44,7 @@ describe('a slow node', () => {
   test('does not affect other nodes', () => {
     expect(strideOf(slow(0, 10, 0, 4))).toBe(null)
     expect(strideOf()).toBe(null)
-    // It was told off in the tick in which it began.
+    // The first fault is replaced in the tick in which it starts.
     expect(strideOf(slow(5, 10, 0), slow(5, 3, 9))?.(7)).toBe(9)
   })
 })

@@ -32,7 +32,7 @@ describe('the chain agrees with published trials', () => {
       test(`${row}, ${n} nodes, ${trials} trials`, () => {
         const theory = spreadTheory(n, exchange, 1)
         expect(Math.abs(theory.mean - mean_rounds)).toBeLessThanOrEqual((4 * sd) / Math.sqrt(trials))
-        // A standard deviation is known to sd / √(2 · trials), and printed to three places.
+        // A standard deviation has a standard error of sd / √(2 · trials), and is printed to three decimals.
         expect(Math.abs(theory.sd - sd)).toBeLessThanOrEqual((4 * sd) / Math.sqrt(2 * trials) + 0.0005)
       })
 })
@@ -74,7 +74,7 @@ test('the chain stops as soon as the remaining probability is negligible', () =>
   }
 })
 
-/** By round, the distribution of the number of nodes that have it: over all sets of them and all they can choose. */
+/** Returns the distribution of the infected count per round, by enumerating all infected sets and choices. */
 function countAll(nodes: number, exchange: Exchange, fanout: number, rounds: number): number[][] {
   let now = new Map([[1, 1]])
   return Array.from({ length: rounds }, () => {
@@ -152,7 +152,8 @@ describe('simulated nodes agree with the chain', () => {
   ] as const) {
     const { mean, sd, band } = spreadTheory(nodes, exchange, fanout)
     const noise = Math.sqrt((band.coverage * (1 - band.coverage)) / trials)
-    // Where a spread takes but three rounds or four, no whole rounds enclose nine in ten, and few trials cannot tell.
+    // If a spread takes only three or four rounds, no whole rounds cover 90 %; few trials cannot confirm it
+    // either.
     const isNineInTen = trials >= 400 && Math.abs(band.coverage - 0.9) < 0.02
     const [wanted, room] = isNineInTen ? [0.9, 0.05] : [band.coverage, 4 * noise]
     test(

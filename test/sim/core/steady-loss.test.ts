@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { steadyLoss, withLoss } from '../../../src/sim/core/steady-loss.ts'
 
 const steady = { at: 0, kind: 'loss', percent: 20 }
-/** Losses, and something else, that one sets by acting: later, for a while, on one side of a link. */
+/** Actions other than a steady loss: losses that start later, are temporary or one-way, and another fault. */
 const others = [
   { ...steady, at: 1 },
   { ...steady, forTicks: 50 },

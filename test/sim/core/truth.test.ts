@@ -39,7 +39,7 @@ test('a node’s actual state follows from its previous state and the fault', ()
   const node = 1
   expect(after({ does: 'kill', node })).toBe('down down down')
   expect(after({ does: 'crash', node })).toBe('down down down')
-  // Who is frozen says no good-bye.
+  // A frozen node cannot leave gracefully.
   expect(after({ does: 'leave', node })).toBe('down frozen down')
   expect(after({ does: 'restart', node, memory: false })).toBe('up up up')
   expect(after({ does: 'join', node, through: 0 })).toBe('up frozen up')

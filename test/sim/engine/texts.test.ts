@@ -33,7 +33,7 @@ beforeEach(() => {
 })
 afterEach(() => stub.end())
 
-/** A round begins with a mistake from some round on, at some nodes. */
+/** A script that fails at the start of a round, on some nodes and from a given round on. */
 const broken = (condition: string): string =>
   text.replace(
     'function onRound() {',

@@ -63,7 +63,7 @@ describe('the engine in threads', () => {
     const later = withAction(eventful, { at: 705, kind: 'kill', node: 0 })
     expect(await engine.fork(later, 700)).toBe(70)
     expect(digestOf(await engine.advance(72))).toBe(digestOf(play(later, 72)))
-    // What is done much later changes nothing of where it is.
+    // A fork in the far future does not move the engine.
     const muchLater = withAction(later, { at: 1300, kind: 'kill', node: 1 })
     expect(await engine.fork(muchLater, 1300)).toBe(72)
     const sooner = withAction(eventful, { at: 668, kind: 'restart', node: 0, memory: true })

@@ -11,12 +11,12 @@ import { scenarioOf } from '../../support/play.ts'
 import { watch } from '../../support/watch.ts'
 
 const PACE = { roundMs: 250, ticksPerRound: 10 }
-/** Everybody knows everybody by then. */
+/** The cluster has converged by then. */
 const SETTLED = 20
 const AT = SETTLED * PACE.ticksPerRound
 const NODES = 8
 
-/** A cluster that knows itself, in which something is then done; T_fail is 5 s, which are 20 rounds. */
+/** Runs a converged cluster with the given actions. T_fail is 5 s, or 20 rounds. */
 const cluster = (actions: readonly object[], params: object = {}) =>
   scenarioOf({ nodes: NODES, seed: 4, params: { fanout: 2, ...params }, actions })
 

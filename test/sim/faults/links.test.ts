@@ -59,13 +59,13 @@ describe('loss', () => {
   })
 
   test('at a higher rate drops the same messages and more', () => {
-    // Everybody knows everybody by then, and T_fail is far away: so the same messages are sent.
+    // The cluster has converged by then and T_fail is far off, so the same messages are sent.
     const lost = (percent: number) => messagesOf(cluster({ at: 200, kind: 'loss', percent }))
     const [some, more] = [lost(10), lost(40)]
     let both = 0
     for (const [name, { reason, to, tick }] of some) {
       const other = more.get(name)
-      // What is sent is another message where somebody has not been heard of.
+      // The runs send different messages once a node has missed an update.
       if (reason !== 'loss' || other?.to !== to || other.tick !== tick) continue
       expect(other.reason).toBe('loss')
       both++

@@ -14,7 +14,7 @@ const ROUNDS = IS_FULL ? 100 : 60
 const HEAL_ROUND = CUT_ROUND + ROUNDS
 const LEFT = '0-19,40'
 
-/** T_fail of 30 rounds, so that there is no false alarm in so large a cluster. */
+/** T_fail is 30 rounds, to avoid false positives in a cluster this large. */
 const params = { fanout: 2, tFailMs: 7500, tCleanupMs: 10_000 }
 
 const partitioned = (how: readonly object[]) =>

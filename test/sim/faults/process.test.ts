@@ -49,7 +49,7 @@ describe('a node that is frozen for 30 rounds', () => {
 
   test('then sweeps its list, reads the backlog, and sends no more than in any other round', () => {
     const first = doings.get(AT + 300) as string
-    // It wakes, sees nobody alive and calls a seed, for a round of its own is overdue; then it reads.
+    // It wakes with a round overdue, sees no live member and contacts a seed; then it reads.
     expect(first).toMatch(/^wsd{10,}$/)
     const sent = [...doings].filter(([tick]) => tick > AT + 300 && tick < AT + 400).map(([, did]) => did)
     expect(sent.join('').replaceAll(/[^s]/g, '').length).toBe(2 * 9)
@@ -291,7 +291,7 @@ describe('a process that ends in the tick in which it starts', () => {
   })
 })
 
-/** A protocol whose nodes tell the first member that they leave. */
+/** A protocol whose nodes notify the first member when they leave. */
 function withFarewell(protocol: (typeof LOCAL_REGISTRY.protocols)[number]) {
   const empty = (nodes: number) => new Float64Array(nodes).fill(Number.NEGATIVE_INFINITY)
   return {

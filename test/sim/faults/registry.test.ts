@@ -8,7 +8,7 @@ const LASTING = [
   ...['loss', 'garble'].map((kind) => ({ at: 10, kind, from: '0-3', to: '0-3' })),
 ]
 
-/** What of all that lasts is over when something is done at node 1. */
+/** Returns the active faults that an action on node 1 ends. */
 function endedBy(kind: string): readonly string[] {
   const { actions } = scenarioOf({ nodes: 4, actions: [...LASTING, { at: 20, kind, node: 1 }] })
   const ended = activeFaultsOf(actions, FAULTS).filter(({ from, until }) => from === 10 && until === 20)

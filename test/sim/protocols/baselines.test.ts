@@ -10,7 +10,7 @@ import { endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { watch } from '../../support/watch.ts'
 
 const NODES = 6
-/** Everybody has greeted everybody. */
+/** All nodes have exchanged hellos. */
 const CALM_ROUND = 10
 
 const kind = (
@@ -20,7 +20,7 @@ const kind = (
 const list = (entries: Readonly<Record<number, number>>, length = NODES): Float64Array =>
   Float64Array.from({ length }, (_, member) => entries[member] ?? ABSENT)
 
-/** How many messages a calm round takes. */
+/** Returns the number of messages in a failure-free round. */
 function messagesOf(protocol: string): number {
   const scenario = scenarioOf({ protocol, nodes: NODES })
   let count = 0
@@ -28,7 +28,10 @@ function messagesOf(protocol: string): number {
   return count
 }
 
-/** What the others believe of some members when they were killed at once and so many rounds have passed. */
+/**
+ * Returns the others' beliefs about some members, the given number of rounds after these were killed
+ * together.
+ */
 function beliefsAfter(
   protocol: string,
   killed: readonly number[],

@@ -8,7 +8,10 @@ import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { hear, play, scenarioOf } from '../../support/play.ts'
 
-/** A death, a removal, a return, a leave, a partition and two of one name: enough to make whatever can be believed believed by somebody. */
+/**
+ * A kill, a removal, a restart, a leave, a partition and a name conflict: enough to produce every possible
+ * belief.
+ */
 const ACTIONS = [
   { at: 60, kind: 'kill', node: 1 },
   { at: 100, kind: 'partition', members: '4,5', forTicks: 200 },
@@ -17,12 +20,12 @@ const ACTIONS = [
   { at: 400, kind: 'leave', node: 2 },
   { at: 410, kind: 'conflict', node: 5, other: 0, running: true },
 ]
-/** A time-out that is over soon, whatever the protocol calls it. */
+/** A short timeout, under each protocol's name for it. */
 const SHORT = { tFailMs: 1500, threshold: 2, pauseMs: 500 }
 
 const inOrder = (numbers: Iterable<number>) => [...new Set(numbers)].sort((a, b) => a - b)
 
-/** What the nodes believed and sent, and whether one of them answered a message while it handled it. */
+/** Returns what the nodes believed and sent, and whether any replied while handling a message. */
 function doings(scenario: Scenario) {
   const beliefs: number[] = []
   const kinds: number[] = []
@@ -41,7 +44,7 @@ function doings(scenario: Scenario) {
   return { beliefs: inOrder(beliefs).filter((belief) => belief !== UNKNOWN), kinds: inOrder(kinds), answered }
 }
 
-/** Scenarios that between them make every choice that a protocol leaves. */
+/** Scenarios that together cover every option of a protocol. */
 function scenariosOf({ name: protocol, parameters }: Declaration): Scenario[] {
   const short = Object.entries(SHORT).filter(([name]) => parameters.some((own) => own.name === name))
   const most = Math.max(2, ...parameters.map((one) => (one.kind === 'choice' ? one.choices.length : 0)))

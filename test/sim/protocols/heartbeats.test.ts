@@ -14,7 +14,7 @@ const list = (entries: Readonly<Record<number, number>>): Float64Array =>
 const hear = (one: Alone<HeartbeatState>, entries: Readonly<Record<number, number>>) =>
   one.hear(1, 0, list(entries))
 
-/** Lets the node wake at a time at which it begins no round. */
+/** Wakes the node between rounds. */
 function wake(one: Alone<HeartbeatState>, clockMs: number): void {
   one.at(clockMs)
   one.state.roundTick = clockMs + 1

@@ -28,7 +28,7 @@ const node = (options: Partial<AloneOptions> = {}): Alone<PhiState, typeof phi.p
 const list = (entries: Readonly<Record<number, number>>): Float64Array =>
   Float64Array.from({ length: 4 }, (_, member) => entries[member] ?? ABSENT)
 
-/** Lets a message come in each second, in which the counter of member 1 has grown by one; and the node look around. */
+/** Delivers one message per second that increments member 1's counter, and lets the node run its check. */
 function hearSeconds(one: Alone<PhiState>, seconds: number, kind = LIST): void {
   for (let second = 0; second < seconds; second++) {
     one.at(one.env.clockMs + 1000, 1000)
@@ -38,7 +38,7 @@ function hearSeconds(one: Alone<PhiState>, seconds: number, kind = LIST): void {
   }
 }
 
-/** How many seconds of silence it takes until the member is believed gone, as seen once a second. */
+/** Returns the seconds of silence until the member is convicted, checking once per second. */
 function secondsUntilGone(one: Alone<PhiState>): number {
   for (let seconds = 1; seconds < 1000; seconds++) {
     one.at(one.env.clockMs + 1000, 1000)
@@ -272,7 +272,7 @@ test('the more failed members there are, the likelier a round contacts one', () 
   const one = node({ params: { roundMs: 1000, exchange: 'push' }, seeds: [2] })
   hearSeconds(one, 20)
   secondsUntilGone(one)
-  // One of two is gone: besides the node itself nobody is live, so it is called in every second round.
+  // One of two is down and no other member is live, so it is contacted every second round.
   let called = 0
   for (let round = 0; round < 1000; round++) {
     one.at(one.env.clockMs + 1000)

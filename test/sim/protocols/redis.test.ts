@@ -16,7 +16,7 @@ const NODES = 6
 const CALM_ROUND = 15
 const TIMEOUT_MS = 2000
 
-/** What everybody believes of everybody after so many rounds, in a cluster that knew itself when this was done. */
+/** Returns the belief matrix after the given rounds, for actions on a converged cluster. */
 function beliefsAfter(rounds: number, action: object): (observer: number, subject: number) => number {
   const actions = [{ at: 10 * CALM_ROUND, ...action }]
   const scenario = scenarioOf({
@@ -107,7 +107,7 @@ describe('a majority of masters decides', () => {
 })
 
 describe('a member that just answered another node', () => {
-  /** When member 1 is taken to have answered last, after node 2 has said when it did. */
+  /** Returns the last pong time stored for member 1 after node 2 has gossiped one. */
   const answeredAfter = (
     answeredMs: number,
     prepare: (one: Master) => unknown = () => undefined,
@@ -252,7 +252,7 @@ describe('matching four masters of redis-server 7.0,', () => {
     ])
     const views = (round: number) =>
       [0, 3].map((observer) => [...seen.at(round).beliefs].slice(4 * observer, 4 * observer + 4))
-    // Two of four are not most of them: only the third makes it a verdict, three seconds later.
+    // Two of four is no majority: only the third report triggers FAIL, three seconds later.
     expect(views(25.9)[0]).toEqual([LIVE, LIVE, SUSPECT, DEAD])
     expect(views(27.5)).toEqual([
       [LIVE, LIVE, SUSPECT, LIVE],

@@ -15,7 +15,7 @@ const [RUMOUR, REQUEST, NEWS, KNOWN] = ['rumour', 'request', 'news', 'known'].ma
   rumour.messageKinds.findIndex((kind) => kind.name === name),
 ) as [number, number, number, number]
 
-/** Ten ticks, and as many milliseconds, make a round, and the node is at the beginning of one. */
+/** A round is ten ticks of 1 ms each, and the node is at the start of one. */
 const ROUND = 10
 
 function node(
@@ -33,7 +33,7 @@ function node(
   return one
 }
 
-/** Lets a round begin, of which the first tick is this. */
+/** Begins a round at the given tick. */
 function begin(one: Alone<RumourState>, tick: number): readonly Outgoing[] {
   one.at(tick, ROUND)
   return one.tick()
@@ -83,7 +83,7 @@ describe('a node that hears the rumour', () => {
 })
 
 describe('interest', () => {
-  /** A node that tells the rumour, and has just begun a round. */
+  /** A node that is spreading the rumour and has just begun a round. */
   function teller(params: Record<string, unknown>): Alone<RumourState> {
     const one = node({ exchange: 'push', ...params })
     one.hear(2, RUMOUR, told)

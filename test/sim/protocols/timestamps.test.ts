@@ -12,7 +12,7 @@ const [PUSH, REQUEST, REPLY] = ['push', 'request', 'reply'].map((name) =>
 const node = (options: Partial<ObserverOptions> = {}): Observer =>
   observer({ nodes: 5, clockMs: 100_000, ...options })
 
-/** A list as it travels: timestamps by member. */
+/** A list as sent: timestamps by member. */
 const list = (entries: Readonly<Record<number, number>>): Float64Array =>
   Float64Array.from({ length: 5 }, (_, member) => entries[member] ?? ABSENT)
 

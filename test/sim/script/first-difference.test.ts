@@ -15,7 +15,7 @@ const TOLD = [
 ]
 const WITH_REMARK = ['// A remark.', ...TOLD]
 
-/** What runs when a node starts by these lines. */
+/** Returns what runs when a node starts with these lines. */
 function started(lines: readonly string[]): RecordedCall {
   const text = `${HEAD}${lines.join('\n')}`
   const { steps } = replayCall(text, timestamps, { does: 'start' }, null, alone(timestamps, { nodes: 4 }).env)
@@ -23,7 +23,7 @@ function started(lines: readonly string[]): RecordedCall {
   return { text, steps }
 }
 
-/** The line at which a node that starts by these lines does something else than by others; null when there is none. */
+/** Returns the line at which two start scripts first behave differently, or null. */
 function partingLine(lines: readonly string[], others: readonly string[]): string | null {
   const carried = started(lines)
   const step = firstDifference(carried, started(others))

@@ -11,7 +11,7 @@ import { mistype } from './mutate.ts'
 
 const TEXTS = 4000
 
-/** Lets a node live by a text for some rounds, in which it hears what it has said itself. */
+/** Runs a scripted node for some rounds, feeding its own messages back to it. */
 function live(text: string, protocol: Parameters<typeof compileProtocol>[1]): void {
   const node = alone(compileProtocol(text, protocol), {
     nodes: 4,
@@ -42,7 +42,7 @@ test(
       }
       ends.set(end, (ends.get(end) ?? 0) + 1)
     }
-    // Many are no programs, but many are, and fail in many ways.
+    // Many mutants do not compile, but many do, and fail in varied ways.
     expect(ends.get('none')).toBeGreaterThan(0)
     expect(ends.size).toBeGreaterThan(5)
   },

@@ -4,7 +4,7 @@ import type { Rng } from '../../../src/sim/core/rng.ts'
 const WORD = /\s+|\w+|'[^']*'|[=!]==|[<>+*/-]=|&&|\|\||\+\+|[^\w\s]/g
 const KEYWORDS = /^(const|let|function|for|of|if|else|return|continue|while)$/
 
-/** Words that can stand in each other's place, with some that are not in any text. */
+/** Groups of interchangeable tokens, including some that no script uses. */
 const KINDS: readonly { readonly like: RegExp; readonly others: readonly string[] }[] = [
   {
     like: /^(?!\d)\w+$/,
@@ -28,12 +28,12 @@ const KINDS: readonly { readonly like: RegExp; readonly others: readonly string[
   { like: /^[<>+*/-]?=$|^\+\+$/, others: ['-=', '*=', '===', '%='] },
 ]
 
-/** The same text with one to three mistakes in it. */
+/** Returns the script with one to three mutations. */
 export function mistype(text: string, rng: Rng): string {
   let changed = text
   for (let mistakes = 1 + rng.below(3); mistakes > 0; mistakes--)
     changed = rng.below(3) === 0 ? misplaceLine(changed, rng) : exchangeWord(changed, rng)
-  // Now and then there is a slip that no program survives.
+  // Occasionally make a typo that cannot compile.
   return rng.below(20) === 0 ? changed.slice(0, rng.below(changed.length)) : changed
 }
 
@@ -46,7 +46,7 @@ function exchangeWord(text: string, rng: Rng): string {
   return words.with(any(places, rng), other).join('')
 }
 
-/** A line is left out, comes twice, or stands where another was. */
+/** Delete, duplicate or move a line. */
 function misplaceLine(text: string, rng: Rng): string {
   const lines = text.split('\n')
   const places = lines.flatMap((line, at) => (/[{}]/.test(line) ? [] : [at]))

@@ -11,15 +11,15 @@ import { tickIn } from '../../../src/sim/core/timer.ts'
 
 export type Kept = Record<string, unknown>
 
-/** A function that is called, and with what. */
+/** A function call and its arguments. */
 export interface Asked {
   readonly name: string
   readonly values: readonly unknown[]
-  /** Whether it is called only if the tick has come that the program keeps as `wake`. */
+  /** Whether it is called only once the tick stored in the program's `wake` is reached. */
   readonly isLater?: boolean
 }
 
-/** What the engine came by: each line with what it knew right before it, and what the program kept at last. */
+/** The native run: each executed line with the variables just before it, and the program's final state. */
 export interface Watched {
   readonly lines: readonly {
     readonly line: number
@@ -54,7 +54,7 @@ interface Marked {
   readonly functions: readonly string[]
 }
 
-/** Writes the marks into a text: before each line, in the head of whatever has one, and around each call of a function. */
+/** Instruments a script: before each line, in each statement header, and around each function call. */
 function mark(text: string): Marked {
   const tree = parse(text, { ecmaVersion: 2022 })
   const lineOf = (node: AnyNode) => text.slice(0, node.start).split('\n').length
@@ -71,7 +71,7 @@ function mark(text: string): Marked {
     for (const child of childrenOf(node)) expression(child, known)
     if (isCall) put(node.end, `,${lineOf(node)},{${known.join()}})`)
   }
-  /** Answers with the names that are known after it. */
+  /** Returns the names that are in scope after it. */
   const statement = (node: AnyNode, known: readonly string[]): readonly string[] => {
     if (LINES.has(node.type)) {
       put(node.start, `${seen(node, known)};`)
@@ -79,7 +79,7 @@ function mark(text: string): Marked {
         expression(node, known)
         return known
       }
-      // Of several names in a line each is known to those behind it.
+      // In a declaration of several names, each is in scope for those after it.
       let names = known
       for (const one of node.declarations) {
         expression(one, names)
@@ -114,7 +114,7 @@ function mark(text: string): Marked {
     } else throw new Error(`the oracle does not know ${node.type}`)
     return known
   }
-  /** A line without braces needs some, for now there are two. */
+  /** A body without braces needs them, since it now has two statements. */
   const branch = (node: AnyNode, known: readonly string[]): void => {
     put(node.start, '{')
     statement(node, known)
@@ -149,7 +149,7 @@ function declared(node: AnyNode): string[] {
   return node.declarations.flatMap(({ id }) => (id.type === 'Identifier' ? [id.name] : []))
 }
 
-/** Calls functions of a text one after the other, from what the program kept before. */
+/** Calls a script's functions in order, starting from the program's saved state. */
 export function watchCall(
   text: string,
   asked: readonly Asked[],
@@ -157,7 +157,7 @@ export function watchCall(
   env: Env,
   kinds: readonly string[],
 ): Watched {
-  // What the program kept is put back into its names, also into those that it never changes.
+  // Restore the saved state into the program's variables, including those that it never changes.
   const { script, globals, functions } = mark(text.replaceAll(/^const /gm, 'let   '))
   const lines: Watched['lines'][number][] = []
   const sent: Watched['sent'][number][] = []
@@ -234,7 +234,7 @@ export function watchCall(
       return isDue
     })
     return ${all}`
-  // The texts are our own, and nobody but a test runs them so.
+  // Evaluating is safe here: the scripts are our own, and only tests run them this way.
   const told = Object.entries(given).filter(([name]) => !globals.includes(name))
   const run = new Function(...told.map(([name]) => name), body)
   return { kept: run(...told.map(([, value]) => value)), lines, sent }

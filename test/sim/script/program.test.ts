@@ -5,7 +5,7 @@ import { compile } from '../../../src/sim/script/program.ts'
 import { alone } from '../../support/alone.ts'
 import { complaintsOf, HEAD, inChinese, saidOf } from '../../support/complaints.ts'
 
-/** What an expression comes to. */
+/** Evaluates an expression. */
 function resultOf(expression: string, functions = ''): unknown {
   const compiled = compile(`${HEAD}let result = ${expression}\n${functions}`, timestamps)
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.complaints))

@@ -22,7 +22,9 @@ interface Both {
   readonly watched: Watched
 }
 
-/** Which functions a call of the node comes down to, by what it keeps, as the README of the language says. */
+/**
+ * Returns the script functions that a node call invokes, given its state, as the language's README specifies.
+ */
 function askedBy(
   call: Invocation,
   { roundTick }: ScriptState,
@@ -48,10 +50,10 @@ function askedBy(
   return [...names.map((name) => ({ name, values: [] })), { name: 'onWake', values: [], isLater }]
 }
 
-/** Of a storm's messages and rounds one of so many is followed. */
+/** The sampling interval for the messages and rounds of a fuzzed run. */
 const STRIDE = IS_FULL ? 7 : 50
 
-/** Follows some of the messages and rounds of a storm, once by our interpreter and once by the engine itself. */
+/** Replays a sample of a fuzzed run's messages and rounds, in our interpreter and as native JavaScript. */
 function followStorm(told: ProtocolListing, number: number): readonly Both[] {
   const protocol = findProtocol(told, LOCAL_REGISTRY)
   const program = programOf(told.text, protocol)

@@ -11,7 +11,7 @@ const BUDGET_BYTES = 60_000
 const scenario = scenarioOf({ nodes: 6, actions: [{ at: 100, kind: 'kill', node: 1 }] })
 const chunks = play(scenario, ROUNDS)
 
-/** Computes again what is missing to look at some rounds; false when nothing was, or when it is not what was let go. */
+/** Replays the evicted rounds of a range. Returns false if none was missing, or if the replay differs. */
 function bringBack(trace: Trace, span: RoundSpan): boolean {
   const missing = trace.missing(span)
   if (missing === null) return false

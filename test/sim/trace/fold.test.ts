@@ -12,7 +12,7 @@ import {
 } from '../../support/battered.ts'
 import { CASES, PATIENCE_MS } from '../../support/cases.ts'
 
-/** What was read, as one word a round, from the first on. */
+/** The rounds read, one word each, starting at the first. */
 interface Rows {
   readonly from: number
   readonly rows: string[]
@@ -20,7 +20,7 @@ interface Rows {
 
 const wordOf = (words: Uint32Array): string => digestHex(foldDigest(EMPTY_DIGEST, words, 0, words.length))
 
-/** Begins as early as it can, or somewhere between that and what is asked. */
+/** Fold rules that start as early as possible, or between that and the requested round. */
 const rules = (startOf: (first: number, last: number) => number): FoldRules<Rows> => ({
   start(first, last) {
     const round = startOf(first, last)
@@ -34,7 +34,7 @@ const rules = (startOf: (first: number, last: number) => number): FoldRules<Rows
 const earliest = rules((first) => first)
 const middle = rules((first, last) => Math.floor((first + last) / 2))
 
-/** Insists that what a fold answers is true, and that it is there wherever a fold that begins now would have it. */
+/** Asserts that a fold's result is correct, and available wherever a fresh fold's would be. */
 function insistOn(fold: Fold<Rows>, one: FoldRules<Rows>, { trace, truth }: Battered, round: number): void {
   const until = Math.min(round, trace.rounds)
   const fresh = createFold(trace, one)
@@ -73,7 +73,7 @@ describe('after any change to a trace', () => {
   )
 })
 
-/** A trace with some rounds, and a fold that has read those before one. */
+/** A trace with some rounds, and a fold that has read up to a given one. */
 function begunAt(round: number, settled: number, budget = SMALL_BUDGET) {
   const battered = batteredTrace(budget)
   battered.strike({ does: 'append', rounds: settled })

@@ -8,7 +8,7 @@ const NODES = 3
 const rowOf = (values: ArrayLike<number>, node: number) =>
   Array.from({ length: NODES }, (_, other) => values[node * NODES + other])
 
-/** What a frame says of one node. */
+/** Returns a frame's data for one node. */
 const of = (frame: Frame, node: number) => ({
   up: frame.up[node],
   since: frame.sinceTick[node],
@@ -31,7 +31,7 @@ const NOBODY = {
 }
 const CALM = { up: 1, since: 0, reason: 0, frozen: 0, frozenTick: 0 }
 
-/** Node 1 learns of the others, is frozen for a while, removes node 2, and ends; node 2 comes late. */
+/** Node 1 learns of the others, is frozen for a while, removes node 2, and ends; node 2 joins late. */
 const words = wordsBy((pen) => {
   pen.tick(2).up(0).learn(0, 5).judge(0, UNKNOWN, LIVE).note(1, 1, 8)
   pen.up(1).learn(1, 6).learn(2, 3).judge(2, UNKNOWN, LIVE).note(2, 0, 4).note(2, 1, -4)

@@ -4,7 +4,7 @@ import { createKeyframes, type Keyframes } from '../../../src/sim/trace/keyframe
 
 const TICKS = 10
 
-/** What the arrays of a frame weigh. */
+/** The size of a frame's arrays, in bytes. */
 const weightOf = ({ notes, ...frame }: Frame): number =>
   [...Object.values(frame), ...notes].reduce<number>(
     (sum, part) => sum + (ArrayBuffer.isView(part) ? part.byteLength : 0),
@@ -13,7 +13,7 @@ const weightOf = ({ notes, ...frame }: Frame): number =>
 const first = emptyFrame(3, 2)
 const EACH = weightOf(first)
 
-/** Keyframes that were offered each round's start up to one. */
+/** Returns keyframes that were offered the start of every round up to a given one. */
 function offered(rounds: number, budget = 1e9): Keyframes {
   const keyframes = createKeyframes(emptyFrame(3, 2), budget)
   const frame = emptyFrame(3, 2)
@@ -23,7 +23,7 @@ function offered(rounds: number, budget = 1e9): Keyframes {
   }
   return keyframes
 }
-/** The rounds at which a keyframe stands. */
+/** Returns the rounds that have a keyframe. */
 function roundsOf(keyframes: Keyframes): number[] {
   const rounds: number[] = []
   for (let at = keyframes.roundAfter(0); at < Number.POSITIVE_INFINITY; at = keyframes.roundAfter(at + 1))

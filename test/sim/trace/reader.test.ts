@@ -3,7 +3,7 @@ import { BY_STREAM } from '../../../src/sim/core/event.ts'
 import { type EventListener, readEvents } from '../../../src/sim/trace/reader.ts'
 import { WRITTEN_BYTES, wordsBy } from '../../support/written.ts'
 
-/** What a listener hears, each event as its name and values; `at` comes last and is left out. */
+/** Returns the events that a listener receives, as name and values, without the trailing `at`. */
 function heardIn(words: Uint32Array, events: readonly string[], rest: Partial<EventListener> = {}): string[] {
   const heard: string[] = []
   const hear =

@@ -10,7 +10,10 @@ const wordsOf = (round: number): Uint32Array => new Uint32Array(WORDS).fill(roun
 const digestOf = (round: number): Digest => ({ high: round, low: -round })
 const chunkOf = (round: number) => ({ round, words: wordsOf(round), digest: digestOf(round) })
 
-/** Forty rounds, of which twenty fit; and who has left, each with what could be read of it then. */
+/**
+ * Forty rounds, of which twenty fit, and the evicted rounds with whether each was still readable when
+ * announced.
+ */
 function fortyRounds(): { readonly rounds: RoundStore; readonly left: (readonly [number, boolean])[] } {
   const left: [number, boolean][] = []
   const rounds: RoundStore = createRoundStore(BUDGET, (round) =>
@@ -23,7 +26,7 @@ function fortyRounds(): { readonly rounds: RoundStore; readonly left: (readonly 
   return { rounds, left }
 }
 
-/** Takes the rounds of a span back, and nothing else. */
+/** Restores the rounds of a range, and no others. */
 const recall = (rounds: RoundStore, from: number, to: number, wanted = { from, to }) =>
   rounds.recall(
     Array.from({ length: to - from }, (_, i) => chunkOf(from + i)),

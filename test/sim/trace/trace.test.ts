@@ -17,7 +17,7 @@ const killed = scenarioOf({
   ],
 })
 
-/** The frame at a tick by the longest way: every event from the start. */
+/** Computes the frame at a tick naively, by applying every event from the start. */
 function straight(
   chunks: readonly { readonly words: Uint32Array }[],
   { firstFrame, ticksPerRound }: Trace,
@@ -158,7 +158,7 @@ test.each([3, 16, 17])(
 )
 
 describe('a trace of forty rounds', () => {
-  /** `readFor` answers with the rounds whose events are read to bring a frame from one tick to another. */
+  /** `readFor` returns the rounds that are read to move a frame from one tick to another. */
   const open = (budgetBytes?: number) => {
     const read = new Set<number>()
     const trace = traceOf(killed, [], budgetBytes)

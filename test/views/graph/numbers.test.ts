@@ -168,7 +168,7 @@ function checkCards({ input, front }, run) {
   }
 }
 
-/** For each level, an area in which so many nodes have room for that level and for no more. */
+/** For each level of detail, an area in which this many nodes fit at that level and no higher. */
 const areasFor = (nodes) => [
   { width: 600 * nodes, height: 600 },
   { width: 190 * nodes, height: 110 },

@@ -20,7 +20,7 @@ describe('a line through the cluster', () => {
     expect(splitByLine(at([130, 40], [170, 120], [120, 200], [170, 280], [140, 360]), CORNERS)).toEqual([
       0, 2,
     ])
-    // Round the middle one, which then is on the left, and on.
+    // The line detours around the middle node, leaving it on the left.
     expect(
       splitByLine(at([150, 0], [150, 170], [250, 170], [250, 230], [150, 230], [150, 400]), CORNERS),
     ).toEqual([1, 3])

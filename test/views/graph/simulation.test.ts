@@ -38,7 +38,7 @@ describe('the simulation', () => {
     const simulation = createForceSimulation(bodies)
     simulation.apply([forceCollide<Particle>(9)])
     while (simulation.tick()) {
-      // Each step is made by the test itself.
+      // The test drives each step itself.
     }
     const [a, b] = bodies as [Particle, Particle]
     expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(17)

@@ -38,7 +38,7 @@ describe('the geometry of the matrix', () => {
         expect(Number.isInteger(Math.round(cell * room.scale * 1e6) / 1e6)).toBe(true)
         expect(left).toBeGreaterThanOrEqual(marginPx(nodes, 12 * room.textScale))
         expect(side).toBeCloseTo(cell * nodes)
-        // One device pixel is the least that a cell can have.
+        // A cell is at least one device pixel.
         if (cell * room.scale > 1) {
           expect(left + side).toBeLessThanOrEqual(room.width)
           expect(top + side).toBeLessThanOrEqual(room.height)

@@ -32,7 +32,7 @@ const scenarioIn = (form: string): Scenario =>
     ],
   })
 
-/** φ as node `observer` would find it of `subject` right before a tick, from its own state; null where it is unknown. */
+/** Returns the φ that `observer` would compute for `subject` just before a tick, or null if it is unknown. */
 function truePhi(state: PhiState, subject: number, nowMs: number, rules: PhiRules): number | null {
   const arrivals = state.arrivals[subject]
   if (arrivals === undefined || state.stamps[subject] === ABSENT) return null
@@ -42,7 +42,7 @@ function truePhi(state: PhiState, subject: number, nowMs: number, rules: PhiRule
 
 function expectSame(found: number | null, wanted: number | null, where: string): void {
   if (found === wanted) return
-  // What is noted is rounded to a µs.
+  // Notes are rounded to a µs.
   const close = Math.abs((found ?? Number.NaN) - (wanted ?? Number.NaN)) <= 1e-4 * Math.max(1, wanted ?? 0)
   if (!close) throw new Error(`${where}: ${found} is drawn and ${wanted} is true`)
 }
@@ -95,7 +95,7 @@ describe.each(['cassandra', 'pekko', 'chitchat'])('as implemented by %s', (form)
               if (drawn === null) continue
               compared++
               const wanted = truth.get(`${tick}/${observer}/${subject}`) as number | null
-              // At its end a silence is over already when somebody was heard at the tick before.
+              // A silence is already over at its end tick if a heartbeat arrived in the tick before.
               if (tick < end || i === silences.length - 1)
                 expectSame(drawn, wanted, `cursor ${cursor}, tick ${tick}, ${observer} of ${subject}`)
             }

@@ -5,11 +5,11 @@ import { clusterEventsOf } from '../../../src/sim/trace/queries/event-log.ts'
 import { type TheoryApplicability, theoryForSpread } from '../../../src/views/spread/applicability.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
-/** All nodes know each other by then, and a stamp that is made then has spread by the end. */
+/** The cluster has converged by then, and a stamp issued then has spread by the end. */
 const MADE_ROUND = 12
 const ROUNDS = 18
 
-/** Under these the theory holds of the two protocols that tell whole lists; they push unless told otherwise. */
+/** With these settings the theory applies to both full-list protocols, which push by default. */
 const plain = { latencyMinTicks: 1, latencyMaxTicks: 1, ticksPerRound: 10 }
 
 interface Wish {

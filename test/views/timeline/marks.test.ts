@@ -53,7 +53,7 @@ describe('marks on the timeline', () => {
 
   test('merge false positives at one position', () => {
     const wolves = Array.from({ length: 500 }, (_, i) => mark(300 + (i % 9), 'false alarm', 4))
-    // Nine ticks are two places on this line.
+    // Nine ticks span two positions on this timeline.
     expect(layoutMarks(wolves, room).map(({ label, hidden }) => [label, hidden])).toEqual([
       ['false alarm +1', 1],
     ])

@@ -19,7 +19,7 @@ test('the lens shows a node among its peers, each as the node believes it to be'
   const scene = closeUpScene(column, 2, { width: 400, height: 200 }, 1)
   const names = scene.flatMap((shape) => (shape.shape === 'label' ? [shape.text] : []))
   expect(names).toEqual(['n4', 'n1', 'n2'])
-  // n4 stands right of the middle and n1 left: each line has a head of two strokes, and both heads point right.
+  // n4 is right of centre and n1 left. Each arrowhead has two strokes, and both point right.
   const lines = scene.flatMap((shape) =>
     shape.shape === 'line' ? [[Math.round(shape.x1), Math.sign(shape.x2 - shape.x1)].join(' ')] : [],
   )

@@ -6,7 +6,7 @@ import { scenarioOf } from '../../../support/play.ts'
 
 const ROUNDS = 40
 
-/** What is said of a rumour in each round. */
+/** Returns the rumour's reported status in each round. */
 async function accountsOf(said: object) {
   const scenario = scenarioOf({ protocol: 'rumour', nodes: 64, ...said })
   const crowd = openCrowdHere(1)

@@ -14,7 +14,7 @@ const scenario = scenarioOf({
 test.each([
   [3, 4, 1, { round: 0, newsRound: 1 }],
   [6, 4, 1, { round: 5, newsRound: 6 }],
-  // The last news of whoever ends is followed, and the first of whoever comes back, or goes on.
+  // The curve follows the last update of a node that ends, and the first of one that restarts or resumes.
   [8, 4, 0, { round: 7, newsRound: 7 }],
   [8, 3, 1, { round: 7, newsRound: 8 }],
   [13, 4, 1, { round: 12, newsRound: 13 }],

@@ -12,13 +12,13 @@ const MEMBER = 20
 const THEORY = spreadTheory(NODES, 'push', 1)
 const [T_FAIL, T_CLEANUP] = [20, 40]
 
-/** Runs a crowd of timestamps, and tells what its columns say at the end of any round. */
+/** Runs a large timestamps cluster, and summarises its samples at the end of any round. */
 function run(rounds: number, ...actions: object[]): (round: number) => CrowdSummary {
   const params = { tFailMs: T_FAIL * 250, tCleanupMs: T_CLEANUP * 250 }
   return tell(rounds, { params, actions })
 }
 
-/** The same of any crowd; `marks` says when somebody began to follow what was news then. */
+/** The same for any large cluster. `marks` gives the rounds at which the user began to follow an update. */
 function tell(rounds: number, said: object, marks: readonly number[] = [0]): (round: number) => CrowdSummary {
   const scenario = scenarioOf({ nodes: NODES, seed: 3, ...said })
   const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
@@ -37,7 +37,7 @@ test('reports when a member failed and who detected it first', () => {
   const { first } = at(50).detection ?? {}
   expect(first?.round).toBeGreaterThanOrEqual(20 + T_FAIL)
   expect(first?.nodes.length).toBeGreaterThan(0)
-  // What is done later changes nothing of that.
+  // Later actions do not change that.
   expect(at(60).detection).toEqual(at(50).detection)
 })
 

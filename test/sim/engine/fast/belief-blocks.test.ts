@@ -59,7 +59,7 @@ test('a large cluster samples part of each block and all of the selected one', (
   expect(pairs.filter((kind) => kind === STALE)).toHaveLength(5000)
 })
 
-/** Which members of its block the second row of blocks asks for their beliefs. */
+/** Returns the observers that the second row of blocks samples. */
 function observersAmong(nodes: number): readonly number[] {
   const asked = new Set<number>()
   const hosts = Array.from({ length: nodes }, (_, node) => ({

@@ -8,7 +8,10 @@ import { createRows } from '../../../../src/sim/protocols/compact/rows.ts'
 import { rumour } from '../../../../src/sim/protocols/rumour.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
-/** At tick 1, n0 sends n1 in the other shard a stream and a datagram, which take five ticks. Answers with what n1 reads. */
+/**
+ * At tick 1, n0 sends a stream and a datagram to n1 in the other shard, with a latency of five ticks. Returns
+ * what n1 reads.
+ */
 async function readAfter({ quitTick, kind }: { quitTick?: number; kind?: string }): Promise<string[]> {
   const read: string[] = []
   const sender: Protocol<NodeState> = {

@@ -11,7 +11,10 @@ import { scenarioOf } from '../../../support/play.ts'
 
 const registry = LOCAL_REGISTRY
 
-/** All that the lean fleet knows, with letters under way and pauses that end by themselves, by a death, or never. */
+/**
+ * Every fault that the fast engine supports, with messages in flight and pauses that expire, end in a kill,
+ * or never end.
+ */
 const TROUBLE = [
   { at: 23, kind: 'freeze', node: 1, forTicks: 31 },
   { at: 30, kind: 'freeze', node: 1, forTicks: 44 },
@@ -26,10 +29,10 @@ const TROUBLE = [
   { at: 195, kind: 'restart', node: 4 },
   { at: 240, kind: 'freeze', node: 0, forTicks: 0 },
 ]
-/** Not only where a round ends, and once right where something happens. */
+/** Includes ticks within a round, and one at which an action happens. */
 const STOPS = [1, 24, 52, 75, 98, 100, 137, 200, 241, 260, 303]
 
-/** All that the nodes are, by node, and how much is under way. */
+/** Returns the full state of each node, and the number of messages in flight. */
 const stateOf = (engine: FastEngine) => ({
   hosts: engine.hosts.map(
     (host) =>

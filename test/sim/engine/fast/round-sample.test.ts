@@ -55,7 +55,7 @@ describe('a large cluster', () => {
     const { calls = [], lost = [], ...column } = told[1] ?? {}
     const { calls: _, lost: __, ...wanted } = readRoundSample(engine, 2, 35)
     expect(column).toEqual(wanted)
-    // Seven are left, and each calls one other in a round.
+    // Seven nodes are left, and each sends to one peer per round.
     expect([calls.length, lost.length]).toEqual([14, 7])
   })
 })

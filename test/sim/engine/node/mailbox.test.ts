@@ -16,7 +16,7 @@ const message = (dueTick: number, from: number, seq: number): Message => ({
 })
 const nameOf = ({ dueTick, from, seq }: Message) => `${dueTick} ${from}/${seq}`
 
-/** An inbox of three messages, and what is read of it by a tick. */
+/** An inbox of three messages, and what is read from it up to a tick. */
 function opened() {
   const inbox = createInbox([message(9, 1, 0)])
   inbox.put(message(7, 2, 4))

@@ -26,7 +26,7 @@ function watched(nodes: number) {
   }
 }
 
-/** The events of some words, as sentences. */
+/** Formats the encoded events as text. */
 function said(words: Uint32Array): string[] {
   const events: string[] = []
   for (let at = 0; at < words.length; ) {

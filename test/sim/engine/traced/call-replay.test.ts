@@ -58,7 +58,7 @@ describe('a replayed run', () => {
         const { stamps } = protocol.members(state, env)
         expect([...stamps]).toEqual([...frame.stamps.subarray(call.node * 5, call.node * 5 + 5)])
       })
-      // Who goes on from all that it remembers is called only when it wakes.
+      // A process restarted with its full memory is not called until it wakes.
       expect(met, JSON.stringify(call)).toBe(!(call.kind === 'up' && call.tick === 118))
     }
   })

@@ -232,7 +232,7 @@ test('checkpoints are taken only between rounds', () => {
 })
 
 describe('a window in which n0 is slow', () => {
-  /** The windows up to tick 30 and whom they open; n1 posts in the first one, and nobody does anything later. */
+  /** Returns the windows up to tick 30 and the nodes that they open. Only n1 sends, in the first window. */
   const windowsOf = (
     actions: readonly object[],
     wakeTick: number,

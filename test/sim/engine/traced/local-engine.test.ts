@@ -8,7 +8,7 @@ import { wordsBy } from '../../../support/written.ts'
 const complaint = { code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} } as const
 const OWN = packDiagnostic({ ...complaint, line: 7 })
 
-/** Some members live by a text, and n0 throws at a tick, when it has started or woken. */
+/** Some members run a script, and n0 throws at a given tick, after starting or waking. */
 function failing(scene: Scene, tick: number, message: string, members = '') {
   const { scenario, registry, protocol } = stage(scene)
   const list = protocol.members

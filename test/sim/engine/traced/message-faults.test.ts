@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { MANUAL_COPY } from '../../../../src/sim/core/event.ts'
 import { act, at, type Scene } from '../../../support/diary.ts'
 
-/** Done at tick 3 to the message that is due at tick 4; as a stream it is due at tick 6. */
+/** Applied at tick 3 to the message that is due at tick 4, or at tick 6 if it is a stream. */
 const touch = (kind: string, more: object = {}) => ({ at: 3, kind, from: 1, seq: 0, ...more })
 const double = touch('duplicate', { ticks: 3 })
 const flip = touch('flip', { subject: 1, bit: 3 })

@@ -12,7 +12,7 @@ describe('the orders for a window', () => {
     const orders = createNodeOrders()
     orders.start(start(1))
     orders.start(start(2))
-    // One that was only about to start never runs.
+    // A process that was only about to start never runs.
     expect([orders.end(1, false), orders.end(3, true)]).toEqual([false, true])
     expect(orders.takeProcesses()).toEqual({ downs: [{ node: 3, crash: true }], starts: [start(2)] })
     expect(orders.takeProcesses()).toEqual({ downs: [], starts: [] })

@@ -7,7 +7,7 @@ import { createTraceWriter } from '../../../../src/sim/engine/traced/trace-write
 import { createTraffic } from '../../../../src/sim/engine/traced/traffic.ts'
 import { hear } from '../../../support/play.ts'
 
-/** Three nodes that run. */
+/** Three running nodes. */
 function open() {
   const ledger = createTraceWriter(10)
   const traffic = createTraffic()

@@ -7,7 +7,7 @@ const wake = (node: number) => [headWord(WAKE, node, 0)]
 
 describe('a report', () => {
   test('is split at its tick events, whatever its other words hold', () => {
-    // Words that are no heads may look like one: here a timestamp, a sequence and a due tick do.
+    // Payload words can look like event headers: here a timestamp, a sequence number and a due tick do.
     const first = [...wake(3), headWord(LEARN, 1, 0), headWord(TICK, 0, 0), TICK]
     const second = [headWord(JUDGE, 1, 2), headWord(SEND, 2, 0), TICK, TICK, TICK]
     const segments = segmentsOf(3, Uint32Array.of(...tick(7), ...first, ...tick(9), ...second))

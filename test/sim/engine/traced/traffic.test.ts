@@ -14,7 +14,7 @@ const row = (from: number, seq: number, to = 2, life = 1, isStream = 0): UnreadM
   isStream,
 })
 
-/** Three messages under way, two of them due at one tick and one of them a stream. */
+/** Three messages in flight: two are due at the same tick, and one is a stream. */
 function busy(): Traffic {
   const traffic = createTraffic()
   traffic.post(7, row(0, 1, 2, 1))

@@ -7,7 +7,7 @@ import { absoluteScript, startWorker, trustedUrl } from '../../../../src/sim/eng
 import { startTrials } from '../../../../src/sim/engine/workers/trials.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
-/** A worker that answers when the test says so. */
+/** A stub worker that responds on demand. */
 class Silent {
   static all: Silent[] = []
   readonly heard: unknown[] = []

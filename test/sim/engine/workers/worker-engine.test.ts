@@ -5,7 +5,7 @@ import { openLocalRun, stateOf } from '../../../support/open-run.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 import { stubPage } from '../../../support/threads.ts'
 
-/** A conductor that answers when the test says so. */
+/** A stub coordinator that responds on demand. */
 class Dummy {
   readonly told: ToCoordinator[] = []
   isEnded = false
@@ -26,7 +26,7 @@ let dummies: Dummy[] = []
 let leave: () => void
 const scenario = scenarioOf({ nodes: 3 })
 
-/** Lets all that can go on go on. */
+/** Flushes all pending work. */
 const pause = (): Promise<void> => new Promise((done) => setTimeout(done, 5))
 
 beforeEach(() => {

@@ -7,7 +7,7 @@ const upTo = (count: number): number[] => [...Array(count).keys()]
 const round = (nodes: number, first: number, stride: number): number[] =>
   upTo(nodes).map((place) => (first + place * stride) % nodes)
 
-/** All that can be asked of an order. */
+/** Returns the results of every query on an order. */
 const answersOf = (order: ProbeOrder, nodes: number): string =>
   [
     [...order],

@@ -5,7 +5,7 @@ import { createRows, createTupleTable } from '../../../../src/sim/protocols/comp
 import { share } from '../../../support/cases.ts'
 
 const MEMBERS = 24
-/** All that can be done to so little is done in some hundred steps. */
+/** A few hundred steps cover every operation on rows this small. */
 const STEPS = Math.max(400, share(2000))
 const FIRST = [0, Number.NEGATIVE_INFINITY, 1]
 
@@ -64,7 +64,7 @@ describe('interned tuples', () => {
     for (let value = 1; value < 65_534; value++) withField(0, 0, value)
     withField(0, 1, 7)
     withField(0, 0, 65_534)
-    // There is no name left now, so that all lose theirs.
+    // No id is left now, so all tuples lose theirs.
     withField(0, 0, 65_535)
     const again = withField(0, 1, 7)
     use(again, 1)
@@ -163,7 +163,7 @@ test('when ids run out, those in rows are kept and all others are reclaimed', ()
   const writeAll = (row: number, count: number, value: number): void => {
     for (let member = 0; member < count; member++) rows.write(row, 0, member, value)
   }
-  // Five names stay taken: the first, and those of −1 to −4. Row 1 remembers what it was filled with.
+  // Five ids stay in use: the first, and those of −1 to −4. Row 1 keeps its fill value.
   for (const value of [-5, -1]) rows.fill(0, 0, value)
   rows.fill(1, 0, -2)
   writeAll(1, 300, -3)

@@ -60,7 +60,7 @@ test.each([...Array(12).keys()])('columnar suspicions behave like a map (seed %i
     const [member, accuser, deadlineTick] = [below(MEMBERS.length), below(4), below(12)]
     const old = map.get(member)
     if (old) expect(packed.acceptsAccuser(member, accuser)).toBe(isNewConfirmation(old, accuser))
-    // They come and go in waves, so that at times nobody is suspected.
+    // Suspicions come and go in waves, so that at times there are none.
     if (below(8) < (step % 70 < 45 ? 2 : 8)) expect(packed.delete(member)).toBe(map.delete(member))
     else if (old === undefined || isNewConfirmation(old, accuser)) {
       const { bounds = kinds[below(3)] ?? PATIENCE, startTick = step, accusers = [] } = old ?? {}

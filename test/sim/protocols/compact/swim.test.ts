@@ -13,7 +13,7 @@ import { memberOf } from '../../../support/member.ts'
 import { ordealsOf } from '../../../support/ordeals.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
-// The laws compare both in storms, of which `npm test` tries too few for this.
+// The invariant tests compare both by fuzzing, but `npm test` runs too few cases to cover this.
 test.each([false, true])(
   'a process restarted in a large cluster has the same state as a plain one (memory: %s)',
   (memory) => {
@@ -50,7 +50,9 @@ test('a node restarted twice in one tick remembers the process before both', () 
 for (const { name, scenario } of ordealsOf('swim'))
   test(`compact SWIM matches plain SWIM: ${name}`, () => expectAlike(scenario()))
 
-/** What is seen of a member of Serf that hears of others, starts again, and loses its name, while a neighbour has turns too. */
+/**
+ * Observes a Serf member that learns of others, restarts and loses its name, while an adjacent node runs too.
+ */
 function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_PARAMETERS>): unknown[] {
   const {
     env,

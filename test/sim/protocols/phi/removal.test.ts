@@ -17,7 +17,7 @@ describe('a dead member in chitchat', () => {
     one.hear(2, REQUEST, Float64Array.of(ABSENT, 7, ABSENT))
     return one
   }
-  /** What the node says of the member, so long after it has died. */
+  /** Returns what the node gossips about the member at a given time after its death. */
   const saidAfter = (ms: number) => {
     const one = observer()
     one.at(100_000 + ms)
@@ -51,7 +51,7 @@ describe('a dead member in chitchat', () => {
 })
 
 describe('in a chitchat cluster', () => {
-  /** What the others believe of a member that died in round 10, with one more thing that happens. */
+  /** Returns the others' beliefs about a member that died in round 10, given one more action. */
   const beliefsAt = (rounds: readonly number[], ...actions: readonly object[]) => {
     const params = { form: 'chitchat', roundMs: 1000, fanout: 3, estimateMs: 1000, graceMs: GRACE_MS }
     const scenario = scenarioOf({

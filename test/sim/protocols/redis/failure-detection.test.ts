@@ -40,7 +40,7 @@ describe('a listed member', () => {
     lookAt(one, 1001)
     one.at(2900)
     one.hear(2, PING, { sender: 2, epoch: 3, entries: [] })
-    // The links are new: one that is replaced gets another look.
+    // Keep the links new, because a link that is replaced gets another check.
     one.state.linkedMs.fill(2900)
     lookAt(one, 3001)
     expect([...one.state.beliefs]).toEqual([LIVE, LIVE, LIVE, LIVE])

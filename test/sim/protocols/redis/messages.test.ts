@@ -25,15 +25,12 @@ describe('a heartbeat', () => {
     [39, 3],
     [40, 4],
     [60, 6],
-  ])(
-    'among %i nodes gossips about %i: a tenth, at least three, and never all of the others',
-    (nodes, spokenOf) => {
-      const one = masterOf(nodes, 2000)
-      const { bytes } = heartbeatMessage(one.state, 1, PING, one.env)
-      expect(new Set(entriesOf(one).map(({ member }) => member)).size).toBe(spokenOf)
-      expect(bytes).toBe(2256 + 104 * spokenOf)
-    },
-  )
+  ])('among %i nodes gossips about %i: a tenth, at least three, but at most n − 2', (nodes, spokenOf) => {
+    const one = masterOf(nodes, 2000)
+    const { bytes } = heartbeatMessage(one.state, 1, PING, one.env)
+    expect(new Set(entriesOf(one).map(({ member }) => member)).size).toBe(spokenOf)
+    expect(bytes).toBe(2256 + 104 * spokenOf)
+  })
 
   test('also gossips about every PFAIL member', () => {
     const one = masterOf(9, 2000)

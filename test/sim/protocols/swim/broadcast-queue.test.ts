@@ -36,7 +36,7 @@ describe('the broadcast queue', () => {
   test('fills a message up to its byte and count limits, and keeps the rest', () => {
     const queue = queueOf([1, 50], [2, 40], [3, 9])
     expect(takeBroadcasts(queue, { ...roomy, bytes: 65 })).toEqual(['1/50', '3/9'])
-    // What has just gone comes behind what has waited.
+    // An update that was just sent goes behind those that have waited.
     expect(takeBroadcasts(queue, { ...roomy, bytes: 65, count: 6 })).toEqual(['2/40', '3/9'])
     const many = queueOf(...Array.from({ length: 9 }, (_, i) => [i, 20] as const))
     expect(takeBroadcasts(many, { ...roomy, count: 6 })).toHaveLength(6)

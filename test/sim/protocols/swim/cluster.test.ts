@@ -13,7 +13,7 @@ import { endTick, hear, play, scenarioOf } from '../../../support/play.ts'
 
 const MEMBERLIST = { dialect: 'memberlist' }
 
-/** How many periods it takes until an incarnation is known as widely as the paper's analysis says. */
+/** Returns the periods until an incarnation has spread as widely as the paper's analysis predicts. */
 function infectedAfter(nodes: number, periods: number, trials: number): number {
   const params = { ticksPerRound: 10, latencyMinTicks: 1, latencyMaxTicks: 1 }
   const scenario = scenarioOf({ protocol: 'swim', nodes, params })
@@ -50,7 +50,7 @@ describe('dissemination', () => {
   )
 })
 
-/** What the others made of one node, each time that they changed their minds, and its last incarnation. */
+/** Returns each change in the others' beliefs about one node, and its last incarnation. */
 function opinions(raw: object, rounds: number, subject: number) {
   const scenario = scenarioOf({ protocol: 'swim', nodes: 8, seed: 3, ...raw })
   const said = new Set<number>()
@@ -73,7 +73,7 @@ for (const dialect of ['memberlist', 'paper'])
   describe(`in the ${dialect} dialect`, () => {
     test('a failed member is first suspected and then declared dead by all', () => {
       const actions = [{ at: 400, kind: 'kill', node: 3 }]
-      // Not for so long that the dead are forgotten.
+      // Short enough that dead members are not yet reaped.
       expect(opinions({ params: { dialect }, actions }, 45, 3)).toMatchObject({
         said: [SUSPECT, DEAD],
         last: [DEAD],
@@ -131,11 +131,14 @@ test('Serf spreads a leave to the partitioned members after reconnecting', () =>
   expect(opinions(), 'as in five of five real clusters').toEqual(Array(5).fill(REMOVED))
 })
 
-/** The shape of table IV of the Lifeguard paper: how often members that are well are declared dead while a few are not. */
+/**
+ * Follows table IV of the Lifeguard paper: how often healthy members are declared dead while a few are
+ * unhealthy.
+ */
 describe('Lifeguard', () => {
   const falseDeaths = (params: object): number => {
     const sleepers = [0, 1, 2]
-    // They doze off just after they have pinged somebody, again and again.
+    // They pause repeatedly, each time just after sending a ping.
     const actions = sleepers.flatMap((node) =>
       Array.from({ length: 70 }, (_, i) => ({
         at: 401 + 20 * node + 100 * i,
@@ -168,7 +171,7 @@ describe('Lifeguard', () => {
     )
   })
 
-  // `npm test` has no time to ask each part alone.
+  // Testing each component separately is too slow for `npm test`.
   if (IS_FULL)
     test('helps mostly through dynamic suspicion timeouts', () => {
       expect(falseDeaths({ awareness: true })).toBeLessThan(0.7 * without())

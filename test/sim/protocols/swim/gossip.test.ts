@@ -16,7 +16,9 @@ import { knows, memberOf } from '../../../support/member.ts'
 
 const STATUSES = [ALIVE, SUSPECTED, STATUS_DEAD, STATUS_LEFT, STATUS_DEAD]
 
-/** Node 0 at 40 s, which knows one of each kind, and one who has been dead for a millisecond longer than gossip goes to the dead. */
+/**
+ * Node 0 at 40 s, with one member in each state, and one that has been dead 1 ms too long to receive gossip.
+ */
 function member() {
   const params = { dialect: 'memberlist', gossipToDeadMs: 30_000 } as const
   const one = memberOf({ nodes: 6, tick: 40_000, params })

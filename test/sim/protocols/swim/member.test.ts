@@ -197,7 +197,7 @@ describe('a leaving member', () => {
     expect(farewells).toHaveLength(8)
     const other = member(8)
     for (const { kind, body } of farewells.slice(0, 1)) {
-      // To another it is member 1 who leaves.
+      // From the receiver's point of view, the leaving member is member 1.
       const updates = (body as SwimBody).updates.map((update) => ({
         ...update,
         member: 1,
@@ -240,7 +240,7 @@ describe('a timer', () => {
   const env = { ...memberOf({ nodes: 1 }).env, tick: 5000, monotonicMs: 5000 }
   const at = (factor: number): Env => ({
     ...env,
-    // A clock that has been running so much too fast or too slowly for ever.
+    // A clock with a constant drift since the start.
     monotonicMs: env.tick * factor,
     tickAfterMonotonic: (ms) => (factor === 0 ? Number.MAX_SAFE_INTEGER : Math.ceil((ms + 1) / factor)),
   })

@@ -14,7 +14,7 @@ const SECOND = 6
 const FIRST = 3
 const BEGIN = 20
 
-/** Seven members, of which the last comes up with something of the fourth's. */
+/** Seven members, the last of which starts with the fourth's name or address. */
 const clusterOf = (params: object, actions: readonly object[] = [], shared = 'name', seed = 1) =>
   scenarioOf({
     protocol: 'swim',
@@ -24,7 +24,9 @@ const clusterOf = (params: object, actions: readonly object[] = [], shared = 'na
     actions: [{ at: BEGIN * TICKS, kind: 'conflict', node: SECOND, other: FIRST, shared }, ...actions],
   })
 
-/** When the others came to believe something of a node, in periods since the second process began, each one's first. */
+/**
+ * Returns when each other node first held a belief about a node, in periods since the second process started.
+ */
 function whenBelieved(scenario: ReturnType<typeof scenarioOf>, node: number, wanted: number, fromPeriod = 0) {
   const found = new Map<number, number>()
   hear(play(scenario, 70), {
@@ -48,7 +50,7 @@ describe('of two processes with one name', () => {
     hear(play(scenario, 70), {
       note: (_tick, observer, _subject, note) => notes[note] === 'conflicts' && told.add(observer),
     })
-    // Who hears nothing but what somebody else has ignored already is not told.
+    // An ignored update is not forwarded, so some nodes are never notified.
     expect(told.size).toBeGreaterThan(3)
   })
 
@@ -78,7 +80,7 @@ describe('of two processes with one name', () => {
   test('Serf shuts down the one with fewer votes, whichever came first', () => {
     const serf = { dialect: 'serf', gossipToDeadMs: 30_000, pushPullMs: 30_000 }
     expect(endsOf(clusterOf(serf), 70).map(({ node }) => node)).toEqual([SECOND])
-    // Four of seven are parted from the first, and know the second only.
+    // Four of seven are partitioned from the first process and know only the second.
     const parted = { at: 10 * TICKS, kind: 'partition', members: '3,5', forTicks: 60 * TICKS }
     const reclaimed = clusterOf({ ...serf, deadReclaimMs: 1000 }, [parted], 'name', 2)
     expect(endsOf(reclaimed, 140).map(({ node }) => node)).toEqual([FIRST])
@@ -96,7 +98,8 @@ test('Serf often shuts down a process that returns at a new address before its f
       const params = { dialect: 'serf', freshAddress: true, stagger: true }
       return endsOf(scenarioOf({ protocol: 'swim', nodes: 5, seed, params, actions }), 50).length > 0
     }).length
-  // Of twelve real ones eight ended: those that heard of themselves at the old address, and not that they were suspected.
+  // Eight of twelve real ones exited: those that heard of themselves at the old address, but not of the
+  // suspicion.
   expect(endedAfter(1)).toBeGreaterThan(1)
   expect(endedAfter(1)).toBeLessThan(8)
   expect(endedAfter(15)).toBe(0)
@@ -109,7 +112,7 @@ test('a member advertising another’s address is dead to all after 6 s, and ret
   const doubted = whenBelieved(scenario, SECOND, SUSPECT, 11)
   expect([dead, back, doubted].map((all) => all.length)).toEqual([6, 6, 6])
   for (const periods of dead) expect(Math.abs(periods - 6)).toBeLessThan(1)
-  // It tells somebody of itself once in five periods, and for the first time after ten at most.
+  // It starts a push-pull every five periods, the first after ten at most.
   for (const periods of back) expect(periods).toBeLessThan(10 + 5)
 })
 

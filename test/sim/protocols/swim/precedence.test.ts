@@ -19,7 +19,7 @@ const paper: Rule = (word, held, age) => {
   if (word === 'dead') return held === 'alive' || held === 'suspect' ? 'bury' : 'ignore'
   if (held === 'dead' || held === 'left') return word === 'alive' ? 'enter' : 'ignore'
   if (word === 'alive') return age > 0 ? 'revive' : 'ignore'
-  // Of two suspicions of one incarnation the second only says who else has it.
+  // A second suspicion at the same incarnation is only a confirmation.
   if (held === 'suspect') return age > 0 ? 'suspect' : age === 0 ? 'confirm' : 'ignore'
   return age >= 0 ? 'suspect' : 'ignore'
 }

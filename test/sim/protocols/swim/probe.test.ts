@@ -27,7 +27,7 @@ const EMPTY: SwimBody = {
   updates: [],
 }
 
-/** A member that knows others, of whom it pings member 1 next. */
+/** A member with known peers, whose next probe target is member 1. */
 function member(others: number, params: Readonly<Record<string, unknown>> = {}): Member {
   const one = memberOf({ nodes: others + 1, params: { targets: 'round-robin', ...params } })
   for (let other = 1; other <= others; other++) knows(one, other, 1)
@@ -122,7 +122,7 @@ describe('a member with a raised health score', () => {
     const one = member(2, { ...MEMBERLIST, indirectChecks: 0 })
     one.state.score = 2
     one.beginPeriod()
-    // The period that should have begun meanwhile waits for the probe.
+    // The period that was due meanwhile waits for the probe.
     one.advance(1500)
     one.state.roundTick = 1500
     one.advance(2999)
@@ -178,7 +178,7 @@ describe('a helper', () => {
     expect([ping?.to, ping?.kind]).toEqual([3, PING])
     const [ack] = one.hear(3, ACK, { ...EMPTY, ping: bodyOf(ping as Outgoing).ping })
     expect([ack?.to, ack?.kind, bodyOf(ack as Outgoing).ping]).toEqual([2, ACK, 77])
-    // It is passed on once.
+    // It is forwarded only once.
     expect(one.hear(3, ACK, { ...EMPTY, ping: bodyOf(ping as Outgoing).ping })).toEqual([])
   })
 

@@ -12,7 +12,7 @@ import {
 } from '../../../../src/sim/protocols/swim/state.ts'
 import { memberOf } from '../../../support/member.ts'
 
-/** One of seven, of whom three have changed and one was forgotten, with a state that knows which and one that does not. */
+/** One member of seven, of which three have changed and one was removed, with and without change tracking. */
 function changedMember() {
   const { state, env, settings } = memberOf({ nodes: 7, params: { dialect: 'serf', acquainted: true } })
   state.order.splice(0, 7, 5, 4, 3, 2, 1, 0)

@@ -13,7 +13,7 @@ import {
 import { swim } from '../../../../src/sim/protocols/swim.ts'
 import { knows, type Member, memberOf } from '../../../support/member.ts'
 
-/** Node 0, to which member 1 has failed in its incarnation 4, and member 2 is alive in its. */
+/** Node 0, which has member 1 as failed at incarnation 4, and member 2 as alive. */
 function member(dialect: 'memberlist' | 'serf' = 'serf'): Member {
   const one = memberOf({ nodes: 5, params: { dialect } })
   knows(one, 1, 4, STATUS_DEAD)

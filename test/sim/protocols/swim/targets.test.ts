@@ -10,7 +10,7 @@ import {
 import { insertTarget, NOBODY, nextTarget } from '../../../../src/sim/protocols/swim/targets.ts'
 import { knows, memberOf } from '../../../support/member.ts'
 
-/** Node 0, which stands in its order of three others before one of them. */
+/** Node 0, with three others in its probe order and positioned before one of them. */
 function walker(dialect: 'paper' | 'memberlist', next: number, ...statuses: readonly number[]) {
   const { state, settings, env } = memberOf({ nodes: 4, params: { dialect, targets: 'round-robin' } })
   state.order.splice(0, state.order.length, 1, 2, 3)
@@ -42,7 +42,7 @@ test('inserting a member neither delays another nor probes one twice in a pass',
     expect(state.order.filter((member) => member !== 8)).toEqual([1, 2, 3, 4])
     const place = state.order.indexOf(8)
     places.add(place)
-    // Whoever takes the very place of the next is the next.
+    // A member inserted exactly at the next position becomes the next target.
     expect(state.order[state.next]).toBe(place === 2 ? 8 : 3)
   }
   expect([...places].sort()).toEqual([0, 1, 2, 3, 4])

@@ -101,7 +101,7 @@ describe('the events', () => {
     expect(clusterEventsOf(trace)).toEqual(whole)
     for (const round of [0, 9, 10, 11, 24, 25, 26, 51]) {
       trace.cut(round)
-      // What ended an agreement later has not happened yet.
+      // The event that later ends the convergence has not happened yet.
       const left = whole
         .filter(({ tick }) => tick < round * 10)
         .map((item) =>
@@ -148,7 +148,7 @@ test('excess false positives displace only older false positives', () => {
   expect(Math.abs(news.length - 10_000)).toBeLessThan(5)
 })
 
-/** A trace in which nodes say what is listed, one judgement a tick. */
+/** A trace with the listed belief changes, one per tick. */
 function traceSaying(
   nodes: number,
   said: readonly (readonly [observer: number, node: number, from: number, to: number] | 'kill 2')[],

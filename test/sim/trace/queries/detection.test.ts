@@ -13,7 +13,7 @@ import { outagesAt } from '../../../../src/sim/trace/queries/outages.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
 import { traceBy } from '../../../support/written.ts'
 
-/** A frame in which the others believe this of the last node, and of each other that they are alive. */
+/** A frame in which the others hold the given beliefs about the last node, and believe each other alive. */
 function frameOf(...believed: readonly number[]): Frame {
   const nodes = believed.length + 1
   const frame = emptyFrame(nodes)

@@ -3,7 +3,7 @@ import { SUSPECT } from '../../../../src/sim/core/belief.ts'
 import type { ClusterEvent } from '../../../../src/sim/trace/queries/cluster-event.ts'
 import { groupEvents } from '../../../../src/sim/trace/queries/event-groups.ts'
 
-/** At one tick, each observer comes to suspect a node. */
+/** All observers suspect a node at the same tick. */
 const alarms = (...pairs: readonly (readonly [observer: number, node: number])[]): readonly ClusterEvent[] =>
   pairs.map(([observer, node]) => ({ kind: 'false-alarm', tick: 5, observer, node, to: SUSPECT }))
 

@@ -26,7 +26,7 @@ const [down, froze, goesOn] = [
   (pen: Pen) => pen.goesOn(0),
 ] as const
 
-/** Three nodes that agree, and then one step a tick from tick 10 on. */
+/** Three converged nodes, followed by one step per tick from tick 10 on. */
 const after = (steps: readonly Step[]) =>
   traceBy(begin, (pen) => steps.map((step, i) => step(pen.tick(10 + i))))
 

@@ -11,7 +11,7 @@ import { messagesSentBetween, messagesSentIn } from '../../../../src/sim/trace/q
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
 
 const ROUNDS = 8
-/** One message a node and round, each 8 ticks under way. */
+/** One message per node and round, each in flight for 8 ticks. */
 const quiet = (actions: readonly Action[]): Scenario =>
   scenarioOf({ nodes: 3, params: { latencyMinTicks: 8, latencyMaxTicks: 8 }, actions })
 const windowOf = (actions: readonly Action[]): readonly InFlightMessage[] => {

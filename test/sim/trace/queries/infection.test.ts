@@ -5,7 +5,10 @@ import type { FoldStart } from '../../../../src/sim/trace/fold.ts'
 import { type InfectionIntervals, infectionFoldRules } from '../../../../src/sim/trace/queries/infection.ts'
 import { type Pen, traceBy } from '../../../support/written.ts'
 
-/** n1 tells n2 its stamp; n2 removes it, is told again, passes it on and ends. Each has a round, and quiet ones follow. */
+/**
+ * n1 sends n2 its stamp; n2 removes it, receives it again, forwards it and ends. Each step takes a round, and
+ * quiet rounds follow.
+ */
 function open(quietBefore = 0) {
   const steps: ((pen: Pen) => unknown)[] = [
     (pen) => pen.wake(1).learn(1, 7).send(2, 0, 10).send(2, 1, 30),

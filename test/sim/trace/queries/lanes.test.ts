@@ -38,7 +38,7 @@ describe('the lanes of a round', () => {
       '3 4 wake 1',
     ])
     expect(steps[0]).toMatchObject({
-      // Its own stamp it has by itself.
+      // A node learns its own stamp without a message.
       reason: 0,
       from: -1,
       seq: -1,

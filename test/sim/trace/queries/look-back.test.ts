@@ -4,7 +4,7 @@ import { isOffsetBefore } from '../../../../src/sim/trace/event-offset.ts'
 import { findLearned, findSent, nodeStepsOf } from '../../../../src/sim/trace/queries/look-back.ts'
 import { traceBy } from '../../../support/written.ts'
 
-/** Node 0 sends twice; node 1 reads the first, ends, and begins anew. */
+/** Node 0 sends twice; node 1 reads the first, ends, and restarts. */
 const trace = traceBy(
   (pen) => pen.tick(0).up(0).learn(0, 5).send(1, 0, 12, 2).send(2, 1, 13).up(1),
   (pen) => pen.tick(12).deliver(0, 0, 1).learn(0, 5).tick(15).down(1).up(1),

@@ -9,7 +9,7 @@ import { CASES } from '../../../support/cases.ts'
 import { play, traceOf } from '../../../support/play.ts'
 import { cases } from '../../../support/scenarios.ts'
 
-/** A frame of nodes that believe each other live, but for what is said. */
+/** A frame of nodes that believe each other live, except as listed. */
 function frameOf(nodes: number, said: readonly (readonly [number, number, number])[] = []): Frame {
   const frame = emptyFrame(nodes)
   frame.beliefs.fill(LIVE)
@@ -18,7 +18,7 @@ function frameOf(nodes: number, said: readonly (readonly [number, number, number
   return frame
 }
 
-/** Each node of one side doubts each of the other, both ways. */
+/** The two sides suspect each other. */
 function doubtsBetween(a: readonly number[], b: readonly number[]): [number, number, number][] {
   return a.flatMap((one) =>
     b.flatMap((other): [number, number, number][] => [
@@ -164,7 +164,7 @@ test('the oldest trusted stamp comes from a live belief of a node that is up', (
 
 /** Longer runs only repeat themselves. */
 const MAX_TICKS = 400
-/** More than there are steps in a tick. */
+/** More than the number of steps in a tick. */
 const PARTS = 200
 
 describe('in any scenario', () => {
@@ -186,7 +186,7 @@ describe('in any scenario', () => {
           if (isConverged(tick + 1) && !isConverged(tick)) expect(told.has(tick), `at ${tick}`).toBe(true)
           if (!told.has(tick)) continue
           agreements++
-          // It may last for a part of a tick only.
+          // It may last for only part of a tick.
           const parts = Array.from({ length: PARTS }, (_, part) => isConverged(tick + (part + 1) / PARTS))
           expect(parts, `at ${tick}`).toContain(true)
           expect([isConverged(tick), ...parts], `at ${tick}`).toContain(false)

@@ -36,7 +36,7 @@ describe('a link is cut', () => {
 })
 
 describe('a fault whose cut links change over time', () => {
-  /** Whether it does so in any of some actions that are drawn. */
+  /** Whether it does so for any of several random actions. */
   const changes = (one: Fault): boolean =>
     randomFaults({ faults: [one], nodes: 3, seed: 1, from: 0, until: 200, count: 12 }).some((action) => {
       const plan = scheduleOf({ ...scenarioOf({ nodes: 3 }), actions: [action] }, [one])

@@ -24,7 +24,10 @@ const NODES = 5
 const ROUNDS = 40
 const nodes = Array.from({ length: NODES }, (_, node) => node)
 
-/** A life of every kind: frozen from the start, killed while frozen, restarted, left alone, cut off and healed. */
+/**
+ * Covers every lifecycle: frozen from the start, killed while frozen, restarted, left alone, partitioned and
+ * healed.
+ */
 const LIVES = [
   { at: 0, kind: 'freeze', node: 4, forTicks: 35 },
   { at: 62, kind: 'kill', node: 1 },
@@ -47,7 +50,7 @@ const RUNS = [
   { protocol: 'rumour', params: {}, actions: stormy(3) },
 ].map((raw) => scenarioOf({ ...raw, nodes: NODES, seed: 3 }))
 
-/** As a line, whoever tells it. */
+/** Formats a fact as a line, the same way for both sources. */
 const lineOf = ({ tick, what, node, observer, to, untilTick }: Fact): string =>
   `${tick} ${what} ${[node, observer, to, untilTick].join(' ')}`
 
@@ -59,7 +62,7 @@ const lineOfNews = (item: ClusterEvent): string => {
   return lineOf({ ...rest, what, untilTick } as Fact)
 }
 
-/** What the witness says now of who did not answer, and who noticed when. */
+/** Returns the witness's current outages, and who detected each when. */
 const silencesOf = ({ silences }: Witness) =>
   silences
     .filter(({ tick, endTick }) => tick !== endTick)
@@ -86,7 +89,7 @@ function sorted(those: readonly (readonly [number, number])[]) {
   return those.toSorted(([a, since], [b, then]) => since - then || a - b)
 }
 
-/** The figures of a round by the witness, but for false alarms. */
+/** Returns the witness's statistics for a round, except false positives. */
 function figuresOf({ truth, beliefs, messages, bytes }: Witness) {
   const live = beliefs
     .filter((_, node) => truth[node] === 'up')
@@ -131,7 +134,7 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
       expect(outagesIn(trace, (round + 1) * ticksPerRound)).toEqual(then)
     })
     expect(roundStatsBefore(trace, 7).map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6])
-    // Who is cut off from whom takes the witness a while to find out.
+    // The witness is slow to compute partitions.
     const told = factsOf(witness, { plan, protocol, frame })
     expect(createRunEventReader(trace, protocol)(plan).map(lineOfNews)).toEqual(told.map(lineOf))
     const alarms = witness.facts.filter(({ what }) => what === 'false-alarm').length

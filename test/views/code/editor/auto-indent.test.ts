@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { editForKey, editorKeyName } from '../../../../src/views/code/editor/auto-indent.ts'
 import { applyEdit } from '../../../../src/views/code/editor/text-editor.tsx'
 
-/** Presses a key in a text, in which brackets like these ‹ › stand around what is chosen. */
+/** Presses a key in a text whose selection is marked with ‹ ›. */
 function press(key: string, written: string): string | null {
   const [from, to] = [written.indexOf('‹'), written.indexOf('›') - 1]
   const text = written.replace(/[‹›]/g, '')

@@ -23,7 +23,7 @@ test('each group has a complete outline and a centred label', () => {
   const places = gridLayoutOf(16, { width: 420, height: 420 })
   const shapes = groupShapes({ groups, isOpen: false }, places, 1)
   const outlines = shapes.flatMap((shape) => (shape.shape === 'strokes' ? [shape.points.length / 4] : []))
-  // Two rows of four have twelve sides; each outline is drawn upon a lighter one.
+  // Two rows of four have twelve edges. Each outline is drawn over a lighter one.
   expect(outlines).toEqual([12, 12, 12, 12])
   const names = shapes.flatMap((shape) => (shape.shape === 'label' ? [[shape.text, shape.x]] : []))
   expect(names).toEqual([

@@ -7,10 +7,10 @@ import { runShard } from '../../../../../src/sim/engine/workers/shard/shard-thre
 import { at, type Scene, stage } from '../../../../support/diary.ts'
 import { DummyWorker } from '../../../../support/dummy-worker.ts'
 
-/** n0 wakes in the middle of these rounds, so that it shows which of them are computed again. */
+/** n0 wakes in the middle of these rounds, which reveals the ones that are recomputed. */
 const wakes = [0, 1, 63, 64, 65, 127, 128, 129].map((round) => 10 * round + 5)
 
-/** A run in one worker, whose nodes are others than those that the conductor computes by itself. */
+/** A run in one worker, whose nodes are separate instances from those that the coordinator runs itself. */
 function open(scene: Scene = {}) {
   const [here, there] = [stage({ wakes, ...scene }), stage({ wakes, ...scene })]
   const workers: DummyWorker[] = []

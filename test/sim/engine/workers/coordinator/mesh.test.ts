@@ -13,10 +13,10 @@ import {
 import type { FromShard, ToShard } from '../../../../../src/sim/engine/workers/thread-messages.ts'
 import { scenarioOf } from '../../../../support/play.ts'
 
-/** What a shard can be told; a plain order of work is a row of numbers. */
+/** The messages that a shard can receive. A plain work order is an array of numbers. */
 type Told = Extract<ToShard, { readonly type: string }>['type']
 
-/** A worker that does nothing by itself: what it is told is kept, and what it says the test says. */
+/** A stub worker that records what it receives and sends what the test tells it to. */
 class Dummy {
   readonly told: ToShard[] = []
   onmessage: ((event: { data: FromShard; ports: readonly MessagePort[] }) => void) | null = null
@@ -28,7 +28,7 @@ class Dummy {
     this.told.push(message)
   }
   terminate(): void {
-    // Whatever it had said before may still come.
+    // Messages that it sent earlier may still arrive.
   }
   says(data: FromShard): void {
     this.onmessage?.({ data, ports: [] })

@@ -4,7 +4,7 @@ import { callersIn, packWork, unpackWork } from '../../../../../src/sim/engine/w
 
 const work = { window: 7, expect: 3, from: 20, until: 30, starts: [], opens: [{ node: 4 }, { node: 5 }] }
 
-/** Shards 8 and 9 have called 1, and 8 has called 2. */
+/** Shards 8 and 9 have connected to 1, and 8 has connected to 2. */
 function dialled() {
   const posted: unknown[] = []
   const ends = [0, 1, 2].map(() => new MessageChannel().port1)

@@ -9,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-/** Six nodes in three workers, which have been told nothing since they began. */
+/** Six nodes in three workers, which have received nothing since they started. */
 function open() {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const scenario = scenarioOf({ nodes: 6 })

@@ -8,7 +8,7 @@ import { scenarioOf } from '../../../../support/play.ts'
 
 const NODES = 1000
 
-/** There is memory for the lists of so many nodes, and no more. */
+/** Limits memory to the lists of this many nodes. */
 function allow(nodes: number): void {
   const { Memory } = WebAssembly
   vi.spyOn(WebAssembly, 'Memory').mockImplementation(function grant(size: { readonly initial: number }) {

@@ -3,7 +3,7 @@ import { createGate } from '../../../../../src/sim/engine/workers/shard/gate.ts'
 
 type Letters = ReturnType<typeof createGate<string>>
 
-/** What was handed over, as soon as it was. */
+/** Records each block as it is passed on. */
 function heldBy(gate: Letters, expected: number, window: number): () => string | undefined {
   let held: string | undefined
   gate.whenReceived(expected, window, (blocks) => {

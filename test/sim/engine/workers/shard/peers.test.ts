@@ -9,7 +9,7 @@ afterEach(() => {
 
 const block = Float64Array.of(7)
 
-/** A shard that peer 1 has dialled, and the channel that it gets when it dials itself. */
+/** A shard that peer 1 has connected to, and the channel that it gets when it connects itself. */
 function open() {
   const [theirs, port1, port2] = [new DummyWorker(), new DummyWorker(), new DummyWorker()]
   vi.stubGlobal(

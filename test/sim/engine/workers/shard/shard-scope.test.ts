@@ -29,7 +29,7 @@ async function start(name: string) {
   return { thread, events }
 }
 
-/** A newcomer's protocol need not have a script of its own. */
+/** A newly contributed protocol need not have its own script. */
 const shards = Object.keys(scripts).flatMap((path) => /\/scripts\/(.+)\.worker/.exec(path)?.slice(1) ?? [])
 
 test('the single-protocol scripts are found', () => {

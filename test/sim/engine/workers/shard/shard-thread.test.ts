@@ -15,7 +15,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-/** The first of two shards, with n0 and n1, told to run tick 0. */
+/** The first of two shards, with n0 and n1, ordered to run tick 0. */
 function open(
   scene: Scene = {},
   fetch = (registry: ShardRegistry): ShardRegistry | Promise<ShardRegistry> => registry,
