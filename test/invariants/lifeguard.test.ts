@@ -105,7 +105,7 @@ measured.for([
   [true, { refutations: 16.6, health: 0.18 }],
   [false, { refutations: 24.8, health: 0 }],
 ] as const)(
-  'three of twelve nodes with 0.3 periods of extra delay err as often as in the real library, with awareness %s',
+  'three of twelve nodes with 0.3 periods of extra delay match the real library’s error rate, awareness %s',
   { timeout: PATIENCE_MS },
   ([awareness, real]) => {
     const late = (one: string, other: string, ticks: number) => ({

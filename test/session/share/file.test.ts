@@ -61,7 +61,7 @@ describe('a saved file', () => {
     })
     const lengths = [1, 2].map((count) => savedText(withBranches(count)).length)
     const [one, two] = lengths as [number, number]
-    // A branch whose number has more digits is this much longer.
+    // The 2 allows for branch numbers with more digits.
     const fit = Math.floor((20_000_000 - one) / (two - one + 2))
     const longest = savedText(withBranches(fit))
     expect(longest.length).toBeGreaterThan(19_800_000)

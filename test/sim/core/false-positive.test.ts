@@ -8,7 +8,7 @@ import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../../../sr
 const rounds = (gossipers: GossipModel, wanted: number): number =>
   gossipsNeeded(gossipers, wanted) / gossipers.members
 
-/** Rounds to one digit, as the tables do. */
+/** Asserts that a value matches one that a table prints to one decimal. */
 function expectPrinted(found: number, printed: number): void {
   expect(Math.abs(found - printed)).toBeLessThanOrEqual(0.0500001)
 }

@@ -47,14 +47,14 @@ test('a wrong name, kind or choice does not compile', () => {
   const values = valuesOf({})
   // @ts-expect-error there is no such parameter
   expect(values.period).toBe(undefined)
-  // @ts-expect-error a number is no switch
+  // @ts-expect-error a number is not a boolean
   const on: boolean = values.periodMs
   expect(on).toBe(100)
-  // @ts-expect-error that cannot be chosen
+  // @ts-expect-error not one of the choices
   expect(values.exchange === 'push-pull').toBe(false)
   // @ts-expect-error the default must be one of the choices
   expect(choice('exchange', ['push', 'pull'], { default: 'both' }).default).toBe('both')
-  // @ts-expect-error the default of a number is one
+  // @ts-expect-error a numeric parameter needs a numeric default
   expect(number('k', { unit: 'count', default: 'many', minimum: 1, maximum: 9 }).default).toBe('many')
 })
 
@@ -82,8 +82,8 @@ test('a protocol receives its own settings and the shared ones', () => {
   const { env } = observer({ nodes: 2, params: { fanout: 2 } })
   const told = ({ params }: Env<TimestampsSettings>): readonly number[] => [params.fanout, params.roundMs]
   expect(told(env)).toEqual([2, 250])
-  // @ts-expect-error another protocol has that
+  // @ts-expect-error that setting belongs to another protocol
   expect(env.params.probeTimeoutMs).toBe(undefined)
-  // @ts-expect-error these are not all of its settings
+  // @ts-expect-error some settings are missing
   expect(timestamps.answers({ exchange: 'pull' })).toBe(true)
 })

@@ -76,7 +76,7 @@ test.each([
   ['paper', PING, 1400],
   ['memberlist', PING, 1326],
   ['memberlist', GOSSIP, 1396],
-] as const)('in the %s dialect kind %i has room for news of %i bytes', (dialect, kind, most) => {
+] as const)('in the %s dialect kind %i fits %i bytes of updates', (dialect, kind, most) => {
   const bodies = [most, most + 1].map((bytes) => {
     const { state, settings } = writer({ dialect })
     enqueue(state.queue, 1, NEWS, bytes)

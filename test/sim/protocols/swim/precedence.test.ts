@@ -91,7 +91,7 @@ test.each([
   ['memberlist', 'suspect', 'ignore refute refute'],
   ['memberlist', 'dead', 'ignore bury bury'],
 ] as const)(
-  'in the %s dialect a member that is leaving makes of %s about itself: %s',
+  'in the %s dialect a leaving member handles %s about itself as: %s',
   (dialect, word, verdicts) => {
     const found = Object.keys(AGES).map((age) =>
       updateVerdict({ dialect }, word, 'leaving', age as IncarnationAge),

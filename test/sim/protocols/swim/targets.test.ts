@@ -52,7 +52,7 @@ test.each([
   ['memberlist', [REMOVED, REMOVED]],
   ['serf', [DEAD, REMOVED]],
 ] as const)(
-  '%s forgets at the end of a turn who has been dead for long, and never who has left; Serf still calls the failed dead',
+  '%s reaps long-dead members after a pass, never those that left; Serf still lists the failed as dead',
   (dialect, beliefs) => {
     const member = memberOf({ nodes: 4, tick: 40_000, params: { dialect, gossipToDeadMs: 30_000 } })
     const { state, settings, env } = member

@@ -20,7 +20,7 @@ test.each([
   [{ indirectChecks: 1 }, 140],
   [{ indirectChecks: 1, awareness: true }, 200],
   [{ dialect: 'memberlist' }, 220],
-] as const)('with a time-out of 100 ms and %j a period needs %i ms', (params, neededMs) => {
+] as const)('with a timeout of 100 ms and %j a period needs %i ms', (params, neededMs) => {
   const under = (roundMs: number) => checkProbeTiming(settingsOf({ ...params, probeTimeoutMs: 100, roundMs }))
   expect(under(neededMs)).toBeNull()
   expect(under(neededMs - 1)).toEqual(err('help-too-late', { name: 'roundMs', neededMs }).problem)

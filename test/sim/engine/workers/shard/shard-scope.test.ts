@@ -10,7 +10,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-/** Runs a worker's script here. What it would take from its thread stays, for other tests need it. */
+/** Runs a worker script in this thread, keeping the globals it would remove, which other tests need. */
 async function start(name: string) {
   const thread = new DummyWorker()
   const events = new EventTarget()
