@@ -1,3 +1,4 @@
+/** The outermost component, which wraps the page in its context providers. */
 import type { Run } from '../session/session.ts'
 import type { Store } from '../session/store.ts'
 import { MessagesContext } from '../ui/messages.ts'

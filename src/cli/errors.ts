@@ -1,3 +1,4 @@
+/** The command's exit codes and expected errors. */
 import { getSystemErrorMap } from 'node:util'
 import { describeProblem } from '../experiments/describe-problem.ts'
 import type { Result } from '../sim/core/result.ts'

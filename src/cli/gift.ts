@@ -1,4 +1,7 @@
-/** The questions of all lessons in GIFT, which Moodle and others import; what is right is computed, not copied. */
+/**
+ * Exports the lessons' questions in GIFT, a format that Moodle imports. The correct answers are computed by
+ * running the lessons.
+ */
 
 import type { Answer, Question, ScenarioTrace } from '../lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../lessons/lesson-text.ts'

@@ -1,3 +1,4 @@
+/** The thread pool on which the `sweep` command runs its trials. */
 import { setMaxListeners } from 'node:events'
 import { Tinypool } from 'tinypool'
 import type { BlockResult, TrialBlock } from '../experiments/sweep/block.ts'
@@ -13,8 +14,8 @@ interface PoolOptions {
 }
 
 /**
- * Runs the blocks of a sweep until all are done or the signal aborts. Even a single job gets a thread, so that this one
- * can react to Ctrl-C in the middle of a long block.
+ * Runs the blocks of a sweep until all are done or the signal aborts. Even a single job gets a thread, so
+ * that this one can react to Ctrl-C in the middle of a long block.
  */
 export async function runBlocks(
   blocks: readonly TrialBlock[],

@@ -1,3 +1,4 @@
+/** Assembles the subcommands into one program, and runs a command line. */
 import { Command, CommanderError } from 'commander'
 import { decodeCommand } from './commands/decode.ts'
 import { detectCommand } from './commands/detect.ts'

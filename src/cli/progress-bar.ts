@@ -1,3 +1,4 @@
+/** The terminal progress bar of long commands. */
 import type { OnProgress } from '../experiments/progress.ts'
 import type { Context } from './context.ts'
 
@@ -7,7 +8,9 @@ const REDRAW_MS = 200
 const WIDTH = 24
 const CLEAR_LINE = '\r\u001b[K'
 
-/** Runs `work` with a progress bar on standard error, if that is a terminal, and erases the bar afterwards. */
+/**
+ * Runs `work` with a progress bar on standard error, if that is a terminal, and erases the bar afterwards.
+ */
 export async function withProgress<T>(
   context: Pick<Context, 'isTerminal' | 'stderr'>,
   work: (onProgress?: OnProgress) => T | Promise<T>,

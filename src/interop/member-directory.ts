@@ -1,7 +1,7 @@
 /**
- * Maps real members' names, addresses and metadata to the indexes and numbers that the protocols use. The
- * directory is bounded: untrusted input can fill it, after which new members are rejected, but cannot grow
- * it.
+ * Maps real members' names, addresses and metadata to the indexes and numbers that the protocols use, and
+ * gives unlisted senders temporary indexes. The directory is bounded: untrusted input can fill it, after
+ * which new members are rejected, but cannot grow it.
  */
 import { type Address, formatHostPort } from './address.ts'
 import type { Profile } from './codec/part.ts'

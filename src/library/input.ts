@@ -1,4 +1,7 @@
-/** What callers pass in. It is validated at run time, because it often comes from JSON. */
+/**
+ * The types of the scenarios and actions that library users pass in, and the error thrown for invalid ones.
+ * They are validated at run time, because they often come from JSON.
+ */
 
 import { describeProblem } from '../experiments/describe-problem.ts'
 import type { Result } from '../sim/core/result.ts'

@@ -1,8 +1,9 @@
+/** The public types with which a library user defines a protocol. */
 import type { Belief } from '../sim/core/belief.ts'
 
 /**
- * A membership protocol. Its functions change the node's state in place and return the messages to send. For runs to be
- * reproducible they must take time and randomness from `node`, never from `Date` or `Math.random`.
+ * A membership protocol. Its functions change the node's state in place and return the messages to send. For
+ * runs to be reproducible they must take time and randomness from `node`, never from `Date` or `Math.random`.
  */
 export interface ProtocolDefinition<State = unknown, Body = unknown, Param extends string = never> {
   /** What scenarios call it. */

@@ -1,3 +1,4 @@
+/** The library's functions that run a scenario, to the end or round by round. */
 import {
   createReporter,
   DEFAULT_ROUNDS,
@@ -19,11 +20,16 @@ import { currentRegistry } from './registry.ts'
 
 /** A cluster that you advance round by round. */
 export interface Simulation {
-  /** The scenario with its defaults filled in and every action so far. `simulate` reproduces the run from it. */
+  /**
+   * The scenario with its defaults filled in and every action so far. `simulate` reproduces the run from it.
+   */
   readonly scenario: ScenarioInput & Required<Omit<ScenarioInput, 'code'>>
   /** Runs one round, or the given number. */
   step(rounds?: number): void
-  /** Schedules an action. Without `at` it happens at the start of the next round. One in the past reruns the rounds since. */
+  /**
+   * Schedules an action. Without `at` it happens at the start of the next round. One in the past reruns the
+   * rounds since.
+   */
   act(action: ActionInput): void
   /** The state of the cluster after the last step. */
   frame(): SimulationFrame
@@ -39,7 +45,8 @@ export interface SimulationFrame extends PlainFrame {
 }
 
 /**
- * Runs a scenario for `rounds` rounds (200 by default) and returns the report that `gossip-playground run` prints.
+ * Runs a scenario for `rounds` rounds (200 by default) and returns the report that `gossip-playground run`
+ * prints.
  * @throws if the scenario is not valid.
  */
 export function simulate(scenario: ScenarioInput, options: { readonly rounds?: number } = {}): RunReport {

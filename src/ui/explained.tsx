@@ -1,3 +1,4 @@
+/** Text whose glossary terms show their definitions in tooltips. */
 import './explained.css'
 import { type SyntheticEvent, useId, useRef } from 'react'
 import type { GlossaryEntry } from '../locales/types.ts'

@@ -1,3 +1,4 @@
+/** The icon component, and the icons that the opening page needs. */
 import './icon.css'
 
 /** The opening page's icons, as SVG paths, because symbol glyphs differ between systems. */

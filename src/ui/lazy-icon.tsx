@@ -1,3 +1,4 @@
+/** The icon component for lazily loaded features, and the icons that only they need. */
 import { Icon, type IconName, IconSvg } from './icon.tsx'
 
 /** Icons that only lazily loaded components use, kept out of the opening bundle. */

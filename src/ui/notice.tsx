@@ -1,3 +1,4 @@
+/** The alert component that the page's notices share. */
 import './notice.css'
 import { Icon } from './icon.tsx'
 

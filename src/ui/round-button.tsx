@@ -1,3 +1,4 @@
+/** The shared icon button. */
 import type { ComponentProps } from 'react'
 import { Icon, type IconName } from './icon.tsx'
 

@@ -1,3 +1,4 @@
+/** The hook that connects a component to an observable store. */
 import { useSyncExternalStore } from 'react'
 
 /** An observable store. `watch` returns a function that unsubscribes. */

@@ -1,3 +1,4 @@
+/** The hook that tracks an element's width. */
 import { type RefObject, useEffect, useRef, useState } from 'react'
 
 /** Returns a ref and its element's width in whole pixels, or 0 before layout. */

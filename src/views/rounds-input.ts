@@ -1,4 +1,4 @@
-/** Scenarios store times in ticks; people type them in rounds. */
+/** Converts between ticks, which scenarios store, and rounds, which the user types. */
 import { TICKS_PER_ROUND } from '../sim/core/cluster-parameters.ts'
 import type { NumberParameter, Parameter } from '../sim/core/parameter.ts'
 

@@ -1,3 +1,4 @@
+/** The progress bar and controls of a running experiment. */
 import { useMessages } from '../../ui/messages.ts'
 import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
 

@@ -1,3 +1,4 @@
+/** The `decode` command: prints the memberlist messages in a packet capture. */
 import { Command } from 'commander'
 import { formatCapture } from '../../interop/capture/format-capture.ts'
 import { readCapture } from '../../interop/capture/pcap.ts'

@@ -1,3 +1,4 @@
+/** The `detect` command: measures how long failure detection takes. */
 import { Command } from 'commander'
 import { MAX_COPIED_NODES } from '../../experiments/cluster.ts'
 import { type DetectOptions, detect, NETWORK } from '../../experiments/detect.ts'

@@ -1,3 +1,4 @@
+/** The `follow` command: traces one handler call of a node, line by line. */
 import { Command } from 'commander'
 import { followNode } from '../../experiments/follow.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'

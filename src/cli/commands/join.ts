@@ -1,3 +1,4 @@
+/** The `join` command: joins a real cluster and prints each change of its member list. */
 import { Command } from 'commander'
 import { type Address, parseHostPort } from '../../interop/address.ts'
 import { createStopwatch } from '../../interop/clock.ts'

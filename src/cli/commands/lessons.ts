@@ -1,3 +1,4 @@
+/** The `lessons` command: exports the lessons' questions for Moodle. */
 import { Argument, Command } from 'commander'
 import { LANGUAGES, type Language } from '../../locales/language.ts'
 import type { Context } from '../context.ts'

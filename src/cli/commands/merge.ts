@@ -1,3 +1,4 @@
+/** The `merge` command: combines a sweep's results files and prints its table. */
 import { Command } from 'commander'
 import { asCsv, asJson, sweepTable } from '../../experiments/sweep/table.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'

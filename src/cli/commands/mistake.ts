@@ -1,3 +1,4 @@
+/** The `mistake` command: computes the T_fail that makes false positives rare. */
 import { Command } from 'commander'
 import { reportFalsePositives } from '../../experiments/false-positives.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'

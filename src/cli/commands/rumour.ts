@@ -1,3 +1,4 @@
+/** The `rumour` command: measures the residue, traffic and delay of rumour mongering. */
 import { Command, type Option } from 'commander'
 import { measureRumour } from '../../experiments/rumour.ts'
 import { onOrOff } from '../../sim/core/parameter.ts'

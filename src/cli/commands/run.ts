@@ -1,3 +1,4 @@
+/** The `run` command: runs a scenario and reports its digest, messages and failures. */
 import { Command } from 'commander'
 import type { OnProgress } from '../../experiments/progress.ts'
 import {

@@ -1,3 +1,4 @@
+/** The `serve` command, which is the default: serves the built page. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { Command } from 'commander'

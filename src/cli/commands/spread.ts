@@ -1,3 +1,4 @@
+/** The `spread` command: measures the rounds until all nodes have one new timestamp. */
 import { Command } from 'commander'
 import { measureSpread } from '../../experiments/spread.ts'
 import { STAGGER } from '../../sim/core/cluster-parameters.ts'

@@ -1,3 +1,4 @@
+/** The `stale` command: measures how often healthy members are marked stale. */
 import { Command } from 'commander'
 import { measureStaleness } from '../../experiments/false-positives.ts'
 import type { Context } from '../context.ts'

@@ -1,3 +1,4 @@
+/** The `storm` command: fuzzes the protocols with random faults and checks every invariant. */
 import { Command } from 'commander'
 import { fuzzPassed, runFuzzer } from '../../experiments/fuzz/fuzz.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'

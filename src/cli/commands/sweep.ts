@@ -1,3 +1,4 @@
+/** The `sweep` command: runs a plan's trials, saves the results as they arrive, and prints the table. */
 import { appendFileSync, existsSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { Command } from 'commander'

@@ -1,3 +1,4 @@
+/** The `theory` command: computes exactly how fast an update spreads under synchronous gossip. */
 import { Command } from 'commander'
 import { reportTheory } from '../../experiments/spread.ts'
 import type { Exchange } from '../../sim/core/spread-theory.ts'

@@ -1,3 +1,4 @@
+/** The challenge registry. */
 import type { Challenge } from '../challenge.ts'
 import { buried } from './buried.ts'
 import { last } from './last.ts'

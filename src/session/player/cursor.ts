@@ -1,6 +1,6 @@
 /**
  * The cursor over a recording, and the drawn frame that animates towards it. Both survive a change of
- * recording.
+ * recording. Also tracks slow moves for the busy indicator.
  */
 import { digestHex } from '../../sim/core/digest.ts'
 import type { InputError } from '../../sim/core/result.ts'

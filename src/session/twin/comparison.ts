@@ -78,7 +78,7 @@ function listOf(raw: unknown, limit: number): readonly unknown[] {
   return Array.isArray(raw) ? raw.slice(0, limit) : []
 }
 
-/** An edit of the main run, to be carried over to the twin. */
+/** An edit of the main run, to be carried over to the comparison run. */
 export interface Revision {
   readonly before: Scenario
   readonly after: Scenario
@@ -87,7 +87,10 @@ export interface Revision {
   readonly added: readonly Action[]
 }
 
-/** Returns the comparison after an edit of the main run, which also applies to the twin if `both` is set. */
+/**
+ * Returns the comparison after an edit of the main run, which also applies to the comparison run if `both` is
+ * set.
+ */
 export function afterRevision(
   comparison: Comparison,
   { before, after, edits, added }: Revision,
@@ -102,7 +105,7 @@ export function afterRevision(
   for (const { old, next } of comparison.both ? edits : []) {
     const put = next === null ? null : there(additions.shift() ?? null)
     const at = old === null ? -1 : indexOfAction(done, there(old))
-    // An action that the twin omits stays omitted when it is edited.
+    // An action that the comparison run omits stays omitted when it is edited.
     if (old !== null && at < 0) continue
     done = [...done.filter((_, i) => i !== at), ...(put ? [put] : [])]
   }
@@ -117,9 +120,9 @@ export function indexOfAction(actions: readonly Action[], wanted: Action | null)
 export interface Difference {
   /** Applied in order. */
   readonly changes: readonly Variation[]
-  /** The main run's actions that the twin omits. */
+  /** The main run's actions that the comparison run omits. */
   readonly without: readonly Action[]
-  /** The twin's own actions, in its own ticks. */
+  /** The comparison run's own actions, in its own ticks. */
   readonly also: readonly Action[]
 }
 
@@ -133,7 +136,7 @@ export function msPerTick({ params }: Pick<Scenario, 'params'>): number {
   return params.roundMs / params.ticksPerRound
 }
 
-/** Builds the twin's scenario. Actions on nodes that it lacks are dropped. */
+/** Builds the comparison run's scenario. Actions on nodes that it lacks are dropped. */
 export function twinOf(
   scenario: Scenario,
   { changes, without, also }: Difference,
@@ -193,12 +196,12 @@ export function differenceOf(scenario: Scenario, twin: Scenario, registry: Regis
   }
   const made = twinOf(scenario, found, registry)
   if (made.ok && sameScenario(made.value, twin)) return found
-  // If that does not reproduce the twin, as when actions are in another order, list everything.
+  // If that does not reproduce the comparison run, as when actions are in another order, list everything.
   const all = Object.entries({ protocol, seed, nodes, ...params }).map(([name, value]) => ({ name, value }))
   return { changes: all, without: scenario.actions, also: twin.actions }
 }
 
-/** Returns the actions that only one of the runs has, given the twin's actions `done`. */
+/** Returns the actions that only one of the runs has, given the comparison run's actions `done`. */
 export function diffActions(
   scenario: Scenario,
   twin: Scenario,

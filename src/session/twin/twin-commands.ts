@@ -13,9 +13,9 @@ import {
   translateAction,
 } from './comparison.ts'
 
-/** Wraps the twin so that its edits are applied to the main run or stored in the comparison. */
+/** Wraps the comparison run so that its edits are applied to the main run or stored in the comparison. */
 export function withTwinCommands(first: Run, twin: Run): Run {
-  /** Main-run ticks per twin tick. */
+  /** Main-run ticks per comparison run tick. */
   const scaleNow = (): number => msPerTick(twin.store.get().scenario) / msPerTick(first.store.get().scenario)
   const comparisonNow = (): Comparison | null =>
     readComparison(first.viewState.get().twin, first.store.get().scenario, first.registry)

@@ -21,7 +21,7 @@ export interface Twin {
   end(): void
 }
 
-/** The twin's speed range. The speed also sets how far it prefetches; see `createPlaybackLoop`. */
+/** The comparison run's speed range. The speed also sets how far it prefetches; see `createPlaybackLoop`. */
 const MIN_ROUNDS_PER_SECOND = 4
 const MAX_ROUNDS_PER_SECOND = 64
 
@@ -98,7 +98,7 @@ export function openTwin(
       const scale = scaleNow()
       const tick = first.shownTick * scale
       if (!playTo(tick)) goTo(tick)
-      // The main run waits for the twin, so that both always show the same time.
+      // The main run waits for the comparison run, so that both always show the same time.
       const { trace } = run
       const readyTick = trace.heldTo(Math.floor(run.shownTick / trace.ticksPerRound)) * trace.ticksPerRound
       first.player.await(readyTick / scale)

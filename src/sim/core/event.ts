@@ -1,5 +1,3 @@
-import { hashString } from './rng.ts'
-
 /**
  * Trace events, packed into 32-bit words to avoid an object per event. The first word holds the kind (4
  * bits), a node (14 bits) and a detail (14 bits). Learn, judge, note and send belong to the preceding up,
@@ -21,6 +19,8 @@ import { hashString } from './rng.ts'
  * | pause   | node     | froze, goes on   |                       |
  * | touch   | receiver | what was done    | sender, seq, due tick |
  */
+import { hashString } from './rng.ts'
+
 export const TICK = 1
 export const DOWN = 2
 export const DROP = 3
@@ -122,7 +122,7 @@ export interface EventWriter {
   write3(head: number, a: number, b: number): void
   write4(head: number, a: number, b: number, c: number): void
   append(words: Uint32Array, start: number, end: number): void
-  /** Reserves `most` words and calls `write`, which fills them from `at` and returns the end index. */
+  /** Reserves `max` words and calls `write`, which fills them from `at` and returns the end index. */
   fill(max: number, write: (words: Uint32Array, at: number) => number): void
   /** Returns a copy of the words written so far and empties the buffer. */
   take(): Uint32Array<ArrayBuffer>

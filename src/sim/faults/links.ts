@@ -1,4 +1,7 @@
-/** Link faults: loss, latency, reordering, duplication, corruption and cuts. */
+/**
+ * Link faults (loss, latency, reordering, duplication, corruption and cuts), and the fields and helpers that
+ * all network faults share.
+ */
 
 import { type Fault, FOR_TICKS, fault, memberField, type SentMessage, transportField } from '../core/fault.ts'
 import { inMemberSet } from '../core/member-set.ts'

@@ -1,3 +1,4 @@
+/** The fault registry. */
 import type { Fault } from '../core/fault.ts'
 import { CLOCK_FAULTS } from './clocks.ts'
 import { LINK_FAULTS } from './links.ts'
@@ -5,7 +6,6 @@ import { MESSAGE_FAULTS } from './messages.ts'
 import { NETWORK_FAULTS } from './network.ts'
 import { PROCESS_FAULTS } from './process.ts'
 
-/** The fault registry. */
 export const FAULTS: readonly Fault[] = [
   ...PROCESS_FAULTS,
   ...CLOCK_FAULTS,

@@ -1,3 +1,4 @@
+/** The invariant registry. */
 import { BELIEF_INVARIANTS } from './beliefs.ts'
 import type { Invariant } from './invariant.ts'
 import { MESSAGE_INVARIANTS } from './messages.ts'

@@ -1,23 +1,23 @@
 /**
- * Heartbeat counters: the gossip-style failure detector of van Renesse, Minsky and Hayden 1998. Each round a node counts
- * its own heartbeat one up and sends its list of counters to a random member; the receiver merges by maximum. A counter
- * that grew was heard *now*, by the receiver's own clock, which alone is used: no two clocks are ever compared. A member
- * whose counter has not grown for more than T_fail is failed, here called stale, and after more than T_cleanup it is
- * forgotten.
+ * Heartbeat counters: the gossip-style failure detector of van Renesse, Minsky and Hayden 1998. Each round a
+ * node increments its own heartbeat and sends its list of counters to a random member; the receiver merges by
+ * maximum. The receiver notes by its own clock when a counter grew, so no two clocks are ever compared. A
+ * member whose counter has not grown for more than T_fail has failed, here called stale, and after more than
+ * T_cleanup it is removed.
  *
- * Forgotten too early, the dead come back: whoever still lists the old counter sends it, and to whoever forgot it, it is
- * news. The paper therefore forgets later than it fails, at twice T_fail. That is only enough when a failed entry is
- * withheld from the lists that are sent, of which the paper says nothing; with `withhold` off the dead become zombies
- * that wander from list to list for ever.
+ * A member that is removed too early comes back: a node that still lists the old counter sends it, and a node
+ * that removed it takes it for a new member. The paper therefore removes at twice T_fail. That is only enough
+ * if failed entries are withheld from the lists that are sent, which the paper does not mention; with
+ * `withhold` off, dead members become zombies that pass from list to list for ever.
  *
- * Taken for granted: that T_fail is longer than a round and a message together.
+ * Assumed: T_fail is longer than a round plus a message's latency.
  *
- * Not promised: that a death is noticed within any fixed time, for the last heartbeat may reach somebody late; that
- * nobody healthy is failed, which has the probability of sim/core/false-positive.ts; that the two sides of a healed partition find
- * each other soon, since nobody gossips to the failed: only who has forgotten a seed calls it again (the paper's recovery
- * broadcast is not built). A process that was restarted counts from zero and is ignored until it has caught up with its
- * former self or was forgotten; with `generation` its count begins at its clock's reading instead, as Cassandra's
- * generations do.
+ * Not guaranteed: that a failure is detected within any fixed time, since the last heartbeat may reach a node
+ * late; that there are no false positives, whose probability is in sim/core/false-positive.ts; that the sides
+ * of a healed partition merge soon, since failed members get no gossip and a seed is contacted again only
+ * once it has been removed (the paper's recovery broadcast is not implemented). A restarted process counts
+ * from zero and is ignored until it passes its old counter or has been removed; with `generation` it starts
+ * at its clock's reading instead, as Cassandra's generations do.
  */
 import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
 import type { SettingsOf } from '../core/cluster-parameters.ts'

@@ -78,10 +78,7 @@ export function setStroke(
   context.setLineDash(dash)
 }
 
-// Paints many small messages on a canvas. They have no flap or letter, so all of one style share a path: a
-// 256-node cluster has about 1,000 in flight, too many to paint one by one.
-
-/** Messages smaller than this have no flap or letter. */
+/** Messages smaller than this have no flap or letter, so all of one style can share a path. */
 export const SMALL_SIZE = 5
 
 /** Paints all trails, then all bodies, grouped by style. */

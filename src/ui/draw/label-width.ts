@@ -1,3 +1,4 @@
+/** Estimates the width of timeline labels without measuring the font. */
 import { widthInEms } from './text-width.ts'
 
 const LABEL_REM = 0.8125

@@ -1,3 +1,4 @@
+/** Scrolls an element of the code view into sight, without scrolling the page. */
 import { type RefObject, useEffect } from 'react'
 
 /**

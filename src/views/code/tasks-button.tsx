@@ -1,3 +1,4 @@
+/** The code view's button for the coding exercises. */
 import { useContext } from 'react'
 import { useMessages } from '../../ui/messages.ts'
 import { TasksContext } from '../tasks-context.ts'

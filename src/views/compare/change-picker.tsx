@@ -1,4 +1,4 @@
-/** Lets the user choose how the twin differs: one-click suggestions, or a form for any setting. */
+/** Lets the user choose how the comparison run differs: one-click suggestions, or a form for any setting. */
 
 import { useId, useState } from 'react'
 import type { Run } from '../../session/session.ts'
@@ -86,7 +86,7 @@ interface ChangeFormProps {
 const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 4294967295 })
 const NODES = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: MAX_COMPARED_NODES })
 
-/** The form that selects the one setting to change in the twin. */
+/** The form that selects the one setting to change in the comparison run. */
 function ChangeForm({ run, close }: ChangeFormProps) {
   const words = useMessages()
   const { compare } = words

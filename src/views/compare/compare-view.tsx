@@ -28,7 +28,7 @@ interface Props {
   readonly run: Run
 }
 
-/** Shows the run next to its twin. */
+/** Shows the run next to its comparison run. */
 export function CompareView({ run }: Props) {
   const words = useMessages()
   const { comparison, twin, problem } = useTwin(run)
@@ -144,7 +144,7 @@ function DivergenceSummary({ run, twin }: DivergenceSummaryProps) {
         {news.failed}
       </p>
     )
-  // The twin is still catching up with the cursor.
+  // The comparison run is still catching up with the cursor.
   if (!areInSync(run, twin)) return <p className="compare-parting">{transport.computing}</p>
   const fallback = haveSameTimeBase(run, twin) ? compare.alike : compare.otherPace
   return (
@@ -156,7 +156,7 @@ function DivergenceSummary({ run, twin }: DivergenceSummaryProps) {
   )
 }
 
-/** Returns the run's twin, and keeps it alive while the component is mounted. */
+/** Returns the run's comparison run, and keeps it alive while the component is mounted. */
 function useTwin(run: Run): TwinState {
   const keeper = twinManagerOf(run)
   useEffect(() => keeper.retain(), [keeper])

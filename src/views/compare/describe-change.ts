@@ -1,4 +1,4 @@
-/** Describes how a twin differs from its run: setting names, values, units and actions. */
+/** Describes how a comparison run differs from its run: setting names, values, units and actions. */
 
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
@@ -30,7 +30,7 @@ export function describeChange({ name, value }: Variation, run: Run, words: Mess
   return words.compare.is(settingLabel(name, words), `${formatted} ${unit}`.trim())
 }
 
-/** Describes all differences, for the twin's heading. */
+/** Describes all differences, for the comparison run's heading. */
 export function describeDifference(difference: Difference, run: Run, words: Messages): string {
   const { compare, faultWords } = words
   const { changes, without, also } = difference

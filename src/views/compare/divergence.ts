@@ -1,4 +1,4 @@
-/** Finds and describes the point where a run and its twin diverge. */
+/** Finds and describes the point where a run and its comparison run diverge. */
 
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
@@ -19,7 +19,7 @@ import { beliefName } from '../beliefs.ts'
 /** The maximum number of nodes to list by name. */
 const MAX_NAMED = 4
 
-/** Whether both runs show the same time. The twin may still be catching up. */
+/** Whether both runs show the same time. The comparison run may still be catching up. */
 export function areInSync(run: Run, twin: Run): boolean {
   const [here, there] = [run, twin].map((one) => one.frame.tick * msPerTick(one.store.get().scenario))
   return Math.abs((there ?? 0) - (here ?? 0)) < msPerTick(run.store.get().scenario)

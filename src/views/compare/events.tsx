@@ -1,3 +1,4 @@
+/** The events of one run in a comparison. */
 import './events.css'
 import type { Run } from '../../session/session.ts'
 import { useWidth } from '../../ui/use-width.ts'

@@ -16,7 +16,7 @@ interface Props {
   readonly run: Run
   readonly twin: Run
   readonly picture: ComparableView
-  /** Describes how the twin differs. */
+  /** Describes how the comparison run differs. */
   readonly heading: string
 }
 
@@ -27,7 +27,7 @@ export function SideBySide({ run, twin, picture, heading }: Props) {
   const [share, setShare] = useState(50)
   const [here, there] = useMemo(() => createLinkedViews(run), [run])
   const openMenu = useOpenMenu()
-  // Actions chosen in the twin's view apply to the twin.
+  // Actions chosen in the comparison run's view apply to the comparison run.
   const openTwinMenu = useMemo(
     () => (pointed: Parameters<typeof openMenu>[0]) => openMenu({ ...pointed, run: twin }),
     [openMenu, twin],

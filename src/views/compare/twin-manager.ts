@@ -1,6 +1,6 @@
 /**
- * Manages a run's twin while it is in use: keeps it in step with the comparison's settings and the run's
- * cursor.
+ * Manages a run's comparison run while it is in use: keeps it in step with the comparison's settings and the
+ * run's cursor.
  */
 
 import { recordKey, sameScenario } from '../../session/equality.ts'
@@ -16,14 +16,17 @@ import { addPainter } from '../../ui/painters.ts'
 export interface TwinState {
   /** Null if nothing is being compared. */
   readonly comparison: Comparison | null
-  /** Null if there is no comparison or the twin cannot be created. */
+  /** Null if there is no comparison or the comparison run cannot be created. */
   readonly twin: Run | null
   readonly problem: InputError | null
 }
 
 export interface TwinManager {
   readonly store: Watched<TwinState>
-  /** Starts managing the twin and returns a release function. The twin closes with the last release. */
+  /**
+   * Starts managing the comparison run and returns a release function. The comparison run closes with the
+   * last release.
+   */
   retain(): () => void
 }
 
@@ -33,7 +36,7 @@ export const MAX_COMPARED_NODES = 64
 const NOTHING: TwinState = { comparison: null, twin: null, problem: null }
 const managers = new WeakMap<Run, TwinManager>()
 
-/** Returns the run's twin manager, creating it on first use. */
+/** Returns the run's comparison run manager, creating it on first use. */
 export function twinManagerOf(run: Run): TwinManager {
   const cached = managers.get(run)
   if (cached) return cached

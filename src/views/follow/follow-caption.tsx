@@ -1,3 +1,4 @@
+/** The banner shown while an update is followed. */
 import './caption.css'
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'

@@ -1,4 +1,7 @@
-/** A message as a small copy of the list that it carries, with the entries marked that are new to its receiver. */
+/**
+ * Draws a message as a card: a small copy of the list that it carries, with the entries that are new to its
+ * receiver marked.
+ */
 
 import { nodeName } from '../../locales/node-name.ts'
 import type { Box, Point, Size } from '../../ui/draw/geometry.ts'

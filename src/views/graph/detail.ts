@@ -38,7 +38,9 @@ const maxCoverage = (nodes: number): number => 0.5 + 1 / nodes
 /** More sides than these get no gaps. */
 const MAX_SIDES = 4
 
-/** Arranges nodes that stand on the given sides. `textScale` is how much larger than usual the page's text is. */
+/**
+ * Arranges nodes that stand on the given sides. `textScale` is how much larger than usual the page's text is.
+ */
 export function arrangeNodes(
   sides: readonly number[],
   area: Size,
@@ -98,9 +100,6 @@ function fitAmong(points: readonly Point[], area: Size, { width, height }: Size)
   }
   return fit
 }
-
-// Where the nodes come to rest: on a staggered grid that fills the area, with a gap between the sides of a partition.
-// Each node stays within a cell of its own, so that nodes at rest cannot overlap.
 
 export interface Grid {
   /** The largest factor by which the box can be scaled and still fit a cell. */
@@ -171,8 +170,8 @@ function outward(across: number, length: number, down: number): Point {
 }
 
 /**
- * On an exact grid, many links would run through other nodes. The jitter is the R2 sequence (Roberts 2018), so the
- * picture is the same every time.
+ * On an exact grid, many links would run through other nodes. The jitter is the R2 sequence (Roberts 2018),
+ * so the picture is the same every time.
  */
 function scatter(index: number, row: number): Point {
   const jitter = (step: number): number => JITTER * (2 * ((0.5 + index * step) % 1) - 1)

@@ -1,4 +1,4 @@
-/** Where the parts of each node lie on the screen, at a level of detail. */
+/** Computes the screen position of each part of a node, for a level of detail. */
 import {
   type Box,
   boxAround,

@@ -1,4 +1,4 @@
-/** What a node shows beside its body: its table, its strip or one entry, or a note in their place. */
+/** Draws the member list next to a node: as a table, a strip or one entry, or a note instead. */
 
 import { nodeName } from '../../locales/node-name.ts'
 import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
@@ -56,7 +56,9 @@ export function openTableScene(
   return shapes
 }
 
-/** Below a ring there is room for one entry: the node's for the focus member, or the observer's for the node. */
+/**
+ * Below a ring there is room for one entry: the node's for the focus member, or the observer's for the node.
+ */
 function drawEntry(pen: Pen, input: GraphSceneInput, node: number, { width, height }: Size): void {
   const { lists, observer, focus } = input
   const style = { size: 12, anchor: 'middle', maxWidth: width + 2 } as const

@@ -1,4 +1,6 @@
-/** One merge, above the dimmed graph: the sender's list, the message and the receiver's list, row by row. */
+/**
+ * Draws one merge over the dimmed graph: the sender's list, the message and the receiver's list, row by row.
+ */
 
 import { nodeName } from '../../locales/node-name.ts'
 import { type Box, boxAround, clamp, type Point } from '../../ui/draw/geometry.ts'

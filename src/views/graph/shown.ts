@@ -1,4 +1,4 @@
-/** What the graph of a run has on screen, so that the legend explains that and nothing else. */
+/** Records which elements a run's graph has on screen, so that the legend explains only those. */
 import type { Run } from '../../session/session.ts'
 import type { DetailLevel } from './detail.ts'
 import { crossOpacity } from './message-scene.ts'

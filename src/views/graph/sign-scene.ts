@@ -1,4 +1,4 @@
-/** The small signs with which a node says what is wrong with it: in a line above its table, or else at its shoulder. */
+/** Draws the badges for a node's faults: in a line above its table, or else next to its body. */
 import type { Box, Point } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'
 import type { Shape } from '../../ui/draw/shape.ts'

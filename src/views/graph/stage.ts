@@ -1,4 +1,7 @@
-/** Where everything in the graph stands: the arrangement, the force layout, the zoom and the open table. No DOM. */
+/**
+ * The graph's layout state: the nodes' arrangement, the force layout, the zoom and the open table. It uses no
+ * DOM.
+ */
 
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
@@ -53,7 +56,10 @@ export interface GraphStage {
   readonly maxZoom: number
 }
 
-/** The nodes make way for the selected node's table if all of them then cover no more than this share of the area. */
+/**
+ * The nodes make way for the selected node's table if all of them then cover no more than this share of the
+ * area.
+ */
 const MAX_COVERAGE = 0.56
 
 interface Plan {

@@ -1,4 +1,4 @@
-/** A member list as a strip: one draining bar per member, and the focus member's entry as text. */
+/** Draws a member list as a strip: one draining bar per member, and the focus member's entry as text. */
 
 import { nodeName } from '../../locales/node-name.ts'
 import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
@@ -50,7 +50,9 @@ export function focusInk(belief: number): Ink {
   return belief === LIVE ? 'follow' : stateInk(belief)
 }
 
-/** Live is solid, stale and suspect are dashed, dead is a block at the foot, and what is not listed is a gap. */
+/**
+ * Live is solid, stale and suspect are dashed, dead is a block at the foot, and what is not listed is a gap.
+ */
 function drawBars(pen: Pen, { lists, focus, muted }: TableInput, observer: number, width: number): void {
   const { nodes, beliefs } = lists.frame
   const pitch = Math.min(MAX_PITCH, (width - 2 * PADDING) / nodes)

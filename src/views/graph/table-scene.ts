@@ -1,4 +1,4 @@
-/** A member list as a table. Lengths are at scale 1, from the top left corner of the table's card. */
+/** Draws a member list as a table. Lengths are at scale 1, from the top left corner of the table's card. */
 
 import { nodeName } from '../../locales/node-name.ts'
 import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
@@ -52,7 +52,10 @@ export function tableFormat(lists: MemberLists, maxHeight: number, wide = false)
   return { size, lines, valueLeft, valueRight, detailRight, stateLeft, stateWidth }
 }
 
-/** The items that fit into so many lines, the most relevant ones, in their order. If some do not, a line stays free. */
+/**
+ * The items that fit into so many lines, the most relevant ones, in their order. If some do not, a line stays
+ * free.
+ */
 export function excerpt<Item>(
   items: readonly Item[],
   lines: number,

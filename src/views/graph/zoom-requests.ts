@@ -1,4 +1,4 @@
-/** The page's zoom keys reach whichever graphs are in sight. */
+/** Forwards the page's zoom keys to the visible graphs. */
 const listeners = new Set<(factor: number) => void>()
 
 /** One press of a key or button zooms by this factor. */

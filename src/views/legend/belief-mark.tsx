@@ -1,3 +1,4 @@
+/** The small symbol that stands for a belief. */
 import './belief-mark.css'
 import type { Belief } from '../../sim/core/belief.ts'
 
@@ -6,8 +7,8 @@ interface Props {
 }
 
 /**
- * Live is filled, stale dashed, removed hollow, suspect half filled, dead crossed, unknown a stroke: a belief is never
- * told by its colour alone.
+ * Live is filled, stale dashed, removed hollow, suspect half filled, dead crossed and unknown a stroke, so
+ * that colour is never the only cue.
  */
 export function BeliefMark({ belief }: Props) {
   return (

@@ -1,4 +1,4 @@
-/** What the legend explains: only what is on screen. The page and exported pictures share it. */
+/** Lists the legend's items for what is on screen. The page and exported pictures share the list. */
 
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
@@ -25,7 +25,10 @@ export interface LegendItem {
   readonly name: string
   readonly sign: LegendSymbol
   readonly text: string
-  /** Whether it can be hidden, under its name. What is hidden stays in the legend, so that it can be shown again. */
+  /**
+   * Whether it can be hidden, under its name. What is hidden stays in the legend, so that it can be shown
+   * again.
+   */
   readonly hides?: true
 }
 

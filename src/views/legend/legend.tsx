@@ -1,3 +1,4 @@
+/** The legend of the views. */
 import './legend.css'
 import { useLayoutEffect, useRef } from 'react'
 import type { Run } from '../../session/session.ts'
@@ -10,7 +11,7 @@ import { useViewState } from '../use-run.ts'
 import { legendItems } from './items.ts'
 import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
-/** What the signs on screen mean. Beliefs and kinds of message can be hidden from here. */
+/** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */
 export function Legend({ run }: { readonly run: Run }) {
   const words = useMessages()
   useRefresh(run)

@@ -1,10 +1,11 @@
+/** Chooses the focus member, whose entry is shown at every node. */
 import type { Run } from '../../session/session.ts'
 import { NOT_YET } from '../../sim/core/event.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 
 /**
- * The member whose entry every node shows: the one last selected or given a fault, or else the one that failed last,
- * or else the first.
+ * The member whose entry every node shows: the one last selected or given a fault, or else the one that
+ * failed last, or else the first.
  */
 export function focusMember({ viewState, frame }: Pick<Run, 'viewState' | 'frame'>): number {
   const { focus, selected, followed } = viewState.get()

@@ -1,4 +1,4 @@
-/** One message with its sender and receiver, as a step by message shows them. */
+/** Reads the merge shown when stepping by message: the message, and the lists of its sender and receiver. */
 
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'

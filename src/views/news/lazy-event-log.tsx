@@ -1,3 +1,4 @@
+/** The lazy wrapper that keeps the event log out of the opening bundle. */
 import type { Run } from '../../session/session.ts'
 import { lazy } from '../../ui/lazy.tsx'
 

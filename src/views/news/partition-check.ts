@@ -1,3 +1,4 @@
+/** Tells suspicions caused by a partition from false positives. */
 import type { Run } from '../../session/session.ts'
 import { cutSidesIn } from '../../sim/trace/queries/cut-then.ts'
 import type { BeliefEvent } from '../../sim/trace/queries/event-groups.ts'

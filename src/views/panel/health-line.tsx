@@ -1,3 +1,4 @@
+/** The node panel's line for Lifeguard's local health score. */
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useRun } from '../use-run.ts'

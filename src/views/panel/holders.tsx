@@ -1,3 +1,4 @@
+/** The table of the other nodes' entries for one member. */
 import '../../ui/table.css'
 import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'

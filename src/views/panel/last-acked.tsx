@@ -1,3 +1,4 @@
+/** The side panel's line for SWIM's oldest ack. */
 import './cluster-summary.css'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'

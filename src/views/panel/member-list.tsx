@@ -1,3 +1,4 @@
+/** The table of a node's member list in the side panel. */
 import '../../ui/table.css'
 import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
@@ -16,7 +17,7 @@ interface Props {
   readonly observer: number
 }
 
-/** A node's whole member list. A member's name follows the stamp that the node holds for it. */
+/** Shows a node's whole member list. Clicking a member's name follows the spread of the stamp held for it. */
 export function MemberList({ run, observer }: Props) {
   useRefresh(run)
   const words = useMessages()

@@ -1,3 +1,4 @@
+/** The table of an in-flight message's entries. */
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
 import '../../ui/table.css'
 import './message-content.css'

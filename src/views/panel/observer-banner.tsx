@@ -1,3 +1,4 @@
+/** The banner shown while the views display one observer's beliefs. */
 import '../follow/caption.css'
 import type { Run } from '../../session/session.ts'
 import { isMistaken } from '../../sim/trace/queries/detection.ts'

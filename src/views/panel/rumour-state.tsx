@@ -1,3 +1,4 @@
+/** The node panel's section for rumour mongering. */
 import './rumour-state.css'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'

@@ -1,3 +1,4 @@
+/** The timeline's axis, in rounds and seconds. */
 import './timeline.css'
 import { memo } from 'react'
 import { useMessages } from '../../ui/messages.ts'

@@ -1,3 +1,4 @@
+/** The fault dialog's page for an action that is already scheduled. */
 import { useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'

@@ -1,5 +1,6 @@
 /**
- * Schedules a batch of random faults from one seed. The batch's actions are tracked until the page closes.
+ * The form that schedules a batch of random faults from one seed. The batch's actions are tracked until the
+ * page closes.
  */
 import { type FormEvent, useId, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
@@ -96,8 +97,6 @@ export function RandomFaultsForm({ run, back, close }: Props) {
   )
 }
 
-// Schedules a batch of random faults from one seed. The batch's actions are tracked until the page closes.
-
 const INTENSITIES = ['breeze', 'gale', 'hurricane'] as const
 type Intensity = (typeof INTENSITIES)[number]
 
@@ -138,8 +137,8 @@ export function drawFaultBatch(
 }
 
 /**
- * Aligns an action to whole rounds, which a class can count. Every fault ends with the batch, so that recovery is
- * visible.
+ * Aligns an action to whole rounds, which a class can count. Every fault ends with the batch, so that
+ * recovery is visible.
  */
 function alignToRounds(action: Action, until: number, ticksPerRound: number): Action {
   const whole = (ticks: number): number => Math.floor(ticks / ticksPerRound) * ticksPerRound

@@ -1,3 +1,4 @@
+/** Works out from the run's state which step the first-visit guide suggests. */
 import type { Run } from '../../../session/session.ts'
 import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detection.ts'
 

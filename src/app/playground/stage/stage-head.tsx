@@ -1,3 +1,4 @@
+/** The toolbar above the views. */
 import './stage-head.css'
 import type { Run } from '../../../session/session.ts'
 import { showSecondaryView, showView } from '../../../session/view-state.ts'

@@ -1,3 +1,4 @@
+/** The button that opens the tree of a session's branches. */
 import './branches-button.css'
 import { useState } from 'react'
 import type { Run } from '../../../session/session.ts'

@@ -1,3 +1,4 @@
+/** The undo button, labelled with the step that it would undo. */
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
 import type { UndoStep } from '../../../session/branches.ts'
@@ -12,7 +13,7 @@ interface Props {
   readonly run: Run
 }
 
-/** Takes back what was done last. */
+/** Renders nothing while there is nothing to undo. */
 export function UndoButton({ run }: Props) {
   const words = useMessages()
   const last = useRun(run, (state) => state.history.at(-1))

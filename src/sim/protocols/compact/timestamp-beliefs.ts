@@ -1,4 +1,4 @@
-/** Derives a node's beliefs from the stamps in its list and its clock. */
+/** Derives a node's beliefs from the stamps in its compact list and its clock, in large clusters. */
 import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
 import type { Env, MemberSummary, NodeState } from '../../core/protocol.ts'
 import type { TimestampsSettings } from '../timestamps.ts'

@@ -1,4 +1,4 @@
-/** Sending and merging timestamp lists in compact form. */
+/** Sends and merges the compact timestamp lists of large clusters. */
 import { REMOVED, UNKNOWN } from '../../core/belief.ts'
 import { flipBit } from '../../core/event.ts'
 import type { Outgoing } from '../../core/protocol.ts'

@@ -1,7 +1,7 @@
 /**
- * Heartbeat counters, shared by the heartbeat-based protocols. An observer keeps each member's highest
- * counter and the monotonic time at which it last grew. A member goes stale after T_fail and is removed after
- * T_cleanup.
+ * Heartbeat counters, shared by the heartbeat-based protocols, and the parameters of the baseline protocols.
+ * An observer keeps each member's highest counter and the monotonic time at which it last grew. A member goes
+ * stale after T_fail and is removed after T_cleanup.
  */
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
 import type { SettingsOf } from '../../core/cluster-parameters.ts'
@@ -158,10 +158,7 @@ export function singleCounterList(member: number, { stamps }: Pick<Counters, 'st
   return list
 }
 
-// What the baseline protocols share.
-
-// Parameters of the baseline protocols. T_fail is short because heartbeats are never relayed.
-
+/** Parameters of the baseline protocols. T_fail is short because heartbeats are never relayed. */
 export const BASELINE_PARAMETERS = [
   number('tFailMs', { unit: 'ms', default: 1000, minimum: 1, maximum: 1_000_000_000 }),
   MAX_FUTURE,

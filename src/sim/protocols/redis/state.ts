@@ -1,4 +1,4 @@
-/** The parameters and node state of Redis Cluster. */
+/** The parameters and node state of Redis Cluster, and the operations that add and forget members. */
 import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../core/belief.ts'
 import {
   LATENCY_MAX_TICKS,
@@ -132,8 +132,6 @@ export function isServing({ stamps }: Pick<RedisState, 'stamps'>, member: number
 export function listedPeers(state: RedisState, self: number): number[] {
   return [...state.beliefs.keys()].filter((member) => member !== self && isListed(state, member))
 }
-
-// CLUSTER FORGET.
 
 // CLUSTER FORGET (cluster.c, clusterDelNode and the blacklist) removes a member from one node's list and
 // ignores gossip about it for a minute. It is not propagated, so an operator must send it to every node

@@ -59,8 +59,6 @@ export function updateVerdict(
   return order[word][held][COLUMNS[age]] as UpdateVerdict
 }
 
-// The SWIM paper's precedence table.
-
 // The paper's precedence (Das, Gupta and Motivala 2002, section 4.2). Alive needs a newer incarnation;
 // suspect overrides alive at the same incarnation; confirm overrides both at any incarnation and deletes the
 // member. Where the paper is silent: an alive for a deleted member is a join, and other updates about it are
@@ -100,8 +98,6 @@ const paperPrecedence: PrecedenceTable = {
     gone: ['ignore', 'ignore', 'ignore'],
   },
 }
-
-// memberlist's precedence table.
 
 // memberlist's precedence (hashicorp/memberlist, state.go). Unlike in the paper, dead members stay listed for
 // a while, can return with a newer incarnation, and are distinct from those that left.

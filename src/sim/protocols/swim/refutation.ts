@@ -33,8 +33,6 @@ export function changeScore(state: SwimState, delta: number, settings: SwimSetti
   put(state.notes[HEALTH], self, state.score)
 }
 
-// Lifeguard's local health score.
-
 // Local health awareness (Lifeguard, section IV-A): a member that misses acks suspects its own slowness
 // before it suspects others. The score is 0 when healthy, and a probe takes 1 + score times as long.
 

@@ -1,4 +1,4 @@
-/** Membership updates and their sizes. */
+/** SWIM's membership updates, their sizes, and the 32-bit arithmetic of incarnations. */
 
 import type { UpdateType } from './precedence.ts'
 import type { SwimSettings } from './settings.ts'
@@ -60,8 +60,6 @@ export function updateBytes({ word }: Update, { dialect }: Pick<SwimSettings, 'd
   if (dialect === 'paper') return PAPER_BYTES
   return word === 'alive' ? ALIVE_BYTES : ACCUSATION_BYTES
 }
-
-// 32-bit counters.
 
 // Incarnations and ping sequence numbers have 32 bits and wrap to 0, as in memberlist. That is harmless for
 // pings, but incarnation 0 is older than any other: a member accused at the last one cannot refute, and stays

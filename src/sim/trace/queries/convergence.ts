@@ -1,4 +1,4 @@
-/** Tells whether the cluster had converged at a position. */
+/** Tells whether the cluster had converged at a position, and caches values computed from a past frame. */
 import { type Derived, frameAt, perKey } from '../derived.ts'
 import { countUp, type Frame } from '../frame.ts'
 import type { Trace } from '../trace.ts'
