@@ -1,4 +1,7 @@
-/** The `follow` command: steps through one handler call of a node, line by line in the protocol's script. */
+/**
+ * Replays one handler call of a node line by line in the protocol's script, and formats the steps as JSON for
+ * the `follow` command.
+ */
 
 import { findProtocol } from '../sim/core/protocol.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
@@ -13,7 +16,9 @@ import type { Value } from '../sim/script/value.ts'
 /** A running node is called again within this many rounds. */
 const TIMEOUT_ROUNDS = 100
 
-/** Traces the node's first call at or after `tick` through the protocol's script. Null if it is never called. */
+/**
+ * Traces the node's first call at or after `tick` through the protocol's script. Null if it is never called.
+ */
 export function followNode(
   scenario: Scenario,
   { text }: ProtocolListing,

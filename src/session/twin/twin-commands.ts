@@ -15,7 +15,7 @@ import {
 
 /** Wraps the comparison run so that its edits are applied to the main run or stored in the comparison. */
 export function withTwinCommands(first: Run, twin: Run): Run {
-  /** Main-run ticks per comparison run tick. */
+  /** Main-run ticks per tick of the comparison run. */
   const scaleNow = (): number => msPerTick(twin.store.get().scenario) / msPerTick(first.store.get().scenario)
   const comparisonNow = (): Comparison | null =>
     readComparison(first.viewState.get().twin, first.store.get().scenario, first.registry)

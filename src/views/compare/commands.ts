@@ -17,7 +17,7 @@ export function currentComparison(run: Run): Comparison | null {
   return readComparison(run.viewState.get().twin, run.store.get().scenario, run.registry)
 }
 
-/** Starts a comparison with a comparison run that differs only by `difference`. */
+/** Starts a comparison with a run that differs only by `difference`. */
 export async function compareWith(run: Run, difference: Partial<Difference>): Promise<void> {
   await run.compare(comparisonOf({ ...NO_DIFFERENCE, ...difference }, currentComparison(run)))
   showView(run.viewState, 'compare')

@@ -156,7 +156,7 @@ function DivergenceSummary({ run, twin }: DivergenceSummaryProps) {
   )
 }
 
-/** Returns the run's comparison run, and keeps it alive while the component is mounted. */
+/** Returns the comparison run, and keeps it alive while the component is mounted. */
 function useTwin(run: Run): TwinState {
   const keeper = twinManagerOf(run)
   useEffect(() => keeper.retain(), [keeper])

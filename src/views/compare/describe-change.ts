@@ -1,4 +1,4 @@
-/** Describes how a comparison run differs from its run: setting names, values, units and actions. */
+/** Describes how the comparison run differs from the main run: setting names, values, units and actions. */
 
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'

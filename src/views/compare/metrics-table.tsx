@@ -1,4 +1,4 @@
-/** The table that compares the metrics of a run and its comparison run. */
+/** The table of the metrics of both runs in a comparison. */
 import type { Run } from '../../session/session.ts'
 import { type Comparison, msPerTick } from '../../session/twin/comparison.ts'
 import { countUp } from '../../sim/trace/frame.ts'

@@ -1,6 +1,6 @@
 /**
- * Manages a run's comparison run while it is in use: keeps it in step with the comparison's settings and the
- * run's cursor.
+ * Manages the comparison run ("twin") while it is in use: keeps it in step with the comparison's settings and
+ * the main run's cursor.
  */
 
 import { recordKey, sameScenario } from '../../session/equality.ts'
@@ -36,7 +36,7 @@ export const MAX_COMPARED_NODES = 64
 const NOTHING: TwinState = { comparison: null, twin: null, problem: null }
 const managers = new WeakMap<Run, TwinManager>()
 
-/** Returns the run's comparison run manager, creating it on first use. */
+/** Returns the manager of a run's comparison, creating it on first use. */
 export function twinManagerOf(run: Run): TwinManager {
   const cached = managers.get(run)
   if (cached) return cached

@@ -1,11 +1,11 @@
 /**
- * Name conflicts: two processes with one name. memberlist identifies members by name, each with one address.
- * An alive from another address is a conflict, which is reported to the delegate and otherwise ignored
- * (state.go, aliveNode). So the second process stays unknown, however healthy, until the first has left, been
- * reaped or been dead for longer than `deadReclaimMs`.
+ * Tracks which node holds each name when two processes share one, and translates member lists from name to
+ * node index for the views. Lists are indexed by name, which equals the node index only without conflicts.
  *
- * A member's lists are indexed by name. Without conflicts that equals the node index; with them, the lists
- * must be translated for the views.
+ * memberlist identifies members by name, each with one address. An alive from another address is a conflict,
+ * which is reported to the delegate and otherwise ignored (state.go, aliveNode). So the second process stays
+ * unknown, however healthy, until the first has left, been reaped or been dead for longer than
+ * `deadReclaimMs`.
  */
 import { ABSENT, LIVE, type Members, REMOVED, UNKNOWN } from '../../core/belief.ts'
 import type { Env } from '../../core/protocol.ts'
