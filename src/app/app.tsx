@@ -20,7 +20,10 @@ interface Props {
   readonly run: Run
 }
 
-/** Loaded lazily, since the first paint shows neither. A dialog opened before they arrive appears when they do. */
+/**
+ * Loaded lazily, since the first paint shows neither. A dialog opened before they arrive appears when they
+ * do.
+ */
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
 

@@ -110,7 +110,10 @@ interface BackgroundEffectsProps {
   learn(lesson: string | null): void
 }
 
-/** Components that stay invisible until something happens: the toast, the live region and the file drop target. */
+/**
+ * Components that stay invisible until something happens: the toast, the live region and the file drop
+ * target.
+ */
 function BackgroundEffects({ run, learn }: BackgroundEffectsProps) {
   return (
     <>

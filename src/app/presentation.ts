@@ -2,7 +2,9 @@
 import './presentation.css'
 import type { Run } from '../session/session.ts'
 
-/** Mirrors the hidden parts (`header`, `tools`, `panel`, `legend`, `playback`) into data attributes for CSS. */
+/**
+ * Mirrors the hidden parts (`header`, `tools`, `panel`, `legend`, `playback`) into data attributes for CSS.
+ */
 export function syncHiddenParts({ viewState }: Run): void {
   const follow = (): void => {
     const { hide, present } = viewState.get()

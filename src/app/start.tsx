@@ -26,10 +26,14 @@ export interface Runtime extends Pick<RunOptions, 'registry' | 'startEngine'> {
   trusted(url: string): unknown
 }
 
-/** Opens the run that the URL names, installs `window.playground`, starts the drawing loop and renders the page. */
+/**
+ * Opens the run that the URL names, installs `window.playground`, starts the drawing loop and renders the
+ * page.
+ */
 export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
   const { theme, viewState, budgetBytes } = readUrlOptions(location.search)
-  // Workers start after the first paint: it needs nothing from them, and a dozen starting threads would delay it.
+  // Workers start after the first paint: it needs nothing from them, and a dozen starting threads would delay
+  // it.
   const firstPaint = afterFirstPaint(root)
   const run = openRun(readTabSnapshot()?.fragment ?? location.hash, {
     ...cluster,

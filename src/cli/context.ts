@@ -7,7 +7,9 @@ export interface Context {
   readonly isTerminal: boolean
   /** The file that worker threads load. Without it, a sweep runs on the calling thread. */
   readonly workerFile?: string
-  /** Replaces the default reaction to Ctrl-C, SIGTERM and a closed standard output, which is to exit at once. */
+  /**
+   * Replaces the default reaction to Ctrl-C, SIGTERM and a closed standard output, which is to exit at once.
+   */
   onInterrupt(handler: () => void): void
   /** Ends the process once its output is flushed, even if sockets are still open. */
   exit(code: number): void

@@ -1,4 +1,6 @@
-/** Builds command-line options from parameter declarations, so that flags are validated like scenario fields. */
+/**
+ * Builds command-line options from parameter declarations, so that flags are validated like scenario fields.
+ */
 import { Option } from 'commander'
 import { MAXIMUM_MEMBERS } from '../sim/core/event.ts'
 import { type NumberParameter, number, type Parameter, readValue } from '../sim/core/parameter.ts'
@@ -52,7 +54,10 @@ export function lossOption(maximum = 100): Option {
   return optionFor(loss, 'message loss in percent')
 }
 
-/** Converts text to the parameter's type. Text that does not convert is returned as it is, and fails validation. */
+/**
+ * Converts text to the parameter's type. Text that does not convert is returned as it is, and fails
+ * validation.
+ */
 export function parseValue(parameter: Parameter, text: string): unknown {
   if (parameter.kind === 'choice' || parameter.kind === 'members') return text
   if (parameter.kind === 'switch') return text === 'true' ? true : text === 'false' ? false : text

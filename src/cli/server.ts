@@ -32,7 +32,8 @@ export async function startServer({ folder, port, host }: ServerOptions): Promis
     delete request.headers.range
     compress(request, response, () => sendFile(request, response))
   })
-  // Node's default of 5 s can close a connection just as the browser reuses it, which loses a lazily loaded chunk.
+  // Node's default of 5 s can close a connection just as the browser reuses it, which loses a lazily loaded
+  // chunk.
   server.keepAliveTimeout = 600_000
   await listen(server, port, host)
   return {

@@ -4,7 +4,10 @@ const PING_INTERVAL_MS = 100
 const CONNECT_TIMEOUT_MS = 60_000
 
 export interface Connection {
-  /** Calls a method of the frame's `window.playground`. Calls made before the page has started wait for it, in order. */
+  /**
+   * Calls a method of the frame's `window.playground`. Calls made before the page has started wait for it, in
+   * order.
+   */
   call(command: string, args: readonly unknown[]): Promise<unknown>
   /** Rejects all pending and later calls with this reason. */
   close(reason: string): void
@@ -36,8 +39,9 @@ export function connect(
     pending.delete(id)
   }
 
-  // A busy page answers several PINGs at once, each with a new port, and keeps only the last few open. So the newest
-  // port replaces the others, and the connection is ready once a harmless call has made the round trip.
+  // A busy page answers several PINGs at once, each with a new port, and keeps only the last few open. So the
+  // newest port replaces the others, and the connection is ready once a harmless call has made the round
+  // trip.
   const probe = nextId++
   const ready = expectReply(probe).finally(() => {
     clearInterval(ping)

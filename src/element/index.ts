@@ -41,7 +41,10 @@ const STYLE = `
   iframe { display: block; width: 100%; height: 100%; border: 0 }
 `
 
-/** This script is served next to the page. A bundled copy does not know where that is, and needs the `src` attribute. */
+/**
+ * This script is served next to the page. A bundled copy does not know where that is, and needs the `src`
+ * attribute.
+ */
 const scriptUrl = (globalThis.document?.currentScript as HTMLScriptElement | null)?.src ?? ''
 const defaultPage = /\/element\.js([?#]|$)/.test(scriptUrl) ? new URL('.', scriptUrl).href : null
 

@@ -1,4 +1,7 @@
-/** Validation errors as sentences for the command and the library. Unlike the page, they name fields by their JSON keys. */
+/**
+ * Validation errors as sentences for the command and the library. Unlike the page, they name fields by their
+ * JSON keys.
+ */
 import type { InputError, InputErrorCode } from '../sim/core/result.ts'
 
 const SENTENCES: Partial<Record<InputErrorCode, (values: InputError['values']) => string>> = {

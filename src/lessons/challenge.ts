@@ -1,5 +1,6 @@
 /**
- * A challenge is a goal that the student reaches with any faults or settings. The goal is checked against the trace.
+ * A challenge is a goal that the student reaches with any faults or settings. The goal is checked against the
+ * trace.
  */
 import { frameAt } from '../sim/trace/derived.ts'
 import type { Frame } from '../sim/trace/frame.ts'
@@ -29,8 +30,8 @@ export function goalReachedAt(tick: number | null): Goal | null {
 }
 
 /**
- * Finds the first streak of `rounds` consecutive rounds at whose end `holds` is true, and returns its last tick. An
- * unfinished streak gives the projected tick. Returns null if there is no streak.
+ * Finds the first streak of `rounds` consecutive rounds at whose end `holds` is true, and returns its last
+ * tick. An unfinished streak gives the projected tick. Returns null if there is no streak.
  */
 export function goalAfterStreak(
   { trace }: ScenarioTrace,

@@ -4,7 +4,10 @@ import type { Figures, FigureUnit } from './lesson.ts'
 /** A lesson's text in every language. */
 export type LessonTranslations = Readonly<Record<'en' | 'zh', LessonText>>
 
-/** A lesson's text in one language. A name in braces, such as {rounds}, is a placeholder for a figure of the run. */
+/**
+ * A lesson's text in one language. A name in braces, such as {rounds}, is a placeholder for a figure of the
+ * run.
+ */
 export interface LessonText {
   /** In the order of the lesson's questions. */
   readonly questions: readonly QuestionText[]

@@ -1,8 +1,8 @@
 /**
  * The types of a lesson. A lesson asks for a prediction before it shows a run: students who only watch a
- * demonstration learn little more than those who never see it, while those who predict first learn clearly more
- * (Crouch, Fagen, Callan and Mazur 2004). Each question has a scenario, an answer form, and functions that read the
- * answer from the trace. The texts are in each lesson's folder.
+ * demonstration learn little more than those who never see it, while those who predict first learn clearly
+ * more (Crouch, Fagen, Callan and Mazur 2004). Each question has a scenario, an answer form, and functions
+ * that read the answer from the trace. The texts are in each lesson's folder.
  */
 import type { Scenario } from '../sim/core/scenario.ts'
 import type { Trace } from '../sim/trace/trace.ts'

@@ -64,7 +64,10 @@ function toParameter(name: string, value: number): Parameter {
   })
 }
 
-/** Each callback draws from a random stream of its own, so that two messages in one tick get different numbers. */
+/**
+ * Each callback draws from a random stream of its own, so that two messages in one tick get different
+ * numbers.
+ */
 function contextOf(env: Env, purpose: string, from = 0, seq = 0): NodeContext<string> {
   let rng: Rng | undefined
   return {

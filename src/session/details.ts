@@ -19,11 +19,16 @@ export interface Details {
   readonly capacity: number
   /** What a message carries at a position; null while that is being fetched. */
   contentOf(flight: InFlightMessage, position: number): readonly MessageEntry[] | null
-  /** An observer's latest suspicion timer for a member; null if it has none, or while that is being fetched. */
+  /**
+   * An observer's latest suspicion timer for a member; null if it has none, or while that is being fetched.
+   */
   timerOf(observer: number, member: number, position: number): TimerVersion | null
   /** Fetches a round that will be needed soon. */
   prefetch(round: number): void
-  /** Forgets the rounds from this one on. Prefetched rounds lie beyond the trace's end, so its own cut is not enough. */
+  /**
+   * Forgets the rounds from this one on. Prefetched rounds lie beyond the trace's end, so its own cut is not
+   * enough.
+   */
   cut(round: number): void
   /** Resolves when nothing is being fetched. */
   idle(): Promise<void>

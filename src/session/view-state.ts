@@ -146,7 +146,9 @@ const TABLE = {
   twin: field<object | null>({ initial: null, read: readTwin, stays: true }),
   /** The highlighted line of the call at the cursor; null means the first that ran. */
   step: field<CallStep | null>({ initial: null, read: readCallStep, stays: false }),
-  /** The member whose entry is highlighted in every list, if that is not the selected node; see `focusMember`. */
+  /**
+   * The member whose entry is highlighted in every list, if that is not the selected node; see `focusMember`.
+   */
   focus: field<number | null>({ initial: null, read: readNode, stays: false }),
 }
 

@@ -7,9 +7,9 @@ import { MessagesContext, useMessages } from './messages.ts'
 const loaders: (() => Promise<void>)[] = []
 
 /**
- * Wraps a component that is loaded when it is first rendered, together with the full set of messages, which it provides
- * to its subtree. Renders `Fallback`, or nothing, until then. If loading fails, it shows an error with a retry button
- * and the rest of the page keeps working.
+ * Wraps a component that is loaded when it is first rendered, together with the full set of messages, which
+ * it provides to its subtree. Renders `Fallback`, or nothing, until then. If loading fails, it shows an error
+ * with a retry button and the rest of the page keeps working.
  */
 export function lazy<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
@@ -64,8 +64,8 @@ export function lazy<Props extends object>(
 }
 
 /**
- * Prefetches all lazy components, one at a time. The page calls this once it has opened. A component that fails to load
- * now is retried when it is rendered.
+ * Prefetches all lazy components, one at a time. The page calls this once it has opened. A component that
+ * fails to load now is retried when it is rendered.
  */
 export async function prefetchLazyComponents(): Promise<void> {
   // Loading a component can register more loaders; the loop picks them up.

@@ -2,7 +2,10 @@
 import { createContext, useContext } from 'react'
 import type { Messages } from '../locales/index.ts'
 
-/** The shell provides the messages of the opening page; each lazy component provides the full set to its subtree. */
+/**
+ * The shell provides the messages of the opening page; each lazy component provides the full set to its
+ * subtree.
+ */
 export const MessagesContext = createContext<Messages | null>(null)
 
 export function useMessages(): Messages {

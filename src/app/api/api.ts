@@ -62,7 +62,10 @@ export function createApi(run: Run, fetchWords: () => Promise<Messages>): Playgr
   }
 }
 
-/** Returns the link to the run at its cursor, with optional overrides. Fails if the run is too long for a link. */
+/**
+ * Returns the link to the run at its cursor, with optional overrides. Fails if the run is too long for a
+ * link.
+ */
 export function runLink(run: Run, overrides?: Partial<SharedRun>): Result<string> {
   const fragment = run.fragment(overrides)
   return fragment.ok ? ok(new URL(fragment.value, pageUrl()).href) : fragment

@@ -1,4 +1,6 @@
-/** A stub of `window.playground` that exists from the start and loads the implementation on the first call. */
+/**
+ * A stub of `window.playground` that exists from the start and loads the implementation on the first call.
+ */
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Playground } from './api.ts'

@@ -22,7 +22,8 @@ export function playgroundStateOf(run: Run): PlaygroundState {
     return frozen[node] === 1 ? 'frozen' : 'up'
   })
   const pace = runTimeBase(run)
-  // The frame does not yet include actions at this very tick, but a caller expects to see its own action applied.
+  // The frame does not yet include actions at this very tick, but a caller expects to see its own action
+  // applied.
   for (const action of scenario.actions) {
     const fault = FAULTS.find(({ kind }) => kind === action.kind)
     if (action.at !== cursorTick || fault?.question !== 'life') continue
@@ -43,7 +44,9 @@ export function plainFrameOf(run: Run): PlainFrame {
   return toPlainFrame(run.frameAtCursor())
 }
 
-/** Validates the stamp to follow. It defaults to the member's next stamp, or null while the member is down. */
+/**
+ * Validates the stamp to follow. It defaults to the member's next stamp, or null while the member is down.
+ */
 export function readFollowedStamp(run: Run, member: unknown, stamp: unknown): Result<Followed | null> {
   if (member === null) return ok(null)
   const node = readInteger('node', member, 0, run.store.get().scenario.nodes - 1)

@@ -3,7 +3,9 @@ import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import type { Truth } from '../../sim/core/truth.ts'
 import type { PlainFrame } from '../../sim/trace/plain-frame.ts'
 
-/** Every command returns a promise. An invalid call rejects with an explanation and leaves the run unchanged. */
+/**
+ * Every command returns a promise. An invalid call rejects with an explanation and leaves the run unchanged.
+ */
 export interface Playground {
   load(scenario: unknown): Promise<Scenario>
   /** Steps by whole rounds: one by default, backward if negative. */

@@ -23,8 +23,8 @@ export function reloadOnMissingChunk(): void {
 }
 
 /**
- * Records a reload for this version. Returns false if there was one already or storage is unavailable, to prevent
- * a reload loop.
+ * Records a reload for this version. Returns false if there was one already or storage is unavailable, to
+ * prevent a reload loop.
  */
 function recordReload(version: string): boolean {
   try {

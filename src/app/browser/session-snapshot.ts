@@ -1,15 +1,20 @@
 /** Stores a snapshot of the tab's run in sessionStorage. */
 
 /**
- * What a tab showed when it was left, for a return or a reload. The URL lags during playback and holds only one
- * branch, so it is just the fallback for browsers without storage.
+ * What a tab showed when it was left, for a return or a reload. The URL lags during playback and holds only
+ * one branch, so it is just the fallback for browsers without storage.
  */
 export interface TabSnapshot {
-  /** The URL without its fragment. It differs for a lesson and for another copy of the page on the same host. */
+  /**
+   * The URL without its fragment. It differs for a lesson and for another copy of the page on the same host.
+   */
   readonly place: string
   /** The fragment that was in the URL. */
   readonly address: string
-  /** The few fragments before that. A reload uses the URL from when it began, while the old page may still change it. */
+  /**
+   * The few fragments before that. A reload uses the URL from when it began, while the old page may still
+   * change it.
+   */
   readonly former?: readonly string[]
   /** The fragment for the exact moment of leaving. */
   readonly fragment: string

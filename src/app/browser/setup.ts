@@ -16,7 +16,9 @@ export interface BrowserSetup {
   fetchWords(): Promise<Messages>
 }
 
-/** Starts reloading on new versions, print handling, URL sync, session restore, embedding and offline caching. */
+/**
+ * Starts reloading on new versions, print handling, URL sync, session restore, embedding and offline caching.
+ */
 export function setUpBrowser(run: Run, { trusted, fetchWords }: BrowserSetup): void {
   reloadOnMissingChunk()
   setUpPrinting()

@@ -1,6 +1,6 @@
 /**
- * The forms' contents. They outlive the dialog, and are filled in from the plan when results come from a link or a
- * reload.
+ * The forms' contents. They outlive the dialog, and are filled in from the plan when results come from a link
+ * or a reload.
  */
 
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'

@@ -112,8 +112,8 @@ export function draftFitsCluster({ measure, across, lines }: PlanDraft, cluster:
 const TIMEOUT_AXES = ['tFailMs', 'tCleanupMs', PRESET, PROTOCOL]
 
 /**
- * Returns the scenario to measure. A false positive would stop gossip to a healthy node and distort the spread
- * time, so the timeout is raised to what the slowest cluster needs, unless the sweep varies it.
+ * Returns the scenario to measure. A false positive would stop gossip to a healthy node and distort the
+ * spread time, so the timeout is raised to what the slowest cluster needs, unless the sweep varies it.
  */
 export function measuredScenario(draft: PlanDraft, { scenario, registry }: PageCluster): Scenario {
   const rounds = timeoutRoundsOf(scenario)
@@ -126,7 +126,9 @@ export function measuredScenario(draft: PlanDraft, { scenario, registry }: PageC
   return safeRounds > rounds ? withTimeoutRounds(scenario, safeRounds) : scenario
 }
 
-/** Builds the plan's JSON; null if a value is invalid. Scheduled actions are dropped, except constant loss. */
+/**
+ * Builds the plan's JSON; null if a value is invalid. Scheduled actions are dropped, except constant loss.
+ */
 export function planOfDraft(draft: PlanDraft, cluster: PageCluster): object | null {
   return planIn(draft, { ...cluster, scenario: measuredScenario(draft, cluster) })
 }
@@ -172,8 +174,8 @@ const ELLIPSIS = '…'
 const MAX_SEQUENCE_LENGTH = 1000
 
 /**
- * Parses the list; invalid entries become NaN. Two numbers continue arithmetically, and three geometrically if
- * they fit.
+ * Parses the list; invalid entries become NaN. Two numbers continue arithmetically, and three geometrically
+ * if they fit.
  */
 export function parseNumberList(typed: string): readonly number[] {
   const tokens = typed

@@ -12,7 +12,10 @@ export function isLogarithmic(values: readonly ParameterValue[]): boolean {
   return isOrdered && Number(lowest) > 0 && Number(max) / Number(lowest) >= LOG_AXIS_RATIO
 }
 
-/** Returns each value's position from 0 to 1, with a margin at both ends. Non-numeric values are spaced evenly. */
+/**
+ * Returns each value's position from 0 to 1, with a margin at both ends. Non-numeric values are spaced
+ * evenly.
+ */
 export function axisPositionsOf(values: readonly ParameterValue[]): readonly number[] {
   const numbers = values.filter((value) => typeof value === 'number')
   const isOrdered = numbers.length === values.length && numbers.length > 1

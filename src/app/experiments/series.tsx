@@ -22,7 +22,10 @@ export function seriesClass(series: number): string {
   return `series-${series % MARKERS.length}`
 }
 
-/** A series' marker, which identifies it without colour. When the colours repeat, each gets a different marker. */
+/**
+ * A series' marker, which identifies it without colour. When the colours repeat, each gets a different
+ * marker.
+ */
 export function SeriesMarker({ series, x, y, scale = 1 }: MarkerProps) {
   const transform = `translate(${x} ${y}) scale(${scale})`
   const marker = MARKERS[(series + Math.floor(series / MARKERS.length)) % MARKERS.length]

@@ -39,8 +39,8 @@ const SERIES_GAP = 0.09
 const LOG_SCALE_RATIO = 100
 
 /**
- * Returns the median of a time or the mean of a count. Counts are often 0 or a few integers, so their median hides
- * the trend.
+ * Returns the median of a time or the mean of a count. Counts are often 0 or a few integers, so their median
+ * hides the trend.
  */
 export function centralValueOf({ unit, mean, p50 }: Row): number | null {
   return unit === 'ms' ? p50 : mean
@@ -153,8 +153,8 @@ interface DotLinkProps {
 }
 
 /**
- * A marker that links to one run; the table offers links for the keyboard. There are many, so the URL is built on
- * hover.
+ * A marker that links to one run; the table offers links for the keyboard. There are many, so the URL is
+ * built on hover.
  */
 function DotLink({ series, x, y, findAddress }: DotLinkProps) {
   const { measure } = useMessages()

@@ -109,8 +109,8 @@ export function SweepResults({ progress, registry }: Props) {
 }
 
 /**
- * Returns the default outcome: all nodes know of the failure. In protocols with suspicion, that is later than all
- * suspecting it.
+ * Returns the default outcome: all nodes know of the failure. In protocols with suspicion, that is later than
+ * all suspecting it.
  */
 function defaultOutcome({ measure, cells }: SweepPlan): string {
   const protocols = new Set(cells.map(({ scenario }) => scenario.protocol))

@@ -70,7 +70,10 @@ function maxFalsePositives(scenario: Scenario): number | null {
   return ((1 - reached) * MS_PER_HOUR) / roundMs
 }
 
-/** With full-list gossip, a node sends one list per request and per reply, and each list has an entry for every node. */
+/**
+ * With full-list gossip, a node sends one list per request and per reply, and each list has an entry for
+ * every node.
+ */
 function listTraffic({
   protocol,
   nodes,
@@ -95,8 +98,8 @@ export interface LogFit {
 const MIN_POINTS = 3
 
 /**
- * Fits each line's means by least squares; null if there are too few points or the sweep is not spread time over
- * node count.
+ * Fits each line's means by least squares; null if there are too few points or the sweep is not spread time
+ * over node count.
  */
 export function logFitsOf({ measure, across }: SweepPlan, rows: readonly Row[]): readonly (LogFit | null)[] {
   const count = across.values.length

@@ -5,8 +5,8 @@
 /** Decides which keys a listener takes and what they do. */
 export interface KeyRules {
   /**
-   * Whether to take a key before the focused element sees it. `clicked` is true if a click moved the focus there,
-   * not Tab.
+   * Whether to take a key before the focused element sees it. `clicked` is true if a click moved the focus
+   * there, not Tab.
    */
   takesFirst(event: KeyboardEvent, key: string, clicked: boolean): boolean
   /** Whether to take a key that nothing else handled. */
@@ -59,8 +59,8 @@ export function addKeyListener({ takesFirst, takesUnhandled, commandOf }: KeyRul
 const KEYS_BY_CODE: Readonly<Record<string, string>> = { BracketLeft: '[', BracketRight: ']' }
 
 /**
- * Returns a key's name for command lookup: its character or, on a non-Latin layout, its physical position. Returns
- * an empty string while an input method is composing.
+ * Returns a key's name for command lookup: its character or, on a non-Latin layout, its physical position.
+ * Returns an empty string while an input method is composing.
  */
 export function keyName({
   key,
@@ -95,7 +95,10 @@ const NATIVE: readonly (readonly [selector: string, keys: RegExp])[] = [
   ['select', /^(.|Arrow.*|Home|End)$/],
 ]
 
-/** Whether the page takes a key first. After a click, keys still control the run; only Tab hands them to an element. */
+/**
+ * Whether the page takes a key first. After a click, keys still control the run; only Tab hands them to an
+ * element.
+ */
 export function isForPage(event: KeyboardEvent, key: string, clicked: boolean): boolean {
   if (isDialogOpen()) return false
   if (CLICKER.test(key)) return document.querySelector(LESSON_STEPPER) === null

@@ -116,8 +116,8 @@ function useGoal(run: Run, challenge: Challenge, began: boolean): ChallengeProgr
 const MAX_ATTEMPTS = 4
 
 /**
- * Replays the student's actions up to `tick` with the challenge's control parameters. Returns whether that run avoids
- * the goal, or null while it is pending. Returns true if the challenge has no control run.
+ * Replays the student's actions up to `tick` with the challenge's control parameters. Returns whether that
+ * run avoids the goal, or null while it is pending. Returns true if the challenge has no control run.
  */
 function useControlRun(run: Run, challenge: Challenge, scenario: Scenario, tick: number | null) {
   const { controlParams } = challenge

@@ -1,4 +1,6 @@
-/** The body of an open lesson: the progress bar, the current question or the closing exercise, and navigation. */
+/**
+ * The body of an open lesson: the progress bar, the current question or the closing exercise, and navigation.
+ */
 import { useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
@@ -123,7 +125,8 @@ function CopyButton({ text }: { readonly text: string }) {
 }
 
 /**
- * Steps through the lesson with a presenter's remote (PageDown and PageUp). Returns a function that stops listening.
+ * Steps through the lesson with a presenter's remote (PageDown and PageUp). Returns a function that stops
+ * listening.
  */
 function listenToClicker(session: LessonSession): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -1,5 +1,6 @@
 /**
- * Moves the page's run, view state and cursor to the lesson's current position, and records each question's outcome.
+ * Moves the page's run, view state and cursor to the lesson's current position, and records each question's
+ * outcome.
  */
 
 import type { Question } from '../../lessons/lesson.ts'

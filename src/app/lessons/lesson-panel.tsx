@@ -1,4 +1,7 @@
-/** The side panel for lessons. It loads the named lesson and runs it, or delegates to the challenge or task panel. */
+/**
+ * The side panel for lessons. It loads the named lesson and runs it, or delegates to the challenge or task
+ * panel.
+ */
 import './lesson-panel.css'
 import { useEffect, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
@@ -117,8 +120,8 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
 }
 
 /**
- * Loads a built-in lesson by name, or the custom lesson in the URL. Returns null if the name is unknown or the custom
- * lesson is invalid; the page reports the latter.
+ * Loads a built-in lesson by name, or the custom lesson in the URL. Returns null if the name is unknown or
+ * the custom lesson is invalid; the page reports the latter.
  */
 async function findLesson(run: Run, name: string): Promise<Omit<OpenLesson, 'session'> | null> {
   if (name === CUSTOM_LESSON) {

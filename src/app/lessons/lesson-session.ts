@@ -90,8 +90,8 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
 }
 
 /**
- * Watches the run and stops playback at the tick that the question is about, however it is being played. Returns a
- * function that unsubscribes.
+ * Watches the run and stops playback at the tick that the question is about, however it is being played.
+ * Returns a function that unsubscribes.
  */
 function followRun(context: LessonContext, nav: LessonNavigator): () => void {
   const { run, store } = context

@@ -6,7 +6,10 @@ const LESSON_PARAM = 'lesson'
 const POSITION_PARAM = 'at'
 const PHASES: readonly QuestionPhase[] = ['ask', 'run', 'stopped', 'reveal', 'why']
 
-/** Parses the position: `at=2-why` is the explanation of question 2. A missing or invalid value means the start. */
+/**
+ * Parses the position: `at=2-why` is the explanation of question 2. A missing or invalid value means the
+ * start.
+ */
 export function readLessonPosition(
   search: string,
   { questions }: Lesson,

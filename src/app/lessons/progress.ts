@@ -1,6 +1,6 @@
 /**
- * Records which lessons, challenges and tasks are completed. The record is kept in localStorage, if available, and is
- * reported only to an embedding page.
+ * Records which lessons, challenges and tasks are completed. The record is kept in localStorage, if
+ * available, and is reported only to an embedding page.
  */
 import { createStore } from '../../session/store.ts'
 

@@ -4,7 +4,10 @@ import type { Run } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
-/** Replaces the view state, but keeps the page-level settings: hidden controls, language and presentation mode. */
+/**
+ * Replaces the view state, but keeps the page-level settings: hidden controls, language and presentation
+ * mode.
+ */
 export function applyLessonView({ viewState }: Run, changes: Partial<ViewState>): void {
   const { hide, language, present, clicker } = viewState.get()
   viewState.open({ ...changes, hide, language, present, clicker })
@@ -23,8 +26,8 @@ export async function openScenarioBranch(run: Run, scenario: Scenario, name: str
 const pendingRestores = new WeakMap<Run, Promise<void>>()
 
 /**
- * Resolves when the previous lesson has restored the student's run, or at once if there was none. Await it before
- * `saveStudentRun`, which would otherwise mistake that lesson's run for the student's.
+ * Resolves when the previous lesson has restored the student's run, or at once if there was none. Await it
+ * before `saveStudentRun`, which would otherwise mistake that lesson's run for the student's.
  */
 export async function waitForRestore(run: Run): Promise<void> {
   // A failed restore must not block the next lesson.

@@ -1,4 +1,6 @@
-/** The side panel of a debugging task, in which the student finds and fixes a bug in the protocol's script. */
+/**
+ * The side panel of a debugging task, in which the student finds and fixes a bug in the protocol's script.
+ */
 import './lesson-panel.css'
 import { useEffect, useMemo } from 'react'
 import { plantBug, TASK_PROTOCOL, TASKS, type Task } from '../../lessons/tasks.ts'
@@ -35,7 +37,10 @@ interface OpenProps extends Omit<Props, 'name'> {
   readonly task: Task
 }
 
-/** Invariants and agreement are checked over 100 runs. Clocks are not skewed, since no task's bug involves that. */
+/**
+ * Invariants and agreement are checked over 100 runs. Clocks are not skewed, since no task's bug involves
+ * that.
+ */
 const TEST_OPTIONS = { runs: 100, hasTrueClocks: true }
 
 function OpenTask({ run, task, learn }: OpenProps) {

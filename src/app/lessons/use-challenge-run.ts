@@ -8,8 +8,8 @@ import { CHALLENGE_PREFIX } from './progress.ts'
 import { applyLessonView, saveStudentRun, waitForRestore } from './student-run.ts'
 
 /**
- * Loads the challenge's run, and restores the student's own on unmount. `names` holds the two branch names. Returns
- * the number of actions that the challenge starts with, or null until it has loaded.
+ * Loads the challenge's run, and restores the student's own on unmount. `names` holds the two branch names.
+ * Returns the number of actions that the challenge starts with, or null until it has loaded.
  */
 export function useChallengeRun(
   run: Run,
@@ -26,8 +26,8 @@ export function useChallengeRun(
       await waitForRestore(run)
       if (!isMounted) return
       restore = saveStudentRun(run, names.home, start.ok ? [start.value] : [])
-      // Set the view before loading, so that the nodes start under it, and again afterwards, because loading resets
-      // the run-specific view state.
+      // Set the view before loading, so that the nodes start under it, and again afterwards, because loading
+      // resets the run-specific view state.
       applyLessonView(run, challenge.viewState)
       await run.load(challenge.scenario)
       if (!isMounted) return

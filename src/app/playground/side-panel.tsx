@@ -35,7 +35,10 @@ interface Props {
   learn(name: string | null): void
 }
 
-/** Shows a lesson, the selected node with a cluster summary, or the full cluster. On a phone it can be expanded. */
+/**
+ * Shows a lesson, the selected node with a cluster summary, or the full cluster. On a phone it can be
+ * expanded.
+ */
 export function SidePanel({ run, lesson, learn }: Props) {
   const { panel } = useMessages()
   const selected = useViewState(run, (viewState) => viewState.selected)
@@ -92,7 +95,9 @@ export function SidePanel({ run, lesson, learn }: Props) {
   )
 }
 
-/** What the survivors hold for a focus member that has failed. A selected node's own panel says that itself. */
+/**
+ * What the survivors hold for a focus member that has failed. A selected node's own panel says that itself.
+ */
 function FailedFocus({ run }: Pick<Props, 'run'>) {
   useRefresh(run)
   const focus = focusMember(run)

@@ -1,7 +1,7 @@
 /**
- * Lesson: slow nodes and false positives. A slow node reads its acks too late and so suspects healthy members. With
- * Lifeguard (Dadgar, Phillips and Currey 2018), a node that misses acks lengthens its own timeouts, and a suspected
- * member is told first.
+ * Lesson: slow nodes and false positives. A slow node reads its acks too late and so suspects healthy
+ * members. With Lifeguard (Dadgar, Phillips and Currey 2018), a node that misses acks lengthens its own
+ * timeouts, and a suspected member is told first.
  */
 import { DEAD } from '../../sim/core/belief.ts'
 import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'

@@ -1,7 +1,7 @@
 /**
- * Lesson: push and pull. Push is efficient while few nodes know the rumour, and pull once nearly all do. Near the
- * end, the uninformed share shrinks by a factor of e per round with push, and is squared each round with pull (Demers
- * et al. 1987, section 1.3).
+ * Lesson: push and pull. Push is efficient while few nodes know the rumour, and pull once nearly all do. Near
+ * the end, the uninformed share shrinks by a factor of e per round with push, and is squared each round with
+ * pull (Demers et al. 1987, section 1.3).
  */
 
 import type { Lesson, LessonSetup, Question, ScenarioTrace } from '../lesson.ts'

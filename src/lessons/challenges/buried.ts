@@ -1,5 +1,6 @@
 /**
- * Challenge: make all the other nodes give up on a node that is running. One skewed clock or one partition is enough.
+ * Challenge: make all the other nodes give up on a node that is running. One skewed clock or one partition is
+ * enough.
  */
 import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'

@@ -1,6 +1,7 @@
 /**
- * Challenge: with one slow link, make plain SWIM declare healthy members dead on the word of a node whose acks all
- * arrive late. With Lifeguard (Dadgar, Phillips and Currey 2018), that node lengthens its own timeouts first.
+ * Challenge: with one slow link, make plain SWIM declare healthy members dead on the word of a node whose
+ * acks all arrive late. With Lifeguard (Dadgar, Phillips and Currey 2018), that node lengthens its own
+ * timeouts first.
  */
 import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
 import { type Challenge, goalReachedAt } from '../challenge.ts'

@@ -1,4 +1,6 @@
-/** Challenge: cause a partition after which the two halves are still separate a minute after it has healed. */
+/**
+ * Challenge: cause a partition after which the two halves are still separate a minute after it has healed.
+ */
 import { LIVE } from '../../sim/core/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { type Challenge, goalAfterStreak, someNode } from '../challenge.ts'

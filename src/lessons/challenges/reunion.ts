@@ -1,4 +1,7 @@
-/** Challenge: heal a partition after each half has declared the other dead, but early enough that they still merge. */
+/**
+ * Challenge: heal a partition after each half has declared the other dead, but early enough that they still
+ * merge.
+ */
 import { DEAD, LIVE } from '../../sim/core/belief.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import type { Frame } from '../../sim/trace/frame.ts'

@@ -1,6 +1,6 @@
 /**
- * Challenge: one of 64 nodes dies while a tenth of all messages is lost. Find settings with which all nodes detect
- * the failure in time, on a small byte budget, and with no false positive until a minute later.
+ * Challenge: one of 64 nodes dies while a tenth of all messages is lost. Find settings with which all nodes
+ * detect the failure in time, on a small byte budget, and with no false positive until a minute later.
  */
 import { clockAt } from '../../sim/core/clock.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
@@ -16,7 +16,10 @@ const MAX_DETECTION_MS = 10_000
 const OBSERVE_MS = 60_000
 /** Per node and second. */
 const MAX_BYTES = 1500
-/** The event log drops its oldest false positives when there are very many, so a larger total must fail as well. */
+/**
+ * The event log drops its oldest false positives when there are very many, so a larger total must fail as
+ * well.
+ */
 const MAX_FALSE_POSITIVES = 1000
 
 const LOST_PERCENT = 10

@@ -1,5 +1,6 @@
 /**
- * Challenge: create a zombie. A node removes a dead member and then lists it as alive again, while it is still dead.
+ * Challenge: create a zombie. A node removes a dead member and then lists it as alive again, while it is
+ * still dead.
  */
 import { LIVE, REMOVED } from '../../sim/core/belief.ts'
 import { readEvents } from '../../sim/trace/reader.ts'

@@ -1,7 +1,7 @@
 /**
- * Lesson: clock skew. A timestamp is written by one clock and checked against another. A node whose clock is behind
- * is marked stale while it runs, and one whose clock was ahead looks alive after it has died. Heartbeat counters use
- * only the local clock and have neither problem (van Renesse et al. 1998).
+ * Lesson: clock skew. A timestamp is written by one clock and checked against another. A node whose clock is
+ * behind is marked stale while it runs, and one whose clock was ahead looks alive after it has died.
+ * Heartbeat counters use only the local clock and have neither problem (van Renesse et al. 1998).
  */
 
 import type { Lesson } from '../lesson.ts'

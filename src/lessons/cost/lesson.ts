@@ -1,6 +1,7 @@
 /**
- * Lesson: the message cost of failure detection. With all-to-all heartbeats, twice the nodes send four times the
- * messages. In SWIM, the load per node does not depend on the cluster size (Das, Gupta and Motivala 2002).
+ * Lesson: the message cost of failure detection. With all-to-all heartbeats, twice the nodes send four times
+ * the messages. In SWIM, the load per node does not depend on the cluster size (Das, Gupta and Motivala
+ * 2002).
  */
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'

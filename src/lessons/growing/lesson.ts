@@ -1,6 +1,6 @@
 /**
- * Lesson: timeouts and cluster size. Detection time depends only on T_fail, not on the number of nodes. But false
- * positives increase with size, because updates take longer to spread.
+ * Lesson: timeouts and cluster size. Detection time depends only on T_fail, not on the number of nodes. But
+ * false positives increase with size, because updates take longer to spread.
  */
 
 import type { Lesson, Question } from '../lesson.ts'

@@ -1,6 +1,6 @@
 /**
- * Lesson: partitions and healing. Nodes that keep contacting their seed nodes find the other half as soon as the
- * partition heals. Nodes that stop contacting dead members stay split, although the network works again.
+ * Lesson: partitions and healing. Nodes that keep contacting their seed nodes find the other half as soon as
+ * the partition heals. Nodes that stop contacting dead members stay split, although the network works again.
  */
 
 import type { Lesson, Question } from '../lesson.ts'

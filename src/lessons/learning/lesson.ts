@@ -1,7 +1,7 @@
 /**
- * Lesson: fixed and adaptive timeouts. The phi accrual detector (Hayashibara et al. 2004) records the intervals
- * between a member's heartbeats and suspects it once the current silence is improbable. So it adapts when the network
- * slows down, which a fixed timeout does not.
+ * Lesson: fixed and adaptive timeouts. The phi accrual detector (Hayashibara et al. 2004) records the
+ * intervals between a member's heartbeats and suspects it once the current silence is improbable. So it
+ * adapts when the network slows down, which a fixed timeout does not.
  */
 
 import type { Lesson, Question } from '../lesson.ts'

@@ -1,7 +1,7 @@
 /**
- * Lesson: detecting a failure. With timestamps, no message announces a failure: each node times out by its own clock,
- * all at nearly the same moment. In SWIM (Das, Gupta and Motivala 2002), each node pings one other per period, and a
- * node that gets no ack spreads the suspicion.
+ * Lesson: detecting a failure. With timestamps, no message announces a failure: each node times out by its
+ * own clock, all at nearly the same moment. In SWIM (Das, Gupta and Motivala 2002), each node pings one other
+ * per period, and a node that gets no ack spreads the suspicion.
  */
 import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
 import type { Lesson, ScenarioTrace } from '../lesson.ts'

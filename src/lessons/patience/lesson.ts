@@ -1,6 +1,6 @@
 /**
- * Lesson: timeouts and false positives. Gossiped timestamps are already old when they arrive, and older in a larger
- * cluster. A timeout that suits a small cluster therefore marks healthy members of a large one stale.
+ * Lesson: timeouts and false positives. Gossiped timestamps are already old when they arrive, and older in a
+ * larger cluster. A timeout that suits a small cluster therefore marks healthy members of a large one stale.
  */
 import { isSuspectedOrFailed } from '../../sim/core/belief.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
@@ -14,7 +14,10 @@ const TICKS_PER_ROUND = 4
 const FROM_ROUND = 30
 const TO_ROUND = 80
 
-/** Returns the percentage of (observer, member) pairs that are marked stale, sampled at the start of each round. */
+/**
+ * Returns the percentage of (observer, member) pairs that are marked stale, sampled at the start of each
+ * round.
+ */
 const percentStale = ({ trace }: ScenarioTrace, tick: number): number => {
   const { nodes, ticksPerRound } = trace
   let stale = 0

@@ -1,6 +1,6 @@
 /**
- * Lesson: process pauses. A process that is paused, for example by garbage collection, is not told so. When it
- * resumes, its member list is out of date, and by its clock all the others have timed out.
+ * Lesson: process pauses. A process that is paused, for example by garbage collection, is not told so. When
+ * it resumes, its member list is out of date, and by its clock all the others have timed out.
  */
 
 import type { Lesson } from '../lesson.ts'

@@ -1,7 +1,7 @@
 /**
- * Lesson: how fast gossip spreads. Each informed node pushes to one other per round, so their number doubles until
- * most targets are already informed. That takes a little over log₂ n + ln n rounds (Pittel 1987): eight times the
- * nodes need about twice the time.
+ * Lesson: how fast gossip spreads. Each informed node pushes to one other per round, so their number doubles
+ * until most targets are already informed. That takes a little over log₂ n + ln n rounds (Pittel 1987): eight
+ * times the nodes need about twice the time.
  */
 
 import type { Figures, Lesson, LessonSetup, Question, ScenarioTrace } from '../lesson.ts'

@@ -1,6 +1,6 @@
 /**
- * Lesson: suspicion and refutation in SWIM (Das, Gupta and Motivala 2002). A missing ack leads to indirect probes and
- * then only to a suspicion, which is spread to all. A member that is alive can still refute it.
+ * Lesson: suspicion and refutation in SWIM (Das, Gupta and Motivala 2002). A missing ack leads to indirect
+ * probes and then only to a suspicion, which is spread to all. A member that is alive can still refute it.
  */
 import { frameAt } from '../../sim/trace/derived.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
@@ -18,8 +18,8 @@ const PING = 0
 const PING_REQ = 1
 
 /**
- * Returns the tick just after the first message of a kind sent since SILENT_TICK, or null if there is none yet. A
- * null `receiver` matches any node.
+ * Returns the tick just after the first message of a kind sent since SILENT_TICK, or null if there is none
+ * yet. A null `receiver` matches any node.
  */
 const firstSent = ({ trace }: ScenarioTrace, wantedKind: number, receiver: number | null): number | null => {
   let found: number | null = null

@@ -1,6 +1,6 @@
 /**
- * Lesson: centralised monitoring. One node monitors all the others, and they trust its list. That is simple and fast,
- * but the monitor is a single point of failure.
+ * Lesson: centralised monitoring. One node monitors all the others, and they trust its list. That is simple
+ * and fast, but the monitor is a single point of failure.
  */
 
 import type { Lesson, LessonSetup } from '../lesson.ts'

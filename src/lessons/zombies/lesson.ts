@@ -1,7 +1,7 @@
 /**
- * Lesson: zombies. A node that removes a dead member at once mistakes the next old entry for a new member and lists
- * it as alive. So van Renesse, Minsky and Hayden (1998) remove it only after 2 × T_fail, and stale entries must not
- * be gossiped.
+ * Lesson: zombies. A node that removes a dead member at once mistakes the next old entry for a new member and
+ * lists it as alive. So van Renesse, Minsky and Hayden (1998) remove it only after 2 × T_fail, and stale
+ * entries must not be gossiped.
  */
 import { LIVE } from '../../sim/core/belief.ts'
 import { frameAt } from '../../sim/trace/derived.ts'

@@ -10,7 +10,10 @@ export interface PlayerState {
   readonly playing: boolean
   /** Whether it plays backward. */
   readonly backward: boolean
-  /** How the cursor got where it is: the graph narrates a slow round, and shows the merge after a step by message. */
+  /**
+   * How the cursor got where it is: the graph narrates a slow round, and shows the merge after a step by
+   * message.
+   */
   readonly lastMove: 'slow-round' | 'message' | 'other'
   readonly roundsPerSecond: number
   /** The achieved rounds per second if playback cannot keep up; otherwise null. */

@@ -20,7 +20,9 @@ export function firstTickAfter(ms: number, pace: TimeBase): number {
   return Math.min(NEVER, Math.ceil(((ms + 1) * pace.ticksPerRound) / pace.roundMs))
 }
 
-/** The round that a tick belongs to; round r is made of the ticks r·ticksPerRound … (r+1)·ticksPerRound − 1. */
+/**
+ * The round that a tick belongs to; round r is made of the ticks r·ticksPerRound … (r+1)·ticksPerRound − 1.
+ */
 export function roundOf(tick: number, pace: TimeBase): number {
   return Math.floor(tick / pace.ticksPerRound)
 }

@@ -10,8 +10,8 @@
  * | cassandra | exponential  | t / mean; 0.4343 of it is −log₁₀ of the tail | 0.4343 φ > 8: 18.4 means |
  * | chitchat  | exponential, the mean smoothed by a prior that counts for five intervals | t / mean | φ > 8: 8 means |
  *
- * Sources: PhiAccrualFailureDetector.scala of Apache Pekko, FailureDetector.java of Apache Cassandra (07242de),
- * failure_detector.rs of Quickwit's chitchat.
+ * Sources: PhiAccrualFailureDetector.scala of Apache Pekko, FailureDetector.java of Apache Cassandra
+ * (07242de), failure_detector.rs of Quickwit's chitchat.
  */
 import { exp, ln, log10 } from './math.ts'
 import type { PhiForm, PhiRules } from './phi-parameters.ts'

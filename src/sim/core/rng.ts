@@ -49,7 +49,10 @@ export function drawOnce(
   return value < limitFor(count) ? value % count : createRng(seed, node, tick, purpose, salt).below(count)
 }
 
-/** Picks `count` different items by a partial shuffle (Fisher and Yates 1938); all of them when there are fewer. */
+/**
+ * Picks `count` different items by a partial shuffle (Fisher and Yates 1938); all of them when there are
+ * fewer.
+ */
 export function pickSome<T>(items: readonly T[], count: number, rng: Rng): T[] {
   return pickIndexes(items.length, count, rng).map((index) => items[index] as T)
 }

@@ -1,6 +1,6 @@
 /**
- * Details that the trace leaves out because they are large and seldom needed: what messages carry, and the nodes'
- * suspicion timers. They are recomputed for one round at a time, on request.
+ * Details that the trace leaves out because they are large and seldom needed: what messages carry, and the
+ * nodes' suspicion timers. They are recomputed for one round at a time, on request.
  */
 import { ABSENT, UNKNOWN } from './belief.ts'
 

@@ -6,7 +6,10 @@ import type { Frame } from './frame.ts'
 export interface PlainFrame {
   readonly tick: number
   readonly beliefs: readonly (readonly Belief[])[]
-  /** Timestamps, heartbeats or incarnation numbers, depending on the protocol. Null if the member is not in the list. */
+  /**
+   * Timestamps, heartbeats or incarnation numbers, depending on the protocol. Null if the member is not in
+   * the list.
+   */
   readonly timestamps: readonly (readonly (number | null)[])[]
 }
 

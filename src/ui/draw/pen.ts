@@ -1,4 +1,6 @@
-/** Adds shapes in a local coordinate system, so that a table is laid out once and drawn at any place and size. */
+/**
+ * Adds shapes in a local coordinate system, so that a table is laid out once and drawn at any place and size.
+ */
 import type { Box, Point } from './geometry.ts'
 import type { Ink, Label, Rect, Shape } from './shape.ts'
 import { widthInEms } from './text-width.ts'

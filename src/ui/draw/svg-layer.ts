@@ -17,7 +17,10 @@ const SVG = 'http://www.w3.org/2000/svg'
 /** What each element was last given, because reading attributes back from the DOM is slow. */
 const applied = new WeakMap<Element, SvgElement>()
 
-/** Makes the children of `parent` draw the shapes. Elements are reused, so a text selection survives a repaint. */
+/**
+ * Makes the children of `parent` draw the shapes. Elements are reused, so a text selection survives a
+ * repaint.
+ */
 export function patchShapes(parent: Element, shapes: Scene): void {
   patchChildren(
     parent,

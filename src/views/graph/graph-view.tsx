@@ -43,8 +43,8 @@ const CutLayer = lazy(async () => (await import('./partition-layer.tsx')).Partit
 const GraphTip = lazy(async () => (await import('./graph-tooltip.tsx')).GraphTooltip)
 
 /**
- * The cluster as a force graph of member lists. A canvas has the shapes, an SVG layer above it the text, and each node
- * has a button for the pointer, the keyboard and the screen reader.
+ * The cluster as a force graph of member lists. A canvas has the shapes, an SVG layer above it the text, and
+ * each node has a button for the pointer, the keyboard and the screen reader.
  */
 export function GraphView({ run }: { readonly run: Run }) {
   const words = useMessages()
@@ -153,8 +153,8 @@ export function nodeAccessibleName(run: Run, node: number, words: Messages): str
 }
 
 /**
- * Keeps a picture in `stage` while the view is on the page: paints it once a frame, follows the stage's size, and moves
- * the nodes' buttons to where the nodes are.
+ * Keeps a picture in `stage` while the view is on the page: paints it once a frame, follows the stage's size,
+ * and moves the nodes' buttons to where the nodes are.
  */
 function useGraphRenderer(
   run: Run,

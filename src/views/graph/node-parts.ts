@@ -29,8 +29,9 @@ export function ringParts(opinions: readonly number[], left: number | null = nul
 const THINNEST = 0.22
 
 /**
- * Live is solid and thins as its timeout runs out. Suspect is finely dashed, stale coarsely, dead is notched, removed
- * is hollow and unknown is a dotted line. A belief that the legend has hidden leaves a gap. `gap` parts the parts, in turns.
+ * Live is solid and thins as its timeout runs out. Suspect is finely dashed, stale coarsely, dead is notched,
+ * removed is hollow and unknown is a dotted line. A belief that the legend has hidden leaves a gap. `gap`
+ * parts the parts, in turns.
  */
 export function addRing(
   shapes: Shape[],

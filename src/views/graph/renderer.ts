@@ -1,4 +1,7 @@
-/** Paints the graph on its canvas and its text layer, and repaints only what has changed. React makes the elements. */
+/**
+ * Paints the graph on its canvas and its text layer, and repaints only what has changed. React makes the
+ * elements.
+ */
 
 import type { Run } from '../../session/session.ts'
 import { clearCanvas, createBackgroundCache, paintScene } from '../../ui/draw/canvas.ts'
@@ -53,7 +56,10 @@ export interface GraphRenderer extends Pick<GraphStage, 'pin' | 'release' | 'max
   zoomTo(zoom: Zoom): void
 }
 
-/** While more nodes than these are moving through a tick, their rings and numbers are drawn once for that tick. */
+/**
+ * While more nodes than these are moving through a tick, their rings and numbers are drawn once for that
+ * tick.
+ */
 const LARGE_NODES = 64
 
 export function createGraphRenderer(

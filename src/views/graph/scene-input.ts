@@ -55,7 +55,9 @@ export interface GraphSceneInput extends GraphGeometry, TableInput, MessageInput
   badgesOf(node: number): NodeBadges
   /** A node's actual state, in words. */
   actualStateOf(node: number): string
-  /** The share of its timeout that is left for the first node to miss a silent one; null if none is waiting. */
+  /**
+   * The share of its timeout that is left for the first node to miss a silent one; null if none is waiting.
+   */
   leastLeft(node: number): number | null
   inkOf(flight: InFlightMessage): Ink
   /** Whether to outline a message. Defaults to none. */

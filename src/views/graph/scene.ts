@@ -1,6 +1,7 @@
 /**
- * The graph's picture as data. A node's body is its actual state, its ring is what the others believe, and beside them
- * is its own list. Shapes go on a canvas and text goes on the page; together they make the exported SVG.
+ * The graph's picture as data. A node's body is its actual state, its ring is what the others believe, and
+ * beside them is its own list. Shapes go on a canvas and text goes on the page; together they make the
+ * exported SVG.
  */
 
 import { nodeName } from '../../locales/node-name.ts'

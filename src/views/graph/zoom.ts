@@ -60,7 +60,10 @@ export function attachZoom(
   }
 }
 
-/** Dragging a node moves it and dragging over text selects it. Until it is zoomed, one finger swipes between views. */
+/**
+ * Dragging a node moves it and dragging over text selects it. Until it is zoomed, one finger swipes between
+ * views.
+ */
 function isZoomGesture(event: Event, k: number): boolean {
   if (event instanceof WheelEvent) {
     // In a frame, the wheel scrolls the host page. A pinch on a trackpad arrives with Ctrl.

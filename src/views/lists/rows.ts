@@ -1,4 +1,7 @@
-/** A member list as rows of text and bars. Each protocol has its own columns; the graph and the panel share them. */
+/**
+ * A member list as rows of text and bars. Each protocol has its own columns; the graph and the panel share
+ * them.
+ */
 
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'

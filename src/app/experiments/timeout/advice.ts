@@ -10,13 +10,15 @@ export interface TimeoutRecommendation {
   /** The setting with the fewest false positives. */
   readonly calmest: SettingResult
   /**
-   * The default of the fastest setting's system, if it is slower and also had no false positive. The runs then
-   * give no reason to shorten the timeout. Null otherwise.
+   * The default of the fastest setting's system, if it is slower and also had no false positive. The runs
+   * then give no reason to shorten the timeout. Null otherwise.
    */
   readonly shipped: SettingResult | null
   /** The recommended setting. */
   readonly named: SettingResult
-  /** The bound on false positives per node and day that `moreRuns` more runs would give the fastest setting. */
+  /**
+   * The bound on false positives per node and day that `moreRuns` more runs would give the fastest setting.
+   */
   readonly goal: number
   /** 0 if it would take too many. */
   readonly moreRuns: number
@@ -45,8 +47,8 @@ export function recommendTimeout(
   const shipped = quickest && (withoutFalsePositives.find((one) => isSlowerDefault(one, quickest)) ?? null)
   const named = shipped ?? quickest ?? calmest
   const { high } = quickest ?? calmest
-  // Doubling the runs without a false positive halves the bound. Aim for the next power of ten, and for at most
-  // one a day, since a bound of ten a day is useless.
+  // Doubling the runs without a false positive halves the bound. Aim for the next power of ten, and for at
+  // most one a day, since a bound of ten a day is useless.
   const goal = Math.min(1, 10 ** (Math.ceil(Math.log10(high)) - 1))
   const all = Math.ceil((trials * high) / goal)
   return {
@@ -82,7 +84,9 @@ export interface SettingResult extends TimeoutSetting {
 
 const HOURS_PER_DAY = 24
 
-/** Summarises the settings that have a finished run. Each node is assumed to pause `pausesPerDay` times a day. */
+/**
+ * Summarises the settings that have a finished run. Each node is assumed to pause `pausesPerDay` times a day.
+ */
 export function summariseSettings(
   plan: SweepPlan,
   found: readonly BlockResult[],

@@ -17,7 +17,10 @@ const HEIGHT_PX = 360
 /** The margin beyond the outermost points, as a factor. */
 const MARGIN_FACTOR = 1.25
 
-/** Plots detection time against false positives. Each setting is a marker, and each system's default is labelled. */
+/**
+ * Plots detection time against false positives. Each setting is a marker, and each system's default is
+ * labelled.
+ */
 export function TimeoutChart({ settings, chosen, width, choose }: Props) {
   const { timeout, format } = useMessages()
   const seconds = settings.map(({ noticedMs }) => noticedMs / 1000)

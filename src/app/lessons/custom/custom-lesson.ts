@@ -136,7 +136,9 @@ function readQuestion(raw: unknown, registry: Registry): Result<readonly [Questi
   ])
 }
 
-/** Parses the end condition: a tick after `asked`, or an event about a node. Returns null if it is invalid. */
+/**
+ * Parses the end condition: a tick after `asked`, or an event about a node. Returns null if it is invalid.
+ */
 function readEnd(
   raw: unknown,
   asked: number,

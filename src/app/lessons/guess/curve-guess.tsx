@@ -188,7 +188,9 @@ function flatCurve(rounds: number): Answer {
   return Array.from({ length: rounds + 1 }, () => 1)
 }
 
-/** Returns the curve after a stroke between two points. The rest is clamped so that the curve never decreases. */
+/**
+ * Returns the curve after a stroke between two points. The rest is clamped so that the curve never decreases.
+ */
 function applyStroke(
   curve: Answer,
   from: readonly [round: number, height: number],

@@ -3,7 +3,9 @@ import type { Answer, AnswerForm } from '../../../lessons/lesson.ts'
 import type { QuestionText } from '../../../lessons/lesson-text.ts'
 import './guess.css'
 
-/** The props of every guess input. An input first takes the student's guess, then shows the result beside it. */
+/**
+ * The props of every guess input. An input first takes the student's guess, then shows the result beside it.
+ */
 export interface GuessProps<F extends AnswerForm = AnswerForm> {
   readonly form: F
   readonly texts: QuestionText

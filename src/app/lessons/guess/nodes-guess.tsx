@@ -9,8 +9,8 @@ import { useRun, useViewState } from '../../../views/use-run.ts'
 import { type GuessProps, LiveCount } from './guess-parts.tsx'
 
 /**
- * The student picks a node here or in the graph. Afterwards it shows the actual node, and each node's share of the
- * runs with other seeds.
+ * The student picks a node here or in the graph. Afterwards it shows the actual node, and each node's share
+ * of the runs with other seeds.
  */
 export function NodesGuess({
   form: { except },

@@ -1,4 +1,7 @@
-/** Draws one node of a large cluster with the peers it exchanged messages with in a round, in the graph's style. */
+/**
+ * Draws one node of a large cluster with the peers it exchanged messages with in a round, in the graph's
+ * style.
+ */
 
 import { nodeName } from '../../../locales/node-name.ts'
 import type { RoundSample } from '../../../session/crowd/crowd.ts'

@@ -58,7 +58,10 @@ export function suspectersIn(sample: RoundSample): readonly number[] {
   return suspecters
 }
 
-/** Returns the index of the sample's first stamp that is at least as new as `stamp`. An absent stamp matches none. */
+/**
+ * Returns the index of the sample's first stamp that is at least as new as `stamp`. An absent stamp matches
+ * none.
+ */
 export function stampIndexIn({ stamps }: RoundSample, stamp: number): number {
   if (stamp === ABSENT) return stamps.length
   const index = stamps.findIndex((each) => each >= stamp)

@@ -54,7 +54,9 @@ export function isHeavyLink(shared: SharedCrowd): boolean {
   return megabytesOfLink(shared) > CONFIRM_ABOVE_MEGABYTES
 }
 
-/** Shows a linked cluster's memory estimate and a button to open it. Renders nothing if it is already open. */
+/**
+ * Shows a linked cluster's memory estimate and a button to open it. Renders nothing if it is already open.
+ */
 export function HeavyLink({ shared }: { readonly shared: SharedCrowd }) {
   const { crowd: words } = useMessages()
   const { scenario } = shared.view

@@ -156,7 +156,10 @@ interface MatrixAxesProps {
   readonly children: ReactNode
 }
 
-/** Labels the observer and member axes. They are hidden from screen readers, since the picture's label covers them. */
+/**
+ * Labels the observer and member axes. They are hidden from screen readers, since the picture's label covers
+ * them.
+ */
 function MatrixAxes({ rows, columns, width, children }: MatrixAxesProps) {
   const { blocks } = useMessages().crowd
   const axis = ([first, last]: AxisRange, what: string) => (

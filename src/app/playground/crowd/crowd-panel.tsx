@@ -121,7 +121,10 @@ const RULES: KeyRules = {
   },
 }
 
-/** Redirects the playback keys, including a presenter's clicker, to the large cluster while its dialog is open. */
+/**
+ * Redirects the playback keys, including a presenter's clicker, to the large cluster while its dialog is
+ * open.
+ */
 function useCrowdKeys(): void {
   useEffect(() => addKeyListener(RULES), [])
 }

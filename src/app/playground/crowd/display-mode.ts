@@ -3,9 +3,9 @@ import type { Declaration } from '../../../sim/core/protocol.ts'
 import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
 
 /**
- * What a large cluster shows about a member. `news`: who has its latest update, for protocols that produce one
- * every round. `beliefs`: who believes it alive, for protocols that are silent while all is well. `rumour`: who
- * has heard the single rumour.
+ * What a large cluster shows about a member. `news`: who has its latest update, for protocols that produce
+ * one every round. `beliefs`: who believes it alive, for protocols that are silent while all is well.
+ * `rumour`: who has heard the single rumour.
  */
 export type DisplayMode = 'news' | 'beliefs' | 'rumour'
 

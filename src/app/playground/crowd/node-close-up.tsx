@@ -15,7 +15,10 @@ interface Props {
   readonly now: RoundSample
 }
 
-/** A close-up of one node in the style of the graph: whom it sent to, whom it received from, and its member list. */
+/**
+ * A close-up of one node in the style of the graph: whom it sent to, whom it received from, and its member
+ * list.
+ */
 export function NodeCloseUp({ state, now }: Props) {
   const { crowd: words, beliefs, format } = useMessages()
   const { close, scenario } = state

@@ -1,4 +1,7 @@
-/** Paints blocks of pairs as matrix cells. Each belief gets a share of a cell's pixels equal to its share of the pairs. */
+/**
+ * Paints blocks of pairs as matrix cells. Each belief gets a share of a cell's pixels equal to its share of
+ * the pairs.
+ */
 
 import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../../session/crowd/crowd.ts'
 import { LIVE } from '../../../sim/core/belief.ts'

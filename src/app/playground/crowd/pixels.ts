@@ -1,4 +1,7 @@
-/** Renders a small square to 32-bit pixels. Copying pixels thousands of times is faster than painting each copy. */
+/**
+ * Renders a small square to 32-bit pixels. Copying pixels thousands of times is faster than painting each
+ * copy.
+ */
 export function pixelsOf(side: number, paint: (context: CanvasRenderingContext2D) => void): Uint32Array {
   const canvas = document.createElement('canvas')
   canvas.width = side

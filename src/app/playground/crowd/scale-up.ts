@@ -15,8 +15,8 @@ export function canStartConverged({ params }: Scenario): boolean {
 }
 
 /**
- * Returns a scenario with the same seed and the protocol's defaults. The scenario is unchanged if it already uses
- * that protocol, or if the protocol is unknown.
+ * Returns a scenario with the same seed and the protocol's defaults. The scenario is unchanged if it already
+ * uses that protocol, or if the protocol is unknown.
  */
 export function withProtocol(protocol: string, scenario: Scenario, registry: Registry): Scenario {
   if (protocol === scenario.protocol) return scenario

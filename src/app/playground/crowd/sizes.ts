@@ -47,12 +47,19 @@ export function defaultCrowdSize(setup: CrowdSetup, isPhone: boolean): number | 
   return most === undefined ? null : Math.min(SUGGESTED, most)
 }
 
-// Estimates a large cluster's memory use. The figures are fitted to Chromium: `npm run bench -- --only crowd-shards`.
+// Estimates a large cluster's memory use. The figures are fitted to Chromium: `npm run bench -- --only
+// crowd-shards`.
 
 const MEGABYTE = 1_000_000
-/** Apart from its lists, a thread's memory is mostly garbage, which grows roughly with the square root of its nodes. */
+/**
+ * Apart from its lists, a thread's memory is mostly garbage, which grows roughly with the square root of its
+ * nodes.
+ */
 const THREAD = { leastMegabytes: 34, megabytesPerRoot: 1.2 }
-/** SWIM nodes store only their differences. These figures hold after one failure; thousands of failures take far more. */
+/**
+ * SWIM nodes store only their differences. These figures hold after one failure; thousands of failures take
+ * far more.
+ */
 const SWIM = { threadMegabytes: 48, nodeMegabytes: 0.018 }
 /** Bytes per pair of nodes in heartbeat lists and in-flight messages. */
 const BYTES_PER_PAIR = 32
@@ -80,8 +87,8 @@ function listsPerNode({ exchange = 'push', fanout = 1 }: Params, shards: number)
   const pushed = exchange === 'pull' ? 0 : Math.min(shards, 1 + (Number(fanout) - 1) * crossing)
   const replies = exchange === 'push' ? 0 : REPLIES_UNDER_WAY * Number(fanout)
   const underWay = Math.max(1, pushed + replies)
-  // At first every node contacts the seeds, whose shard needs room for every list. A list that crosses shards is
-  // also in a transfer buffer.
+  // At first every node contacts the seeds, whose shard needs room for every list. A list that crosses shards
+  // is also in a transfer buffer.
   const shipped = shards === 1 ? 0 : 1 + crossing * underWay
   return 1 + underWay + shipped
 }

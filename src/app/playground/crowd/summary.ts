@@ -48,7 +48,9 @@ export interface CrowdSummary {
   /** The expected spread; null where no theory applies. */
   readonly theory: SpreadTheory | null
   readonly division: NetworkDivision | null
-  /** Rounds from the last action to the end of the last partition; null if none ended since, or one remains. */
+  /**
+   * Rounds from the last action to the end of the last partition; null if none ended since, or one remains.
+   */
   readonly healing: number | null
   /** Whether any network fault is active. */
   readonly isTroubled: boolean
@@ -56,7 +58,9 @@ export interface CrowdSummary {
   readonly hasDiedOut: boolean
   /** Null if the member is up, or was down before the first sample. */
   readonly detection: FailureDetection | null
-  /** Rounds from the last action until the member's timeout expires; null if it expired earlier or never does. */
+  /**
+   * Rounds from the last action until the member's timeout expires; null if it expired earlier or never does.
+   */
   readonly patience: number | null
   /** Whether the member produced the followed update. A frozen member produces none. */
   readonly makesNews: boolean
@@ -133,7 +137,10 @@ function roundOf(span: ActiveFault | undefined, { params }: Scenario): number | 
   return span ? Math.floor(span.from / params.ticksPerRound) : null
 }
 
-/** Returns the rounds until a silence that began in `silentSince` times out; null if the protocol has no such timeout. */
+/**
+ * Returns the rounds until a silence that began in `silentSince` times out; null if the protocol has no such
+ * timeout.
+ */
 function roundsUntilTimeout(
   scenario: Scenario,
   { round }: CurveStart,
@@ -152,8 +159,8 @@ function detectionIn(columns: readonly RoundSample[], now: RoundSample): Failure
   const last = past[lastUp]
   if (last === undefined) return null
   const doubts = suspectersIn(last).length
-  // Nodes that suspected the member all along have not detected this failure. They still can, if its last update
-  // reaches them first.
+  // Nodes that suspected the member all along have not detected this failure. They still can, if its last
+  // update reaches them first.
   let suspecting = suspectersIn(last)
   for (const column of past.slice(lastUp + 1)) {
     const before = new Set(suspecting)
@@ -181,7 +188,8 @@ export function curveStartOf(
   const act = scenario.actions.findLast(({ at, kind }) => kind !== 'heal' && at < shown * ticksPerRound)
   const round = act ? Math.floor(act.at / ticksPerRound) : 0
   if (act === undefined || mark >= round) return { round: mark, newsRound: mark + 1 }
-  // An older update may have crossed before a partition. A dead member produces no more, so its last one is followed.
+  // An older update may have crossed before a partition. A dead member produces no more, so its last one is
+  // followed.
   return { round, newsRound: up[member] === 1 ? round + 1 : Math.max(1, round) }
 }
 

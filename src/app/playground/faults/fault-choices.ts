@@ -74,7 +74,9 @@ function fieldsFromTarget(fault: Fault, target: InjectionTarget): Params {
   }
 }
 
-/** Fills in a link's ends. A member-set field gets both ends, so that the fault applies in both directions. */
+/**
+ * Fills in a link's ends. A member-set field gets both ends, so that the fault applies in both directions.
+ */
 function linkEndFields(
   field: Parameter,
   { from, to }: Extract<InjectionTarget, { kind: 'link' }>,

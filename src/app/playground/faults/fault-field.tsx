@@ -99,7 +99,10 @@ interface MembersFieldProps {
 /** Above this many nodes, members are typed by number instead of listed. */
 const MAX_LISTED = 256
 
-/** Checkboxes for a set of members. A letter or a check mark shows the selection, so colour is not the only cue. */
+/**
+ * Checkboxes for a set of members. A letter or a check mark shows the selection, so colour is not the only
+ * cue.
+ */
 function MembersField({ label, hint, nodes, value, sides, problem, change }: MembersFieldProps) {
   const words = useMessages()
   const { form } = words.acting

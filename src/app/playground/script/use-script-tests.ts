@@ -26,7 +26,10 @@ export interface ScriptTests {
 /** Shown until the first results arrive. */
 const EMPTY_VERDICT: ScriptCheckResult = { runs: 0, broken: [], isOver: false }
 
-/** Checks the page's script against the invariants in `runs` runs. The results are hidden when the script changes. */
+/**
+ * Checks the page's script against the invariants in `runs` runs. The results are hidden when the script
+ * changes.
+ */
 export function useScriptTests(
   run: Run,
   { runs, hasTrueClocks }: Omit<ScriptCheckRequest, 'scenario'>,
@@ -63,7 +66,8 @@ export function useScriptTests(
 
 /**
  * Loads the editor's draft if it is not running yet, since the user means to test the code on screen. Calls
- * `leave` first to return from a counterexample to the user's own run. Returns the first compile error, or null.
+ * `leave` first to return from a counterexample to the user's own run. Returns the first compile error, or
+ * null.
  */
 async function loadScriptDraft(run: Run, leave: () => Promise<void>): Promise<Diagnostic | null> {
   const { code } = run.store.get().scenario

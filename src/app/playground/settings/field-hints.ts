@@ -57,7 +57,10 @@ export function workerCountHint(
   return settings.workers(workers, Number(nodes) / workers)
 }
 
-/** Notes the real system's default where ours differs. The timing assumptions in sim/protocols/swim explain why. */
+/**
+ * Notes the real system's default where ours differs. The timing assumptions in sim/protocols/swim explain
+ * why.
+ */
 export function realDefaultNote(
   { name }: Parameter,
   { protocol, own }: SettingsDraft,

@@ -109,7 +109,9 @@ interface RoundsFieldProps
   readonly pace: TimeBase
 }
 
-/** A duration that is typed in rounds, with seconds beside it. `value`, `problem` and `change` are in ticks. */
+/**
+ * A duration that is typed in rounds, with seconds beside it. `value`, `problem` and `change` are in ticks.
+ */
 export function RoundsField({ parameter, pace, value, problem, change, ...rest }: RoundsFieldProps) {
   const { format, time } = useMessages()
   const { ticksPerRound, roundMs } = pace

@@ -92,7 +92,10 @@ export function draftParams(draft: SettingsDraft): Params {
   return values
 }
 
-/** The time base of these values. A field that is invalid, as it is while being retyped, counts as its default. */
+/**
+ * The time base of these values. A field that is invalid, as it is while being retyped, counts as its
+ * default.
+ */
 export function timeBaseIn(values: Params): TimeBase {
   const valid = (parameter: NumberParameter): number =>
     readValue(parameter, values[parameter.name]).ok

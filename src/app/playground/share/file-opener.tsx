@@ -27,7 +27,10 @@ export function FileOpener({ run, file, learn }: Props) {
   return null
 }
 
-/** Opens a saved run or a lesson. A lesson is put in the URL as if it came from a link. Anything else shows an error. */
+/**
+ * Opens a saved run or a lesson. A lesson is put in the URL as if it came from a link. Anything else shows an
+ * error.
+ */
 export async function openAnyFile(
   run: Run,
   text: string,

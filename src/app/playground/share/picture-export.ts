@@ -65,7 +65,9 @@ export function pictureSvg(run: Run, words: Messages, painted: PaintedScene): st
   return sceneSvg([...scene, ...shapes], palette, { width: size.width, height: size.height + height })
 }
 
-/** Paints the picture on a canvas, which is resized to fit unless `keepsSize` is set, as video frames require. */
+/**
+ * Paints the picture on a canvas, which is resized to fit unless `keepsSize` is set, as video frames require.
+ */
 export function paintPicture(
   canvas: HTMLCanvasElement,
   run: Run,

@@ -10,8 +10,8 @@ export interface SwipePages {
 const NONE: ReadonlySet<string> = new Set()
 
 /**
- * Keeps a row of swipeable pages in step with the selected view, in both directions. The pages are the children of
- * `row`, in the order of `names`.
+ * Keeps a row of swipeable pages in step with the selected view, in both directions. The pages are the
+ * children of `row`, in the order of `names`.
  */
 export function useSwipePages(
   row: RefObject<HTMLElement | null>,

@@ -109,7 +109,9 @@ interface PositionProps {
   readonly run: Run
 }
 
-/** Shows the round and the virtual time. It is not announced during playback, which would never stop talking. */
+/**
+ * Shows the round and the virtual time. It is not announced during playback, which would never stop talking.
+ */
 function Position({ run }: PositionProps) {
   useRefresh(run)
   const { transport } = useMessages()

@@ -23,7 +23,9 @@ import type { Chunk } from './trace-writer.ts'
 
 type AnyProtocol = EngineRegistry['protocols'][number]
 
-/** Returns the details of a round. Consecutive rounds continue one replay; any other starts from a checkpoint. */
+/**
+ * Returns the details of a round. Consecutive rounds continue one replay; any other starts from a checkpoint.
+ */
 export type Inspector = (scenario: Scenario, round: number) => RoundDetails
 
 export function createInspector(registry: EngineRegistry, checkpoints: Checkpoints): Inspector {

@@ -174,7 +174,10 @@ export function withPiggyback(
 
 const BELIEF_OF = { alive: LIVE, suspect: SUSPECT, dead: DEAD, left: DEAD }
 
-/** The piggybacked updates, or the whole list of a push-pull. A name-conflict query says nothing about a member's state. */
+/**
+ * The piggybacked updates, or the whole list of a push-pull. A name-conflict query says nothing about a
+ * member's state.
+ */
 export function entriesIn(body: SwimBody): MessageEntry[] {
   return entriesFor(body).flatMap(({ word, member, incarnation }) =>
     word === 'whose' ? [] : [{ member, stamp: incarnation, belief: BELIEF_OF[word] }],

@@ -44,7 +44,9 @@ export interface Judged {
 
 /** Set by `withTies` only: the events that scripts and embedding pages receive do not have it. */
 export interface Tied {
-  /** Every observer that reached this belief in this tick, if there are several. None of them was the first. */
+  /**
+   * Every observer that reached this belief in this tick, if there are several. None of them was the first.
+   */
   readonly tied?: readonly number[]
 }
 

@@ -152,7 +152,10 @@ export function clusterEventsOf(trace: Trace): readonly ClusterEvent[] {
   return eventFolds(trace).upTo(trace.rounds)?.items ?? []
 }
 
-/** The same events, with `tied` set where several observers were first to detect or declare a failure in one tick. */
+/**
+ * The same events, with `tied` set where several observers were first to detect or declare a failure in one
+ * tick.
+ */
 export function withTies(trace: Trace, events: readonly ClusterEvent[]): readonly ClusterEvent[] {
   const ties = eventFolds(trace).upTo(trace.rounds)?.ties
   return events.map((item) => {
@@ -168,7 +171,10 @@ const MAX_EVENTS = 20_000
 export interface EventLogState {
   items: ClusterEvent[]
   tally: EventTally
-  /** By event that names a first observer: all observers that reached the same belief in that tick. Omit to skip this. */
+  /**
+   * By event that names a first observer: all observers that reached the same belief in that tick. Omit to
+   * skip this.
+   */
   readonly ties?: WeakMap<ClusterEvent, number[]>
 }
 

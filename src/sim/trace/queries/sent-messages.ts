@@ -96,7 +96,9 @@ function applyChanges(
   return all
 }
 
-/** The position right after the step in which a message was sent; null if its round is no longer in memory. */
+/**
+ * The position right after the step in which a message was sent; null if its round is no longer in memory.
+ */
 export function sendPosition(trace: Trace, { from, seq, sentTick }: InFlightMessage): number | null {
   const round = Math.floor(sentTick / trace.ticksPerRound)
   if (trace.missing({ from: round, to: round + 1 }) !== null) return null

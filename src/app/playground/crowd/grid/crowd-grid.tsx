@@ -13,7 +13,9 @@ import type { PartitionGroups } from './partitions.ts'
 
 interface Props extends MessageFilter {
   readonly column: RoundSample
-  /** The previous round, from which the messages are animated; null if this round was not reached by a step. */
+  /**
+   * The previous round, from which the messages are animated; null if this round was not reached by a step.
+   */
   readonly before: RoundSample | null
   /** The duration of a message's animation. */
   readonly flightMs: number
@@ -24,13 +26,16 @@ interface Props extends MessageFilter {
   /** The text alternative. */
   readonly label: string
   readonly isFrozen: boolean
-  /** Called with the round once its messages have arrived and it is painted, and with null when an animation starts. */
+  /**
+   * Called with the round once its messages have arrived and it is painted, and with null when an animation
+   * starts.
+   */
   land(round: number | null): void
 }
 
 /**
- * Draws the grid on one canvas and its messages on another. A click opens a node's close-up; the input next to it
- * does the same by keyboard.
+ * Draws the grid on one canvas and its messages on another. A click opens a node's close-up; the input next
+ * to it does the same by keyboard.
  */
 export function CrowdGrid(props: Props) {
   const { column, before, flightMs, close, stamp, parts, first, label, isFrozen, land } = props

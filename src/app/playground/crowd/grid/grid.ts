@@ -105,7 +105,10 @@ export const SQUARE_DOWN = -3
 /** The lowest style number. */
 export const MIN_SQUARE_STYLE = SQUARE_DOWN
 
-/** Returns each node's square style. `stamp` is the followed stamp, or null if the protocol has none to follow. */
+/**
+ * Returns each node's square style. `stamp` is the followed stamp, or null if the protocol has none to
+ * follow.
+ */
 export function squareStylesOf(column: RoundSample, stamp: number | null): Int8Array {
   const { up, beliefs, has } = column
   const news = stamp === null ? 0 : stampIndexIn(column, stamp)
@@ -149,8 +152,8 @@ export function ringRadius({ cell }: GridLayout, scale: number): number {
 }
 
 /**
- * Draws the ring around the focus member, with its actual state inside at a visible size: a cross if it is down,
- * two bars if it is frozen. `scale` is device pixels per CSS pixel.
+ * Draws the ring around the focus member, with its actual state inside at a visible size: a cross if it is
+ * down, two bars if it is frozen. `scale` is device pixels per CSS pixel.
  */
 export function focusRingShapes(
   { member, up }: Pick<RoundSample, 'member' | 'up'>,

@@ -21,8 +21,8 @@ export interface MessageFilter {
 }
 
 /**
- * Selects a round's messages to animate. A message carries the update if its sender had it in `before` and its
- * receiver did not, even if another message arrived first.
+ * Selects a round's messages to animate. A message carries the update if its sender had it in `before` and
+ * its receiver did not, even if another message arrived first.
  */
 export function flightsToDraw(
   now: RoundSample,

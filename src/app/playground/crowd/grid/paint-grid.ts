@@ -73,8 +73,8 @@ type SquarePainter = (
 ) => void
 
 /**
- * Creates a painter for thousands of nodes. It renders each style once and copies its pixels, and it repaints only
- * the nodes whose style changed.
+ * Creates a painter for thousands of nodes. It renders each style once and copies its pixels, and it repaints
+ * only the nodes whose style changed.
  */
 export function createSquarePainter(): SquarePainter {
   let last: Painted | null = null

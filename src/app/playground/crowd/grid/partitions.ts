@@ -5,7 +5,9 @@ import { inMemberSet } from '../../../../sim/core/member-set.ts'
 import type { Ink, Scene, Shape } from '../../../../ui/draw/shape.ts'
 import { type GridLayout, squareCentre } from './grid.ts'
 
-/** Returns each node's group, or null if there is no partition. Two partitions at once give up to four groups. */
+/**
+ * Returns each node's group, or null if there is no partition. Two partitions at once give up to four groups.
+ */
 export function partitionGroupsOf(spans: readonly ActiveFault[], nodes: number): Uint8Array | null {
   const sides = spans.flatMap(({ action, fault }) => {
     const field = fault.fields.find((each) => each.kind === 'members' && each.proper)
@@ -38,7 +40,10 @@ export interface PartitionGroups {
   readonly isOpen: boolean
 }
 
-/** Draws the wall between groups while nothing gets through. Its disappearance is the first visible sign of a heal. */
+/**
+ * Draws the wall between groups while nothing gets through. Its disappearance is the first visible sign of a
+ * heal.
+ */
 export function wallShapes({ groups, isOpen }: PartitionGroups, layout: GridLayout, scale: number): Scene {
   if (isOpen) return []
   const { columns, cell, left, top } = layout
