@@ -23,7 +23,7 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
   await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .* 0 believe it is alive/)
   await expect(page.locator('.compare-parting')).toContainText(
-    /The runs diverge in round \d+ \(1(\.\d+)?\ss\)\..* \d+ events identical before/,
+    /The runs diverge in round 4\.1 \(1\.025\ss\)\..* \d+ events identical before/,
   )
   await expect(page.locator('.compare-parting')).toContainText(/[1-9]\d* beliefs differ \(marked\), about n/)
   await expect(page.getByRole('columnheader').first()).toHaveText('Failures detected by all')

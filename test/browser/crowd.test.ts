@@ -71,7 +71,7 @@ test('a large-cluster link opens on a phone with its faults and the selected mem
   await page.setViewportSize({ width: 390, height: 844 })
   await openPage(page)
   await page.getByRole('button', { name: 'More controls' }).click()
-  await page.getByRole('button', { name: 'Scale' }).click()
+  await page.getByRole('button', { name: 'Large cluster' }).click()
   const dialog = page.getByRole('dialog', { name: 'Large cluster' })
   await dialog.getByRole('button', { name: 'Break something' }).click({ timeout: 60_000 })
   const menu = page.getByRole('dialog', { name: 'Break something' })

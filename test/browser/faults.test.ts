@@ -249,7 +249,7 @@ test('a line through the graph partitions the cluster, and Escape cancels it', a
   // The end of the bar is the heal, so it takes one keystroke.
   await page.getByRole('button', { name: 'Break something' }).click()
   await menu(page)
-    .getByRole('button', { name: /^Heal the network All faults/ })
+    .getByRole('button', { name: /^Heal the network All link faults/ })
     .click()
   await expect(bars(page).first()).toHaveAccessibleName(/^Partition: .*, rounds 16\s–\s56 \(4\s–\s14\ss\)/)
 })

@@ -141,7 +141,9 @@ test('overlapping items are counted, and expand on request', async ({ page }) =>
   await openPage(page)
   for (let node = 1; node < 8; node++) await call(page, 'act', { at: 60 + node, kind: 'kill', node })
   const many = page.locator('.lane-group')
-  await expect(many).toHaveAccessibleName(/^\d scheduled between round 6\.\d and round 6\.\d: show all$/)
+  await expect(many).toHaveAccessibleName(
+    /^\d scheduled in rounds 6\.\d\s–\s6\.\d \(1\.\d+\s–\s1\.\d+\ss\): show all$/,
+  )
   await many.click()
   await expect(page.locator('.lane-bar')).toHaveCount(7)
   await page.getByRole('button', { name: 'Show fewer lanes' }).click()
@@ -180,7 +182,7 @@ test.describe('a bar that was released before the run has updated', () => {
     const arrived = new Promise<void>((resolve) => (arrive = resolve))
     await page.route(/assets\/lazy-commands-.*\.js/, async (route) => {
       const response = await route.fetch()
-      if ((await response.text()).includes('createActing')) await arrived
+      if ((await response.text()).includes('createScheduleEditor')) await arrived
       await route.fulfill({ response })
     })
     await openPlan(page)
