@@ -51,7 +51,7 @@ async function strikeDrawn(page: Page, kind: 'message' | 'link'): Promise<void> 
 test('n3 is frozen in two clicks and resumed in one, and undo reverts it @smoke', async ({ page }) => {
   await openCluster(page)
   await nodeButton(page, 3).click({ button: 'right' })
-  await expect(menu(page).getByRole('heading', { name: 'n3' })).toBeVisible()
+  await expect(menu(page).getByRole('heading', { name: 'n3', exact: true })).toBeVisible()
   await expect(menu(page).getByText('The process pauses, as in a long garbage collection.')).toBeVisible()
   await menu(page)
     .getByRole('button', { name: /^Pause process n3/ })
@@ -344,7 +344,7 @@ test.describe('on a phone', () => {
     }
     const touchPoints = [{ x: x + width / 2, y: y + height / 2 }]
     await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints })
-    await expect(menu(page).getByRole('heading', { name: 'n4' })).toBeVisible()
+    await expect(menu(page).getByRole('heading', { name: 'n4', exact: true })).toBeVisible()
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
     await expect(menu(page)).toBeVisible()
     const touched = page.locator('dialog[open] :is(button, select, input[type=number]), .lanes button')

@@ -43,7 +43,7 @@ test('selecting a node keeps the metrics and the latest events visible', async (
   await call(page, 'act', { kind: 'kill', node: 4 })
   await call(page, 'step', 1)
   await page.locator('.graph-node').nth(2).click()
-  await expect(page.getByRole('heading', { name: 'n2' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'n2', exact: true })).toBeVisible()
   await expect(page.getByText('11 of 12')).toBeInViewport()
   await expect(page.locator('.news-list').getByText('n4 was killed')).toBeInViewport()
 })

@@ -97,7 +97,7 @@ test('a node is killed by keyboard alone, and all others detect it in time @smok
   }
   await expect(nodeButton(page, 3)).toBeFocused()
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('heading', { name: 'n3' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'n3', exact: true })).toBeVisible()
   await page.keyboard.press('Delete')
   await expect(page.locator('.panel .truth')).toHaveText(/^killed/)
   expect((await call(page, 'state')).nodes[3]?.truth).toBe('down')
@@ -309,7 +309,7 @@ test('a link opens the same run elsewhere @smoke', async ({ page, browser }) => 
   const elsewhere = await browser.newContext()
   const other = await elsewhere.newPage()
   await openPage(other, link)
-  await expect(other.getByRole('heading', { name: 'n5' })).toBeVisible()
+  await expect(other.getByRole('heading', { name: 'n5', exact: true })).toBeVisible()
   await expect(position(other)).toHaveText('round 20 5.00 s')
   expect(await call(other, 'digest')).toBe(await call(page, 'digest'))
   expect(await call(other, 'frame')).toEqual(await call(page, 'frame'))

@@ -52,7 +52,7 @@ test('every step in the space-time view is reachable by keyboard, described, and
   for (let lane = 0; lane < 3; lane++) await page.keyboard.press('ArrowDown')
   await expect(caption).toContainText('n3 was killed')
   await expect(
-    page.getByRole('heading', { name: 'n3' }),
+    page.getByRole('heading', { name: 'n3', exact: true }),
     'the selection is shared by all views',
   ).toBeVisible()
   await page.keyboard.press('ArrowLeft')

@@ -137,7 +137,7 @@ function SizePresets({ run }: { readonly run: Run }) {
   const nodes = useRun(run, (state) => state.scenario.nodes)
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
-    <div className="sizes" role="group" aria-label={words.header.sizes}>
+    <div className="sizes" role="group" aria-label={words.header.sizesLabel}>
       <span aria-hidden="true">{words.header.sizes}</span>
       {SIZES.map((size) => (
         <button

@@ -38,6 +38,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       help: 'Help and keys',
       menu: 'Language, theme and help',
       sizes: 'Nodes',
+      sizesLabel: 'Cluster size',
     },
     transport: {
       label: 'Playback',

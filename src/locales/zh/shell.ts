@@ -37,6 +37,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     help: '帮助与快捷键',
     menu: '语言、主题与帮助',
     sizes: '节点数',
+    sizesLabel: '集群规模',
   },
   transport: {
     label: '播放控制',
