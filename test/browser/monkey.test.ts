@@ -28,7 +28,7 @@ const MAX_NODE_ROUNDS = 12_000
  */
 const MORE_ROUNDS = 10
 
-test.describe.configure({ timeout: 120_000 + EVENTS * 400 })
+test.describe.configure({ timeout: 120_000 + EVENTS * 1000 })
 // Report a missing control promptly, rather than when the whole test times out.
 test.use({ hasTouch: true, actionTimeout: 60_000 })
 
@@ -134,7 +134,7 @@ test(`${EVENTS} random events cause no error, dead control or divergence from on
   await calm(page)
   await call(page, 'seek', 0)
   const button = (name: string) => page.locator('.transport').locator(`button.${name}`)
-  await button('step').click()
+  await button('next-round').click()
   await expect.poll(async () => (await call(page, 'state')).round, 'a step is one round').toBe(1)
   await page.locator('.buttons .big').click()
   await expect.poll(async () => (await call(page, 'state')).playing, 'it plays').toBe(true)

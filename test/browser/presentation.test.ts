@@ -54,7 +54,7 @@ test('a presenter opens a large cluster, and shows an open dialog in large and s
   await page.keyboard.press('p')
   await expect(page.locator('header')).toBeHidden()
   await page.getByRole('button', { name: 'More controls' }).click()
-  await page.getByRole('button', { name: 'Scale' }).click()
+  await page.getByRole('button', { name: 'Large cluster' }).click()
   const heading = page
     .getByRole('dialog', { name: 'Large cluster' })
     .getByRole('heading', { name: 'Large cluster' })
