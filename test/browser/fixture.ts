@@ -28,6 +28,8 @@ export const test = base.extend<{ readonly watched: undefined }>({
     async ({ context }, use) => {
       const complaints: string[] = []
       await context.addInitScript(() => {
+        // A popup keeps the window of its initial blank document, where this script has already run.
+        if (Object.hasOwn(window, 'violations')) return
         const violations: string[] = []
         Object.defineProperty(window, 'violations', { value: violations })
         addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) =>

@@ -85,7 +85,7 @@ test('a link stays in the URL until its moment is reached, and leads there after
   const [link, digest] = [await call(page, 'link'), await call(page, 'digest')]
   await page.goto('about:blank')
   areWorkersSlow = true
-  const commands = page.waitForEvent('requestfinished', (request) => /later-commands/.test(request.url()))
+  const commands = page.waitForEvent('requestfinished', (request) => /lazy-commands/.test(request.url()))
   await page.goto(link)
   await commands
   await page.getByRole('tab', { name: 'Matrix' }).click()

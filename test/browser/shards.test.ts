@@ -49,7 +49,7 @@ async function breakWorker(page: Page, name: string): Promise<void> {
 
 test('a large cluster runs in four workers, reports that, and continues when one dies', async ({ page }) => {
   await openPage(page)
-  await page.getByRole('button', { name: /12 nodes/ }).click()
+  await page.getByTitle('Change settings').click()
   const form = page.locator('.settings')
   await expect(form).toContainText('12 workers, one node each')
   await form.getByLabel('Nodes', { exact: true }).fill('100')

@@ -152,7 +152,7 @@ for (const [device, size] of [
         () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
       )
       expect(wide, `${name} makes the page wider`).toBeLessThanOrEqual(0)
-      const pane = page.locator(name === 'Spread' ? '.spread' : '.space-time')
+      const pane = page.locator(`.${name}`)
       // On a phone it slides into place.
       await expect
         .poll(async () => {

@@ -44,7 +44,7 @@ test('runs with different settings are compared, and an action can apply to only
   page,
 }) => {
   await openPage(page)
-  await page.getByRole('button', { name: /12 nodes/ }).click()
+  await page.getByTitle('Change settings').click()
   await page.getByLabel('Fanout', { exact: false }).first().fill('2')
   await page.getByRole('button', { name: 'Compare with this changed' }).click()
   const twin = page.getByRole('region', { name: /^Fanout.*: 2/ })

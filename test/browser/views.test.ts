@@ -220,12 +220,12 @@ test('events are filtered by kind and by node, and link to their moment', async 
   await news.getByRole('button', { name: 'Converged', exact: true }).click()
   await expect(items).toHaveCount(8)
   await news.getByRole('combobox', { name: 'Node' }).selectOption('n4')
-  await news.getByRole('button', { name: 'Noticed', exact: true }).click()
+  await news.getByRole('button', { name: 'Detected', exact: true }).click()
   await expect(items).toHaveText([/^n4 was killed/])
   await items.first().press('Enter')
   await expect.poll(async () => (await call(page, 'state')).tick).toBe(461)
   await news.getByRole('combobox', { name: 'Node' }).selectOption('all nodes')
-  await news.getByRole('button', { name: 'Noticed', exact: true }).click()
+  await news.getByRole('button', { name: 'Detected', exact: true }).click()
   await expect(items.first(), 'the newest at the cursor').toContainText('n4 was killed')
   await news.getByRole('button', { name: /later$/ }).click()
   await expect(items.first(), 'the next is the outcome of the first failure').toContainText('removed n3')
@@ -258,7 +258,7 @@ test('the event log shows and announces the start, end and nodes of a link fault
 test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true, isMobile: true })
 
-  /** Swipes over the stage with a native touch gesture. */
+  /** Swipes along the stage's lower edge with a native touch gesture. Higher up, it would drag a node. */
   async function swipe(page: Page, byPx: number): Promise<void> {
     const session = await page.context().newCDPSession(page)
     const box = await page.locator('.stage').boundingBox()
@@ -267,7 +267,7 @@ test.describe('on a phone', () => {
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', x: number) =>
       session.send('Input.dispatchTouchEvent', {
         type,
-        touchPoints: type === 'touchEnd' ? [] : [{ x, y: box.y + 8 }],
+        touchPoints: type === 'touchEnd' ? [] : [{ x, y: box.y + box.height - 8 }],
       })
     await touch('touchStart', from)
     for (let step = 1; step <= 12; step++) await touch('touchMove', from + (byPx * step) / 12)
