@@ -1,4 +1,11 @@
 /** Starts the page: opens the run, renders it, runs the drawing loop, and then loads the lazy parts. */
+// tokens.css declares the order of the cascade layers, so it must load before any other style sheet.
+import '../ui/tokens.css'
+import './theme.css'
+import './start.css'
+import '../ui/base.css'
+import '../ui/button.css'
+import '../ui/field.css'
 import { createRoot } from 'react-dom/client'
 import { loadAllMessages } from '../locales/index.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
@@ -13,12 +20,6 @@ import { openPreferences } from './preferences.ts'
 import { syncHiddenParts } from './presentation.ts'
 import { Shell } from './shell.tsx'
 import { readUrlOptions } from './url-options.ts'
-import '../ui/tokens.css'
-import './theme.css'
-import './start.css'
-import '../ui/base.css'
-import '../ui/button.css'
-import '../ui/field.css'
 
 /** The engine and the registry. They are injected so that the page imports neither. */
 export interface Runtime extends Pick<RunOptions, 'registry' | 'startEngine'> {

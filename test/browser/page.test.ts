@@ -22,6 +22,12 @@ test('the page opens and twelve nodes start @smoke', async ({ page }) => {
   await expect(nodeButton(page, 3)).toHaveAccessibleName(/^n3, up since the start; .* 11 believe it is alive/)
 })
 
+test('component styles take precedence over element defaults @smoke', async ({ page }) => {
+  await openPage(page)
+  const inherited = await page.locator('footer').evaluate((footer) => getComputedStyle(footer).color)
+  await expect(page.getByRole('button', { name: 'Next round' })).not.toHaveCSS('color', inherited)
+})
+
 test('a click made before the lazy chunks have loaded takes effect afterwards', async ({ page }) => {
   let isHeld = true
   const held: (() => void)[] = []
