@@ -25,7 +25,7 @@ export async function runBlocks(
   const pool =
     workerFile === undefined
       ? null
-      : new Tinypool({ filename: workerFile, name: 'tryInThread', minThreads: jobs, maxThreads: jobs })
+      : new Tinypool({ filename: workerFile, name: 'runSweepTask', minThreads: jobs, maxThreads: jobs })
   const queue = blocks.values()
   const work = async (): Promise<void> => {
     for (const block of queue) {

@@ -21,7 +21,7 @@ export interface LessonNavigator {
   cancel(): void
 }
 
-/** `nameOf` returns the branch name for a question's run. */
+/** `branchName` returns the branch name for a question's run. */
 export function createLessonNavigator(
   context: LessonContext,
   nameOf: (question: number) => string,

@@ -1,4 +1,4 @@
-;; Lists of stamps, 16 bits each, eight at a time. They say what `createPlainWork` says, and a test holds them to it.
+;; Lists of stamps, 16 bits each, eight at a time. They say what `createPlainListOps` says, and a test holds them to it.
 ;; A place is the address of a list, and a length is in bytes and a multiple of 16.
 (module
   (import "room" "memory" (memory 1))
