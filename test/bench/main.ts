@@ -45,7 +45,7 @@ const url = process.env.GOSSIP_URL ?? 'http://127.0.0.1:4173/'
 
 const parts: Readonly<Record<string, () => unknown>> = {
   size: () => benchSize(`${project}dist`),
-  engine: () =>
+  fleet: () =>
     benchEngine(Number(values.repeats), values.nodes.split(',').map(Number), values.brief, values.engine),
   crowd: async () => ({
     ...(await benchCrowd(Number(values.repeats))),

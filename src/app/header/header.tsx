@@ -120,7 +120,14 @@ function PageMenu({ run, openHelp }: PageMenuProps) {
             </label>
           ))}
         </div>
-        <button type="button" className="bare help-button" popoverTarget={id} onClick={openHelp}>
+        {/* The dialog closes the menu as it opens, so a toggle would open the menu again. */}
+        <button
+          type="button"
+          className="bare help-button"
+          popoverTarget={id}
+          popoverTargetAction="hide"
+          onClick={openHelp}
+        >
           {header.help}
         </button>
       </div>
