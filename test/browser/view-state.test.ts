@@ -75,6 +75,7 @@ for (const { what, ...viewport } of [
   { what: 'a phone', ...phone },
   { what: 'a small phone', width: 360, height: 640 },
   { what: 'a phone held sideways', width: 844, height: 390 },
+  { what: 'a small tablet', width: 744, height: 1133 },
   { what: 'a tablet', width: 820, height: 1180 },
   { what: 'a large screen', width: 1920, height: 1080 },
 ])
