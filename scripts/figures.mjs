@@ -55,9 +55,9 @@ const answers = await askAll(linesOf(asked))
 rmSync(folder, { recursive: true })
 const page = pageOf(tables, (line) => answers.get(line))
 if (flag === '--check') {
-  const complaints = outOfDate(readFileSync(path, 'utf8'), page)
-  for (const complaint of complaints) console.error(complaint)
-  process.exitCode = complaints.length === 0 ? 0 : 1
+  const violations = outOfDate(readFileSync(path, 'utf8'), page)
+  for (const violation of violations) console.error(violation)
+  process.exitCode = violations.length === 0 ? 0 : 1
 } else {
   mkdirSync(inProject('docs'), { recursive: true })
   writeFileSync(path, page)

@@ -30,20 +30,20 @@ const rules = [
 describe('architecture rules', () => {
   const house = readHouse()
 
-  for (const { sentence, complaints } of rules)
+  for (const { sentence, violations } of rules)
     test(sentence, () => {
-      expect(complaints(house)).toEqual([])
+      expect(violations(house)).toEqual([])
     })
 })
 
 describe('each rule detects a violation', () => {
-  for (const { sentence, complaints, guilty, innocent } of rules)
+  for (const { sentence, violations, guilty, innocent } of rules)
     test(sentence, () => {
       expect(guilty.length).toBeGreaterThan(0)
       for (const planted of guilty)
-        expect(complaints(sourcesOf(planted)), JSON.stringify(planted)).not.toEqual([])
+        expect(violations(sourcesOf(planted)), JSON.stringify(planted)).not.toEqual([])
       for (const planted of innocent)
-        expect(complaints(sourcesOf(planted)), JSON.stringify(planted)).toEqual([])
+        expect(violations(sourcesOf(planted)), JSON.stringify(planted)).toEqual([])
     })
 })
 

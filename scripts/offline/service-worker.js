@@ -3,7 +3,7 @@
 const PLACE = `gossip-playground ${self.registration.scope} `
 const OWN = PLACE + VERSION
 /** The timeout for the server to start responding. */
-const PATIENCE_MS = 4000
+const TIMEOUT_MS = 4000
 
 const keep = async () => {
   const kept = await caches.open(OWN)
@@ -26,7 +26,7 @@ const find = async (request) =>
 /** Fetches the page network-first, so that a reload picks up a new version. */
 const open = async (request) => {
   const patience = new AbortController()
-  const timer = setTimeout(() => patience.abort(), PATIENCE_MS)
+  const timer = setTimeout(() => patience.abort(), TIMEOUT_MS)
   try {
     const answer = await fetch(request, { signal: patience.signal })
     // Once the response has started, it may take as long as it needs.

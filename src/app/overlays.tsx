@@ -52,7 +52,7 @@ interface Props {
 /** Renders the dialogs, the notices and the file drop target. */
 export function Overlays({ run, open, cut, learn, close }: Props) {
   const { dialogs } = useMessages()
-  const wish = useStore(experimentRequest, (wished) => wished.wish)
+  const request = useStore(experimentRequest, (state) => state.request)
   /** Closes a dialog that has its own URL fragment. */
   const closeLinked = (): void => {
     if (dialogOf(location.hash)) history.replaceState(null, '', location.pathname + location.search)
@@ -76,14 +76,14 @@ export function Overlays({ run, open, cut, learn, close }: Props) {
       </Dialog>
       <Dialog
         heading={dialogs.measure}
-        open={open === 'measure' || wish !== null}
+        open={open === 'measure' || request !== null}
         close={() => {
-          experimentRequest.set({ wish: null })
+          experimentRequest.set({ request: null })
           closeLinked()
         }}
         className="tall wide"
       >
-        <Measure run={run} wish={wish} />
+        <Measure run={run} request={request} />
       </Dialog>
       <Dialog heading={dialogs.crowd} open={open === 'crowd'} close={closeLinked} className="tall vast">
         <Crowd run={run} />

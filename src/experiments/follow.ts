@@ -41,7 +41,7 @@ export function followNode(
 }
 
 /** Formats the steps for JSON output in a terminal. */
-function formatSteps({ steps, isWhole, complaint }: ReplayedCall, text: string): object {
+function formatSteps({ steps, isWhole, diagnostic }: ReplayedCall, text: string): object {
   const lines = steps.map(({ line, start, end, locals, answer, changes, rng, sent }) => ({
     line,
     code: text.slice(start, end),
@@ -53,7 +53,7 @@ function formatSteps({ steps, isWhole, complaint }: ReplayedCall, text: string):
     ...(rng.length > 0 && { rng }),
     ...(sent.length > 0 && { sentTo: sent.map(({ to }) => to) }),
   }))
-  return { steps: lines, isWhole, complaint }
+  return { steps: lines, isWhole, complaint: diagnostic }
 }
 
 /** Converts a script value for JSON, which has no typed arrays or non-finite numbers. */

@@ -7,7 +7,7 @@ export type ConnectionError =
   /** The reply is not a valid memberlist message. */
   | { readonly what: 'not-understood'; readonly address: string; readonly why: DecodeError }
   /** The remote end reported an error. */
-  | { readonly what: 'complaint'; readonly address: string; readonly text: string }
+  | { readonly what: 'remote-error'; readonly address: string; readonly text: string }
   | { readonly what: 'no-host'; readonly host: string }
   | { readonly what: 'no-members'; readonly address: string }
   | { readonly what: 'name-taken'; readonly name: string; readonly address: string }

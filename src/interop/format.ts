@@ -62,7 +62,7 @@ export function formatConnectionError(trouble: ConnectionError): string {
       const hint = hints[trouble.why] ?? ' Is this the port for members, and not that for clients?'
       return `What ${trouble.address} answers ${formatDecodeError(trouble.why)}.${hint}`
     }
-    case 'complaint':
+    case 'remote-error':
       return `${trouble.address} refuses: ${sanitizeForTerminal(trouble.text)}`
     case 'no-host':
       return `No host is called "${sanitizeForTerminal(trouble.host)}".`

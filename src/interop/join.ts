@@ -131,7 +131,7 @@ async function fetchClusterInfo(at: Address): Promise<SocketResult<ClusterInfo>>
   if (!reply.ok) return reply
   const address = formatHostPort(at)
   const { message, localHost } = reply.value
-  if (message.kind === 'error') return socketErr({ what: 'complaint', address, text: message.text })
+  if (message.kind === 'error') return socketErr({ what: 'remote-error', address, text: message.text })
   if (message.kind !== 'push-pull') return socketErr({ what: 'not-understood', address, why: 'malformed' })
   const { members, user } = message
   const alive = members.filter(({ state }) => state === 'alive')

@@ -25,7 +25,7 @@ export function adaptProtocol(definition: AnyDefinition): Protocol<AdaptedState>
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
     messageKinds: [{ name: 'message', shape: 'letter', letter: 'M', isOwn: true }],
     check: ok,
-    answers: () => true,
+    canReply: () => true,
     // The engine cannot tell where a body keeps its timestamps.
     garble: (body) => body,
     start(env) {

@@ -4,5 +4,5 @@
  */
 
 export { writeExport } from './exports/export.ts'
-export { backToNews, goToNews, nextMessage } from './player/search.ts'
+export { goToNextEvent, goToPreviousEvent, nextMessage } from './player/search.ts'
 export { createScheduleEditor } from './schedule-editor.ts'

@@ -53,12 +53,12 @@ export interface RecordingOptions {
 export function createRecording(options: RecordingOptions): Recording {
   const { scenario, registry, listener, onChange } = options
   const protocol = scenarioDeclaration(scenario, registry)
-  let plan = scheduleOf(scenario, registry.faults)
+  let schedule = scheduleOf(scenario, registry.faults)
   const trace = createTrace({
     nodes: scenario.nodes,
     ticksPerRound: scenario.params.ticksPerRound,
     notes: protocol.notes?.length,
-    absent: plan.absent,
+    absent: schedule.absent,
     budgetBytes: options.budgetBytes,
   })
   /** Read the events from the first round on, before a small budget can evict any. */
@@ -66,7 +66,7 @@ export function createRecording(options: RecordingOptions): Recording {
   const eventsLoaded = import('../sim/trace/queries/run-events.ts').then(
     ({ createRunEventReader }) => {
       const read = createRunEventReader(trace, protocol)
-      readEvents = () => read(plan)
+      readEvents = () => read(schedule)
       readEvents()
     },
     // The cluster still runs if the event log fails to load.
@@ -89,9 +89,13 @@ export function createRecording(options: RecordingOptions): Recording {
     for (const chunk of chunks) trace.append(chunk)
     onChange()
   }
-  const settle = async (round: number, wanted: () => boolean = () => true, calmly = false): Promise<void> => {
+  const settle = async (
+    round: number,
+    wanted: () => boolean = () => true,
+    inBackground = false,
+  ): Promise<void> => {
     while (!disposed && trace.rounds < round && wanted()) {
-      const chunks = await engine.advance(Math.min(round, trace.rounds + BATCH_ROUNDS), calmly)
+      const chunks = await engine.advance(Math.min(round, trace.rounds + BATCH_ROUNDS), inBackground)
       await eventsLoaded
       if (disposed) return
       append(chunks)
@@ -102,9 +106,9 @@ export function createRecording(options: RecordingOptions): Recording {
   const replay = async (span: RoundSpan, wanted: () => boolean = () => true): Promise<boolean> => {
     let same = true
     for (let missing = trace.missing(span); missing !== null && same; missing = trace.missing(span)) {
-      const chunks = await engine.recall(missing.from, Math.min(missing.to, missing.from + BATCH_ROUNDS))
+      const chunks = await engine.replay(missing.from, Math.min(missing.to, missing.from + BATCH_ROUNDS))
       if (disposed || !wanted()) return same
-      same = trace.recall(chunks, span)
+      same = trace.restore(chunks, span)
       onChange()
     }
     return same
@@ -122,9 +126,9 @@ export function createRecording(options: RecordingOptions): Recording {
     settleInBackground: (round) => settle(round, undefined, true),
     // A message on screen may have been sent this many rounds earlier.
     ensureInMemory: (round, wanted, last = round) =>
-      replay({ from: round - 1 - plan.flightRounds, to: last + 1 }, wanted),
+      replay({ from: round - 1 - schedule.flightRounds, to: last + 1 }, wanted),
     async fork(next, tick, round) {
-      plan = scheduleOf(next, registry.faults)
+      schedule = scheduleOf(next, registry.faults)
       const from = await engine.fork(next, tick)
       if (disposed) return
       await replay({ from, to: from })

@@ -48,7 +48,7 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   /** The drawn position, which may be fractional. */
   readonly shownTick: number
   /** The scenario's schedule. A new object whenever the scenario changes. */
-  readonly plan: FaultSchedule
+  readonly schedule: FaultSchedule
   /** Shows the result's error, if any, and returns the result. */
   reportError<T>(result: Result<T>): Result<T>
   /** Clears the error being shown. */
@@ -126,7 +126,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     get shownTick() {
       return cursor.shownTick
     },
-    get plan() {
+    get schedule() {
       return scheduleOf(store.get().scenario, registry.faults)
     },
     reportError,

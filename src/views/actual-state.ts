@@ -34,7 +34,7 @@ export function exitReasonKey(reason: number): keyof Messages['ends'] {
 /** Returns how far a node's clock is ahead of true time, in ms. Negative if it is behind. */
 export function clockSkewMs(run: Run, node: number, timeBase: TimeBase = runTimeBase(run)): number {
   const tick = Math.floor(run.frame.tick)
-  return run.plan.clockOf(node).at(tick) - clockAt(tick, timeBase)
+  return run.schedule.clockOf(node).at(tick) - clockAt(tick, timeBase)
 }
 
 /** Describes a node's actual state and the faults that affect it. */
@@ -79,7 +79,7 @@ export function nodeBadges(run: Run, node: number, { graph }: Messages): NodeBad
 export function slowdownOf(run: Run, node: number): number {
   const { tick } = run.frame
   let every = 1
-  for (const { fault, action, from, until } of run.plan.activeFaults)
+  for (const { fault, action, from, until } of run.schedule.activeFaults)
     if (fault.question === 'pace' && fault.node(action) === node && from <= tick && tick < until)
       every = Math.max(every, fault.every(action))
   return every

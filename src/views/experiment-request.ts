@@ -8,4 +8,6 @@ export interface ExperimentRequest {
   readonly change: Variation | null
 }
 
-export const experimentRequest = createStore<{ readonly wish: ExperimentRequest | null }>({ wish: null })
+export const experimentRequest = createStore<{ readonly request: ExperimentRequest | null }>({
+  request: null,
+})

@@ -4,8 +4,8 @@ import { cutSides } from '../sim/trace/queries/partitions.ts'
 import { believedSidesOf, sideSizes } from '../sim/trace/queries/sides.ts'
 
 /** Returns the actual partition side of each running node. */
-export function actualSides({ plan, frame }: Pick<Run, 'plan' | 'frame'>): Int32Array {
-  return cutSides(plan, Math.floor(frame.tick), frame.up)
+export function actualSides({ schedule, frame }: Pick<Run, 'schedule' | 'frame'>): Int32Array {
+  return cutSides(schedule, Math.floor(frame.tick), frame.up)
 }
 
 /** Returns the actual sides or, if the network is whole, the groups implied by the nodes' beliefs. */

@@ -29,7 +29,7 @@ export function longestSilence(run: Run, node: number): Silence | null {
   if (!protocol.bySilence || typeof failMs !== 'number') return null
   // Fast path: with no link cut, a running node can reach everyone.
   const runs = isRunning(frame, node)
-  if (runs && !isAnyCut(run.plan, Math.floor(frame.tick))) return null
+  if (runs && !isAnyCut(run.schedule, Math.floor(frame.tick))) return null
   const ageMs = stampAges(run)
   const sides = actualSides(run)
   let longest: Silence | null = null

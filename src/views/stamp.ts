@@ -33,13 +33,13 @@ export function hasMeaningfulAge({
  * A timestamp's age follows from its value; other stamps age from when the observer learned them.
  */
 export function stampAges(run: Run, frame: Frame = run.frame): (pair: number) => number {
-  const { protocol, plan } = run
+  const { protocol, schedule } = run
   const { nodes, tick, stamps, learnedTicks } = frame
   /** Each observer's current time, computed on demand. */
   const nowMs: number[] = []
   return (pair) => {
     const observer = Math.floor(pair / nodes)
-    const clock = protocol.stamp === 'timestamp' ? plan.clockOf(observer) : plan.monotonicOf(observer)
+    const clock = protocol.stamp === 'timestamp' ? schedule.clockOf(observer) : schedule.monotonicOf(observer)
     nowMs[observer] ??= clock.at(tick)
     const sinceMs =
       protocol.stamp === 'timestamp' ? (stamps[pair] as number) : clock.at(learnedTicks[pair] as number)

@@ -14,7 +14,7 @@ export function useRun<Part>(run: Run, select: (state: RunState) => Part): Part 
 
 /** Returns the schedule of the run's scenario. */
 export function usePlan(run: Run): FaultSchedule {
-  return useStore(run.store, () => run.plan)
+  return useStore(run.store, () => run.schedule)
 }
 
 /** Selects from the player's state: the cursor and playback. */

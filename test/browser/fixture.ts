@@ -9,7 +9,7 @@ declare global {
 }
 
 /** Whether a console message is a real error, rather than the result of a test blocking offline caching. */
-export const isComplaint = (message: ConsoleMessage): boolean =>
+export const isConsoleProblem = (message: ConsoleMessage): boolean =>
   ['error', 'warning'].includes(message.type()) &&
   !/^Service Worker registration blocked/.test(message.text())
 
@@ -26,7 +26,7 @@ function letRoutesGo(page: Page): void {
 export const test = base.extend<{ readonly watched: undefined }>({
   watched: [
     async ({ context }, use) => {
-      const complaints: string[] = []
+      const errors: string[] = []
       await context.addInitScript(() => {
         // A popup keeps the window of its initial blank document, where this script has already run.
         if (Object.hasOwn(window, 'violations')) return
@@ -37,14 +37,13 @@ export const test = base.extend<{ readonly watched: undefined }>({
         )
       })
       context.on('console', (message) => {
-        if (isComplaint(message)) complaints.push(message.text())
+        if (isConsoleProblem(message)) errors.push(message.text())
       })
-      context.on('weberror', (error) => complaints.push(String(error.error())))
+      context.on('weberror', (error) => errors.push(String(error.error())))
       await use(undefined)
-      for (const page of context.pages())
-        complaints.push(...(await page.evaluate(() => window.violations ?? [])))
+      for (const page of context.pages()) errors.push(...(await page.evaluate(() => window.violations ?? [])))
       context.pages().forEach(letRoutesGo)
-      expect(complaints).toEqual([])
+      expect(errors).toEqual([])
     },
     { auto: true },
   ],

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { inProject } from '../../scripts/project.mjs'
-import { isComplaint } from './fixture.ts'
+import { isConsoleProblem } from './fixture.ts'
 
 // Query the server directly: this checks the headers, not how a browser interprets them.
 const ask = (path: string, init?: RequestInit) => fetch(new URL(path, test.info().project.use.baseURL), init)
@@ -41,14 +41,14 @@ test('the page declares the policy before anything that it loads', async () => {
 })
 
 test('the page opens without errors or third-party requests @smoke', async ({ page, baseURL }) => {
-  const complaints: string[] = []
+  const errors: string[] = []
   const requests: string[] = []
-  page.on('console', (message) => isComplaint(message) && complaints.push(message.text()))
-  page.on('pageerror', (error) => complaints.push(String(error)))
+  page.on('console', (message) => isConsoleProblem(message) && errors.push(message.text()))
+  page.on('pageerror', (error) => errors.push(String(error)))
   page.on('request', (request) => requests.push(request.url()))
   await page.goto('/')
   await expect(page.locator('#root > *').first()).toBeVisible()
-  expect(complaints).toEqual([])
+  expect(errors).toEqual([])
   expect(requests.filter((url) => !/^(data|blob):/.test(url) && !url.startsWith(String(baseURL)))).toEqual([])
 })
 

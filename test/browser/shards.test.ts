@@ -6,7 +6,7 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 /**
  * Fuzzed scenarios of any protocol, per worker count. test/invariants/shards.test.ts runs many more in Node.
  */
-const STORMS = 6
+const FUZZ_RUNS = 6
 
 /** Makes every cluster on the page use this many workers, or one per node if there are fewer nodes. */
 async function runIn(page: Page, shards: number): Promise<void> {
@@ -20,14 +20,14 @@ async function runIn(page: Page, shards: number): Promise<void> {
 }
 
 for (const shards of [1, 2, 3, 4])
-  test(`${STORMS} fuzzed scenarios give the same digest in ${shards} real workers and on one thread`, async ({
+  test(`${FUZZ_RUNS} fuzzed scenarios give the same digest in ${shards} real workers and on one thread`, async ({
     page,
   }) => {
     test.setTimeout(300_000)
     await runIn(page, shards)
     await openPage(page)
     await expect.poll(() => page.workers().length, 'the coordinator and its shards').toBe(1 + shards)
-    for (let number = 0; number < STORMS; number++) {
+    for (let number = 0; number < FUZZ_RUNS; number++) {
       const { scenario, rounds } = generateFuzzCase(100 + shards, number, WORKER_REGISTRY)
       await call(page, 'load', scenario)
       await call(page, 'step', rounds)

@@ -1,6 +1,6 @@
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-const parting = (page: Page) => page.locator('.compare-parting')
+const divergence = (page: Page) => page.locator('.compare-parting')
 
 test('a script shows two clusters side by side, and each runs as it would alone', async ({ page }) => {
   await openPage(page)
@@ -32,12 +32,12 @@ test("a run with and without a fault is set up from the fault's form and undone 
   await call(page, 'step', 6)
   await page.getByRole('button', { name: 'Kill n4, round 3 (0.75 s)' }).click()
   await page.getByRole('button', { name: 'Compare without this' }).click()
-  await expect(parting(page)).toContainText(
+  await expect(divergence(page)).toContainText(
     /The runs diverge in round 3 \(0\.75\ss\)\. Only in this run n4 goes down\./,
   )
   await expect(page.getByRole('button', { name: /^n4, killed/ })).toHaveCount(1)
   await call(page, 'undo')
-  await expect(parting(page)).toHaveCount(0)
+  await expect(divergence(page)).toHaveCount(0)
 })
 
 test('runs with different settings are compared, and an action can apply to only one of them', async ({

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { runScenario } from '../../src/experiments/run.ts'
-import { measured, PATIENCE_MS } from '../support/cases.ts'
+import { measured, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -22,7 +22,7 @@ measured(
   'a run in two, three and four real threads is reported as it is on one',
   () => {
     for (const shards of [2, 3, 4]) {
-      const options = { cwd: new URL('../..', import.meta.url), input, timeout: PATIENCE_MS }
+      const options = { cwd: new URL('../..', import.meta.url), input, timeout: TIMEOUT_MS }
       const { stdout, stderr, status } = spawnSync(
         process.execPath,
         ['scripts/lab.mjs', ...runIn(shards)],
@@ -32,7 +32,7 @@ measured(
       expect(JSON.parse(String(stdout))).toEqual(runScenario(scenario, 70))
     }
   },
-  3 * PATIENCE_MS,
+  3 * TIMEOUT_MS,
 )
 
 test('there are never more threads than nodes', async () => {

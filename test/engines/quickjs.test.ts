@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { getQuickJS, type QuickJSContext } from 'quickjs-emscripten'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { PATIENCE_MS } from '../support/cases.ts'
+import { TIMEOUT_MS } from '../support/cases.ts'
 import { digestOf, play } from '../support/play.ts'
 import { cases } from '../support/scenarios.ts'
 import { logarithmDigest } from './logarithms.ts'
@@ -14,7 +14,7 @@ beforeAll(async () => {
   const { bundle } = await import('./bundle.ts')
   context = (await getQuickJS()).newContext()
   context.unwrapResult(context.evalCode(await bundle('entry.ts'))).dispose()
-}, PATIENCE_MS)
+}, TIMEOUT_MS)
 afterAll(() => context.dispose())
 
 function ask(call: string): string {
@@ -27,7 +27,7 @@ function ask(call: string): string {
 test(
   'QuickJS computes the same bits of every logarithm and exponential',
   () => expect(ask('logarithmDigest(7, 2000)')).toBe(logarithmDigest(7, 2000)),
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )
 
 const SCENARIOS = 10
@@ -45,5 +45,5 @@ test(
       SCENARIOS,
     )
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )

@@ -37,8 +37,10 @@ export function endsOf(from: number, to: number): readonly string[] {
     const coded = { ...scenario, actions: [], code: { text, members: '0' } }
     const engine = createLocalEngine({ scenario: coded, registry: LOCAL_REGISTRY })
     const chunks = engine.run(ROUNDS * scenario.params.ticksPerRound)
-    const complaint = unpackDiagnostic(engine.crashes[0]?.message ?? '')
-    const end = complaint ? `${complaint.code} ${complaint.line}` : (engine.crashes[0]?.message ?? 'goes on')
+    const diagnostic = unpackDiagnostic(engine.crashes[0]?.message ?? '')
+    const end = diagnostic
+      ? `${diagnostic.code} ${diagnostic.line}`
+      : (engine.crashes[0]?.message ?? 'goes on')
     return `${end} ${chunks.at(-1) && digestHex(chunks.at(-1)?.digest ?? { high: 0, low: 0 })}`
   })
 }

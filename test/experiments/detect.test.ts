@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { DetectReport } from '../../src/experiments/detect.ts'
 import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
-import { IS_FULL, measured, PATIENCE_MS } from '../support/cases.ts'
+import { IS_FULL, measured, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
 const detect = async (line: string): Promise<DetectReport> => {
@@ -35,7 +35,7 @@ describe('a simulated memberlist cluster detects failures like a real one', () =
       }
       expect(unfinished).toBe(0)
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test(
@@ -46,7 +46,7 @@ describe('a simulated memberlist cluster detects failures like a real one', () =
       )
       expect((firstDead?.mean ?? 0) - (firstSuspicion?.mean ?? 0)).toBeCloseTo(4, 2)
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 })
 
@@ -65,7 +65,7 @@ describe('SWIM with lock-step periods and random targets', () => {
         )
         within(firstDetection?.mean, periods, 3 + slack(firstDetection ?? {}, trials, periods))
       },
-      3 * PATIENCE_MS,
+      3 * TIMEOUT_MS,
     )
 
   test(
@@ -81,7 +81,7 @@ describe('SWIM with lock-step periods and random targets', () => {
           expect(falseAlarmsPerNodeHour).toBe(0)
         }
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test(
@@ -93,7 +93,7 @@ describe('SWIM with lock-step periods and random targets', () => {
       // ⌈ln 9⌉ = 3.
       expect((firstDead?.mean ?? 0) - (firstSuspicion?.mean ?? 0)).toBeCloseTo(9, 2)
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 })
 
@@ -112,7 +112,7 @@ describe('the detect experiment', () => {
         expect(report.messagesPerNodePeriod.sent, name).toBeGreaterThanOrEqual(notices ? 1 : 0)
       }
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test('matches T_fail and T_cleanup when nothing else matters', async () => {
@@ -145,14 +145,14 @@ describe('the detect experiment', () => {
   })
 
   test('reports an invalid parameter', async () => {
-    const complaint = async (line: string) => (await cli(`detect --protocol swim ${line}`)).stderr
-    expect(await complaint('--param')).toContain('missing')
-    expect(await complaint('--param dialect')).toContain('missing')
-    expect(await complaint('--param dialect=latin')).toContain('paper, memberlist')
-    expect(await complaint('--param tFailMs=3')).toContain('tFailMs')
-    expect(await complaint('--param __proto__=3')).toContain('__proto__')
-    expect(await complaint('--param probeTimeoutMs=2000')).toContain('probeTimeoutMs')
-    expect(await complaint('--protocol raft')).toContain('must be one of')
+    const stderrOf = async (line: string) => (await cli(`detect --protocol swim ${line}`)).stderr
+    expect(await stderrOf('--param')).toContain('missing')
+    expect(await stderrOf('--param dialect')).toContain('missing')
+    expect(await stderrOf('--param dialect=latin')).toContain('paper, memberlist')
+    expect(await stderrOf('--param tFailMs=3')).toContain('tFailMs')
+    expect(await stderrOf('--param __proto__=3')).toContain('__proto__')
+    expect(await stderrOf('--param probeTimeoutMs=2000')).toContain('probeTimeoutMs')
+    expect(await stderrOf('--protocol raft')).toContain('must be one of')
     expect((await cli('spread --param fanout=3')).stderr).toContain('unknown')
   })
 })

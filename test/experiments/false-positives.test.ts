@@ -31,8 +31,8 @@ function simulate(nodes: number, rounds: number, loss: number, seed: number): nu
       if (now >= WARM_UP) stale += list.filter((stamp) => !isFresh(now, stamp)).length
       const known = list.flatMap((stamp, j) => (j !== i && isFresh(now, stamp) ? [j] : []))
       const seeds = [0, 1, 2, 3].filter((j) => j !== i).slice(0, 3)
-      const strangers = seeds.filter((j) => list[j] === -99)
-      const candidates = [...new Set([...known, ...strangers])]
+      const unaware = seeds.filter((j) => list[j] === -99)
+      const candidates = [...new Set([...known, ...unaware])]
       const from = candidates.length > 0 ? candidates : seeds
       const to = from[Math.floor(random() * from.length)] as number
       if (random() >= loss) told.push({ to, list: list.map((stamp) => (isFresh(now, stamp) ? stamp : -99)) })

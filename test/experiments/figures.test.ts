@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { measureStaleness } from '../../src/experiments/false-positives.ts'
 import { measureSpread } from '../../src/experiments/spread.ts'
-import { IS_FULL, measured, PATIENCE_MS, share } from '../support/cases.ts'
+import { IS_FULL, measured, share, TIMEOUT_MS } from '../support/cases.ts'
 
 interface Row {
   readonly n: number
@@ -53,7 +53,7 @@ for (const [row, params] of Object.entries(ways))
           const { mean } = spreadOf(n, trials, params)
           expect(Math.abs(mean - mean_rounds)).toBeLessThanOrEqual((4 * sd) / Math.sqrt(trials))
         },
-        PATIENCE_MS,
+        TIMEOUT_MS,
       )
     }
   })
@@ -98,7 +98,7 @@ describe('the fraction of healthy pairs marked stale at T_fail = 5 rounds', () =
         if (!measured.ok) throw new Error(measured.problem.code)
         expect(Math.abs(measured.value.share / share - 1)).toBeLessThan(0.08 * Math.sqrt(800 / ROUNDS))
       },
-      PATIENCE_MS,
+      TIMEOUT_MS,
     )
 
   test('is zero when T_fail is long', () => {

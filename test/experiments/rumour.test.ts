@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest'
 import { measureRumour } from '../../src/experiments/rumour.ts'
 import type { Summary } from '../../src/experiments/statistics.ts'
 import type { Params } from '../../src/sim/core/parameter.ts'
-import { measured, PATIENCE_MS, share } from '../support/cases.ts'
+import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
 const NODES = 1000
@@ -86,7 +86,7 @@ describe.each(TABLES)('$name', ({ params, rows }) => {
         expectPrinted(found.value.m, m, 0.05 * m, MIN_SD.m, trials)
         expectPrinted(found.value.tLast, tLast, 0.5, MIN_SD.tLast, trials)
       },
-      PATIENCE_MS,
+      TIMEOUT_MS,
     )
   }
 })

@@ -7,7 +7,7 @@ import { sweepRows } from '../../src/experiments/sweep/table.ts'
 import { runSweepBlock } from '../../src/experiments/sweep/task.ts'
 import { createRng } from '../../src/sim/core/rng.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { measured, PATIENCE_MS } from '../support/cases.ts'
+import { measured, TIMEOUT_MS } from '../support/cases.ts'
 
 /** The row of one outcome, under a plan with one cell. */
 function measure(raw: object, seed: number, outcome: string) {
@@ -57,7 +57,7 @@ measured(
     expect(both).toBeGreaterThanOrEqual(85)
     expect(both).toBeLessThanOrEqual(95)
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )
 
 /** Generates trials in which a burst of `size` events occurs once in `rarity` trials. */

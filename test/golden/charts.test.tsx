@@ -149,7 +149,7 @@ function spreadOf(sight: Sight): string {
   const parts: string[] = []
   if (curve) {
     const { activeFaults } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
-    const premise = theoryForSpread({
+    const checkTiming = theoryForSpread({
       scenario,
       spans: activeFaults,
       trace,
@@ -158,15 +158,15 @@ function spreadOf(sight: Sight): string {
       tick: cursorTick,
     })
     const nodes = scenario.nodes
-    const label = describeCurve(curve, nodes, cursorTick, trace.ticksPerRound, premise, enLazy)
-    parts.push(`<p>${describeApplicability(premise, enLazy)}</p>`)
+    const label = describeCurve(curve, nodes, cursorTick, trace.ticksPerRound, checkTiming, enLazy)
+    parts.push(`<p>${describeApplicability(checkTiming, enLazy)}</p>`)
     parts.push(
       inEnglish(
         <CurveChart
           curve={curve}
           roundMs={scenario.params.roundMs}
           nodes={nodes}
-          theory={premise.theory}
+          theory={checkTiming.theory}
           label={label}
           width={600}
         />,

@@ -92,8 +92,15 @@ function matrixOf(run: Run): string {
   const geometry = matrixGeometry(nodes, { ...size, scale: 1, textScale: 1, coarse: nodes > 12 })
   const names = Array.from({ length: nodes }, (_, node) => nodeName(node))
   const cell = { observer: 1, subject: 2 }
-  const wish = { sort: 'side', names, active: cell, lensCentre: cell, focused: true, otherRun: null } as const
-  return sceneSvg(matrixScene(readMatrix(run, wish, geometry)), palette, size)
+  const options = {
+    sort: 'side',
+    names,
+    active: cell,
+    lensCentre: cell,
+    focused: true,
+    otherRun: null,
+  } as const
+  return sceneSvg(matrixScene(readMatrix(run, options, geometry)), palette, size)
 }
 
 describe.each(pictures)('the picture of $name', ({ name, scenario, tick, choose }) => {

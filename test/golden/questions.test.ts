@@ -168,9 +168,9 @@ test.each(Object.entries(QUESTIONS))('the result of %s matches its golden file',
 
 test('the events match their golden file', () => {
   const told = opened.map(({ name, scenario, trace }) => {
-    const plan = scheduleOf(scenario, LOCAL_REGISTRY.faults)
-    const news = createRunEventReader(trace, findProtocol(scenario, LOCAL_REGISTRY))(plan)
-    return `${name}:\n${written(groupEvents(mergeFaultEvents(faultEventsOf(plan.activeFaults), news)))}\n`
+    const schedule = scheduleOf(scenario, LOCAL_REGISTRY.faults)
+    const news = createRunEventReader(trace, findProtocol(scenario, LOCAL_REGISTRY))(schedule)
+    return `${name}:\n${written(groupEvents(mergeFaultEvents(faultEventsOf(schedule.activeFaults), news)))}\n`
   })
   expectKept('question-news', told.join('\n'))
 })

@@ -7,7 +7,7 @@ import { compactTimestamps, createCrowdEngine } from '../../src/sim/engine/fast/
 import type { NodeRecorder } from '../../src/sim/engine/node/node-recorder.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine, type LocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
+import { IS_FULL, share, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import type { Case } from '../support/scenarios.ts'
 
@@ -121,8 +121,8 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
 
   const swim = { protocols: ['swim'], actions: 10 }
   // The full set takes minutes on a busy machine.
-  const patienceMs = 5 * PATIENCE_MS
-  invariant('in a storm', share(150), swim, agree, patienceMs)
+  const timeoutMs = 5 * TIMEOUT_MS
+  invariant('in a storm', share(150), swim, agree, timeoutMs)
 
   const acquainted = { ...swim, params: () => ({ acquainted: true }) }
   invariant(
@@ -130,7 +130,7 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
     share(150),
     acquainted,
     agree,
-    patienceMs,
+    timeoutMs,
   )
 
   const many = {
@@ -138,7 +138,7 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
     nodes: IS_FULL ? { min: 100, max: 256 } : { min: 60, max: 70 },
     rounds: { min: 3, max: 8 },
   }
-  invariant('among hundreds', share(4), many, agree, patienceMs)
+  invariant('among hundreds', share(4), many, agree, timeoutMs)
 
   test.each(['paper', 'memberlist'])(
     'when half of a large cluster is partitioned and rejoins: %s',

@@ -4,7 +4,7 @@ import { describe, test } from 'vitest'
 import { firstUnshardableAction, shardsFor } from '../../src/session/crowd/shards.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
-import { measured, PATIENCE_MS, share } from '../support/cases.ts'
+import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
 import { columnFrom, openCrowdHere } from '../support/crowd.ts'
 import { invariant } from '../support/invariant.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -41,7 +41,7 @@ function agreeInStorm({ scenario, rounds }: Case): Promise<void> {
 }
 
 describe.each(registry.protocols)('a large cluster of $name is the same when sharded', ({ name }) => {
-  invariant('in a storm', share(100), { protocols: [name], actions: 16 }, agreeInStorm, 5 * PATIENCE_MS)
+  invariant('in a storm', share(100), { protocols: [name], actions: 16 }, agreeInStorm, 5 * TIMEOUT_MS)
 })
 
 measured.each([

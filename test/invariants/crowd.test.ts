@@ -9,7 +9,7 @@ import { readRoundSample } from '../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { SWIM } from '../../src/sim/script/listings/swim.ts'
-import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
+import { IS_FULL, share, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
@@ -61,7 +61,7 @@ function agreeInBothEngines({ scenario, rounds }: Case): void {
 
 describe.each(registry.protocols)('a large cluster of $name agrees with the traced engine', ({ name }) => {
   const storm = { protocols: [name], actions: 10 }
-  invariant('in a storm', share(150), storm, agreeInBothEngines, 5 * PATIENCE_MS)
+  invariant('in a storm', share(150), storm, agreeInBothEngines, 5 * TIMEOUT_MS)
 })
 
 const exchanging = {
@@ -76,7 +76,7 @@ invariant(
   share(200),
   exchanging,
   ({ scenario, rounds }) => agree(scenario, rounds),
-  5 * PATIENCE_MS,
+  5 * TIMEOUT_MS,
 )
 
 test('also with corrupted lists that change for more members than a row tracks', () => {

@@ -21,7 +21,7 @@ import {
   MIDDLE_BUDGET,
   SMALL_BUDGET,
 } from '../support/battered.ts'
-import { CASES, PATIENCE_MS } from '../support/cases.ts'
+import { CASES, TIMEOUT_MS } from '../support/cases.ts'
 
 const nodes = Array.from({ length: BATTERED_NODES }, (_, node) => node)
 
@@ -109,7 +109,7 @@ const REWRITTEN: readonly Blow[] = [
   { does: 'ask', round: 62 },
   { does: 'append', rounds: 60 },
   { does: 'ask', round: 120 },
-  { does: 'recall', from: 30, rounds: 40 },
+  { does: 'restore', from: 30, rounds: 40 },
   { does: 'ask', round: 70 },
   { does: 'cut', round: 19, future: 1 },
   { does: 'append', rounds: 80 },
@@ -135,5 +135,5 @@ test(
       },
     )
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )

@@ -13,7 +13,7 @@ import { replayRounds, replayToCheckpoint } from '../../src/sim/engine/traced/re
 import { compile } from '../../src/sim/script/program.ts'
 import { findTraceDivergence } from '../../src/sim/trace/queries/divergence.ts'
 import { mistype } from '../sim/script/mutate.ts'
-import { PATIENCE_MS, share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { digestOf, endTick, play, scenarioOf, traceOf } from '../support/play.ts'
 import { drawTold, PROTOCOL_LISTINGS } from '../support/told.ts'
 
@@ -50,8 +50,8 @@ test(
       crashes += engine.crashes.length
 
       expect(play(scenario, rounds), said).toEqual(played)
-      const recalled = replayRounds(scenario, LOCAL_REGISTRY, checkpoint, half, rounds)
-      expect(recalled, said).toEqual(played.slice(half))
+      const replayed = replayRounds(scenario, LOCAL_REGISTRY, checkpoint, half, rounds)
+      expect(replayed, said).toEqual(played.slice(half))
 
       const loss = { at: endTick(scenario, half) + 1, kind: 'loss', percent: 50 }
       const later = scenarioOf({ ...scenario, actions: [...scenario.actions, loss] })
@@ -68,7 +68,7 @@ test(
     }
     if (share(200) > 20) expect(crashes).toBeGreaterThan(0)
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )
 
 test(
@@ -86,5 +86,5 @@ test(
       expect(digestOf(there), said).toBe(digestOf(here))
     }
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )

@@ -3,7 +3,7 @@ import { enLazy } from '../../src/locales/en-lazy.ts'
 import { unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { inChinese } from '../support/complaints.ts'
+import { inChinese } from '../support/diagnostics.ts'
 import { HOSTILE_TEXTS } from '../support/hostile-texts.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -19,11 +19,11 @@ describe('a malicious script', () => {
   test.each(HOSTILE_TEXTS.map((text) => [text.slice(-60), text] as const))('%j', (_, text) => {
     const { engine, chunks } = runWith(text)
     const [crash] = engine.crashes
-    const complaint = unpackDiagnostic(crash?.message ?? '')
-    expect(complaint).not.toBeNull()
-    if (complaint === null) return
-    for (const say of [enLazy.code.complaint, inChinese])
-      expect(say(complaint).replaceAll(/`[^`]*`/g, '')).not.toMatch(/undefined|NaN/)
+    const diagnostic = unpackDiagnostic(crash?.message ?? '')
+    expect(diagnostic).not.toBeNull()
+    if (diagnostic === null) return
+    for (const say of [enLazy.code.diagnostic, inChinese])
+      expect(say(diagnostic).replaceAll(/`[^`]*`/g, '')).not.toMatch(/undefined|NaN/)
     expect(engine.crashes).toHaveLength(1)
     expect(crash).toMatchObject({ nodes: [2], tick: 0 })
     expect(engine.hosts.map((host) => host !== null)).toEqual([true, true, false, true])

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Question } from '../../src/lessons/lesson.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
-import { measured, PATIENCE_MS, share } from '../support/cases.ts'
+import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 const SEEDS = share(100)
@@ -26,7 +26,7 @@ for (const { name, load } of LESSONS)
       measured(
         `claims of question ${at + 1} what holds in ${minPercent} of 100 seeds`,
         {
-          timeout: PATIENCE_MS,
+          timeout: TIMEOUT_MS,
         },
         () => {
           const seeds = Array.from({ length: SEEDS }, (_, seed) => seed)

@@ -6,7 +6,7 @@
 import { describe, expect } from 'vitest'
 import { DEAD } from '../../src/sim/core/belief.ts'
 import { HEALTH } from '../../src/sim/protocols/swim/state.ts'
-import { measured, PATIENCE_MS } from '../support/cases.ts'
+import { measured, TIMEOUT_MS } from '../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'
 
 interface Found {
@@ -84,7 +84,7 @@ const meanOf = (runs: readonly Found[], what: keyof Found): number =>
 describe('with datagram loss, as in the real library,', () => {
   measured.for(REAL)(
     'members with awareness %s and dynamic suspicion %s have similar false positive rates in %o',
-    { timeout: PATIENCE_MS },
+    { timeout: TIMEOUT_MS },
     ([awareness, dynamicSuspicion, cluster, real]) => {
       const loss = [{ at: from, kind: 'loss', percent: cluster.percent }]
       const runs = Array.from({ length: SEEDS }, (_, seed) =>
@@ -106,7 +106,7 @@ measured.for([
   [false, { refutations: 24.8, health: 0 }],
 ] as const)(
   'three of twelve nodes with 0.3 periods of extra delay match the real library’s error rate, awareness %s',
-  { timeout: PATIENCE_MS },
+  { timeout: TIMEOUT_MS },
   ([awareness, real]) => {
     const late = (one: string, other: string, ticks: number) => ({
       at: from,
@@ -128,7 +128,7 @@ measured.for([
 
 measured(
   'two members that are stopped for 95 % of the time take themselves for slow, and nobody is buried',
-  { timeout: PATIENCE_MS },
+  { timeout: TIMEOUT_MS },
   () => {
     const stops = (node: number, phase: number) =>
       Array.from({ length: EIGHT.rounds }, (_, round) => ({

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { readFragment } from '../../src/session/share/link.ts'
 import { createRng } from '../../src/sim/core/rng.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
-import { PATIENCE_MS, share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { mutateLink } from '../support/mutated-links.ts'
 import { viewStateFrom } from '../support/view-state.ts'
 
@@ -11,7 +11,7 @@ const LINKS = share(20_000)
 
 const sentence = `${LINKS} mutated links are read or refused, and never throw`
 
-test(sentence, { timeout: PATIENCE_MS }, () => {
+test(sentence, { timeout: TIMEOUT_MS }, () => {
   const rng = createRng(1, 0, 0, 'mutated links')
   let opened = 0
   for (let i = 0; i < LINKS; i++) {

@@ -88,7 +88,7 @@ describe('the same scenario gives the same digest', () => {
       const first = await run.advance(rounds)
       const from = rng(fc.nat, rounds - 1)
       const to = rng(fc.integer, { min: from + 1, max: rounds })
-      expect(await run.recall(from, to)).toEqual(first.slice(from, to))
+      expect(await run.replay(from, to)).toEqual(first.slice(from, to))
     },
   )
 })

@@ -7,7 +7,7 @@ import { DEAD, LIVE, SUSPECT } from '../../src/sim/core/belief.ts'
 import type { Protocol } from '../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { PlainState } from '../../src/sim/protocols/swim/state.ts'
-import { measured, PATIENCE_MS, share } from '../support/cases.ts'
+import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
 import { playPlanted } from '../support/planted.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'
 import { watch } from '../support/watch.ts'
@@ -43,7 +43,7 @@ describe('with datagram loss', () => {
 
   measured(
     'as many probes fail: of 8 members at 30 % 111 in 100 periods, and with streams none, which save 183',
-    { timeout: PATIENCE_MS },
+    { timeout: TIMEOUT_MS },
     () => {
       const withStreams = seeds.map((seed) => failures({}, seed))
       const without = seeds.map((seed) => failures({ tcpPing: false }, seed))
@@ -73,7 +73,7 @@ describe('after a partition that outlasts the retention of dead members', () => 
   measured(
     'two halves stay apart, and after a short one they heal: 4 of 4 after 12 s, 0 of 4 after 30 s',
     {
-      timeout: PATIENCE_MS,
+      timeout: TIMEOUT_MS,
     },
     () => {
       expect(healed(12)).toBeGreaterThanOrEqual(0.7 * seeds.length)

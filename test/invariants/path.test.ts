@@ -6,7 +6,7 @@ import type { Scenario } from '../../src/sim/core/scenario.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
 import { type Path, pathIn, pathTo } from '../../src/sim/trace/queries/gossip-path.ts'
 import { type Infection, spreadOf } from '../../src/sim/trace/queries/infection.ts'
-import { CASES, PATIENCE_MS, share } from '../support/cases.ts'
+import { CASES, share, TIMEOUT_MS } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { insist, invariant } from '../support/invariant.ts'
 import { type LearnEntry, type Ledger, ledgerOf, messageName } from '../support/ledger.ts'
@@ -92,7 +92,7 @@ describe('the chain of messages', () => {
       // A small sample of runs may have no chains this long.
       expect(longest).toBeGreaterThan(RUNS < 50 ? 3 : 5)
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   invariant('is there for every stamp of every protocol', CASES.costly, {}, ({ scenario, rounds }) => {

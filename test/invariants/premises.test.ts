@@ -15,7 +15,7 @@ const HEALTH = 1
 function brokenBy(declaration: Declaration, said: Params): string | null {
   const read = readParams(parametersOf(declaration), said)
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
-  return declaration.premise?.(read.value)?.code ?? null
+  return declaration.checkTiming?.(read.value)?.code ?? null
 }
 
 /** The step between tested period lengths; larger in `npm test`. */

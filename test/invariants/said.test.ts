@@ -9,7 +9,7 @@ import type { Run } from '../../src/session/session.ts'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/sim/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { cloneFrame, type Frame } from '../../src/sim/trace/frame.ts'
-import { IS_FULL, PATIENCE_MS, share } from '../support/cases.ts'
+import { IS_FULL, share, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { momentsOf } from '../support/moments.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -30,7 +30,7 @@ describe('the page’s statements are true after every round of any run', () => 
           for (const { name, says, should } of SAYINGS)
             expect(says(run, enLazy), `${name}, after ${round} rounds`).toEqual(should(witness, run, enLazy))
       },
-      20 * PATIENCE_MS,
+      20 * TIMEOUT_MS,
     )
 })
 
@@ -79,8 +79,11 @@ const LIES: Readonly<Record<string, Lie>> = {
     trace.seek(frame, frame.tick - trace.ticksPerRound),
   ),
   'nobody is ever cut off': {
-    run: ({ plan }) => ({
-      plan: { ...plan, activeFaults: plan.activeFaults.filter(({ fault }) => fault.question !== 'passage') },
+    run: ({ schedule }) => ({
+      schedule: {
+        ...schedule,
+        activeFaults: schedule.activeFaults.filter(({ fault }) => fault.question !== 'passage'),
+      },
     }),
   },
   'the first to notice is told as all': {
@@ -127,7 +130,7 @@ const EVENTFUL = {
   rounds: 24,
 }
 
-test('a planted false statement is caught, and a true one is not', { timeout: 5 * PATIENCE_MS }, async () => {
+test('a planted false statement is caught, and a true one is not', { timeout: 5 * TIMEOUT_MS }, async () => {
   const free = new Set(Object.keys(LIES))
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break

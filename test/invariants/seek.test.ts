@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createRng } from '../../src/sim/core/rng.ts'
-import { PATIENCE_MS, share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { frameDigest } from '../support/frame-digest.ts'
 import { endTick, play, scenarioOf, traceOf } from '../support/play.ts'
 
@@ -28,7 +28,7 @@ function anyScenario(run: number) {
 
 const sentence = `seek = play: ${RUNS * SEEKS} seeks find the frames that straight play went through`
 
-test(sentence, { timeout: PATIENCE_MS }, () => {
+test(sentence, { timeout: TIMEOUT_MS }, () => {
   for (let run = 0; run < RUNS; run++) {
     const scenario = anyScenario(run)
     const trace = traceOf(scenario, play(scenario, ROUNDS))

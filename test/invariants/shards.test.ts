@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createWorkerEngine } from '../../src/sim/engine/workers/worker-engine.ts'
-import { PATIENCE_MS, share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { digestOf, play } from '../support/play.ts'
 import { stubWorkers } from '../support/threads.ts'
 
@@ -11,7 +11,7 @@ import { stubWorkers } from '../support/threads.ts'
 const COUNTS = [1, 2, 3, 4]
 
 /** Each scenario runs in up to five engines. */
-const STORMS = share(300)
+const FUZZ_RUNS = share(300)
 
 let stub: ReturnType<typeof stubWorkers>
 beforeEach(() => {
@@ -20,9 +20,9 @@ beforeEach(() => {
 afterEach(() => stub.end())
 
 test(
-  `${STORMS} fuzzed runs of any protocol give the same digest in ${COUNTS.join(', ')} workers and in one per node`,
+  `${FUZZ_RUNS} fuzzed runs of any protocol give the same digest in ${COUNTS.join(', ')} workers and in one per node`,
   async () => {
-    for (let number = 0; number < STORMS; number++) {
+    for (let number = 0; number < FUZZ_RUNS; number++) {
       const { scenario, rounds } = generateFuzzCase(17, number, LOCAL_REGISTRY)
       const { nodes } = scenario
       const expected = digestOf(play(scenario, rounds))
@@ -43,5 +43,5 @@ test(
       }
     }
   },
-  PATIENCE_MS * 5,
+  TIMEOUT_MS * 5,
 )

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { measured, PATIENCE_MS, share } from '../support/cases.ts'
+import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 import { drawTold, PROTOCOL_LISTINGS, type ProtocolListing } from '../support/told.ts'
 
@@ -20,7 +20,7 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
         expect(digest, `storm ${number} of seed 16`).toBe(digestOf(play(scenario, rounds)))
       }
     },
-    PATIENCE_MS * 3,
+    TIMEOUT_MS * 3,
   )
 
   test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
@@ -52,7 +52,7 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
       engine.run(endTick(scenario, 12))
       expect(engine.crashes).toEqual([])
     },
-    PATIENCE_MS * 3,
+    TIMEOUT_MS * 3,
   )
 
   test('each of the nine protocols has one; a new protocol may add its script later', () => {

@@ -11,7 +11,7 @@ import {
   type PlainEvent,
   type TraceDivergence,
 } from '../../src/sim/trace/queries/divergence.ts'
-import { PATIENCE_MS, share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { drawScenario } from '../support/drawn.ts'
 import { digestOf, endTick, hear, play, traceOf } from '../support/play.ts'
 
@@ -46,8 +46,8 @@ function compared(number: number, differenceIn: (scenario: Scenario) => Partial<
   if (!made.ok) throw new Error(made.problem.code)
   const [here, there] = [play(scenario, rounds), play(made.value, rounds)]
   const end = endTick(scenario, rounds)
-  const parting = findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end)
-  return { here, there, parting, twin: made.value, scenario }
+  const divergence = findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end)
+  return { here, there, divergence, twin: made.value, scenario }
 }
 
 test(
@@ -55,15 +55,15 @@ test(
   () => {
     fc.assert(
       fc.property(fc.nat(10_000), (number) => {
-        const { here, there, parting, twin, scenario } = compared(number, () => ({}))
+        const { here, there, divergence, twin, scenario } = compared(number, () => ({}))
         expect(twin).toEqual(scenario)
-        expect(parting).toBe(null)
+        expect(divergence).toBe(null)
         expect(digestOf(there)).toBe(digestOf(here))
       }),
       { numRuns: share(200) },
     )
   },
-  2 * PATIENCE_MS,
+  2 * TIMEOUT_MS,
 )
 
 const changing =
@@ -107,24 +107,24 @@ for (const [what, { difference, kinds }] of Object.entries(TOUCHED))
   test(
     `runs that differ in ${what} are equal up to the first event that it affects`,
     () => {
-      const partings: (TraceDivergence | null)[] = []
+      const divergences: (TraceDivergence | null)[] = []
       for (let number = 0; number < share(40) + 3; number++) {
-        const { here, there, parting } = compared(number, difference)
-        partings.push(parting)
-        const until = parting?.tick ?? Number.POSITIVE_INFINITY
+        const { here, there, divergence } = compared(number, difference)
+        divergences.push(divergence)
+        const until = divergence?.tick ?? Number.POSITIVE_INFINITY
         const [one, other] = [here, there].map(linesOf)
         const before = (lines: typeof one) => lines?.filter(([tick]) => tick < until)
         expect(before(one), `scenario ${number}`).toEqual(before(other))
-        if (parting === null) continue
+        if (divergence === null) continue
         const first = one?.findIndex(([, line], i) => line !== other?.[i]?.[1]) ?? -1
-        expect(parting.alike, `scenario ${number}`).toBe(first < 0 ? one?.length : first)
-        const parted = [parting.first?.kind, parting.second?.kind]
+        expect(divergence.alike, `scenario ${number}`).toBe(first < 0 ? one?.length : first)
+        const parted = [divergence.first?.kind, divergence.second?.kind]
         expect(
           kinds.some((kind) => parted.includes(kind)),
           `scenario ${number}: ${parted.join(' or ')}`,
         ).toBe(true)
       }
-      expect(partings.some((parting) => parting !== null)).toBe(true)
+      expect(divergences.some((divergence) => divergence !== null)).toBe(true)
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )

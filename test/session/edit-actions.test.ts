@@ -6,7 +6,7 @@ import type { Action, Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
-import { PATIENCE_MS, share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { digestOf, play, scenarioOf } from '../support/play.ts'
 import { savedText } from '../support/saved.ts'
@@ -295,6 +295,6 @@ describe('invariant', () => {
         { numRuns: share(40) },
       )
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 })

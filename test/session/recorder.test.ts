@@ -66,7 +66,7 @@ describe('evicted rounds', () => {
     const other = createLocalRun({ ...scenario, seed: scenario.seed + 1 }, WORKER_REGISTRY)
     await other.advance(200)
     const run = openLocalRun(scenario, {
-      startEngine: (next) => ({ ...createLocalRun(next, WORKER_REGISTRY), recall: other.recall }),
+      startEngine: (next) => ({ ...createLocalRun(next, WORKER_REGISTRY), replay: other.replay }),
       budgetBytes: 40_000,
     })
     await run.player.seek(2000)

@@ -194,8 +194,10 @@ describe('a clock', () => {
     const { run } = open()
     await run.player.seek(100)
     await run.act({ kind: 'offset', node: 2, aheadMs: 6000 })
-    expect([run.plan.clockOf(2).at(99), run.plan.clockOf(2).at(100), run.plan.clockOf(3).at(100)]).toEqual([
-      2475, 8500, 2500,
-    ])
+    expect([
+      run.schedule.clockOf(2).at(99),
+      run.schedule.clockOf(2).at(100),
+      run.schedule.clockOf(3).at(100),
+    ]).toEqual([2475, 8500, 2500])
   })
 })

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
 import type { Run } from '../../src/session/session.ts'
-import { PATIENCE_MS, share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { stateOf } from '../support/open-run.ts'
 import { openSmallRun } from '../support/small-run.ts'
 
@@ -83,7 +83,7 @@ describe('however fast commands arrive', () => {
         { numRuns: RUNS },
       )
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test(
@@ -99,7 +99,7 @@ describe('however fast commands arrive', () => {
         { numRuns: RUNS },
       )
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test(
@@ -128,7 +128,7 @@ describe('however fast commands arrive', () => {
         { numRuns: RUNS },
       )
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test(
@@ -151,6 +151,6 @@ describe('however fast commands arrive', () => {
         { numRuns: RUNS },
       )
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 })

@@ -8,7 +8,7 @@ import { play, scenarioOf, traceOf } from './play.ts'
 export type Blow =
   | { readonly does: 'append'; readonly rounds: number }
   | { readonly does: 'cut'; readonly round: number; readonly future: number }
-  | { readonly does: 'recall'; readonly from: number; readonly rounds: number }
+  | { readonly does: 'restore'; readonly from: number; readonly rounds: number }
   | { readonly does: 'ask'; readonly round: number }
 
 export interface Battered {
@@ -46,9 +46,9 @@ export function batteredTrace(budgetBytes: number): Battered {
   let truth: Chunk[] = []
   let future = 0
   let known: { readonly truth: readonly Chunk[]; readonly trace: Trace } | null = null
-  const recall = (from: number, to: number): void => {
+  const restore = (from: number, to: number): void => {
     const missing = trace.missing({ from, to })
-    if (missing) trace.recall(truth.slice(missing.from, missing.to), { from, to })
+    if (missing) trace.restore(truth.slice(missing.from, missing.to), { from, to })
   }
   return {
     trace,
@@ -64,11 +64,11 @@ export function batteredTrace(budgetBytes: number): Battered {
         const more = (futures[future] as Chunk[]).slice(trace.rounds, trace.rounds + blow.rounds)
         truth = [...truth, ...more]
         for (const chunk of more) trace.append(chunk)
-      } else if (blow.does === 'recall') recall(blow.from, Math.min(trace.rounds, blow.from + blow.rounds))
+      } else if (blow.does === 'restore') restore(blow.from, Math.min(trace.rounds, blow.from + blow.rounds))
       else {
         const fork = Math.min(FORKS[future] as number, FORKS[blow.future] as number)
         const round = Math.min(blow.round, fork, trace.rounds)
-        recall(round, round)
+        restore(round, round)
         trace.cut(round)
         truth = truth.slice(0, round)
         future = blow.future
@@ -94,7 +94,11 @@ export const blows: fc.Arbitrary<readonly Blow[]> = fc.array(
       arbitrary: fc.record({ does: fc.constant('append' as const), rounds: fc.integer({ min: 1, max: 70 }) }),
     },
     fc.record({ does: fc.constant('cut' as const), round, future: fc.nat(FORKS.length - 1) }),
-    fc.record({ does: fc.constant('recall' as const), from: round, rounds: fc.integer({ min: 1, max: 40 }) }),
+    fc.record({
+      does: fc.constant('restore' as const),
+      from: round,
+      rounds: fc.integer({ min: 1, max: 40 }),
+    }),
     { weight: 3, arbitrary: fc.record({ does: fc.constant('ask' as const), round }) },
   ),
   { minLength: 1, maxLength: 24 },

@@ -12,7 +12,7 @@ export const IS_FULL = FACTOR >= 1
 export const measured = test.runIf(IS_FULL)
 
 /** A test's timeout, which grows with the sample. */
-export const PATIENCE_MS = 60_000 * Math.max(1, FACTOR)
+export const TIMEOUT_MS = 60_000 * Math.max(1, FACTOR)
 
 export const CASES = {
   /** A property of a single function. */

@@ -38,11 +38,11 @@ export function declaredOf(protocol: Declaration): object {
 }
 
 /** Returns the ranges of a fault action's fields, and the fault's declared properties. */
-export function declaredOfFault({ strikes, question, fields, apart, ordered, ...fault }: Fault): object {
+export function declaredOfFault({ targetKind, question, fields, apart, ordered, ...fault }: Fault): object {
   const ranges = fields.map((field) => [field.name, rangeOf(field)])
   const usual = fields.map((field) => [field.name, field.default])
   return {
-    strikes,
+    strikes: targetKind,
     question,
     ranges: Object.fromEntries(ranges),
     usual: Object.fromEntries(usual),

@@ -47,7 +47,7 @@ export function stage(scene: Scene) {
   }
   const protocol: Protocol<Diarist> = {
     ...(timestampsDeclaration as Declaration),
-    answers: () => false,
+    canReply: () => false,
     start(env) {
       note('starts', env)
       return { ...planFrom(env.tick, env), woke: 0 }

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { test } from 'vitest'
 import { writeFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { PATIENCE_MS } from './cases.ts'
+import { TIMEOUT_MS } from './cases.ts'
 import { type Case, type CaseOptions, cases } from './scenarios.ts'
 
 /** Checks an invariant over random scenarios. On failure, prints a link to the shrunk scenario. */
@@ -11,7 +11,7 @@ export function invariant(
   numRuns: number,
   options: CaseOptions,
   claim: (one: Case, rng: fc.GeneratorValue) => void | Promise<void>,
-  patienceMs = PATIENCE_MS,
+  timeoutMs = TIMEOUT_MS,
 ): void {
   test(
     sentence,
@@ -20,7 +20,7 @@ export function invariant(
         await claim(one, rng)
       })
       // The test's own timeout cannot stop a shrink that never yields to the event loop.
-      const limit = { interruptAfterTimeLimit: patienceMs, markInterruptAsFailure: true }
+      const limit = { interruptAfterTimeLimit: timeoutMs, markInterruptAsFailure: true }
       const details = await fc.check(property, { numRuns, ...limit })
       if (!details.failed) return
       const [counterexample] = details.counterexample ?? []
@@ -29,7 +29,7 @@ export function invariant(
         cause: details.errorInstance,
       })
     },
-    patienceMs,
+    timeoutMs,
   )
 }
 

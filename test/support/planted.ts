@@ -37,7 +37,7 @@ export function playPlanted({ scenario, rounds }: FuzzCase, registry: EngineRegi
   const coordinator = createCoordinator({
     scenario,
     faults: registry.faults,
-    answers: real.answers(scenario.params),
+    canReply: real.canReply(scenario.params),
   })
   const hosts = new Map<number, Host>()
   const ended = new Map<number, Host>()

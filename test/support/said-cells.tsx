@@ -23,10 +23,15 @@ const beliefIn = ({ beliefs }: Witness, observer: number, member: number) =>
   BELIEFS[beliefs[observer]?.[member] ?? 0] as (typeof BELIEFS)[number]
 
 /** Returns the age of an observer's timestamp for a member, by the observer's own clocks. */
-function ageMs({ plan, protocol, frame }: Run, witness: Witness, observer: number, member: number): number {
+function ageMs(
+  { schedule, protocol, frame }: Run,
+  witness: Witness,
+  observer: number,
+  member: number,
+): number {
   if (protocol.stamp === 'timestamp')
-    return plan.clockOf(observer).at(frame.tick) - (witness.stamps[observer]?.[member] as number)
-  const clock = plan.monotonicOf(observer)
+    return schedule.clockOf(observer).at(frame.tick) - (witness.stamps[observer]?.[member] as number)
+  const clock = schedule.monotonicOf(observer)
   return clock.at(frame.tick) - clock.at(witness.learned[observer]?.[member] as number)
 }
 
@@ -129,8 +134,10 @@ const legend: Saying = {
   name: 'what the legend explains',
   says: (run, words) => textsOf(<Legend run={run} />, words, /<li class="state .*?">(.*?)<\/li>/g),
   should(witness, run, { legend: { states } }) {
-    const { plan, frame } = run
-    const inForce = plan.activeFaults.filter(({ from, until }) => from <= frame.tick && frame.tick < until)
+    const { schedule, frame } = run
+    const inForce = schedule.activeFaults.filter(
+      ({ from, until }) => from <= frame.tick && frame.tick < until,
+    )
     const isUp = (node: number): boolean => witness.truth[node] !== 'down'
     const isGone = (reason: number): boolean =>
       witness.nodes.some((node) => !isUp(node) && witness.reason[node] === reason)
@@ -141,11 +148,14 @@ const legend: Saying = {
           fault.question === 'pace' && isUp(fault.node(action)) && fault.every(action) > 1,
       ),
       clock: witness.nodes.some(
-        (node) => isUp(node) && plan.clockOf(node).at(frame.tick) !== clockAt(frame.tick, runTimeBase(run)),
+        (node) =>
+          isUp(node) && schedule.clockOf(node).at(frame.tick) !== clockAt(frame.tick, runTimeBase(run)),
       ),
       left: isGone(3),
       absent: isGone(4),
-      cut: witness.nodes.some((a) => witness.nodes.some((b) => a !== b && !canPass(plan, a, b, frame.tick))),
+      cut: witness.nodes.some((a) =>
+        witness.nodes.some((b) => a !== b && !canPass(schedule, a, b, frame.tick)),
+      ),
       // The legend explains crosses only when the graph is drawn.
       lost: false,
     }

@@ -20,7 +20,7 @@ const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
 
 /** Returns the lines of the event log, ordered by their first items. */
 export function linesByWitness(witness: Witness, run: Run, words: Messages): readonly Told[] {
-  const faults = faultEventsOf(run.plan.activeFaults)
+  const faults = faultEventsOf(run.schedule.activeFaults)
     .filter(({ tick }) => tick < run.frame.tick)
     .map(({ kind, tick, span }) => {
       const what = actionLabel(words.faultWords, span.action, run.store.get().scenario.params)
@@ -37,10 +37,10 @@ export function linesByWitness(witness: Witness, run: Run, words: Messages): rea
 }
 
 /** Whether an observer was cut off from the subject at the end of the tick. */
-function cutOffBy(witness: Witness, { plan }: Run): (fact: Passing) => boolean {
+function cutOffBy(witness: Witness, { schedule }: Run): (fact: Passing) => boolean {
   const known = new Map<number, readonly number[]>()
   return ({ tick, node, observer }) => {
-    const sides = known.get(tick) ?? sidesByWitness(plan, tick, witness.thereAfter(tick))
+    const sides = known.get(tick) ?? sidesByWitness(schedule, tick, witness.thereAfter(tick))
     known.set(tick, sides)
     const [one = -1, other = -1] = [sides[node], sides[observer]]
     return one >= 0 && other >= 0 && one !== other
@@ -53,13 +53,13 @@ function cutOffBy(witness: Witness, { plan }: Run): (fact: Passing) => boolean {
  */
 export function factsOf(
   witness: Witness,
-  { plan, protocol, frame }: Pick<Run, 'plan' | 'protocol' | 'frame'>,
+  { schedule, protocol, frame }: Pick<Run, 'schedule' | 'protocol' | 'frame'>,
 ): readonly Fact[] {
   if (protocol.beliefs.every((belief) => belief < 2))
     return witness.facts.filter(({ what }) => what !== 'agreed')
   const isWhole = (tick: number): boolean =>
-    new Set(sidesByWitness(plan, tick, witness.thereAfter(tick)).filter((side) => side >= 0)).size < 2
-  const ends = [...new Set(plan.activeFaults.map(({ until }) => until))].filter(
+    new Set(sidesByWitness(schedule, tick, witness.thereAfter(tick)).filter((side) => side >= 0)).size < 2
+  const ends = [...new Set(schedule.activeFaults.map(({ until }) => until))].filter(
     (tick) => tick > 0 && tick < frame.tick && isWhole(tick) && !isWhole(tick - 1),
   )
   const late = witness.facts.flatMap((fact) => {

@@ -68,7 +68,7 @@ function figuresOf(witness: Witness, run: Run, words: Messages): readonly string
   }).length
   // A node measures silence with its monotonic clock.
   const clock = (observer: number) =>
-    run.protocol.stamp === 'timestamp' ? run.plan.clockOf(observer) : run.plan.monotonicOf(observer)
+    run.protocol.stamp === 'timestamp' ? run.schedule.clockOf(observer) : run.schedule.monotonicOf(observer)
   const now = run.frame.tick
   const trusted = witness
     .pairs()
@@ -95,9 +95,9 @@ function figuresOf(witness: Witness, run: Run, words: Messages): readonly string
 }
 
 /** Returns the partition sides at the drawn moment. */
-function sidesNow(witness: Witness, { plan, frame }: Run): readonly number[] {
+function sidesNow(witness: Witness, { schedule, frame }: Run): readonly number[] {
   return sidesByWitness(
-    plan,
+    schedule,
     frame.tick,
     witness.truth.map((truth) => truth !== 'down'),
   )
@@ -278,7 +278,7 @@ const outages: Saying = {
             tied: ticks.filter((at) => at === ticks[0]).length,
           }
         }
-        const about = { isOver: endTick !== null, strangers: opinions[0] as number }
+        const about = { isOver: endTick !== null, unaware: opinions[0] as number }
         const observers = sum(opinions)
         if (noticed.length === 0)
           return spread.unnoticed(`n${node}`, observers, after(endTick ?? run.frame.tick), about)

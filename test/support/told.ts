@@ -16,7 +16,7 @@ export { PROTOCOL_LISTINGS, type ProtocolListing, protocolListingOf }
 /** Compiles a valid script. */
 export function programOf(text: string, declaration: Declaration): Program {
   const compiled = compile(text, declaration)
-  if (!compiled.ok) throw new Error(JSON.stringify(compiled.complaints, null, 1))
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.diagnostics, null, 1))
   return compiled.program
 }
 

@@ -5,9 +5,9 @@ import type { FaultSchedule } from '../../src/sim/core/schedule.ts'
 const FACES = 100
 
 /** Whether a datagram can get from one node to another at a tick. */
-export function canPass(plan: FaultSchedule, from: number, to: number, tick: number): boolean {
-  const flight = { from, to, seq: 0, kind: 0, sentTick: tick, ticks: 1, seed: plan.scenario.seed }
-  return plan.activeFaults.every((span) => {
+export function canPass(schedule: FaultSchedule, from: number, to: number, tick: number): boolean {
+  const flight = { from, to, seq: 0, kind: 0, sentTick: tick, ticks: 1, seed: schedule.scenario.seed }
+  return schedule.activeFaults.every((span) => {
     const { fault, action } = span
     if (fault.question !== 'passage' || tick < span.from || tick >= span.until) return true
     if (action.transport === 'streams') return true
@@ -21,7 +21,7 @@ export function canPass(plan: FaultSchedule, from: number, to: number, tick: num
  * Returns, for each node, the lowest node connected to it in either direction through present nodes, or −1 if
  * it is absent.
  */
-export function sidesByWitness(plan: FaultSchedule, tick: number, there: readonly boolean[]): number[] {
+export function sidesByWitness(schedule: FaultSchedule, tick: number, there: readonly boolean[]): number[] {
   const sides = there.map((is, node) => (is ? node : -1))
   // Propagate the lower number along links until nothing changes.
   for (let changed = true; changed; ) {
@@ -30,7 +30,7 @@ export function sidesByWitness(plan: FaultSchedule, tick: number, there: readonl
       for (let b = 0; b < sides.length; b++) {
         const [one, other] = [sides[a] as number, sides[b] as number]
         if (one < 0 || other < 0 || one >= other) continue
-        if (!canPass(plan, a, b, tick) && !canPass(plan, b, a, tick)) continue
+        if (!canPass(schedule, a, b, tick) && !canPass(schedule, b, a, tick)) continue
         sides[b] = one
         changed = true
       }

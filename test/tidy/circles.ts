@@ -34,7 +34,7 @@ const circleThrough = (
 
 export const noCircles: Rule = {
   sentence: 'there are no import cycles, not even of types',
-  complaints: (sources) => {
+  violations: (sources) => {
     const graph = graphOf(sources)
     const told = new Set<string>()
     return [...graph.keys()].sort().flatMap((path) => {

@@ -166,7 +166,7 @@ const inSrc = (sources: readonly Source[]) => sources.filter(within('src')).filt
 
 export const importTable: Rule = {
   sentence: 'every folder imports only what the import table allows',
-  complaints: (sources) =>
+  violations: (sources) =>
     inSrc(sources).flatMap((source) => {
       const folder = folderOf(source.path)
       const allowed = table[folder]
@@ -236,7 +236,7 @@ const wholeHouse: House = Object.fromEntries(
 
 export const tableIsThere: Rule = {
   sentence: 'the import table names only folders and packages that exist',
-  complaints: (sources) => {
+  violations: (sources) => {
     // A project without an entry point is still incomplete.
     if (!sources.some(({ path }) => path === 'src/main.tsx')) return []
     const imported = new Map<string, Set<string>>()
@@ -263,7 +263,7 @@ export const tableIsThere: Rule = {
 
 export const importsResolve: Rule = {
   sentence: 'every import is a literal and, if relative, names an existing file',
-  complaints: (sources) => {
+  violations: (sources) => {
     const paths = new Set(sources.map(({ path }) => path))
     const unread = (source: Source) =>
       importsOf(source)
@@ -312,7 +312,7 @@ const reach = (sources: readonly Source[]): ReadonlySet<string> => {
 export const noDeadFiles: Rule = {
   sentence:
     'every file is reached from the page, a program for the terminal, the bench or a test in the browser',
-  complaints: (sources) => {
+  violations: (sources) => {
     // A project without an entry point has no dead code yet.
     if (!sources.some(({ path }) => path === 'src/main.tsx')) return []
     const reached = reach(sources)

@@ -82,7 +82,7 @@ const opening = (text: string) => ({ 'src/main.tsx': "import './app/a.tsx'", 'sr
 
 export const openingReadsLoadedMessages: Rule = {
   sentence: 'the opening page reads no message that is loaded lazily',
-  complaints: (sources) => {
+  violations: (sources) => {
     const scripts = sources.filter(within('src')).filter(isScript)
     const properties = [...new Set(scripts.flatMap(messagePropertiesIn))]
     return openingFiles(scripts).flatMap((source) =>

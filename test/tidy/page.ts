@@ -45,7 +45,7 @@ const pictures = (sources: readonly Source[]) =>
 
 export const wordsComeFromLocales: Rule = {
   sentence: 'every word on the page comes from locales',
-  complaints: (sources) =>
+  violations: (sources) =>
     pictures(sources).flatMap((source) => {
       const children = nodesOf(source)
         .filter(([, parent]) => parent?.type === 'JSXElement' || parent?.type === 'JSXFragment')
@@ -86,7 +86,7 @@ const spoken = new Set([
 
 export const namesComeFromLocales: Rule = {
   sentence: 'every name that a screen reader says comes from locales',
-  complaints: (sources) =>
+  violations: (sources) =>
     pictures(sources).flatMap((source) => {
       const values = nodesOf(source)
         .map(([node]) => node)
@@ -115,7 +115,7 @@ const CHINESE_FILES = /^src\/(locales\/|lessons\/[\w-]+\/zh\.ts$)/
 
 export const chineseOnlyInLocales: Rule = {
   sentence: 'Chinese text appears only in the locales and in a lesson’s zh.ts',
-  complaints: (sources) =>
+  violations: (sources) =>
     sources
       .filter(within('src'))
       .filter((source) => isScript(source) && !CHINESE_FILES.test(source.path))

@@ -8,7 +8,7 @@ const bare = (text: string) =>
 
 export const sheetsAreLayered: Rule = {
   sentence: 'every CSS rule is in a layer, so the order of style sheets does not matter',
-  complaints: (sources) =>
+  violations: (sources) =>
     sources
       .filter(within('src'))
       .filter(isSheet)
@@ -38,7 +38,7 @@ export const sheetsAreLayered: Rule = {
  */
 export const hasNamesItsSubject: Rule = {
   sentence: 'what is styled below a :has() is named by its class or its tag',
-  complaints: (sources) =>
+  violations: (sources) =>
     sources
       .filter(within('src'))
       .filter(isSheet)

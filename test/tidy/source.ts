@@ -15,7 +15,7 @@ export type House = Readonly<Record<string, string>>
  */
 export type Rule = {
   readonly sentence: string
-  readonly complaints: (sources: readonly Source[]) => readonly string[]
+  readonly violations: (sources: readonly Source[]) => readonly string[]
   readonly guilty: readonly House[]
   readonly innocent: readonly House[]
 }

@@ -78,7 +78,7 @@ const clocksAndRandomness = new Set([
 
 export const virtualTime: Rule = {
   sentence: 'nothing in the simulator reads a clock, sets a timer or uses its own RNG',
-  complaints: (sources) =>
+  violations: (sources) =>
     scripts(sources)
       .filter(belowRun)
       .flatMap((source) =>
@@ -131,7 +131,7 @@ const INEXACT = new RegExp(`\\bMath\\b(?!\\.(${[...exact].join('|')})\\b)`)
 
 export const sameBits: Rule = {
   sentence: 'nothing in the simulator uses functions that JavaScript engines round differently',
-  complaints: (sources) =>
+  violations: (sources) =>
     scripts(sources)
       .filter(belowRun)
       .flatMap((source) => [
@@ -170,7 +170,7 @@ export const sameBits: Rule = {
 
 export const noLanguage: Rule = {
   sentence: 'nothing in the simulator depends on a locale',
-  complaints: (sources) =>
+  violations: (sources) =>
     scripts(sources)
       .filter(belowRun)
       .flatMap((source) => [
@@ -216,7 +216,7 @@ const isServerModule = (specifier = '') => ['node:http', 'node:net'].includes(sp
 
 export const noNetwork: Rule = {
   sentence: 'nothing in src can reach a network, except the interop nodes and the page server',
-  complaints: (sources) =>
+  violations: (sources) =>
     scripts(sources)
       .filter(within('src'))
       .flatMap((source) => [

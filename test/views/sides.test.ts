@@ -57,14 +57,14 @@ describe('the sides of a cluster', () => {
   })
 
   test('include only sides with a running node, so a lone survivor is not cut off', () => {
-    const plan = scheduleOf(
+    const schedule = scheduleOf(
       scenarioOf({ nodes: 2, actions: [{ at: 0, kind: 'cut', from: 0, to: 1 }] }),
       FAULTS,
     )
     const frame = emptyFrame(2)
-    expect(sideSizes(actualSides({ plan, frame }))).toEqual([1, 1])
+    expect(sideSizes(actualSides({ schedule, frame }))).toEqual([1, 1])
     frame.up[0] = 0
-    expect([...actualSides({ plan, frame })]).toEqual([NO_SIDE, 0])
-    expect(sideSizes(actualSides({ plan, frame }))).toEqual([1])
+    expect([...actualSides({ schedule, frame })]).toEqual([NO_SIDE, 0])
+    expect(sideSizes(actualSides({ schedule, frame }))).toEqual([1])
   })
 })

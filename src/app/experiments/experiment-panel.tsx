@@ -25,11 +25,11 @@ import './experiment-panel.css'
 interface Props {
   readonly run: Run
   /** A comparison to measure at once; null waits for the form. */
-  readonly wish: ExperimentRequest | null
+  readonly request: ExperimentRequest | null
 }
 
 /** Measures detection time, false positives and cost over many runs. */
-export function ExperimentPanel({ run, wish }: Props) {
+export function ExperimentPanel({ run, request }: Props) {
   const { measure, timeout } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   // Use the scenario that was on the page when the dialog opened.
@@ -50,12 +50,12 @@ export function ExperimentPanel({ run, wish }: Props) {
   const Form = asksTimeout ? TimeoutForm : SweepForm
   const Results = isTimeout ? TimeoutResults : SweepResults
   useEffect(() => {
-    if (wish) return startComparisonExperiment(run, wish)
+    if (request) return startComparisonExperiment(run, request)
     measurement.restore(run.registry)
     setInvalidLink(!startLinkedExperiment(run.registry))
     const { progress: measured } = measurement.get()
     if (measured) fillFormsFromPlan(measured.plan)
-  }, [run, wish])
+  }, [run, request])
   return (
     <div className="measure">
       <p className="hint">{measure.lead}</p>

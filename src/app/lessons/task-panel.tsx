@@ -50,7 +50,7 @@ function OpenTask({ run, task, learn }: OpenProps) {
   const experiment = useMemo(() => taskExperiment(task), [task])
   useChallengeRun(run, experiment, { title, home: lessons.home })
   const text = useRun(run, ({ scenario }) => scenario.code?.text)
-  const { verdict, complaint, example, isLost, start } = useScriptTests(run, TEST_OPTIONS)
+  const { verdict, diagnostic, example, isLost, start } = useScriptTests(run, TEST_OPTIONS)
   const isTesting = verdict?.isOver === false && !isLost
   const isFixed = verdict?.isOver === true && verdict.broken.length === 0
   useEffect(() => {
@@ -66,7 +66,7 @@ function OpenTask({ run, task, learn }: OpenProps) {
         {isFixed ? (
           <>
             <p role="status" className="lesson-happened">
-              {ownText.mended}
+              {ownText.fixed}
             </p>
             <NextTask after={task} learn={learn} />
           </>
@@ -82,8 +82,8 @@ function OpenTask({ run, task, learn }: OpenProps) {
         )}
         {verdict && !isFixed && <ScriptResults run={run} verdict={verdict} example={example} />}
         {verdict?.isOver && !isFixed && <p>{ownText.notYet}</p>}
-        {example.law !== null && <BackToOwnRun leave={example.leave} />}
-        {complaint && <CannotRun complaint={complaint} />}
+        {example.invariant !== null && <BackToOwnRun leave={example.leave} />}
+        {diagnostic && <CannotRun diagnostic={diagnostic} />}
         {isLost && <p>{ownText.lost}</p>}
         <details>
           <summary>{lessons.challenges.hint}</summary>
@@ -105,7 +105,7 @@ function NextTask({ after, learn }: { readonly after: Task; readonly learn: Prop
   const next = [...TASKS.slice(index + 1), ...TASKS.slice(0, index)].find(
     ({ name }) => !done.has(TASK_PREFIX + name),
   )
-  if (!next) return <p>{ownText.allMended}</p>
+  if (!next) return <p>{ownText.allFixed}</p>
   return (
     <button type="button" className="prime" onClick={() => learn(TASK_PREFIX + next.name)}>
       {ownText.nextTask(taskWords[next.name]?.title ?? next.name)}

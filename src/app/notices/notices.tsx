@@ -32,7 +32,7 @@ export function Notices({ run }: Props) {
         <Notice
           text={
             diagnostic
-              ? words.codeView.endedBy(crash.nodes[0] ?? 0, words.code.complaint(diagnostic))
+              ? words.codeView.endedBy(crash.nodes[0] ?? 0, words.code.diagnostic(diagnostic))
               : words.acting.crashNotice(crash.nodes, crash.message)
           }
           label={words.dismiss}

@@ -27,7 +27,7 @@ import { type FuzzCase, generateFuzzCase, runFuzzCase, shrink } from './fuzz-cas
 
 /** An invariant that some runs violate. */
 export interface ScriptViolation {
-  readonly law: string
+  readonly invariant: string
   /** The number of runs that violate it. */
   readonly runs: number
   /** A minimal violating scenario, and the tick of the violation. */
@@ -37,7 +37,7 @@ export interface ScriptViolation {
    * Where that run first diverges from the built-in protocol, which is where the bug first shows. Null if it
    * does not.
    */
-  readonly parting: TraceDivergence | null
+  readonly divergence: TraceDivergence | null
   /** The script line that causes the divergence. */
   readonly line: DivergentLine | null
 }
@@ -123,10 +123,17 @@ export function* checkScriptInvariants({
   const broken = new Map<string, FoundViolation>()
   for (let number = 0; number < runs; number++) {
     const schedule = generateCase(scenario, number, hasTrueClocks)
-    for (const [law, tick] of findViolations(schedule)) {
-      const known = broken.get(law)
-      const first = known ?? { law, runs: 0, scenario: schedule.scenario, tick, schedule, ...NO_DIVERGENCE }
-      broken.set(law, { ...first, runs: first.runs + 1 })
+    for (const [invariant, tick] of findViolations(schedule)) {
+      const known = broken.get(invariant)
+      const first = known ?? {
+        invariant,
+        runs: 0,
+        scenario: schedule.scenario,
+        tick,
+        schedule,
+        ...NO_DIVERGENCE,
+      }
+      broken.set(invariant, { ...first, runs: first.runs + 1 })
     }
     yield { runs: number + 1, broken: inOrder(broken), isOver: false }
   }
@@ -149,15 +156,15 @@ function inOrder(broken: ReadonlyMap<string, FoundViolation>): readonly ScriptVi
   })
 }
 
-const NO_DIVERGENCE = { parting: null, line: null }
+const NO_DIVERGENCE = { divergence: null, line: null }
 
 /** Finds where a run diverges from the built-in protocol, and the line responsible. */
-function locateDivergence(schedule: FuzzCase): Pick<ScriptViolation, 'parting' | 'line'> {
+function locateDivergence(schedule: FuzzCase): Pick<ScriptViolation, 'divergence' | 'line'> {
   if (schedule.scenario.code?.declares) return NO_DIVERGENCE
   const run = runFuzzCase(schedule, LOCAL_REGISTRY)
   const trace = traceOf(run)
-  const parting = findTraceDivergence(trace, traceOf(runBuiltIn(schedule)), endTickOf(run))
-  return { parting, line: parting && findDivergentLine(schedule.scenario, trace, parting) }
+  const divergence = findTraceDivergence(trace, traceOf(runBuiltIn(schedule)), endTickOf(run))
+  return { divergence, line: divergence && findDivergentLine(schedule.scenario, trace, divergence) }
 }
 
 function traceOf(run: FinishedRun): Trace {
@@ -201,15 +208,19 @@ const MAX_CALLS = 200
  * Returns the line at which a script first differs from the built-in listing before their runs diverge, or
  * null.
  */
-function findDivergentLine(scenario: Scenario, trace: Trace, parting: TraceDivergence): DivergentLine | null {
+function findDivergentLine(
+  scenario: Scenario,
+  trace: Trace,
+  divergence: TraceDivergence,
+): DivergentLine | null {
   const listing = protocolListingOf(scenario.protocol)
-  const node = (parting.first ?? parting.second)?.node
+  const node = (divergence.first ?? divergence.second)?.node
   if (!scenario.code || !listing || node === undefined) return null
   const { code, ...builtIn } = scenario
   const run = followRun(scenario, code.text, LOCAL_REGISTRY)
   const referenceRun = followRun(builtIn, listing.text, LOCAL_REGISTRY)
   let found: DivergentLine | null = null
-  let call = lastCall(trace, parting.tick + 1, node)
+  let call = lastCall(trace, divergence.tick + 1, node)
   for (let calls = 0; call !== null && calls < MAX_CALLS; calls++) {
     const [steps, referenceSteps] = [run.follow(call)?.steps, referenceRun.follow(call)?.steps]
     // A call that only one run reaches is the result of an earlier difference.

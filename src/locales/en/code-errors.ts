@@ -87,7 +87,7 @@ export const enCodeErrors = ({ number, plural }: Format) => {
   }
   return {
     /** Formats a diagnostic, prefixed with its line number. */
-    complaint: ({ code: of, line, piece, values }: Diagnostic): string =>
+    diagnostic: ({ code: of, line, piece, values }: Diagnostic): string =>
       `${line > 0 ? `Line ${number(line)}: ` : ''}${sentences[of](values, piece)}`,
   }
 }

@@ -15,7 +15,7 @@ export const enScriptTests = ({ number, plural }: Format) => ({
     'Find the bug, fix it, and press “Run tests”. Close the editor to step through a call line by line.',
   judge: 'Run tests',
   cannotRun: 'Your script cannot run yet.',
-  mended: 'Fixed: every invariant holds, and the cluster behaves like the built-in protocol.',
+  fixed: 'Fixed: every invariant holds, and the cluster behaves like the built-in protocol.',
   trying: (runs: number): string => `Small clusters with random faults: ${number(runs)} tested …`,
   over: (invariants: number, runs: number): string =>
     invariants === 0
@@ -26,7 +26,7 @@ export const enScriptTests = ({ number, plural }: Format) => ({
   notYet:
     'Not yet. “Show me” goes to a moment where the bug appears. Edit the script and run the tests again.',
   nextTask: (title: string): string => `Next task: ${title}`,
-  allMended: 'You have fixed all of them.',
+  allFixed: 'You have fixed all of them.',
   /** Describes where a run diverges from the built-in protocol. `here` and `there` are clauses without a full stop. */
   parts: (when: string, here: string | null, there: string | null): string => {
     const first = `The first difference is in ${when}.`
@@ -43,7 +43,7 @@ export const enScriptTests = ({ number, plural }: Format) => ({
   show: 'Show me',
   lost: 'The worker that ran the tests has stopped.',
   /** By invariant name. */
-  laws: {
+  invariants: {
     alive: 'No node crashes.',
     accounted: 'Every message arrives, is lost, or is still in flight.',
     obeyed: 'Only a fault keeps a message from arriving.',

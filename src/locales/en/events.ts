@@ -82,7 +82,7 @@ export const enEvents = ({ number, plural }: Format) => ({
       all: (count: number): string => `${number(count)} nodes are believed alive again`,
     },
   },
-  newsList: {
+  eventLog: {
     none: 'No events yet.',
     noneSuch: 'No such events yet.',
     seek: (round: string, seconds: string): string => `Go to ${round} (${seconds})`,

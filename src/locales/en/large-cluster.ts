@@ -25,7 +25,7 @@ export const enLargeCluster = ({ number, plural, duration }: Format) => ({
   acquainted:
     'All nodes know each other from the start, so none has to join. Faults can take five times the memory, and far more when thousands fail at once.',
   /** How long a member may be silent before it is stale. */
-  patience: 'T_fail',
+  timeoutRounds: 'T_fail',
   ample: (rounds: number): string => `${number(rounds)} rounds: enough for this size`,
   short: (rounds: number): string => `${number(rounds)} rounds, unchanged: false positives`,
   tooMuch:
@@ -114,18 +114,18 @@ export const enLargeCluster = ({ number, plural, duration }: Format) => ({
   field: (nodes: number, node: number): string =>
     `${number(nodes)} nodes, and what each believes of ${nodeName(node)}`,
   /** Summaries of the grid, by the member's actual state. */
-  isUp: (node: number, doubts: number, others: number, strangers: number): string => {
+  isUp: (node: number, doubts: number, others: number, unaware: number): string => {
     const said =
       doubts === 0
         ? `${nodeName(node)} is up, with no false positives.`
         : `${nodeName(node)} is up, but ${number(doubts)} of ${number(others)} ${plural(others, 'other no longer believes', 'others no longer believe')} it is alive.`
-    return strangers === 0 ? said : `${said} ${number(strangers)} have not heard of it yet.`
+    return unaware === 0 ? said : `${said} ${number(unaware)} have not heard of it yet.`
   },
-  isDown: (node: number, doubts: number, others: number, strangers: number): string => {
-    if (strangers === others)
+  isDown: (node: number, doubts: number, others: number, unaware: number): string => {
+    if (unaware === others)
       return `${nodeName(node)} went down before any node had heard of it, so none will detect it.`
     const said = `${nodeName(node)} is down. ${number(doubts)} of ${number(others)} others have detected it.`
-    return strangers === 0 ? said : `${said} ${number(strangers)} have not heard of it yet.`
+    return unaware === 0 ? said : `${said} ${number(unaware)} have not heard of it yet.`
   },
   isFrozen: (node: number, doubts: number, others: number): string =>
     `${nodeName(node)} is paused. ${number(doubts)} of ${number(others)} others no longer believe it is alive.`,

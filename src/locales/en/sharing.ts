@@ -56,7 +56,7 @@ export const enSharing = (format: Format) => ({
   more: {
     playBackward: 'Play backward',
     messageBack: 'Previous message',
-    untilNews: 'Run until',
+    untilEvent: 'Run until',
     conditions: {
       any: 'the next event',
       'first-noticed': 'a node detects a failure',

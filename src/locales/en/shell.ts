@@ -27,8 +27,8 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
     },
     header: {
       label: 'Playground',
-      summary: (count: number, protocol: string, manner: readonly string[], seed: number): string =>
-        `${nodes(count)} · ${[protocol, ...manner].join(', ')} · seed ${seed}`,
+      summary: (count: number, protocol: string, gossipMode: readonly string[], seed: number): string =>
+        `${nodes(count)} · ${[protocol, ...gossipMode].join(', ')} · seed ${seed}`,
       change: 'Change settings',
       share: 'Share',
       shareTitle: 'Copy a link to this run',

@@ -7,13 +7,13 @@ import type { DetectionDelays } from '../types.ts'
 /** Whether a failed node is back, and how many observers never knew it. */
 interface Outage {
   readonly isOver: boolean
-  readonly strangers: number
+  readonly unaware: number
 }
 
 export const enSpread = ({ number, plural }: Format) => {
   const rounds = (count: number): string => `${number(count)} ${plural(count, 'round', 'rounds')}`
-  const unaware = (strangers: number): string =>
-    strangers === 0 ? '' : `; ${number(strangers)} ${plural(strangers, 'does', 'do')} not know it`
+  const unawareNote = (unaware: number): string =>
+    unaware === 0 ? '' : `; ${number(unaware)} ${plural(unaware, 'does', 'do')} not know it`
   /** Follows a count of observers. Names no first observer when several reacted in the same tick. */
   const when = (
     count: number,
@@ -80,9 +80,9 @@ export const enSpread = ({ number, plural }: Format) => {
         `After ${rounds(round)}, ${number(had)} of ${number(nodes)} had it. Expected: ${number(expected)}, and ${low === high ? number(low) : `${number(low)} to ${number(high)}`} in 90 % of runs.`,
       took: (nodes: number, count: number, mean: number, from: number, to: number, share: string): string =>
         `All ${number(nodes)} had it within ${rounds(count)}. Expected: ${number(mean)} on average, and ${from === to ? number(from) : `${number(from)} to ${number(to)}`} in ${share} of runs.`,
-      manners: { push: 'push', pull: 'pull', 'push-pull': 'push-pull' },
-      source: (nodes: number, manner: string, fanout: number): string =>
-        `Computed exactly as a Markov chain over the number of nodes that have it: ${number(nodes)} nodes, ${manner}, fanout ${number(fanout)}. It assumes synchronous rounds, uniformly random targets, replies with the state at the start of the round, and no failures. After Frieze and Grimmett 1985, Pittel 1987 (push), Demers et al. 1987 (pull), Karp et al. 2000 (push-pull). The range is in whole rounds, so its share is only close to 90 %.`,
+      gossipModes: { push: 'push', pull: 'pull', 'push-pull': 'push-pull' },
+      source: (nodes: number, gossipMode: string, fanout: number): string =>
+        `Computed exactly as a Markov chain over the number of nodes that have it: ${number(nodes)} nodes, ${gossipMode}, fanout ${number(fanout)}. It assumes synchronous rounds, uniformly random targets, replies with the state at the start of the round, and no failures. After Frieze and Grimmett 1985, Pittel 1987 (push), Demers et al. 1987 (pull), Karp et al. 2000 (push-pull). The range is in whole rounds, so its share is only close to 90 %.`,
       lacks: {
         protocol: 'No theory curve: there is no exact one for this protocol.',
         stagger:
@@ -90,7 +90,7 @@ export const enSpread = ({ number, plural }: Format) => {
         late: 'No theory curve: it assumes that messages and replies arrive within the round, and here they can take longer.',
         replies:
           'No theory curve: it assumes that replies carry the state at the start of the round. Switch on “Snapshot replies” to see it.',
-        strangers: 'No theory curve: the cluster had not converged when this was sent.',
+        notConverged: 'No theory curve: the cluster had not converged when this was sent.',
         disturbed: 'No theory curve: there was a fault or a false positive while this spread.',
         'let-go': 'No theory curve: the rounds in which this was sent are no longer in memory.',
       },
@@ -127,13 +127,13 @@ export const enSpread = ({ number, plural }: Format) => {
         count: number,
         all: number,
         delays: DetectionDelays,
-        { isOver, strangers }: Outage,
+        { isOver, unaware }: Outage,
       ): string =>
-        `${name}: ${number(count)} of ${number(all)} ${isOver ? 'had detected it before it was back' : plural(count, 'has detected it', 'have detected it')}${when(count, delays, true)}${unaware(strangers)}.`,
-      unnoticed: (name: string, all: number, since: string, { isOver, strangers }: Outage): string =>
+        `${name}: ${number(count)} of ${number(all)} ${isOver ? 'had detected it before it was back' : plural(count, 'has detected it', 'have detected it')}${when(count, delays, true)}${unawareNote(unaware)}.`,
+      unnoticed: (name: string, all: number, since: string, { isOver, unaware }: Outage): string =>
         isOver
-          ? `${name}: none of ${number(all)} had detected it when it was back after ${since}${unaware(strangers)}.`
-          : `${name}: none of ${number(all)} has detected it after ${since}${unaware(strangers)}.`,
+          ? `${name}: none of ${number(all)} had detected it when it was back after ${since}${unawareNote(unaware)}.`
+          : `${name}: none of ${number(all)} has detected it after ${since}${unawareNote(unaware)}.`,
       declared: (count: number, delays: DetectionDelays): string =>
         `${number(count)} ${plural(count, 'has', 'have')} declared it dead${when(count, delays, false)}.`,
       strokes: 'Above the line: suspected. Below: declared dead.',

@@ -82,7 +82,7 @@ export const zhCodeErrors = ({ number }: Format) => {
   }
   return {
     /** Formats a diagnostic, prefixed with its line number. */
-    complaint: ({ code: of, line, piece, values }: Diagnostic): string =>
+    diagnostic: ({ code: of, line, piece, values }: Diagnostic): string =>
       `${line > 0 ? `第 ${number(line)} 行：` : ''}${sentences[of](values, piece).trim()}`,
   }
 }

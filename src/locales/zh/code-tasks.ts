@@ -14,7 +14,7 @@ export const zhScriptTests = ({ number }: Format): ReturnType<typeof enScriptTes
   taskLead: '找出并修复错误，然后点击“运行测试”。关闭编辑器后可以逐行调试。',
   judge: '运行测试',
   cannotRun: '你的代码还不能运行。',
-  mended: '已修复：所有不变量都成立，集群的行为与内置协议一致。',
+  fixed: '已修复：所有不变量都成立，集群的行为与内置协议一致。',
   trying: (runs) => `正在小集群中注入随机故障：已测试 ${number(runs)} 次 …`,
   over: (invariants, runs) =>
     invariants === 0
@@ -23,7 +23,7 @@ export const zhScriptTests = ({ number }: Format): ReturnType<typeof enScriptTes
   brokenIn: (breaking, runs) => `${number(runs)} 次运行中有 ${number(breaking)} 次不成立。`,
   notYet: '测试未通过。点击“查看”可跳到出错的时刻，修改代码后请重新测试。',
   nextTask: (title) => `下一题：${title}`,
-  allMended: '全部错误均已修复。',
+  allFixed: '全部错误均已修复。',
   parts: (when, here, there) => {
     const first = `第一处不同在 ${when}。`
     if (here === there) return `${first}你的代码与内置协议中都是 ${here}，但具体情况不同。`
@@ -35,7 +35,7 @@ export const zhScriptTests = ({ number }: Format): ReturnType<typeof enScriptTes
   back: '回到我的运行',
   show: '查看',
   lost: '运行测试的 Worker 已停止。',
-  laws: {
+  invariants: {
     alive: '没有节点崩溃。',
     accounted: '每条消息要么到达，要么丢失，要么仍在途中。',
     obeyed: '只有故障才会阻止消息到达。',

@@ -72,7 +72,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
       all: (count) => `${number(count)} 个节点重新被认为存活`,
     },
   },
-  newsList: {
+  eventLog: {
     none: '暂无事件。',
     noneSuch: '暂无此类事件。',
     seek: (round, seconds) => `转到${round}（${seconds}）`,

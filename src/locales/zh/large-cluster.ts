@@ -23,7 +23,7 @@ export const zhLargeCluster = ({ number, duration }: Format): ReturnType<typeof 
   acquainted:
     '所有节点初始即知全部成员，无需加入。故障可能使所需内存增至五倍；数千个节点同时失效时则远不止于此。',
   tooMuch: '此协议目前还不能运行上千个节点。请选择时间戳、心跳、SWIM 或谣言协议。',
-  patience: 'T_fail',
+  timeoutRounds: 'T_fail',
   ample: (rounds) => `${number(rounds)} 轮：足以适应此规模`,
   short: (rounds) => `${number(rounds)} 轮，保持不变：会误报`,
   noBroadcast: '一千个节点各自广播，每轮就是一百万条消息。请在设置中选择 gossip。',
@@ -88,17 +88,17 @@ export const zhLargeCluster = ({ number, duration }: Format): ReturnType<typeof 
   partition: '分成两半',
   heal: '恢复网络',
   field: (nodes, node) => `${number(nodes)} 个节点，以及每个节点对 ${nodeName(node)} 的判断`,
-  isUp: (node, doubts, others, strangers) => {
+  isUp: (node, doubts, others, unaware) => {
     const said =
       doubts === 0
         ? `${nodeName(node)} 在运行，没有误报。`
         : `${nodeName(node)} 在运行，但其余 ${number(others)} 个节点中有 ${number(doubts)} 个不再认为它存活。`
-    return strangers === 0 ? said : `${said}还有 ${number(strangers)} 个节点不知道它。`
+    return unaware === 0 ? said : `${said}还有 ${number(unaware)} 个节点不知道它。`
   },
-  isDown: (node, doubts, others, strangers) => {
-    if (strangers === others) return `${nodeName(node)} 在被其他节点发现之前就已停止，因此不会被检测到。`
+  isDown: (node, doubts, others, unaware) => {
+    if (unaware === others) return `${nodeName(node)} 在被其他节点发现之前就已停止，因此不会被检测到。`
     const said = `${nodeName(node)} 已停止。其余 ${number(others)} 个节点中有 ${number(doubts)} 个已检测到。`
-    return strangers === 0 ? said : `${said}还有 ${number(strangers)} 个节点不知道它。`
+    return unaware === 0 ? said : `${said}还有 ${number(unaware)} 个节点不知道它。`
   },
   isFrozen: (node, doubts, others) =>
     `${nodeName(node)} 已暂停。其余 ${number(others)} 个节点中有 ${number(doubts)} 个不再认为它存活。`,

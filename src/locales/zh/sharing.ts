@@ -55,7 +55,7 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
   more: {
     playBackward: '倒放',
     messageBack: '上一条消息',
-    untilNews: '运行到',
+    untilEvent: '运行到',
     conditions: {
       any: '下一个事件',
       'first-noticed': '有节点检测到故障',

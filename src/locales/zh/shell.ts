@@ -26,8 +26,8 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
   },
   header: {
     label: '工具栏',
-    summary: (count, protocol, manner, seed) =>
-      `${number(count)} 个节点 · ${[protocol, ...manner].join('，')} · 随机种子 ${seed}`,
+    summary: (count, protocol, gossipMode, seed) =>
+      `${number(count)} 个节点 · ${[protocol, ...gossipMode].join('，')} · 随机种子 ${seed}`,
     change: '更改设置',
     share: '分享',
     shareTitle: '复制本次运行的链接',

@@ -21,7 +21,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
     const earliest = tied === 1 ? '最早' : `最早的 ${number(tied)} 个同时在`
     return `${earliest} ${first}后，${withMedian ? `半数 ${median}后，` : ''}最晚 ${last}后`
   }
-  const unaware = (strangers: number): string => (strangers === 0 ? '' : `，${number(strangers)} 个不知道它`)
+  const unawareNote = (unaware: number): string => (unaware === 0 ? '' : `，${number(unaware)} 个不知道它`)
   return {
     followed: {
       heading: (member, stamp) => `正在跟踪 ${nodeName(member)} 的${stamp}`,
@@ -60,15 +60,15 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         `${number(round)} 轮后，${number(had)} / ${number(nodes)} 个节点已收到。理论均值 ${number(expected)} 个，90% 的运行为 ${low === high ? number(low) : `${number(low)} 到 ${number(high)}`} 个。`,
       took: (nodes, count, mean, from, to, share) =>
         `全部 ${number(nodes)} 个节点在 ${number(count)} 轮内收到。理论均值 ${number(mean)} 轮，${share}的运行需要 ${from === to ? number(from) : `${number(from)} 到 ${number(to)}`} 轮。`,
-      manners: { push: 'push', pull: 'pull', 'push-pull': 'push-pull' },
-      source: (nodes, manner, fanout) =>
-        `理论值由已收到节点数的马尔可夫链精确计算：${number(nodes)} 个节点，${manner}，扇出 ${number(fanout)}。假设各轮同步、目标均匀随机、应答携带本轮开始时的状态，且没有失效。依据 Frieze 与 Grimmett 1985、Pittel 1987（push），Demers 等 1987（pull），Karp 等 2000（push-pull）。范围以整数轮计，因此比例仅接近 90%。`,
+      gossipModes: { push: 'push', pull: 'pull', 'push-pull': 'push-pull' },
+      source: (nodes, gossipMode, fanout) =>
+        `理论值由已收到节点数的马尔可夫链精确计算：${number(nodes)} 个节点，${gossipMode}，扇出 ${number(fanout)}。假设各轮同步、目标均匀随机、应答携带本轮开始时的状态，且没有失效。依据 Frieze 与 Grimmett 1985、Pittel 1987（push），Demers 等 1987（pull），Karp 等 2000（push-pull）。范围以整数轮计，因此比例仅接近 90%。`,
       lacks: {
         protocol: '没有理论曲线：该协议没有精确的理论值。',
         stagger: '没有理论曲线：理论假设所有节点同时开始每一轮。关闭“错开轮次”即可显示。',
         late: '没有理论曲线：理论假设消息和应答在本轮内到达，而这里可能更久。',
         replies: '没有理论曲线：理论假设应答携带本轮开始时的状态。打开“快照式应答”即可显示。',
-        strangers: '没有理论曲线：发送时集群尚未收敛。',
+        notConverged: '没有理论曲线：发送时集群尚未收敛。',
         disturbed: '没有理论曲线：传播期间发生了故障或误报。',
         'let-go': '没有理论曲线：发送时的轮次已不在内存中。',
       },
@@ -99,12 +99,12 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       truth: '实际运行',
       outagesHeading: '检测时间',
       noOutages: '没有节点失效。终止一个节点，查看其他节点多久后检测到。',
-      noticed: (name, count, all, delays, { isOver, strangers }) =>
-        `${name}：${isOver ? '恢复之前，' : ''}${number(count)} / ${number(all)} 个节点已检测到，${when(count, delays, true)}${unaware(strangers)}。`,
-      unnoticed: (name, all, since, { isOver, strangers }) =>
+      noticed: (name, count, all, delays, { isOver, unaware }) =>
+        `${name}：${isOver ? '恢复之前，' : ''}${number(count)} / ${number(all)} 个节点已检测到，${when(count, delays, true)}${unawareNote(unaware)}。`,
+      unnoticed: (name, all, since, { isOver, unaware }) =>
         isOver
-          ? `${name}：${since}后恢复，此前 ${number(all)} 个节点均未检测到${unaware(strangers)}。`
-          : `${name}：${since}后，${number(all)} 个节点均未检测到${unaware(strangers)}。`,
+          ? `${name}：${since}后恢复，此前 ${number(all)} 个节点均未检测到${unawareNote(unaware)}。`
+          : `${name}：${since}后，${number(all)} 个节点均未检测到${unawareNote(unaware)}。`,
       declared: (count, delays) => `${number(count)} 个已判定其失效，${when(count, delays, false)}。`,
       strokes: '线上方：标记为可疑；线下方：判定为失效。',
       declaredBy: (name, after) => `${name}：${after}后判定其失效`,

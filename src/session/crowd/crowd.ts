@@ -101,11 +101,11 @@ export { CONVERGED_FRACTION, type CrowdState, hasStopped, shownSampleOf } from '
 
 export interface Crowd extends Watched<{ readonly state: CrowdState | null }> {
   /**
-   * Replaces the cluster with one for a validated scenario. `manner` is null if there is no theory for it.
+   * Replaces the cluster with one for a validated scenario. `gossipMode` is null if there is no theory for it.
    */
-  begin(scenario: Scenario, manner: GossipMode | null, shards?: number): void
+  begin(scenario: Scenario, gossipMode: GossipMode | null, shards?: number): void
   /** Opens a shared view, runs to the end of `round` and pauses there. */
-  open(view: CrowdView, round: number, manner: GossipMode | null, shards?: number): void
+  open(view: CrowdView, round: number, gossipMode: GossipMode | null, shards?: number): void
   play(): void
   pause(): void
   /** Sets the speed in rounds per second. */
@@ -140,7 +140,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   const store = createCrowdStore()
   const { state: current, change } = store
   const { runner, playback, backfill, theory, step } = createCrowdDriver(store, start)
-  let manner: GossipMode | null = null
+  let gossipMode: GossipMode | null = null
   /** A playing cluster gets the new data with its next round; a paused one has to ask for it. */
   const refreshIfPaused = (): void => {
     if (!current()?.playing) void runner.run(0)
@@ -156,8 +156,8 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
     const { view, round, samples, shards } = crowd
     runner.restart(shardsFor(view.scenario, shards))
     backfill.cancel()
-    manner = crowd.manner
-    theory.begin(manner)
+    gossipMode = crowd.gossipMode
+    theory.begin(gossipMode)
     runner.want(round)
     const { perSecond = DEFAULT_ROUNDS_PER_SECOND, block = null } = current() ?? {}
     const seen = { samples, shown: samples.length - 1, left: null, isNext: false, awaited: null, past: null }
@@ -173,7 +173,7 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
   ): readonly CrowdHistoryEntry[] =>
     shownSampleOf(state) === null && hasStopped(state)
       ? history
-      : pushCrowdHistory(history, state, lastRound(), manner)
+      : pushCrowdHistory(history, state, lastRound(), gossipMode)
   /** Starts another cluster and adds the current one to the undo history. */
   const replace = (next: Omit<CrowdHistoryEntry, 'samples'>, playing: boolean): void => {
     const old = current()
@@ -195,9 +195,12 @@ export function createCrowd(start: (shards?: number) => CrowdWorkers = startCrow
       // Only node 0 starts a rumour. Otherwise pick a member away from the drawing's edge and from the line
       // between two halves.
       const member = scenario.protocol === 'rumour' ? 0 : Math.floor((7 * scenario.nodes) / 12)
-      replace({ view: { scenario, member, close: null, marks: [0] }, round: 0, manner: known, shards }, true)
+      replace(
+        { view: { scenario, member, close: null, marks: [0] }, round: 0, gossipMode: known, shards },
+        true,
+      )
     },
-    open: (view, round, known, shards = 1) => replace({ view, round, manner: known, shards }, false),
+    open: (view, round, known, shards = 1) => replace({ view, round, gossipMode: known, shards }, false),
     undo() {
       const state = current()
       const last = state?.history.at(-1)

@@ -169,8 +169,8 @@ export async function replayRoundSamples(
 
 /** Computes the theoretical spread curve in a separate worker. */
 interface CrowdTheory {
-  /** Resets for a new cluster. `manner` is null if there is no theory for it. */
-  begin(manner: GossipMode | null): void
+  /** Resets for a new cluster. `gossipMode` is null if there is no theory for it. */
+  begin(gossipMode: GossipMode | null): void
   /** Computes the curve once. It takes seconds, so call it only when it can be shown. */
   compute(): Promise<void>
 }
@@ -178,18 +178,18 @@ interface CrowdTheory {
 function createCrowdTheory(store: CrowdStore, start: () => CrowdWorkers): CrowdTheory {
   let worker: CrowdWorkers | null = null
   /** The gossip mode, until the curve has been requested. */
-  let manner: GossipMode | null = null
+  let gossipMode: GossipMode | null = null
   return {
     begin(known) {
       worker?.dispose()
       worker = null
-      manner = known
+      gossipMode = known
     },
     async compute() {
       const state = store.state()
-      const known = manner
+      const known = gossipMode
       if (state === null || known === null) return
-      manner = null
+      gossipMode = null
       const started = start()
       worker = started
       const theory = await started.computeTheory(state.scenario.nodes, known)

@@ -25,7 +25,7 @@ export interface CrowdHistoryEntry {
   /** Its samples up to that round; empty if they must be replayed. */
   readonly samples: readonly RoundSample[]
   /** Null if there is no theory for its gossip mode. */
-  readonly manner: GossipMode | null
+  readonly gossipMode: GossipMode | null
   readonly shards: number
 }
 
@@ -133,11 +133,11 @@ export function pushCrowdHistory(
   history: readonly CrowdHistoryEntry[],
   state: CrowdState,
   round: number,
-  manner: GossipMode | null,
+  gossipMode: GossipMode | null,
 ): readonly CrowdHistoryEntry[] {
   const { scenario, member, close, marks, shards, samples } = state
   const view: CrowdView = { scenario, member, close, marks }
   const older = history.slice(1 - MAX_CROWD_HISTORY).map((one) => ({ ...one, samples: [] }))
   // Samples that start late, as during a backfill, would never be completed.
-  return [...older, { view, round, manner, shards, samples: samples[0]?.round === 0 ? samples : [] }]
+  return [...older, { view, round, gossipMode, shards, samples: samples[0]?.round === 0 ? samples : [] }]
 }

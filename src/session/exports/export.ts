@@ -22,7 +22,7 @@ export interface ExportContext {
   readonly protocol: Declaration
   /** The faults that its actions may use. */
   readonly faults: readonly Fault[]
-  readonly plan: FaultSchedule
+  readonly schedule: FaultSchedule
 }
 
 /** Writes one file, and may keep state between rounds. */

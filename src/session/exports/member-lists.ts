@@ -11,7 +11,7 @@ export const memberLists: ExportFormat = {
   name: 'member-lists',
   extension: 'csv',
   mime: 'text/csv',
-  open({ scenario, protocol: { stamp: counts }, plan }) {
+  open({ scenario, protocol: { stamp: counts }, schedule }) {
     const { roundMs, ticksPerRound } = scenario.params
     const isTime = counts === 'timestamp'
     return {
@@ -25,7 +25,7 @@ export const memberLists: ExportFormat = {
           if (belief === UNKNOWN) continue
           const observer = Math.floor(pair / nodes)
           const stamp = stamps[pair] as number
-          const clock = isTime ? plan.clockOf(observer) : plan.monotonicOf(observer)
+          const clock = isTime ? schedule.clockOf(observer) : schedule.monotonicOf(observer)
           const sinceMs = isTime ? stamp : clock.at(learnedTicks[pair] as number)
           const seen = stamp === ABSENT ? ',' : `${stamp},${clock.at(tick) - sinceMs}`
           lines.push(`${round},${timeMs},n${observer},n${pair % nodes},${BELIEFS[belief]},${seen}\n`)

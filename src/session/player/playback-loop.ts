@@ -105,8 +105,8 @@ async function prepare(
   { round, now }: { readonly round: number; readonly now: number },
   roundsPerSecond: number,
 ): Promise<void> {
-  const calmly = roundsPerSecond <= BACKGROUND_ROUNDS_PER_SECOND
-  await (calmly ? recording.settleInBackground(round) : recording.settle(round))
+  const inBackground = roundsPerSecond <= BACKGROUND_ROUNDS_PER_SECOND
+  await (inBackground ? recording.settleInBackground(round) : recording.settle(round))
   // Backward playback still needs the rounds in between, so protect them from eviction.
   await recording.ensureInMemory(round, undefined, Math.max(round, now))
 }

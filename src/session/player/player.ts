@@ -103,12 +103,14 @@ export function createPlayer(
       const isWanted = cursor.wanted()
       const before = plays
       return request(async (isLast) => {
-        const { goToNews } = await import('../lazy-commands.ts')
-        return goToNews(cursor, () => isWanted() && isLast() && before === plays, onError)
+        const { goToNextEvent } = await import('../lazy-commands.ts')
+        return goToNextEvent(cursor, () => isWanted() && isLast() && before === plays, onError)
       })
     },
     backToEvent: () =>
-      startSeek(async (isWanted) => (await import('../lazy-commands.ts')).backToNews(cursor, isWanted)),
+      startSeek(async (isWanted) =>
+        (await import('../lazy-commands.ts')).goToPreviousEvent(cursor, isWanted),
+      ),
     play: (backward = false) => start(backward),
     async playAfter(work) {
       const mine = ++requests

@@ -13,7 +13,10 @@ const MAX_MESSAGE_SEARCH_ROUNDS = 64
 const BATCH_ROUNDS = 16
 
 /** Moves to just after the previous matching event, or to the start if there is none. */
-export async function backToNews(cursor: Cursor, isWanted: () => boolean): Promise<ClusterEvent | null> {
+export async function goToPreviousEvent(
+  cursor: Cursor,
+  isWanted: () => boolean,
+): Promise<ClusterEvent | null> {
   const { cursorTick, eventFilter } = cursor.store.get()
   const found = cursor.recording.events.findLast(
     (event) => event.tick + 1 < cursorTick && matchesFilter(event, eventFilter),
@@ -27,7 +30,7 @@ function matchesFilter({ kind }: ClusterEvent, wanted: EventFilter): boolean {
 }
 
 /** Moves to just after the next matching event. The search stops as soon as `isActive` returns false. */
-export function goToNews(
+export function goToNextEvent(
   cursor: Cursor,
   isActive: () => boolean,
   onError: (problem: InputError) => void,

@@ -76,7 +76,7 @@ export function createShareCommands(parts: CommandContext): ShareCommands & {
         const { scenario } = store.get()
         const protocol = scenarioDeclaration(scenario, registry)
         const { faults } = registry
-        const writer = to.open({ scenario, protocol, faults, plan: scheduleOf(scenario, faults) })
+        const writer = to.open({ scenario, protocol, faults, schedule: scheduleOf(scenario, faults) })
         return writeExport(cursor.recording, writer, cursor.store.get().cursorTick)
       }),
   }

@@ -174,7 +174,7 @@ export function translateAction(
   if (!read.ok || !fault) return null
   const scale = msPerTick(from) / msPerTick(to)
   // With another tick length, the two runs have no messages in common.
-  const isThere = scale === 1 || fault.strikes !== 'message'
+  const isThere = scale === 1 || fault.targetKind !== 'message'
   return isThere ? rescaleAction(read.value, fault, scale) : null
 }
 

@@ -106,7 +106,7 @@ function declare({ stamp, settings, messages }: CustomDeclaration): Declaration 
     stamp,
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
     check: ok,
-    answers: () => true,
+    canReply: () => true,
     parameters: settings.map(({ name, ...bounds }) => number(name, { unit: 'count', ...bounds })),
     messageKinds: messages.map((name) => ({
       name,

@@ -54,8 +54,8 @@ export type DiagnosticCode =
 const MARK = 'code:'
 
 /** Encodes a diagnostic as an exception message, which is all that a crashing worker can report. */
-export function packDiagnostic(complaint: Diagnostic): string {
-  return MARK + JSON.stringify(complaint)
+export function packDiagnostic(diagnostic: Diagnostic): string {
+  return MARK + JSON.stringify(diagnostic)
 }
 
 /** Decodes a diagnostic from an exception message, skipping any prefix. Returns null if there is none. */

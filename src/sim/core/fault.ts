@@ -56,7 +56,7 @@ export function fault<Fields extends AnyFields>(declared: Fault<Fields>): Fault 
 interface Declared<Fields extends AnyFields> {
   readonly kind: string
   /** What the user selects to inject it. */
-  readonly strikes: 'node' | 'link' | 'message' | 'cluster'
+  readonly targetKind: 'node' | 'link' | 'message' | 'cluster'
   readonly fields: Fields
   /** Two fields that must differ. */
   readonly apart?: readonly [string, string]

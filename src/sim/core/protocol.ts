@@ -55,12 +55,12 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   /** Validates constraints between parameters. */
   check(params: SettingsOf<Parameters>): Result<SettingsOf<Parameters>>
   /** Returns the timing assumption that these settings violate, if any. It is only a warning. */
-  premise?(params: SettingsOf<Parameters>): InputError | null
+  checkTiming?(params: SettingsOf<Parameters>): InputError | null
   /**
    * Whether handling a message can send one or bring `sendTick` forward. If not, the coordinator can use a
    * longer lookahead.
    */
-  answers(params: SettingsOf<Parameters>): boolean
+  canReply(params: SettingsOf<Parameters>): boolean
   /** The inputs of the false positive formula, or null if it does not apply. */
   mistake?(params: SettingsOf<Parameters>): GossipTiming | null
 }

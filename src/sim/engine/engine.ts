@@ -6,17 +6,17 @@ import type { Chunk } from './traced/trace-writer.ts'
 /** Runs the nodes of one scenario. The trace is the same in workers and on one thread. */
 export interface Engine {
   /**
-   * Settles the remaining rounds before `round` and returns them. `calmly` runs slower and leaves the page's
+   * Settles the remaining rounds before `round` and returns them. `inBackground` runs slower and leaves the page's
    * thread time to draw, for rounds that nobody is waiting for.
    */
-  advance(round: number, calmly?: boolean): Promise<readonly Chunk[]>
+  advance(round: number, inBackground?: boolean): Promise<readonly Chunk[]>
   /**
    * Switches to a scenario that agrees with the old one before `tick`. Returns the first round to be
    * recomputed; earlier results from that round on are invalid.
    */
   fork(scenario: Scenario, tick: number): Promise<number>
   /** Replays the settled rounds in [from, to) without disturbing the run. */
-  recall(from: number, to: number): Promise<readonly Chunk[]>
+  replay(from: number, to: number): Promise<readonly Chunk[]>
   /** Replays a round for the details that the trace leaves out, without disturbing the run. */
   inspect(round: number): Promise<RoundDetails>
   dispose(): void

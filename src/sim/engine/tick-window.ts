@@ -25,7 +25,7 @@ export interface StartOrder {
   /** The only member that it knows. Defaults to its seeds. */
   readonly through?: number
   /** The wrong name or address that it uses. */
-  readonly guise?: ClaimedIdentity
+  readonly identity?: ClaimedIdentity
 }
 
 /** Instructs a node to run the window's ticks. */

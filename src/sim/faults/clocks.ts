@@ -8,7 +8,7 @@ export const CLOCK_FAULTS: readonly Fault[] = [
   // Sets the wall clock ahead of the true time, or behind it if negative.
   fault({
     kind: 'offset',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [
       NODE_FIELD,
       number('aheadMs', { unit: 'ms', default: 6000, minimum: -MAX_OFFSET_MS, maximum: MAX_OFFSET_MS }),
@@ -21,7 +21,7 @@ export const CLOCK_FAULTS: readonly Fault[] = [
   // Makes both clocks run fast, or slow if negative, in parts per thousand.
   fault({
     kind: 'drift',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [
       NODE_FIELD,
       number('ppt', { unit: 'ppt', default: 100, minimum: -1000, maximum: 10_000 }),
@@ -35,7 +35,7 @@ export const CLOCK_FAULTS: readonly Fault[] = [
   // Corrects the wall clock, as NTP would, and ends the node's clock faults.
   fault({
     kind: 'sync',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD],
     question: 'none',
     ends: ({ node }, earlier, of) => of.question === 'clock' && earlier.node === node,

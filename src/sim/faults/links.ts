@@ -52,7 +52,7 @@ export const LINK_FAULTS: readonly Fault[] = [
   // Drops a percentage of messages. Streams retransmit, so they are only delayed.
   fault({
     kind: 'loss',
-    strikes: 'link',
+    targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(10), FOR_TICKS, transportField('datagrams')],
     question: 'passage',
     passes: ({ action }, flight, rng) => !usesLink(action, flight) || rng.below(100) >= action.percent,
@@ -60,7 +60,7 @@ export const LINK_FAULTS: readonly Fault[] = [
   // Replaces the scenario's latency with a fixed value or a range.
   fault({
     kind: 'latency',
-    strikes: 'link',
+    targetKind: 'link',
     fields: [...LINK_FIELDS, ticksField('minTicks', 10), ticksField('maxTicks', 10), FOR_TICKS],
     ordered: ['minTicks', 'maxTicks'],
     question: 'delay',
@@ -71,7 +71,7 @@ export const LINK_FAULTS: readonly Fault[] = [
   // Gives a percentage of messages a very high latency.
   fault({
     kind: 'spikes',
-    strikes: 'link',
+    targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(5), ticksField('ticks', 100), FOR_TICKS],
     question: 'delay',
     ticks: ({ action }, flight, rng) =>
@@ -82,7 +82,7 @@ export const LINK_FAULTS: readonly Fault[] = [
   // Delays a percentage of datagrams so that later ones overtake them. Streams keep their order.
   fault({
     kind: 'reorder',
-    strikes: 'link',
+    targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(25), ticksField('ticks', 20), FOR_TICKS],
     question: 'delay',
     ticks({ action }, flight, rng) {
@@ -97,7 +97,7 @@ export const LINK_FAULTS: readonly Fault[] = [
   // Duplicates a percentage of datagrams. The copy has its own latency.
   fault({
     kind: 'duplicates',
-    strikes: 'link',
+    targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(10), FOR_TICKS],
     question: 'copies',
     doubles: ({ action }, flight, rng) => usesLink(action, flight) && rng.below(100) < action.percent,
@@ -105,7 +105,7 @@ export const LINK_FAULTS: readonly Fault[] = [
   // Flips one bit of one stamp in a percentage of datagrams.
   fault({
     kind: 'garble',
-    strikes: 'link',
+    targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(1), FOR_TICKS],
     question: 'content',
     garbles: ({ action }, flight, rng) => usesLink(action, flight) && rng.below(100) < action.percent,
@@ -113,7 +113,7 @@ export const LINK_FAULTS: readonly Fault[] = [
   // Cuts the link between two nodes in both directions.
   fault({
     kind: 'cut',
-    strikes: 'link',
+    targetKind: 'link',
     fields: [memberField('from'), memberField('to'), FOR_TICKS, transportField('both')],
     apart: ['from', 'to'],
     question: 'passage',
@@ -123,7 +123,7 @@ export const LINK_FAULTS: readonly Fault[] = [
   // Cuts one direction only, so the two nodes disagree. No stream can be opened either way.
   fault({
     kind: 'one-way',
-    strikes: 'link',
+    targetKind: 'link',
     fields: [memberField('from'), memberField('to'), FOR_TICKS, transportField('both')],
     apart: ['from', 'to'],
     question: 'passage',

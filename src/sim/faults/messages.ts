@@ -11,14 +11,14 @@ const MESSAGE_FIELDS = [
 export const MESSAGE_FAULTS: readonly Fault[] = [
   fault({
     kind: 'drop',
-    strikes: 'message',
+    targetKind: 'message',
     fields: MESSAGE_FIELDS,
     question: 'flight',
     touch: ({ from, seq }) => ({ does: 'drop', from, seq }),
   }),
   fault({
     kind: 'delay',
-    strikes: 'message',
+    targetKind: 'message',
     fields: [...MESSAGE_FIELDS, ticksField('ticks', 20)],
     question: 'flight',
     touch: ({ from, seq, ticks }) => ({ does: 'delay', from, seq, ticks }),
@@ -26,7 +26,7 @@ export const MESSAGE_FAULTS: readonly Fault[] = [
   // Delivers the message immediately.
   fault({
     kind: 'deliver',
-    strikes: 'message',
+    targetKind: 'message',
     fields: MESSAGE_FIELDS,
     question: 'flight',
     touch: ({ from, seq }) => ({ does: 'deliver', from, seq }),
@@ -34,7 +34,7 @@ export const MESSAGE_FAULTS: readonly Fault[] = [
   // The copy arrives `ticks` later.
   fault({
     kind: 'duplicate',
-    strikes: 'message',
+    targetKind: 'message',
     fields: [...MESSAGE_FIELDS, ticksField('ticks', 5, 0)],
     question: 'flight',
     touch: ({ from, seq, ticks }) => ({ does: 'duplicate', from, seq, ticks }),
@@ -42,7 +42,7 @@ export const MESSAGE_FAULTS: readonly Fault[] = [
   // Flips one bit of the subject's stamp.
   fault({
     kind: 'flip',
-    strikes: 'message',
+    targetKind: 'message',
     fields: [
       ...MESSAGE_FIELDS,
       memberField('subject'),

@@ -16,7 +16,7 @@ export const NETWORK_FAULTS: readonly Fault[] = [
   // Blocks all traffic between some members and the rest. Two partitions make up to four groups.
   fault({
     kind: 'partition',
-    strikes: 'cluster',
+    targetKind: 'cluster',
     fields: [SIDE_FIELD, FOR_TICKS, transportField('both')],
     question: 'passage',
     passes: ({ action }, flight) => !crossesBoundary(action, flight),
@@ -24,7 +24,7 @@ export const NETWORK_FAULTS: readonly Fault[] = [
   // Ends every network fault.
   fault({
     kind: 'heal',
-    strikes: 'cluster',
+    targetKind: 'cluster',
     fields: [],
     question: 'none',
     ends: (_action, _earlier, of) => NETWORK_FAULT_TYPES.has(of.question),
@@ -32,7 +32,7 @@ export const NETWORK_FAULTS: readonly Fault[] = [
   // Puts some members in a remote region, with high latency to and from the rest.
   fault({
     kind: 'region',
-    strikes: 'cluster',
+    targetKind: 'cluster',
     fields: [SIDE_FIELD, ticksField('minTicks', 20), ticksField('maxTicks', 30), FOR_TICKS],
     ordered: ['minTicks', 'maxTicks'],
     question: 'delay',
@@ -45,7 +45,7 @@ export const NETWORK_FAULTS: readonly Fault[] = [
   // the first half of the duration and restored in the second.
   fault({
     kind: 'swizzle',
-    strikes: 'cluster',
+    targetKind: 'cluster',
     fields: [percentField(50), { ...FOR_TICKS, default: 200, minimum: 2 }],
     unfolds: true,
     question: 'passage',

@@ -6,7 +6,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // Ends the process at once: its worker is terminated and messages in flight to it are lost.
   fault({
     kind: 'kill',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD],
     question: 'life',
     change: ({ node }) => ({ does: 'kill', node }),
@@ -16,7 +16,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // from the old state, as if that had been kept on disk.
   fault({
     kind: 'restart',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD, onOrOff('memory', { default: false })],
     question: 'life',
     change: ({ node, memory }) => ({ does: 'restart', node, memory }),
@@ -25,7 +25,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // Ends the process by throwing a real exception in its worker.
   fault({
     kind: 'crash',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD],
     question: 'life',
     change: ({ node }) => ({ does: 'crash', node }),
@@ -35,7 +35,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // resuming, its overdue timers run before it reads them.
   fault({
     kind: 'freeze',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD, FOR_TICKS],
     question: 'life',
     change: ({ node, forTicks }) => ({ does: 'freeze', node, forTicks }),
@@ -44,7 +44,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // Resumes a frozen process.
   fault({
     kind: 'thaw',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD],
     question: 'life',
     change: ({ node }) => ({ does: 'thaw', node }),
@@ -53,7 +53,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // An overloaded node runs only on every `every`-th tick; its messages and rounds wait until then.
   fault({
     kind: 'slow',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [
       NODE_FIELD,
       number('every', { unit: 'ticks', default: 10, minimum: 1, maximum: 1000 }),
@@ -67,7 +67,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // Graceful leave: the process sends its protocol's leave messages, if any, and exits.
   fault({
     kind: 'leave',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD],
     question: 'life',
     change: ({ node }) => ({ does: 'leave', node }),
@@ -76,7 +76,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // unless `running` is set: then an operator tells the running node to join.
   fault({
     kind: 'join',
-    strikes: 'cluster',
+    targetKind: 'cluster',
     fields: [NODE_FIELD, memberField('through'), onOrOff('running', { default: false, rare: true })],
     apart: ['node', 'through'],
     newcomer: 'node',
@@ -87,7 +87,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // Protocols that identify members by node index ignore the claim.
   fault({
     kind: 'conflict',
-    strikes: 'cluster',
+    targetKind: 'cluster',
     fields: [
       NODE_FIELD,
       memberField('other'),
@@ -104,7 +104,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
   // CLUSTER FORGET. The effect depends on the protocol.
   fault({
     kind: 'remove',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD, memberField('by')],
     apart: ['node', 'by'],
     question: 'life',

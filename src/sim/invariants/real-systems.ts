@@ -259,10 +259,10 @@ const unique: Invariant = {
  */
 function nameConflicts(run: FinishedRun): readonly (readonly [number, number])[] {
   const { absent } = faultScheduleOf(run)
-  const guises = impersonationsIn(run)
-  const isRenamed = (node: number): boolean => guises.some((guise) => guise.node === node)
-  const timesOf = (node: number): number => guises.filter((guise) => guise.node === node).length
-  return guises.flatMap(({ node, as: { name } }) =>
+  const identities = impersonationsIn(run)
+  const isRenamed = (node: number): boolean => identities.some((identity) => identity.node === node)
+  const timesOf = (node: number): number => identities.filter((identity) => identity.node === node).length
+  return identities.flatMap(({ node, as: { name } }) =>
     name !== undefined && absent.has(node) && timesOf(node) === 1 && !isRenamed(name)
       ? [[node, name] as const]
       : [],

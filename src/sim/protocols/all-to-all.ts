@@ -46,8 +46,8 @@ export const allToAllDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
   ],
 
   check: ok,
-  premise: checkTimeoutAssumption,
-  answers: () => false,
+  checkTiming: checkTimeoutAssumption,
+  canReply: () => false,
 }
 
 export const allToAll: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {

@@ -50,8 +50,8 @@ export const centralDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
   ],
 
   check: ok,
-  premise: checkTimeoutAssumption,
-  answers: () => true,
+  checkTiming: checkTimeoutAssumption,
+  canReply: () => true,
 }
 
 export const central: Protocol<HeartbeatState, typeof BASELINE_PARAMETERS> = {

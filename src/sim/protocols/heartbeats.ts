@@ -77,8 +77,8 @@ export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
       : ok(params)
   },
 
-  premise: checkTimeoutAssumption,
-  answers: () => false,
+  checkTiming: checkTimeoutAssumption,
+  canReply: () => false,
 
   mistake: ({ fanout, tFailMs, roundMs }) => ({ fanout, rounds: tFailMs / roundMs }),
 }

@@ -87,12 +87,12 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   ],
 
   check: ok,
-  premise: ({ form, maxIntervalMs, roundMs }) =>
+  checkTiming: ({ form, maxIntervalMs, roundMs }) =>
     form !== 'pekko' && maxIntervalMs < roundMs
       ? err('intervals-too-long', { name: 'maxIntervalMs', neededMs: roundMs }).problem
       : null,
   removes: ({ form }) => form === 'cassandra',
-  answers: ({ exchange, form }) => exchange === 'push-pull' || form === 'cassandra',
+  canReply: ({ exchange, form }) => exchange === 'push-pull' || form === 'cassandra',
   kindsUnder: ({ carrier, exchange, form }) => [
     ...(exchange === 'push-pull' ? [REQUEST, REPLY] : [LIST]),
     ...(carrier === 'direct' ? [BEAT] : []),

@@ -73,7 +73,7 @@ export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
     { name: 'impatient', params: { nodeTimeoutMs: 2000 } },
   ],
   check: ok,
-  answers: () => true,
+  canReply: () => true,
   removes: () => true,
 }
 

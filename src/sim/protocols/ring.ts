@@ -60,8 +60,8 @@ export const ringDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
   ],
 
   check: ok,
-  premise: checkTimeoutAssumption,
-  answers: () => true,
+  checkTiming: checkTimeoutAssumption,
+  canReply: () => true,
 }
 
 export const ring: Protocol<RingState, typeof BASELINE_PARAMETERS> = {

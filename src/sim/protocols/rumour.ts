@@ -85,7 +85,7 @@ export const rumourDeclaration: Declaration<typeof PARAMETERS> = {
 
   check: ok,
   // A newly infected node starts sending in its next round, earlier than its `sendTick` had said.
-  answers: () => true,
+  canReply: () => true,
   kindsUnder: ({ exchange, feedback }) => [
     RUMOUR,
     ...(exchange === 'pull' ? [REQUEST] : []),

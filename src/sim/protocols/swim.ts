@@ -97,14 +97,14 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
       : ok(params)
   },
 
-  premise: checkProbeTiming,
+  checkTiming: checkProbeTiming,
 
   kindsUnder: ({ indirectChecks, awareness, dialect }) => {
     const asked = indirectChecks === 0 ? [] : awareness ? [PING_REQ, NACK] : [PING_REQ]
     const votes = dialect === 'serf' ? [VOTE] : []
     return [PING, ...asked, ACK, GOSSIP, PUSH_PULL, PUSH_PULL_REPLY, ...votes].sort((a, b) => a - b)
   },
-  answers: () => true,
+  canReply: () => true,
   removes: ({ dialect }) => dialect === 'serf',
   streams: ({ dialect }) => dialect !== 'paper',
   names: ({ dialect }) => dialect !== 'paper',

@@ -94,9 +94,9 @@ export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
       : ok(params)
   },
 
-  premise: checkTimeoutAssumption,
+  checkTiming: checkTimeoutAssumption,
   kindsUnder: (params) => (params.exchange === 'push' ? [PUSH] : [REQUEST, REPLY]),
-  answers: (params) => params.exchange !== 'push',
+  canReply: (params) => params.exchange !== 'push',
 
   // A pushed timestamp spreads like a heartbeat counter and ages from when it was taken. Other modes have no
   // formula.

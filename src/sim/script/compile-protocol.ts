@@ -11,6 +11,6 @@ import { type BaseProtocol, scriptProtocol } from './script-protocol.ts'
 export function compileProtocol(text: string, base: BaseProtocol): ReturnType<typeof scriptProtocol> {
   const compiled = compile(text, base)
   if (compiled.ok) return scriptProtocol(compiled.program, base)
-  const [diagnostic] = compiled.complaints
+  const [diagnostic] = compiled.diagnostics
   throw new Error(diagnostic && packDiagnostic(diagnostic))
 }

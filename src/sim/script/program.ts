@@ -43,7 +43,7 @@ export interface CallOutcome {
 
 export type Compiled =
   | { readonly ok: true; readonly program: Program }
-  | { readonly ok: false; readonly complaints: readonly Diagnostic[] }
+  | { readonly ok: false; readonly diagnostics: readonly Diagnostic[] }
 
 /** Compiles a script, or returns its diagnostics. The optional listener sees each line as it runs. */
 export function compile(
@@ -51,8 +51,8 @@ export function compile(
   declaration: Declaration,
   follower: LineListener | null = null,
 ): Compiled {
-  const { built, complaints } = compileParts(text, declaration, follower)
-  if (built === null || complaints.length > 0) return { ok: false, complaints }
+  const { built, diagnostics } = compileParts(text, declaration, follower)
+  if (built === null || diagnostics.length > 0) return { ok: false, diagnostics }
   const { context, first } = built
   const { machine, routines } = context
 
@@ -118,19 +118,19 @@ function compileParts(
   text: string,
   declaration: Declaration,
   follower: LineListener | null,
-): { readonly built: CompiledParts | null; readonly complaints: readonly Diagnostic[] } {
-  const complaints: Diagnostic[] = []
+): { readonly built: CompiledParts | null; readonly diagnostics: readonly Diagnostic[] } {
+  const diagnostics: Diagnostic[] = []
   const attempt = <T>(act: () => T): T | null => {
     try {
       return act()
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error
-      complaints.push(toDiagnostic(text, error))
+      diagnostics.push(toDiagnostic(text, error))
       return null
     }
   }
   const tree = attempt(() => parseScript(text))
-  if (tree === null) return { built: null, complaints }
+  if (tree === null) return { built: null, diagnostics }
   const { context, routines } = createContext(text, declaration, follower)
   const functions = functionsOf(tree)
   for (const node of functions) attempt(() => declareFunction(node, context, routines))
@@ -140,7 +140,7 @@ function compileParts(
   for (const node of functions) attempt(() => compileBody(node, context))
   for (const name of [SPECIAL_GLOBALS.stamps, SPECIAL_GLOBALS.beliefs])
     attempt(() => context.scope.find(name) ?? fail(NO_RANGE, 'missing-name', { name }))
-  return { built: { context, globals: context.scope.own(), first }, complaints }
+  return { built: { context, globals: context.scope.own(), first }, diagnostics }
 }
 
 function createContext(

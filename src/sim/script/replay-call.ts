@@ -16,7 +16,7 @@ export type Invocation =
 
 export interface ReplayedCall extends Recorded {
   /** The error that ended the program, if any. */
-  readonly complaint: Diagnostic | null
+  readonly diagnostic: Diagnostic | null
 }
 
 /**
@@ -33,12 +33,12 @@ export function replayCall(
   const recording = createLineRecorder(text)
   const compiled = compile(text, base, recording)
   if (!compiled.ok)
-    return { steps: [], globals: [], isWhole: true, complaint: compiled.complaints[0] ?? null }
+    return { steps: [], globals: [], isWhole: true, diagnostic: compiled.diagnostics[0] ?? null }
   recording.begin(compiled.program.names, state?.globals ?? [])
   const diagnostic = catchDiagnostic(() =>
     invoke(scriptProtocol(compiled.program, base), call, state, { ...env, rng: recording.recordingRng(env) }),
   )
-  return { ...recording.end(), complaint: diagnostic }
+  return { ...recording.end(), diagnostic }
 }
 
 /** Replays a call and returns whether the watched line ran. Mutates `state`. */

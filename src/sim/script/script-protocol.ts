@@ -21,7 +21,7 @@ export function scriptProtocol(program: Program, base: BaseProtocol): Protocol<S
 
   return {
     ...declarationOf(base),
-    answers: () => true,
+    canReply: () => true,
 
     start(env) {
       return open('start', [], begin(env), env)

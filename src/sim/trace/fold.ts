@@ -60,7 +60,7 @@ export function createFold<State>(trace: Trace, rules: FoldRules<State>): Fold<S
       // Catch up before these rounds, or the earlier ones that explain them, are evicted.
       if (current !== null && read >= round) readTo(current, round + 1 + MARGIN_ROUNDS)
     },
-    recall(round) {
+    restore(round) {
       if (current?.late && round < current.round) hasEarlierRounds = true
     },
     cut(round) {

@@ -10,7 +10,7 @@ export interface Keyframes {
   /** The round of the first keyframe at or after `round`, or Infinity. */
   roundAfter(round: number): number
   /** Thins out the keyframes of evicted rounds. */
-  thin(firstKeptRound: number): void
+  thin(firstStoredRound: number): void
   /** Discards the keyframes after a round's start. */
   cut(round: number): void
 }
@@ -53,14 +53,14 @@ export function createKeyframes(first: Frame, budgetBytes: number): Keyframes {
     },
     roundAfter: (round) =>
       stored.find((keyframe) => keyframe.round >= round)?.round ?? Number.POSITIVE_INFINITY,
-    thin(firstKeptRound) {
-      if (firstKeptRound - thinnedTo < KEYFRAME_ROUNDS) return
-      thinnedTo = firstKeptRound
-      const keep = ({ round }: Keyframe): boolean => round >= firstKeptRound || round % sparse === 0
+    thin(firstStoredRound) {
+      if (firstStoredRound - thinnedTo < KEYFRAME_ROUNDS) return
+      thinnedTo = firstStoredRound
+      const keep = ({ round }: Keyframe): boolean => round >= firstStoredRound || round % sparse === 0
       stored = stored.filter(keep)
       while (
         stored.length * bytesEach > budgetBytes &&
-        stored.some(({ round }) => round % (2 * sparse) !== 0 && round < firstKeptRound)
+        stored.some(({ round }) => round % (2 * sparse) !== 0 && round < firstStoredRound)
       ) {
         sparse *= 2
         stored = stored.filter(keep)

@@ -38,7 +38,7 @@ export interface RoundStore {
    * Stores replayed rounds. Returns which were restored and whether all digests matched. May evict earlier
    * replayed rounds, but none in `wanted`.
    */
-  recall(
+  restore(
     chunks: readonly TraceChunk[],
     wanted: RoundSpan,
   ): { readonly back: readonly number[]; readonly same: boolean }
@@ -52,7 +52,7 @@ const REPLAYED_SHARE = 0.25
 export function createRoundStore(budgetBytes: number, onEvict: (round: number) => void): RoundStore {
   let words: (Uint32Array | null)[] = []
   let digests = new Int32Array(256)
-  let firstKept = 0
+  let firstStored = 0
   let bytes = 0
   /** Oldest replay first. */
   const replayed = new Map<number, Uint32Array>()
@@ -95,12 +95,12 @@ export function createRoundStore(budgetBytes: number, onEvict: (round: number) =
     },
     evict(otherBytes) {
       // The latest round always stays, however small the budget.
-      while (bytes + replayedBytes + otherBytes > budgetBytes && firstKept < words.length - 1) {
-        onEvict(firstKept)
-        bytes -= sizeOf(firstKept)
-        words[firstKept++] = null
+      while (bytes + replayedBytes + otherBytes > budgetBytes && firstStored < words.length - 1) {
+        onEvict(firstStored)
+        bytes -= sizeOf(firstStored)
+        words[firstStored++] = null
       }
-      return firstKept
+      return firstStored
     },
     cut(round) {
       for (let gone = round; gone < words.length; gone++) {
@@ -109,12 +109,12 @@ export function createRoundStore(budgetBytes: number, onEvict: (round: number) =
         replayed.delete(gone)
       }
       words = words.slice(0, round)
-      firstKept = Math.min(firstKept, round)
+      firstStored = Math.min(firstStored, round)
     },
     wordsOf,
     heldFrom(round) {
       let from = Math.min(round, words.length)
-      if (from > firstKept) from = firstKept
+      if (from > firstStored) from = firstStored
       while (from > 0 && wordsOf(from - 1) !== null) from--
       return from
     },
@@ -122,14 +122,14 @@ export function createRoundStore(budgetBytes: number, onEvict: (round: number) =
       let first = -1
       let last = -1
       for (let round = Math.max(0, from); round < to; round++) {
-        if (round >= firstKept) break
+        if (round >= firstStored) break
         if (wordsOf(round) !== null) continue
         if (first < 0) first = round
         last = round
       }
       return first < 0 ? null : { from: first, to: last + 1 }
     },
-    recall(chunks, wanted) {
+    restore(chunks, wanted) {
       let same = true
       const back: number[] = []
       for (const { round, words: replayedWords, digest } of chunks) {

@@ -18,7 +18,7 @@ export interface TraceListener {
   /** The rounds from `round` on were discarded. The frame at its start is available. */
   cut?(round: number): void
   /** An evicted round was replayed and is in memory again. */
-  recall?(round: number): void
+  restore?(round: number): void
   /** A round is about to be evicted. This is the last chance to read its events. */
   letGo?(round: number): void
 }
@@ -53,7 +53,7 @@ export interface Trace {
    * Restores replayed rounds so that `wanted` can be read, and returns whether their digests match. The
    * missing rounds may arrive in several calls.
    */
-  recall(chunks: readonly TraceChunk[], wanted: RoundSpan): boolean
+  restore(chunks: readonly TraceChunk[], wanted: RoundSpan): boolean
   /** Moves a frame to a position, from where it is or from a keyframe, whichever is nearer. */
   seek(frame: Frame, tick: number): void
   /** The digest of all events before a position. */
@@ -141,9 +141,9 @@ export function createTrace(options: TraceOptions): Trace {
       const from = keyframes.roundAfter(rounds.heldFrom(round))
       return Math.min(from, round)
     },
-    recall(chunks, { from, to }) {
-      const { back, same } = rounds.recall(chunks, { from: keyRoundOf(from), to })
-      for (const round of back) emit('recall', round)
+    restore(chunks, { from, to }) {
+      const { back, same } = rounds.restore(chunks, { from: keyRoundOf(from), to })
+      for (const round of back) emit('restore', round)
       return same
     },
     seek(frame, tick) {

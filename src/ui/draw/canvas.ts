@@ -123,7 +123,7 @@ function paintLabel(context: CanvasRenderingContext2D, label: Label, palette: Pa
   context.fillStyle = palette[label.ink]
   context.textAlign = label.anchor ?? 'center'
   context.fillText(label.text, label.x, label.y)
-  if (!label.struck) return
+  if (!label.strikethrough) return
   const { actualBoundingBoxLeft: left, actualBoundingBoxRight: right } = context.measureText(label.text)
   context.fillRect(label.x - left, label.y - label.size * 0.35, left + right, 1)
 }

@@ -12,7 +12,7 @@ export interface TextStyle {
   readonly anchor?: 'start' | 'middle' | 'end'
   /** Wider text is scaled down to fit. */
   readonly maxWidth?: number
-  readonly struck?: boolean
+  readonly strikethrough?: boolean
 }
 
 export type RectStyle = Partial<Pick<Rect, 'fill' | 'ink' | 'line' | 'radius' | 'dash' | 'opacity'>>
@@ -63,7 +63,12 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
   }
   return {
     strokes,
-    text(text, x, y, { size: requested, ink = 'ink', bold = false, anchor = 'start', maxWidth, struck }) {
+    text(
+      text,
+      x,
+      y,
+      { size: requested, ink = 'ink', bold = false, anchor = 'start', maxWidth, strikethrough },
+    ) {
       if (text === '') return 0
       const size =
         requested * Math.min(1, (maxWidth ?? Number.POSITIVE_INFINITY) / textWidth(text, requested, bold))
@@ -77,7 +82,7 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
         weight: bold ? 650 : 400,
         ink,
         ...(anchor !== 'middle' && { anchor }),
-        ...(struck && { struck }),
+        ...(strikethrough && { strikethrough }),
       })
       return width
     },

@@ -89,7 +89,7 @@ export interface Label {
   readonly ink: Ink
   /** The text anchor. Defaults to the middle. */
   readonly anchor?: 'start' | 'end'
-  readonly struck?: boolean
+  readonly strikethrough?: boolean
 }
 
 /** A message glyph, pointing in its direction of travel, with a trail behind it. */

@@ -58,9 +58,9 @@ export function svgElements(shape: Shape, inks: Inks): readonly SvgElement[] {
     case 'arc':
       return [path(arcPath(shape), stroke(inks[shape.ink], shape.width, shape.dash))]
     case 'label': {
-      const { x, y, size, weight, ink, anchor, struck, text } = shape
+      const { x, y, size, weight, ink, anchor, strikethrough, text } = shape
       const font = { 'font-size': size, 'font-weight': weight }
-      const style = { 'text-anchor': anchor, 'text-decoration': struck ? 'line-through' : undefined }
+      const style = { 'text-anchor': anchor, 'text-decoration': strikethrough ? 'line-through' : undefined }
       return [{ tag: 'text', attributes: { x, y, ...font, fill: inks[ink], ...style }, text }]
     }
     case 'envelope':

@@ -135,7 +135,7 @@ function DivergenceSummary({ run, twin }: DivergenceSummaryProps) {
   useEffect(() => {
     if (tick === null || sentence === null) return
     const look = { look: 'plain', icon: 'split', rank: 0 } as const
-    extraMarks.set({ marks: [{ key: 'parting', tick, text: compare.parted, more: [sentence], ...look }] })
+    extraMarks.set({ marks: [{ key: 'divergence', tick, text: compare.parted, more: [sentence], ...look }] })
     return () => extraMarks.set({ marks: [] })
   }, [tick, sentence, compare])
   if (failed)

@@ -99,7 +99,7 @@ export function MetricsTable({ run, twin, comparison }: Props) {
         <button
           type="button"
           className="small"
-          onClick={() => experimentRequest.set({ wish: { change: isSingleChange ? change : null } })}
+          onClick={() => experimentRequest.set({ request: { change: isSingleChange ? change : null } })}
         >
           {compare.measure}
         </button>

@@ -18,7 +18,7 @@ export interface FollowedSpread {
 export function followedSpread(run: Run, { member, stamp }: Followed): FollowedSpread {
   const { trace, frame } = run
   const { infections } = spreadOf(trace, member, stamp, frame.tick)
-  const ahead = Math.floor(frame.tick / trace.ticksPerRound) + 1 + run.plan.flightRounds
+  const ahead = Math.floor(frame.tick / trace.ticksPerRound) + 1 + run.schedule.flightRounds
   const upcoming = spreadOf(trace, member, stamp, Math.min(ahead, trace.rounds) * trace.ticksPerRound)
   const bringers = new Set<number>()
   for (const infection of [...infections, ...upcoming.infections])

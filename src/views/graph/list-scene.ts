@@ -67,10 +67,10 @@ function drawEntry(pen: Pen, input: GraphSceneInput, node: number, { width, heig
     return
   }
   const { brief, belief, value } = observer === null ? lists.row(node, focus) : lists.row(observer, node)
-  const struck = brief === value && belief !== LIVE && belief !== UNKNOWN
+  const strikethrough = brief === value && belief !== LIVE && belief !== UNKNOWN
   // Links and envelopes pass behind the text.
   pen.rect({ x: width * 0.1, y: 1, width: width * 0.8, height: height - 2 }, { fill: 'paper', opacity: 0.85 })
-  pen.text(brief, width / 2, height / 2, { ...style, ink: focusInk(belief), struck })
+  pen.text(brief, width / 2, height / 2, { ...style, ink: focusInk(belief), strikethrough })
 }
 
 /** Says what became of a node that is down, or what the observer holds for it. */

@@ -160,7 +160,7 @@ export function createGraphRenderer(
         viewState,
         words.words,
         words.beside && words,
-        run.plan,
+        run.schedule,
         trace.wordsOf(round),
         details.version,
         ...stepped,

@@ -41,19 +41,19 @@ export interface SceneContext extends Pick<GraphSceneInput, 'pointed' | 'sideA'>
 const MAX_CARDS_PER_NODE = 1.5
 const CARD_LINES = { table: 8, strip: 4 }
 
-const cutsByPlan = new WeakMap<FaultSchedule, Cuts>()
+const cutsBySchedule = new WeakMap<FaultSchedule, Cuts>()
 
 export function readGraphInput(
   run: Run,
   staging: Staging,
   { words, beside, pointed, sideA }: SceneContext,
 ): GraphSceneInput {
-  const { frame, shownTick, trace, protocol, plan } = run
+  const { frame, shownTick, trace, protocol, schedule } = run
   const { ticksPerRound } = trace
   const { selected, pair, observer, muted: hidden, followed } = run.viewState.get()
   const { level, scale, open, textScale } = staging
-  const cuts = cutsByPlan.get(plan) ?? createCuts(plan)
-  cutsByPlan.set(plan, cuts)
+  const cuts = cutsBySchedule.get(schedule) ?? createCuts(schedule)
+  cutsBySchedule.set(schedule, cuts)
   const kinds = protocol.messageKinds
   const muted = mutedOf(hidden, kinds)
   const flights = recentFlights(run).filter(({ kind }) => !muted.kinds.has(kind))
@@ -105,7 +105,7 @@ export function readGraphInput(
     names: Array.from({ length: frame.nodes }, (_, node) => nodeName(node)),
     calls: recentLinks(flights, frame.nodes, shownTick, ticksPerRound),
     cutLinks: cuts.linksAt(shownTick),
-    lettered: needsKindLetters(protocol, plan.scenario.params),
+    lettered: needsKindLetters(protocol, schedule.scenario.params),
     asked: pair?.subject ?? null,
     isHighlighted: beside?.lacks,
     leastLeft(node) {
@@ -116,9 +116,9 @@ export function readGraphInput(
 }
 
 /** The messages of the rounds whose links can still be seen, or that can still be in flight. */
-export function recentFlights({ trace, shownTick, plan }: Run): readonly InFlightMessage[] {
+export function recentFlights({ trace, shownTick, schedule }: Run): readonly InFlightMessage[] {
   const round = Math.floor(shownTick / trace.ticksPerRound)
-  return messagesSentBetween(trace, round - Math.max(LINK_FADE_ROUNDS, plan.flightRounds), round)
+  return messagesSentBetween(trace, round - Math.max(LINK_FADE_ROUNDS, schedule.flightRounds), round)
 }
 
 /** Inside a tick, a message that is due stays in sight until its own step. */

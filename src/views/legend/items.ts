@@ -101,9 +101,9 @@ function beliefItems(run: Run, words: Messages): LegendItem[] {
 }
 
 function messageItems(run: Run, words: Messages, shown: GraphContents): LegendItem[] {
-  const { protocol, plan, viewState } = run
+  const { protocol, schedule, viewState } = run
   const { legend } = words
-  const lettered = needsKindLetters(protocol, plan.scenario.params)
+  const lettered = needsKindLetters(protocol, schedule.scenario.params)
   const items = protocol.messageKinds.flatMap((kind, index): LegendItem[] => {
     const name = mutedMessage(kind.name)
     if (!shown.kinds.has(index) && !viewState.get().muted.includes(name)) return []

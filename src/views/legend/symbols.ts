@@ -145,7 +145,7 @@ export function statesShown(run: Run): readonly ShownState[] {
     ['clock', up.some((node) => clockSkewMs(run, node) !== 0)],
     ['left', down.some((node) => frame.reason[node] === LEFT)],
     ['absent', down.some((node) => frame.reason[node] === NOT_YET)],
-    ['cut', isAnyCut(run.plan, Math.floor(frame.tick))],
+    ['cut', isAnyCut(run.schedule, Math.floor(frame.tick))],
   ]
   return shown.flatMap(([state, isShown]) => (isShown ? [state] : []))
 }

@@ -46,7 +46,7 @@ export function mergeOf(run: Run, words: Messages): Merge | null {
   const round = Math.floor(before / trace.ticksPerRound)
   if (trace.missing({ from: round, to: round + 1 }) !== null) return null
   // A frozen node reads its messages later than they were due.
-  const firstRound = Math.min(round, waitingSince(run, before, to)) - run.plan.flightRounds
+  const firstRound = Math.min(round, waitingSince(run, before, to)) - run.schedule.flightRounds
   const flight = messagesSentBetween(trace, firstRound, round).find(
     (one) => one.from === from && one.seq === seq,
   )
@@ -60,7 +60,7 @@ export function mergeOf(run: Run, words: Messages): Merge | null {
   return {
     flight,
     isLost,
-    isScripted: scriptForNode(run.plan.scenario, from) !== undefined,
+    isScripted: scriptForNode(run.schedule.scenario, from) !== undefined,
     merged,
     changes,
     kind: kindName(words.messageKinds, protocol.messageKinds[flight.kind]),

@@ -145,7 +145,7 @@ function timeoutColumns({ run, frame, words }: Source, failMs: number): Columns 
       const pair = observer * nodes + member
       if (!isCounter || stamps[pair] === ABSENT) return {}
       return {
-        detail: format.hundredths(run.plan.monotonicOf(observer).at(learnedTicks[pair] as number) / 1000),
+        detail: format.hundredths(run.schedule.monotonicOf(observer).at(learnedTicks[pair] as number) / 1000),
       }
     },
   }
@@ -155,7 +155,9 @@ function phiColumns({ run, frame, words }: Source, rules: NonNullable<ReturnType
   const { lists, format } = words
   const phiOf = (observer: number, member: number): number | null => {
     const pair = observer * frame.nodes + member
-    return frame.stamps[pair] === ABSENT ? null : phiIn(frame, pair, rules, run.plan.monotonicOf(observer))
+    return frame.stamps[pair] === ABSENT
+      ? null
+      : phiIn(frame, pair, rules, run.schedule.monotonicOf(observer))
   }
   return {
     headings: { value: lists.stamps.heartbeat, detail: lists.phi, state: lists.headroom },

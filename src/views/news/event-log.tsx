@@ -42,9 +42,9 @@ export function EventLogSection({ run }: Props) {
 
 /** The event list alone, for a view that would otherwise be blank. */
 export function EventLog({ run }: Props) {
-  const { newsList } = useMessages()
+  const { eventLog } = useMessages()
   const feed = useEventFeed(run)
-  return hasEvents(feed, run) ? <EventList run={run} feed={feed} /> : <p className="note">{newsList.none}</p>
+  return hasEvents(feed, run) ? <EventList run={run} feed={feed} /> : <p className="note">{eventLog.none}</p>
 }
 
 function hasEvents({ items: [first] }: EventFeed, { frame }: Run): boolean {
@@ -53,7 +53,7 @@ function hasEvents({ items: [first] }: EventFeed, { frame }: Run): boolean {
 
 /** The events up to the cursor, newest first. Each one links to its moment. */
 function EventList({ run, feed: { items, lines, describe } }: Props & { readonly feed: EventFeed }) {
-  const { newsList } = useMessages()
+  const { eventLog } = useMessages()
   const [filter, setFilter] = useState(EVERYTHING)
   const [pages, setPages] = useState(1)
   const { latest, older, ahead, next } = eventPage(items, run.frame.tick, filter, pages * PAGE_SIZE, lines)
@@ -64,13 +64,13 @@ function EventList({ run, feed: { items, lines, describe } }: Props & { readonly
   const goTo = (item: LogEvent): void => void run.player.seek(item.tick + 1)
   return (
     <>
-      <EventFilterBar nodes={run.trace.nodes} wish={filter} change={change} />
+      <EventFilterBar nodes={run.trace.nodes} filter={filter} change={change} />
       {next !== null && (
-        <button type="button" className="quiet ahead" title={newsList.aheadTitle} onClick={() => goTo(next)}>
-          <Icon name="up" /> {newsList.ahead(ahead)}
+        <button type="button" className="quiet ahead" title={eventLog.aheadTitle} onClick={() => goTo(next)}>
+          <Icon name="up" /> {eventLog.ahead(ahead)}
         </button>
       )}
-      {latest.length + ahead === 0 && <p className="note">{newsList.noneSuch}</p>}
+      {latest.length + ahead === 0 && <p className="note">{eventLog.noneSuch}</p>}
       <ol>
         {latest.map((line) => (
           <EventRow key={eventKey(line[0])} run={run} line={line} say={describe} goTo={goTo} />
@@ -78,7 +78,7 @@ function EventList({ run, feed: { items, lines, describe } }: Props & { readonly
       </ol>
       {older > 0 && (
         <button type="button" className="quiet" onClick={() => setPages(pages + 1)}>
-          {newsList.older(older)}
+          {eventLog.older(older)}
         </button>
       )}
     </>
@@ -87,13 +87,13 @@ function EventList({ run, feed: { items, lines, describe } }: Props & { readonly
 
 interface EventFilterBarProps {
   readonly nodes: number
-  readonly wish: EventLogFilter
+  readonly filter: EventLogFilter
   change(filter: EventLogFilter): void
 }
 
 /** Filters the log by event category and by node. */
-function EventFilterBar({ nodes, wish: filter, change }: EventFilterBarProps) {
-  const { newsList } = useMessages()
+function EventFilterBar({ nodes, filter, change }: EventFilterBarProps) {
+  const { eventLog } = useMessages()
   const toggle = (group: EventCategory): void => {
     const groups = new Set(filter.groups)
     if (!groups.delete(group)) groups.add(group)
@@ -101,7 +101,7 @@ function EventFilterBar({ nodes, wish: filter, change }: EventFilterBarProps) {
   }
   return (
     // biome-ignore lint/a11y/useSemanticElements: the filter is not a form.
-    <div className="news-filter" role="group" aria-label={newsList.filter}>
+    <div className="news-filter" role="group" aria-label={eventLog.filter}>
       {EVENT_CATEGORIES.map((group) => (
         <button
           key={group}
@@ -110,17 +110,17 @@ function EventFilterBar({ nodes, wish: filter, change }: EventFilterBarProps) {
           aria-pressed={filter.groups.has(group)}
           onClick={() => toggle(group)}
         >
-          {newsList.kinds[group]}
+          {eventLog.kinds[group]}
         </button>
       ))}
       <select
-        aria-label={newsList.node}
+        aria-label={eventLog.node}
         value={filter.node ?? ''}
         onChange={(event) =>
           change({ ...filter, node: event.target.value === '' ? null : Number(event.target.value) })
         }
       >
-        <option value="">{newsList.everyNode}</option>
+        <option value="">{eventLog.everyNode}</option>
         {Array.from({ length: nodes }, (_, node) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
           <option key={node} value={node}>
@@ -144,7 +144,7 @@ const MAX_ITEMS = 100
 
 /** One log line. A click seeks to its event or, if the line groups several, expands it. */
 function EventRow({ run, line, say, goTo }: EventRowProps) {
-  const { format, newsList, news, transport } = useMessages()
+  const { format, eventLog, news, transport } = useMessages()
   const [open, setOpen] = useState(false)
   const [item] = line
   const timeBase = runTimeBase(run)
@@ -156,7 +156,7 @@ function EventRow({ run, line, say, goTo }: EventRowProps) {
       <button
         type="button"
         className="bare"
-        title={several ? undefined : newsList.seek(round, seconds)}
+        title={several ? undefined : eventLog.seek(round, seconds)}
         aria-expanded={several ? open : undefined}
         onClick={() => (several ? setOpen(!open) : goTo(item))}
       >

@@ -10,12 +10,12 @@ import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
  * is not a false positive.
  */
 export function createPartitionCheck({
-  plan,
+  schedule,
   events,
-}: Pick<Run, 'plan' | 'events'>): (judgement: BeliefEvent) => boolean {
-  const sidesAt = cutSidesIn(events, plan)
+}: Pick<Run, 'schedule' | 'events'>): (judgement: BeliefEvent) => boolean {
+  const sidesAt = cutSidesIn(events, schedule)
   return ({ tick, node, observer }) => {
-    if (!isAnyCut(plan, tick)) return false
+    if (!isAnyCut(schedule, tick)) return false
     const sides = sidesAt(tick)
     return sides[node] !== NO_SIDE && sides[observer] !== NO_SIDE && sides[node] !== sides[observer]
   }

@@ -22,12 +22,12 @@ export function Holders({ run, member }: Props) {
   useRefresh(run)
   const words = useMessages()
   const { holders } = words.node
-  const { frame, protocol, plan } = run
+  const { frame, protocol, schedule } = run
   const lists = readMemberLists(run, words)
   const rows = [...frame.up.keys()]
     .filter((node) => node !== member && frame.up[node] === 1)
     .map((node) => ({ node, row: lists.row(node, member) }))
-  const { tFailMs } = plan.scenario.params
+  const { tFailMs } = schedule.scenario.params
   const isAwaited = !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
   if (!lists.members.includes(member) || rows.length === 0) return null
   return (

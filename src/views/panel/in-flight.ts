@@ -7,7 +7,7 @@ import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 export function messagesInFlight(run: Run): readonly InFlightMessage[] {
   const { trace, frame, shownTick } = run
   const round = Math.floor(shownTick / trace.ticksPerRound)
-  return messagesSentBetween(trace, round - run.plan.flightRounds, round)
+  return messagesSentBetween(trace, round - run.schedule.flightRounds, round)
     .filter((flight) => isInFlight(flight, frame, shownTick))
     .sort((a, b) => dueAt(a, shownTick) - dueAt(b, shownTick) || a.from - b.from || a.seq - b.seq)
 }

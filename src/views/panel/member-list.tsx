@@ -34,7 +34,7 @@ export function MemberList({ run, observer }: Props) {
   return (
     <table className="member-list">
       <caption>
-        {words.members.caption(observer, words.format.seconds(run.plan.clockOf(observer).at(frame.tick)))}
+        {words.members.caption(observer, words.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}
       </caption>
       <EntryHeadings first={words.members.member} headings={lists.headings} />
       <tbody>

@@ -31,7 +31,7 @@ export function MessageContent({ run, from, seq }: Props) {
   const lists = readMemberLists(run, words)
   const entries = run.details.contentOf(flight, frame.tick)
   const rows = entries && messageRows(lists, flight.to, entries)
-  const isScripted = scriptForNode(run.plan.scenario, from) !== undefined
+  const isScripted = scriptForNode(run.schedule.scenario, from) !== undefined
   const receiver = nodeName(flight.to)
   const kind = kindName(words.messageKinds, protocol.messageKinds[flight.kind])
   const agoMs = clockAt(frame.tick, runTimeBase(run)) - clockAt(flight.sentTick, runTimeBase(run))

@@ -43,7 +43,7 @@ function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
     return {
       observer,
       silences,
-      phi: last ? phiDuring(last, frame.tick, rules, run.plan.monotonicOf(observer)) : null,
+      phi: last ? phiDuring(last, frame.tick, rules, run.schedule.monotonicOf(observer)) : null,
     }
   })
   const reached = observers.filter(({ phi }) => phi !== null && phi >= rules.threshold).length
@@ -66,7 +66,7 @@ function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
             <path
               key={observer}
               className={phi !== null && phi >= rules.threshold ? 'reached' : undefined}
-              d={phiPath(silences, fromTick, frame.tick, rules, run.plan.monotonicOf(observer), { x, y })}
+              d={phiPath(silences, fromTick, frame.tick, rules, run.schedule.monotonicOf(observer), { x, y })}
             />
           ))}
           <line className="bound" x1={0} x2={width - MARGIN.right} y1={bound} y2={bound} />

@@ -31,14 +31,14 @@ export function createTraceReader(run: Run, beside: ComparedRun | null): TraceRe
   /** Changes whenever a round of either trace is settled or re-settled. */
   const traceKey = (): string => [run, ...(beside ? [beside.run] : [])].map(digestOf).join()
   const readContent = memoizeLast((pane: DiagramViewport): VisibleContent => {
-    const { trace, events, plan } = run
+    const { trace, events, schedule } = run
     const toTick = pane.fromTick + pane.spanTicks
     const content = diagramContent({
       trace,
       news: events,
       fromTick: pane.fromTick,
       toTick,
-      flightRounds: plan.flightRounds,
+      flightRounds: schedule.flightRounds,
     })
     return { content, marks: laneMarks(content, createPartitionCheck(run)) }
   })

@@ -16,7 +16,7 @@ export type TheoryMismatch =
   | 'stagger'
   | 'late'
   | 'replies'
-  | 'strangers'
+  | 'notConverged'
   | 'disturbed'
   | 'let-go'
 
@@ -43,7 +43,7 @@ export function theoryForSpread(options: ApplicabilityOptions): TheoryApplicabil
   if (mismatch !== null) return { theory: null, lack: mismatch }
   const nodes = convergedCountAt(trace, madeTick)
   if (nodes === null) return { theory: null, lack: 'let-go' }
-  if (nodes === 0) return { theory: null, lack: 'strangers' }
+  if (nodes === 0) return { theory: null, lack: 'notConverged' }
   const { exchange, fanout } = gossipModeOf(scenario, nodes)
   return { theory: spreadTheory(nodes, exchange, fanout), lack: null }
 }

@@ -76,6 +76,6 @@ export function describeCurve(
 
 /** Describes the model behind the expected curve, or why none applies. */
 export function describeApplicability({ theory, lack }: TheoryApplicability, { spread }: Messages): string {
-  if (theory) return spread.source(theory.nodes, spread.manners[theory.exchange], theory.fanout)
+  if (theory) return spread.source(theory.nodes, spread.gossipModes[theory.exchange], theory.fanout)
   return lack === null ? '' : spread.lacks[lack]
 }

@@ -93,7 +93,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
 export function describeOutage(outage: Outage, nowTick: number, pace: TimeBase, words: Messages): string {
   const { node, endTick, noticed, notice } = outage
   const { observers, unaware } = notice
-  const over = { isOver: endTick !== null, strangers: unaware }
+  const over = { isOver: endTick !== null, unaware }
   const delays = delaysOf(outage, noticed, pace, words)
   return delays === null
     ? words.spread.unnoticed(

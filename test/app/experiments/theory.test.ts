@@ -5,7 +5,7 @@ import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { sweepRows } from '../../../src/experiments/sweep/table.ts'
 import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
-import { IS_FULL, measured, PATIENCE_MS } from '../../support/cases.ts'
+import { IS_FULL, measured, TIMEOUT_MS } from '../../support/cases.ts'
 
 const expected = (raw: object, outcome = 'allKnow') => {
   const across = { name: 'nodes', values: [2, 3] }
@@ -77,5 +77,5 @@ measured(
     for (const { found, error, wanted } of held(plan, 'firstSuspicion'))
       expect(Math.abs(found - wanted)).toBeLessThan(3 * error)
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )

@@ -37,11 +37,11 @@ export interface Browser {
 const KEYS = { ArrowLeft: '\ue012', ArrowRight: '\ue014', Escape: '\ue00c', Enter: '\ue007', Tab: '\ue004' }
 
 /** The timeout for a page to respond. */
-const PATIENCE_MS = 120_000
+const TIMEOUT_MS = 120_000
 
 /** Wraps a command transport with an open session as a browser. */
 export async function steer(send: Send, close: () => Promise<void>): Promise<Browser> {
-  await send('patience', { script: PATIENCE_MS, pageLoad: PATIENCE_MS })
+  await send('patience', { script: TIMEOUT_MS, pageLoad: TIMEOUT_MS })
   const run: Browser['run'] = async (what, ...args) => {
     const script = `const done = arguments[arguments.length - 1]
       Promise.resolve().then(() => (${what})(...JSON.parse(arguments[0]))).then(

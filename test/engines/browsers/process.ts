@@ -24,7 +24,7 @@ export function start(name: string, args: readonly string[], env: NodeJS.Process
   return { child, name, said: () => said }
 }
 
-const PATIENCE_MS = 90_000
+const TIMEOUT_MS = 90_000
 
 /** Retries until the process exits or the timeout expires. */
 export async function until<T>(started: Started, attempt: () => Promise<T>): Promise<T> {
@@ -34,7 +34,7 @@ export async function until<T>(started: Started, attempt: () => Promise<T>): Pro
     try {
       return await attempt()
     } catch (error) {
-      if (child.exitCode !== null || child.pid === undefined || performance.now() - began > PATIENCE_MS) {
+      if (child.exitCode !== null || child.pid === undefined || performance.now() - began > TIMEOUT_MS) {
         await end(started)
         throw new Error(`${name} does not start: ${said() || error}`)
       }

@@ -8,8 +8,8 @@ const root = fileURLToPath(new URL('../../..', import.meta.url))
 
 /** A script that records all of the page's errors, from its first script on. */
 const WATCH = `
-  window.complaints = []
-  const note = (text) => complaints.push(String(text))
+  window.errors = []
+  const note = (text) => errors.push(String(text))
   addEventListener('securitypolicyviolation', (event) => note(event.violatedDirective + ' ' + event.blockedURI))
   // A resize during a resize callback is delivered in the next frame. It is reported as an error, but is
   // harmless.
@@ -20,7 +20,7 @@ const WATCH = `
 
 declare global {
   interface Window {
-    readonly complaints: readonly string[]
+    readonly errors: readonly string[]
   }
 }
 

@@ -76,7 +76,7 @@ for (const { name, program, start, documents } of ENGINES) {
       browser = await start(program as string)
     })
     afterAll(() => browser?.close())
-    afterEach(async () => expect(await browser.run(() => window.complaints)).toEqual([]))
+    afterEach(async () => expect(await browser.run(() => window.errors)).toEqual([]))
 
     let pages = 0
     /** Opens the page as a new document and waits for its API. */

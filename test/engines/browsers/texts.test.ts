@@ -19,7 +19,7 @@ const ENGINES = [
   { name: 'Firefox', program: findProgram('firefox'), start: startFirefox },
   { name: 'WebKit', program: findProgram('webkit'), start: startWebKit },
 ]
-const STORMS = Number(process.env.STORMS ?? 10)
+const FUZZ_RUNS = Number(process.env.FUZZ_RUNS ?? 10)
 const ENDS = Number(process.env.ENDS ?? 400)
 /** A batch size that stays within the timeouts. */
 const PART = 50
@@ -54,8 +54,8 @@ for (const { name, program, start } of ENGINES) {
     afterAll(() => browser?.close())
 
     test.each(PROTOCOL_LISTINGS.map(({ protocol }) => protocol))('%s', async (protocol) => {
-      for (let from = 0; from < STORMS; from += PART) {
-        const to = Math.min(STORMS, from + PART)
+      for (let from = 0; from < FUZZ_RUNS; from += PART) {
+        const to = Math.min(FUZZ_RUNS, from + PART)
         const there = browser.run((...which) => window.toldInBrief(...which), protocol, from, to)
         // Meanwhile, compute the same in Node.
         const here = digestsHere(protocol, from, to)

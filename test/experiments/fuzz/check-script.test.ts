@@ -12,7 +12,7 @@ import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { compile } from '../../../src/sim/script/program.ts'
-import { IS_FULL, PATIENCE_MS, share } from '../../support/cases.ts'
+import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
 
 function living(text: string): Scenario {
   const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
@@ -72,7 +72,7 @@ describe('checking a script against the invariants', () => {
       const runs = Math.max(5, share(50))
       expect(verdictOn(TIMESTAMPS, runs)).toEqual({ runs, broken: [], isOver: true })
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   const mistakes = [
@@ -91,16 +91,18 @@ describe('checking a script against the invariants', () => {
     '%s: violates the expected invariant, and the reported run reproduces it',
     (_, from, to, invariant) => {
       const text = changed(from, to)
-      const found = verdictOn(text, IS_FULL ? 30 : 8).broken.find((one) => one.law === invariant)
+      const found = verdictOn(text, IS_FULL ? 30 : 8).broken.find((one) => one.invariant === invariant)
       expect(found?.runs).toBeGreaterThan(0)
       expect(found?.scenario.code?.text).toBe(text)
       expect(found?.scenario.actions.length).toBeLessThan(4)
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test('every invariant has a message on the page', () => {
-    expect(Object.keys(enLazy.ownText.laws).sort()).toEqual(SCRIPT_INVARIANTS.map(({ name }) => name).sort())
+    expect(Object.keys(enLazy.ownText.invariants).sort()).toEqual(
+      SCRIPT_INVARIANTS.map(({ name }) => name).sort(),
+    )
   })
 
   test.each(TASKS.map((task) => [task.name, task] as const))(
@@ -113,7 +115,7 @@ describe('checking a script against the invariants', () => {
       expect(enTasks).toHaveProperty(name)
       expect(text, 'no gap says where something is missing').not.toMatch(/\{\n\s*\n|\n\s*\n\s+\S/)
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test('every exercise has a simple fix that is tested', () => {
@@ -128,6 +130,6 @@ describe('checking a script against the invariants', () => {
       expect(text).toContain(from)
       expect(firstBreach(text.replace(from, to), IS_FULL ? 100 : 10)).toBeNull()
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 })

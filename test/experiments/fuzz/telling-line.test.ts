@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { followRun } from '../../../src/sim/engine/traced/call-replay.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { lastCall } from '../../../src/sim/trace/queries/handler-calls.ts'
-import { PATIENCE_MS } from '../../support/cases.ts'
+import { TIMEOUT_MS } from '../../support/cases.ts'
 import { play, traceOf } from '../../support/play.ts'
 
 /** For each exercise, the line whose values reveal the bug: the faulty line, or where code is missing. */
@@ -31,7 +31,7 @@ test.each(TELLING)(
     const foundIn = (runs: number) =>
       [...checkScriptInvariants({ scenario: read.value, runs, hasTrueClocks: true })]
         .at(-1)
-        ?.broken.find(({ law }) => law === 'same')
+        ?.broken.find(({ invariant }) => invariant === 'same')
     // Which run exposes it depends on the available faults. An exercise is checked with a hundred.
     const found = foundIn(10) ?? foundIn(100)
     if (!found?.line) throw new Error('no line is found')
@@ -41,5 +41,5 @@ test.each(TELLING)(
     const step = call && followRun(scenario, text, LOCAL_REGISTRY).follow(call)?.steps[line.step]
     expect(text.slice(step?.start, step?.end)).toBe(expected)
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )

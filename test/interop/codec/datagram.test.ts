@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { crc32, readDatagram, writeDatagrams } from '../../../src/interop/codec/datagram.ts'
 import { type Part, writePart } from '../../../src/interop/codec/part.ts'
 import { createRng } from '../../../src/sim/core/rng.ts'
-import { CASES, PATIENCE_MS, share } from '../../support/cases.ts'
+import { CASES, share, TIMEOUT_MS } from '../../support/cases.ts'
 import { DATAGRAMS } from '../support/capture.ts'
 import { mutateDatagram, packed } from '../support/mutated-datagrams.ts'
 import { parts } from '../support/parts.ts'
@@ -77,7 +77,7 @@ describe('the datagrams of five Serf agents', () => {
 const MUTATIONS = share(100_000)
 
 test(`${MUTATIONS} mutations are decoded or rejected`, {
-  timeout: PATIENCE_MS,
+  timeout: TIMEOUT_MS,
 }, () => {
   const rng = createRng(1, 0, 0, 'mutated datagrams')
   const mutations = Array.from({ length: MUTATIONS }, () => mutateDatagram(DATAGRAMS, rng))

@@ -13,7 +13,7 @@ import {
 } from '../../../src/interop/codec/stream.ts'
 import { lamportTimeIn } from '../../../src/interop/serf.ts'
 import { createRng } from '../../../src/sim/core/rng.ts'
-import { CASES, PATIENCE_MS, share } from '../../support/cases.ts'
+import { CASES, share, TIMEOUT_MS } from '../../support/cases.ts'
 import { STREAMS } from '../support/capture.ts'
 import { addresses, profiles } from '../support/parts.ts'
 
@@ -144,7 +144,7 @@ describe('a stream is rejected', () => {
 
 const MUTATIONS = share(20_000)
 
-test(`${MUTATIONS} mutated streams are decoded or rejected`, { timeout: PATIENCE_MS }, () => {
+test(`${MUTATIONS} mutated streams are decoded or rejected`, { timeout: TIMEOUT_MS }, () => {
   const rng = createRng(1, 0, 0, 'mutated streams')
   const seen = new Set<string>()
   for (let i = 0; i < MUTATIONS; i++) {

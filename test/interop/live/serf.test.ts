@@ -89,10 +89,10 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
       await whole()
       const fromMs = performance.now()
       await sleep(QUIET_S)
-      const complaints = /\[ERR\]|\[WARN\]|Suspect|Refuting|Failed ping/
+      const warnings = /\[ERR\]|\[WARN\]|Suspect|Refuting|Failed ping/
       return {
         ours: ours.flatMap((node) => doubts(node, fromMs)),
-        serf: agents.flatMap((agent) => agent.said(complaints, fromMs)),
+        serf: agents.flatMap((agent) => agent.said(warnings, fromMs)),
       }
     })
     expect(found).toEqual({ ours: [], serf: [] })

@@ -26,8 +26,8 @@ function open(live = 1) {
           answer = resolve
         })
       },
-      async computeTheory(nodes, manner) {
-        reckoned.push([nodes, manner])
+      async computeTheory(nodes, gossipMode) {
+        reckoned.push([nodes, gossipMode])
         return THEORY
       },
       dispose: () => void disposed++,
@@ -374,19 +374,19 @@ test('commands without a cluster do nothing, and a rumour focuses on member 0', 
 })
 
 test('the theory is computed once, as soon as nearly all are believed live', async () => {
-  const manner = { exchange: 'push', fanout: 1 } as const
+  const gossipMode = { exchange: 'push', fanout: 1 } as const
   const doubting = open(0.99)
-  doubting.crowd.begin(scenarioOf({ nodes: 8 }), manner)
+  doubting.crowd.begin(scenarioOf({ nodes: 8 }), gossipMode)
   await doubting.answers()
   expect(doubting.reckoned).toEqual([])
   const { crowd, reckoned, answers, state, countWorkers, countDisposed } = open(0.995)
-  crowd.begin(scenarioOf({ nodes: 8 }), manner)
+  crowd.begin(scenarioOf({ nodes: 8 }), gossipMode)
   crowd.pause()
   expect(state()).toMatchObject({ theory: null })
   await answers()
   crowd.step()
   await answers()
-  expect(reckoned).toEqual([[8, manner]])
+  expect(reckoned).toEqual([[8, gossipMode]])
   expect(state()).toMatchObject({ theory: THEORY })
   expect([countWorkers(), countDisposed()]).toEqual([2, 1])
 })

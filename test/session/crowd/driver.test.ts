@@ -6,7 +6,7 @@ import { replayRoundSamples } from '../../../src/session/crowd/driver.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import type { RoundSample } from '../../../src/sim/engine/fast/round-sample.ts'
 import type { CrowdRequest } from '../../../src/sim/engine/workers/crowd/crowd-thread.ts'
-import { PATIENCE_MS, share } from '../../support/cases.ts'
+import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const NODES = 8
@@ -158,7 +158,7 @@ test(
       { numRuns: Math.max(20, share(1000)) },
     )
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )
 
 test('a backfill returns every round and reports progress', async () => {

@@ -17,7 +17,7 @@ const { faults } = LOCAL_REGISTRY
 const exported = {
   scenario,
   faults,
-  plan: scheduleOf(scenario, faults),
+  schedule: scheduleOf(scenario, faults),
   protocol: findProtocol(scenario, LOCAL_REGISTRY),
 }
 const linesOf = (to: ExportFormat, write: (pen: Pen) => unknown): string[] =>

@@ -30,7 +30,7 @@ function written(to: ExportFormat, one = scenario): string {
     scenario: one,
     protocol: findProtocol(one, LOCAL_REGISTRY),
     faults,
-    plan: scheduleOf(one, faults),
+    schedule: scheduleOf(one, faults),
   })
   const rounds = chunks.map(({ words, round }) => {
     trace.seek(frame, endTick(one, round + 1))

@@ -199,21 +199,21 @@ const settle = () => new Promise((done) => setTimeout(done))
 
 /** A run at the start of a round, and the requests that its engine gets from then on. */
 async function openWatched(round: number) {
-  const asked: (readonly [rounds: number, calmly: boolean | undefined])[] = []
-  const recalled: number[] = []
+  const asked: (readonly [rounds: number, inBackground: boolean | undefined])[] = []
+  const replayed: number[] = []
   const run = openLocalRun(scenarioOf({ nodes: 3 }), {
     budgetBytes: 60_000,
     startEngine(scenario) {
       const engine = createLocalRun(scenario, WORKER_REGISTRY)
       return {
         ...engine,
-        advance(rounds, calmly) {
-          asked.push([rounds, calmly])
-          return engine.advance(rounds, calmly)
+        advance(rounds, inBackground) {
+          asked.push([rounds, inBackground])
+          return engine.advance(rounds, inBackground)
         },
-        recall(from, to) {
-          recalled.push(from)
-          return engine.recall(from, to)
+        replay(from, to) {
+          replayed.push(from)
+          return engine.replay(from, to)
         },
       }
     },
@@ -221,7 +221,7 @@ async function openWatched(round: number) {
   await run.player.seek(round * 10)
   run.player.draw(0, false)
   asked.length = 0
-  return { run, asked, recalled }
+  return { run, asked, replayed }
 }
 
 describe('playback at', () => {
@@ -233,14 +233,14 @@ describe('playback at', () => {
     [Number.POSITIVE_INFINITY, 26, false],
   ])(
     '%s rounds per second prefetches up to round %s, in the background: %s',
-    async (speed, round, calmly) => {
+    async (speed, round, inBackground) => {
       const { run, asked } = await openWatched(10)
       run.player.setSpeed(speed)
       run.player.play()
       run.player.draw(0, true)
       run.player.draw(0, true)
       await settle()
-      expect(asked).toEqual([[round, calmly]])
+      expect(asked).toEqual([[round, inBackground]])
     },
   )
 
@@ -257,7 +257,7 @@ describe('playback at', () => {
   })
 
   test('a backward speed replays evicted rounds', async () => {
-    const { run, recalled } = await openWatched(600)
+    const { run, replayed } = await openWatched(600)
     const held = run.trace.heldFrom(599)
     expect(held).toBeGreaterThan(100)
     run.player.setSpeed(64)
@@ -266,8 +266,8 @@ describe('playback at', () => {
       run.player.draw(100, true)
       await settle()
     }
-    expect(recalled.length).toBeGreaterThan(0)
-    expect(Math.max(...recalled)).toBeLessThan(held)
+    expect(replayed.length).toBeGreaterThan(0)
+    expect(Math.max(...replayed)).toBeLessThan(held)
     expect(run.shownTick).toBeLessThan(10 * held - 1000)
   })
 })

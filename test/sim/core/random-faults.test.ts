@@ -6,7 +6,7 @@ import { randomFaults } from '../../../src/sim/core/random-faults.ts'
 /** A fault with a field of every kind. */
 const tempest = fault({
   kind: 'tempest',
-  strikes: 'cluster',
+  targetKind: 'cluster',
   question: 'none',
   fields: [
     memberField('node'),

@@ -44,10 +44,10 @@ describe('the schedule of a scenario', () => {
   )
 
   test('gives a node the first other initial members as seeds', () => {
-    const plan = planned([{ at: 50, kind: 'join', node: 1, through: 0 }])
-    expect([...plan.absent]).toEqual([1])
-    expect(nodeScheduleOf(plan, 0).seeds).toEqual([2, 3, 4])
-    expect(nodeScheduleOf(plan, 5).seeds).toEqual([0, 2, 3])
+    const schedule = planned([{ at: 50, kind: 'join', node: 1, through: 0 }])
+    expect([...schedule.absent]).toEqual([1])
+    expect(nodeScheduleOf(schedule, 0).seeds).toEqual([2, 3, 4])
+    expect(nodeScheduleOf(schedule, 5).seeds).toEqual([0, 2, 3])
   })
 })
 
@@ -67,11 +67,11 @@ describe('the coordinator’s scheduled events', () => {
   })
 
   test('include the starts and ends of clock faults, in tick order', () => {
-    const plan = planned([
+    const schedule = planned([
       { at: 5, kind: 'offset', node: 3, aheadMs: 100, forTicks: 30 },
       { at: 8, kind: 'offset', node: 1, aheadMs: 100 },
     ])
-    expect(clockChangesOf(plan)).toEqual([
+    expect(clockChangesOf(schedule)).toEqual([
       { at: 5, node: 3 },
       { at: 8, node: 1 },
       { at: 35, node: 3 },
@@ -79,22 +79,30 @@ describe('the coordinator’s scheduled events', () => {
   })
 
   test('resume a frozen node when its latest freeze ends', () => {
-    const plan = planned([
+    const schedule = planned([
       { at: 5, kind: 'freeze', node: 3, forTicks: 30 },
       { at: 20, kind: 'freeze', node: 3, forTicks: 0 },
     ])
-    expect([thawTick(plan, 3, 10), thawTick(plan, 3, 20), thawTick(plan, 3, 21)]).toEqual([35, 35, NEVER])
+    expect([thawTick(schedule, 3, 10), thawTick(schedule, 3, 20), thawTick(schedule, 3, 21)]).toEqual([
+      35,
+      35,
+      NEVER,
+    ])
   })
 
   test('ignore other nodes and other kinds of fault', () => {
-    const plan = planned([
+    const schedule = planned([
       { at: 5, kind: 'freeze', node: 3, forTicks: 30 },
       { at: 6, kind: 'freeze', node: 2, forTicks: 99 },
       { at: 7, kind: 'kill', node: 3 },
       { at: 8, kind: 'loss', forTicks: 7 },
     ])
-    expect([thawTick(plan, 3, 10), thawTick(plan, 1, 10), thawTick(plan, 3, 5)]).toEqual([35, NEVER, NEVER])
-    expect(clockChangesOf(plan)).toEqual([])
+    expect([thawTick(schedule, 3, 10), thawTick(schedule, 1, 10), thawTick(schedule, 3, 5)]).toEqual([
+      35,
+      NEVER,
+      NEVER,
+    ])
+    expect(clockChangesOf(schedule)).toEqual([])
   })
 
   test('omit a clock fault that ends in the tick in which it starts', () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { spreadScenario, spreadTrials } from '../../../src/experiments/spread.ts'
 import { type Exchange, spreadTheory } from '../../../src/sim/core/spread-theory.ts'
-import { PATIENCE_MS, share } from '../../support/cases.ts'
+import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 
 interface Row {
@@ -167,7 +167,7 @@ describe('simulated nodes agree with the chain', () => {
         expect(Math.abs(inside - band.coverage)).toBeLessThanOrEqual(4 * noise)
         expect(Math.abs(inside - wanted)).toBeLessThanOrEqual(room)
       },
-      PATIENCE_MS,
+      TIMEOUT_MS,
     )
   }
 })

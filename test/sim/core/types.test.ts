@@ -61,14 +61,14 @@ test('a wrong name, kind or choice does not compile', () => {
 test('a fault’s functions receive its declared fields', () => {
   const stop = fault({
     kind: 'stop',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD, FOR_TICKS],
     question: 'life',
     change: ({ node, forTicks }) => ({ does: 'freeze', node, forTicks }),
   })
   const wrong = fault({
     kind: 'wrong',
-    strikes: 'node',
+    targetKind: 'node',
     fields: [NODE_FIELD],
     question: 'pace',
     node: ({ node }) => node,
@@ -85,5 +85,5 @@ test('a protocol receives its own settings and the shared ones', () => {
   // @ts-expect-error that setting belongs to another protocol
   expect(env.params.probeTimeoutMs).toBe(undefined)
   // @ts-expect-error some settings are missing
-  expect(timestamps.answers({ exchange: 'pull' })).toBe(true)
+  expect(timestamps.canReply({ exchange: 'pull' })).toBe(true)
 })

@@ -99,11 +99,11 @@ describe('scripted nodes', () => {
       const brief = (crashes: readonly object[]) =>
         crashes.map((crash) => {
           const { message, ...rest } = crash as { readonly message: string }
-          return { ...rest, complaint: unpackDiagnostic(message) }
+          return { ...rest, diagnostic: unpackDiagnostic(message) }
         })
       expect(brief(there.crashes)).toEqual(brief(here.crashes))
       expect(there.chunks).toEqual(here.chunks)
-      expect(await there.engine.recall(3, 15)).toEqual(here.chunks.slice(3, 15))
+      expect(await there.engine.replay(3, 15)).toEqual(here.chunks.slice(3, 15))
     },
   )
 })

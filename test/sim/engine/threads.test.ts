@@ -79,8 +79,8 @@ describe('the engine in threads', () => {
   test('replays settled rounds', async () => {
     const engine = open(eventful)
     const all = await engine.advance(66)
-    expect(await engine.recall(3, 5)).toEqual(play(eventful, 5).slice(3))
-    expect(await engine.recall(64, 66)).toEqual(play(eventful, 66).slice(64))
+    expect(await engine.replay(3, 5)).toEqual(play(eventful, 5).slice(3))
+    expect(await engine.replay(64, 66)).toEqual(play(eventful, 66).slice(64))
     expect(all).toHaveLength(66)
   })
 

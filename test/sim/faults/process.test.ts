@@ -109,7 +109,7 @@ describe('a pause', () => {
     const short = cluster([{ at: AT, kind: 'freeze', node: 3, forTicks: 137 }])
     const run = createLocalRun(long, LOCAL_REGISTRY)
     const before = await run.advance(80)
-    expect(await run.recall(30, 60)).toEqual(before.slice(30, 60))
+    expect(await run.replay(30, 60)).toEqual(before.slice(30, 60))
     await run.fork(short, AT + 137)
     expect(digestOf(await run.advance(80))).toBe(digestOf(play(short, 80)))
   })

@@ -66,9 +66,9 @@ test.each(DECLARATIONS)('$name declares its beliefs, its messages, and whether i
   for (const { scenario, kinds, answered } of runs) {
     const inUse = kindsInUse(declaration, scenario.params)
     for (const kind of kinds) expect(inUse).toContain(messageKinds[kind])
-    if (answered) expect(declaration.answers(scenario.params)).toBe(true)
+    if (answered) expect(declaration.canReply(scenario.params)).toBe(true)
   }
-  const answering = runs.some(({ scenario }) => declaration.answers(scenario.params))
+  const answering = runs.some(({ scenario }) => declaration.canReply(scenario.params))
   expect(answering).toBe(runs.some(({ answered }) => answered))
 })
 

@@ -32,8 +32,8 @@ const list = (entries: Readonly<Record<number, number>>): Float64Array =>
 function hearSeconds(one: Alone<PhiState>, seconds: number, kind = LIST): void {
   for (let second = 0; second < seconds; second++) {
     one.at(one.env.clockMs + 1000, 1000)
-    const answers = one.hear(1, kind, list({ 1: 1000 + one.env.clockMs / 1000 }))
-    if (answers.length > 0) one.hear(1, ECHO_REPLY, list({}))
+    const canReply = one.hear(1, kind, list({ 1: 1000 + one.env.clockMs / 1000 }))
+    if (canReply.length > 0) one.hear(1, ECHO_REPLY, list({}))
     one.tick()
   }
 }
@@ -145,7 +145,7 @@ test('gossip gets a reply only in push-pull', () => {
   const asked = node({ params: { exchange: 'push-pull' } })
   expect(asked.hear(1, REQUEST, list({ 1: 1 }))).toMatchObject([{ to: 1, kind: REPLY, bytes: 16 }])
   expect(asked.hear(1, REPLY, list({ 1: 2 }))).toEqual([])
-  expect(phi.answers(node({ params: { exchange: 'push' } }).env.params)).toBe(false)
+  expect(phi.canReply(node({ params: { exchange: 'push' } }).env.params)).toBe(false)
 })
 
 describe('in the forms of Cassandra and Pekko', () => {
@@ -284,8 +284,11 @@ test('the more failed members there are, the likelier a round contacts one', () 
 test('Cassandra needs one-round intervals to be recorded, and replies even in push mode', () => {
   const under = (maxIntervalMs: number) =>
     alone(phi, { nodes: 1, params: { form: 'cassandra', exchange: 'push', maxIntervalMs } }).env.params
-  expect([249, 250].map((ms) => phi.premise?.(under(ms))?.code)).toEqual(['intervals-too-long', undefined])
-  expect(phi.answers(under(250))).toBe(true)
+  expect([249, 250].map((ms) => phi.checkTiming?.(under(ms))?.code)).toEqual([
+    'intervals-too-long',
+    undefined,
+  ])
+  expect(phi.canReply(under(250))).toBe(true)
 })
 
 test('an earlier process’s leave message does not affect the next', () => {

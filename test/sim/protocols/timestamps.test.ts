@@ -179,7 +179,7 @@ describe('an exchange', () => {
   const knows = { 1: 98_000, 2: 99_000 }
 
   test('is one message in push', () => {
-    expect(timestamps.answers(node({ params: { exchange: 'push' } }).env.params)).toBe(false)
+    expect(timestamps.canReply(node({ params: { exchange: 'push' } }).env.params)).toBe(false)
     expect(hear(node({ knows }), PUSH, { 1: 100_000 })).toEqual([])
     expect(hear(node({ knows }), REPLY, { 1: 100_000 })).toEqual([])
   })
@@ -187,7 +187,7 @@ describe('an exchange', () => {
   test('is answered with the merged list in push-pull', () => {
     const params = { exchange: 'push-pull' }
     const one = node({ knows, params })
-    expect(timestamps.answers(one.env.params)).toBe(true)
+    expect(timestamps.canReply(one.env.params)).toBe(true)
     const list4 = { 1: 99_500, 3: 99_000 }
     expect(hear(one, REQUEST, list4)).toEqual([
       { to: 1, kind: REPLY, body: list({ 0: 100_000, 1: 99_500, 2: 99_000, 3: 99_000 }), bytes: 32 },

@@ -3,7 +3,7 @@ import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { firstDifference, type RecordedCall } from '../../../src/sim/script/first-difference.ts'
 import { replayCall } from '../../../src/sim/script/replay-call.ts'
 import { alone } from '../../support/alone.ts'
-import { HEAD } from '../../support/complaints.ts'
+import { HEAD } from '../../support/diagnostics.ts'
 
 const TOLD = [
   'let first = 0',
@@ -24,26 +24,26 @@ function started(lines: readonly string[]): RecordedCall {
 }
 
 /** Returns the line at which two start scripts first behave differently, or null. */
-function partingLine(lines: readonly string[], others: readonly string[]): string | null {
+function divergentLine(lines: readonly string[], others: readonly string[]): string | null {
   const carried = started(lines)
   const step = firstDifference(carried, started(others))
   return step === null ? null : (carried.text.split('\n')[(carried.steps[step]?.line ?? 0) - 1] ?? '')
 }
 
 test('equivalent scripts do not diverge, wherever either has an extra line', () => {
-  expect(partingLine(TOLD, TOLD)).toBe(null)
-  expect(partingLine(WITH_REMARK, TOLD)).toBe(null)
-  expect(partingLine(TOLD, WITH_REMARK)).toBe(null)
-  expect(partingLine(TOLD.toSpliced(4, 0, '  // A remark.'), TOLD)).toBe(null)
+  expect(divergentLine(TOLD, TOLD)).toBe(null)
+  expect(divergentLine(WITH_REMARK, TOLD)).toBe(null)
+  expect(divergentLine(TOLD, WITH_REMARK)).toBe(null)
+  expect(divergentLine(TOLD.toSpliced(4, 0, '  // A remark.'), TOLD)).toBe(null)
 })
 
 test('a changed line is found below an added or a removed line', () => {
   const changed = '  second = first + 2'
-  expect(partingLine(WITH_REMARK.with(5, changed), TOLD)).toBe(changed)
-  expect(partingLine(TOLD.with(4, changed), WITH_REMARK)).toBe(changed)
+  expect(divergentLine(WITH_REMARK.with(5, changed), TOLD)).toBe(changed)
+  expect(divergentLine(TOLD.with(4, changed), WITH_REMARK)).toBe(changed)
 })
 
 test('scripts diverge at a line that only one of them has', () => {
-  expect(partingLine(TOLD.toSpliced(3, 0, '  second = 7'), TOLD)).toBe('  second = 7')
-  expect(partingLine(TOLD.toSpliced(3, 1), TOLD)).toBe('  second = first + 1')
+  expect(divergentLine(TOLD.toSpliced(3, 0, '  second = 7'), TOLD)).toBe('  second = 7')
+  expect(divergentLine(TOLD.toSpliced(3, 1), TOLD)).toBe('  second = first + 1')
 })

@@ -5,7 +5,7 @@ import { createRng } from '../../../src/sim/core/rng.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { compileProtocol } from '../../../src/sim/script/compile-protocol.ts'
 import { alone } from '../../support/alone.ts'
-import { PATIENCE_MS, share } from '../../support/cases.ts'
+import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { PROTOCOL_LISTINGS } from '../../support/told.ts'
 import { mistype } from './mutate.ts'
 
@@ -36,9 +36,9 @@ test(
       try {
         live(text, findProtocol(told, LOCAL_REGISTRY))
       } catch (error) {
-        const complaint = unpackDiagnostic(String(error))
-        if (complaint === null) throw new Error(`text ${number}: ${error}\n${text}`)
-        end = complaint.code
+        const diagnostic = unpackDiagnostic(String(error))
+        if (diagnostic === null) throw new Error(`text ${number}: ${error}\n${text}`)
+        end = diagnostic.code
       }
       ends.set(end, (ends.get(end) ?? 0) + 1)
     }
@@ -46,5 +46,5 @@ test(
     expect(ends.get('none')).toBeGreaterThan(0)
     expect(ends.size).toBeGreaterThan(5)
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 )

@@ -3,12 +3,12 @@ import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { compile } from '../../../src/sim/script/program.ts'
 import { alone } from '../../support/alone.ts'
-import { complaintsOf, HEAD, inChinese, saidOf } from '../../support/complaints.ts'
+import { diagnosticsOf, HEAD, inChinese, saidOf } from '../../support/diagnostics.ts'
 
 /** Evaluates an expression. */
 function resultOf(expression: string, functions = ''): unknown {
   const compiled = compile(`${HEAD}let result = ${expression}\n${functions}`, timestamps)
-  if (!compiled.ok) throw new Error(JSON.stringify(compiled.complaints))
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.diagnostics))
   const { env } = alone(timestamps, { nodes: 4, seeds: [1, 2], self: 3, clockMs: 500 })
   return compiled.program.begin(env).globals[2]
 }
@@ -62,7 +62,7 @@ describe('a program', () => {
     const text = `${HEAD}
       function onMessage(from, kind, list) { list[1] = 5; send(1, 'push', list); list[2] = 6 }
       function start() { seeds[0] = 3 }`
-    expect(complaintsOf(text)).toEqual([])
+    expect(diagnosticsOf(text)).toEqual([])
     expect(said).toEqual(Float64Array.of(0, 10, 10, 10))
   })
 })
@@ -144,15 +144,15 @@ describe('errors are reported with their line, in words that a beginner can act 
   })
 
   test('for a function body without braces', () => {
-    const [complaint] = complaintsOf(`${HEAD}function start()\n  memberList[0] = 3`)
-    expect(complaint && enLazy.code.complaint(complaint)).toBe(
+    const [diagnostic] = diagnosticsOf(`${HEAD}function start()\n  memberList[0] = 3`)
+    expect(diagnostic && enLazy.code.diagnostic(diagnostic)).toBe(
       'Line 4: Write `function start() { … }` here, not `function start()`.',
     )
   })
 
   test('in Chinese, too', () => {
-    const [complaint] = complaintsOf(`${HEAD}function start() {\nmemberlist[0] = 3\n}`)
-    expect(complaint && inChinese(complaint)).toBe(
+    const [diagnostic] = diagnosticsOf(`${HEAD}function start() {\nmemberlist[0] = 3\n}`)
+    expect(diagnostic && inChinese(diagnostic)).toBe(
       '第 4 行：这里没有名为 `memberlist` 的变量。是否想写 `memberList` ？',
     )
   })
@@ -160,7 +160,7 @@ describe('errors are reported with their line, in words that a beginner can act 
   test('for several functions at once', () => {
     const text = `${HEAD}function start() { a }\nfunction onRound() { b }\nlet c = d`
     expect(
-      complaintsOf(text)
+      diagnosticsOf(text)
         .map(({ line }) => line)
         .sort(),
     ).toEqual([3, 4, 5])

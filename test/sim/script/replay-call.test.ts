@@ -12,8 +12,8 @@ import {
 } from '../../../src/sim/script/replay-call.ts'
 import { type ScriptState, scriptProtocol } from '../../../src/sim/script/script-protocol.ts'
 import { alone } from '../../support/alone.ts'
-import { IS_FULL, PATIENCE_MS, share } from '../../support/cases.ts'
-import { HEAD } from '../../support/complaints.ts'
+import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
+import { HEAD } from '../../support/diagnostics.ts'
 import { drawTold, PROTOCOL_LISTINGS, programOf } from '../../support/told.ts'
 import { type Asked, type Kept, type Watched, watchCall } from './oracle.ts'
 
@@ -86,8 +86,8 @@ describe('a replayed call', () => {
       for (let number = 0; calls < share(1000); number++)
         for (const { followed, watched } of followStorm(told, number)) {
           calls++
-          const { steps, globals, isWhole, complaint } = followed
-          expect({ isWhole, complaint }).toEqual({ isWhole: true, complaint: null })
+          const { steps, globals, isWhole, diagnostic } = followed
+          expect({ isWhole, diagnostic }).toEqual({ isWhole: true, diagnostic: null })
           const lines = steps.map(({ line, locals, globals, answer }) => ({
             line,
             locals: recordOf(locals),
@@ -101,7 +101,7 @@ describe('a replayed call', () => {
           )
         }
     },
-    PATIENCE_MS * 3,
+    TIMEOUT_MS * 3,
   )
 
   test('records which step called each line’s function', () => {

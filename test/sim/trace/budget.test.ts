@@ -15,7 +15,7 @@ const chunks = play(scenario, ROUNDS)
 function bringBack(trace: Trace, span: RoundSpan): boolean {
   const missing = trace.missing(span)
   if (missing === null) return false
-  return trace.recall(replayRounds(scenario, LOCAL_REGISTRY, undefined, missing.from, missing.to), span)
+  return trace.restore(replayRounds(scenario, LOCAL_REGISTRY, undefined, missing.from, missing.to), span)
 }
 
 describe('a trace with a small budget', () => {
@@ -62,7 +62,7 @@ describe('a trace with a small budget', () => {
   test('detects a replayed round that differs', () => {
     const trace = traceOf(scenario, chunks, BUDGET_BYTES)
     const other = play(scenarioOf({ nodes: 6, seed: 8 }), 20)
-    expect(trace.recall(other, { from: 0, to: 20 })).toBe(false)
+    expect(trace.restore(other, { from: 0, to: 20 })).toBe(false)
   })
 
   test('can be cut among evicted rounds once the earlier ones are replayed', () => {
@@ -84,7 +84,7 @@ describe('a trace with a small budget', () => {
     for (let missing = trace.missing(wanted); missing !== null; missing = trace.missing(wanted)) {
       expect(++parts).toBeLessThan(30)
       const to = Math.min(missing.to, missing.from + 8)
-      trace.recall(chunks.slice(missing.from, to), wanted)
+      trace.restore(chunks.slice(missing.from, to), wanted)
     }
     expect(parts).toBeGreaterThan(10)
     expect(trace.bytes).toBeGreaterThan(1.25 * BUDGET_BYTES)

@@ -76,7 +76,7 @@ describe('a frame value', () => {
     expect(fact.value()).toBeNull()
     battered.strike({ does: 'append', rounds: 90 })
     expect(fact.value()).toBeNull()
-    battered.strike({ does: 'recall', from: 3, rounds: 1 })
+    battered.strike({ does: 'restore', from: 3, rounds: 1 })
     expect(fact.value()).toBe(30)
   })
 

@@ -10,7 +10,7 @@ import {
   MIDDLE_BUDGET,
   SMALL_BUDGET,
 } from '../../support/battered.ts'
-import { CASES, PATIENCE_MS } from '../../support/cases.ts'
+import { CASES, TIMEOUT_MS } from '../../support/cases.ts'
 
 /** The rounds read, one word each, starting at the first. */
 interface Rows {
@@ -69,7 +69,7 @@ describe('after any change to a trace', () => {
         { numRuns: CASES.plain },
       )
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 })
 
@@ -142,7 +142,7 @@ describe('a fold', () => {
     for (let times = 0; times < 2; times++) fold.upTo(120)
     const [late] = begun as [number]
     expect(late).toBeGreaterThan(16)
-    battered.strike({ does: 'recall', from: late - 1, rounds: 1 })
+    battered.strike({ does: 'restore', from: late - 1, rounds: 1 })
     for (let times = 0; times < 2; times++) fold.upTo(120)
     expect(begun).toEqual([late, late - 16])
     insistOn(fold, middle, battered, 120)
@@ -152,7 +152,7 @@ describe('a fold', () => {
     const battered = batteredTrace(MIDDLE_BUDGET)
     battered.strike({ does: 'append', rounds: 120 })
     const fold = createFold(battered.trace, earliest)
-    battered.strike({ does: 'recall', from: 2, rounds: 3 })
+    battered.strike({ does: 'restore', from: 2, rounds: 3 })
     expect(fold.upTo(5)).toMatchObject({ from: 0 })
     expect(fold.upTo(120)?.from).toBeGreaterThan(16)
     insistOn(fold, earliest, battered, 120)

@@ -69,7 +69,7 @@ describe('an index of rounds', () => {
     expect(index.of(3)).toBe(0)
     battered.strike({ does: 'append', rounds: 80 })
     expect([index.of(3), battered.trace.holds(3)]).toEqual([0, false])
-    battered.strike({ does: 'recall', from: 3, rounds: 1 })
+    battered.strike({ does: 'restore', from: 3, rounds: 1 })
     expect(index.of(3)).toBe(battered.truth[3]?.words.length)
   })
 

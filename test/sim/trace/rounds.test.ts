@@ -27,8 +27,8 @@ function fortyRounds(): { readonly rounds: RoundStore; readonly left: (readonly 
 }
 
 /** Restores the rounds of a range, and no others. */
-const recall = (rounds: RoundStore, from: number, to: number, wanted = { from, to }) =>
-  rounds.recall(
+const restore = (rounds: RoundStore, from: number, to: number, wanted = { from, to }) =>
+  rounds.restore(
     Array.from({ length: to - from }, (_, i) => chunkOf(from + i)),
     wanted,
   )
@@ -55,12 +55,12 @@ describe('rounds within a budget', () => {
   test('that were replayed may use a quarter of it, and the first replayed is evicted first', () => {
     const { rounds, left } = fortyRounds()
     left.splice(0)
-    expect(recall(rounds, 2, 5)).toEqual({ back: [2, 3, 4], same: true })
-    expect(recall(rounds, 10, 12).back).toEqual([10, 11])
+    expect(restore(rounds, 2, 5)).toEqual({ back: [2, 3, 4], same: true })
+    expect(restore(rounds, 10, 12).back).toEqual([10, 11])
     expect(left, 'five weigh a quarter').toEqual([])
-    recall(rounds, 0, 1)
+    restore(rounds, 0, 1)
     expect(left).toEqual([[2, true]])
-    recall(rounds, 12, 14)
+    restore(rounds, 12, 14)
     expect(heldOf(rounds).filter((round) => round < 20)).toEqual([0, 10, 11, 12, 13])
     expect(rounds.bytes).toBe(25 * WEIGHT)
     expect(rounds.evict(0), 'they count as any other').toBe(25)
@@ -69,9 +69,9 @@ describe('rounds within a budget', () => {
   test('that are wanted stay, whatever their size', () => {
     const { rounds } = fortyRounds()
     const wanted = { from: 2, to: 12 }
-    recall(rounds, 16, 18)
-    recall(rounds, 2, 6, wanted)
-    recall(rounds, 6, 12, wanted)
+    restore(rounds, 16, 18)
+    restore(rounds, 2, 6, wanted)
+    restore(rounds, 6, 12, wanted)
     expect(rounds.missing(wanted)).toBeNull()
     expect(heldOf(rounds).filter((round) => round < 20)).toEqual([2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
   })
@@ -79,16 +79,16 @@ describe('rounds within a budget', () => {
   test('are restored only if they are missing and their digests match', () => {
     const { rounds } = fortyRounds()
     const other = { ...chunkOf(3), digest: digestOf(4) }
-    expect(rounds.recall([other], { from: 3, to: 4 })).toEqual({ back: [], same: false })
-    expect(rounds.recall([chunkOf(41)], { from: 41, to: 42 })).toEqual({ back: [], same: false })
-    expect(rounds.recall([chunkOf(30)], { from: 30, to: 31 })).toEqual({ back: [], same: true })
+    expect(rounds.restore([other], { from: 3, to: 4 })).toEqual({ back: [], same: false })
+    expect(rounds.restore([chunkOf(41)], { from: 41, to: 42 })).toEqual({ back: [], same: false })
+    expect(rounds.restore([chunkOf(30)], { from: 30, to: 31 })).toEqual({ back: [], same: true })
     expect(rounds.bytes).toBe(BUDGET)
   })
 
   test('are reported missing only while evicted and not replayed', () => {
     const { rounds } = fortyRounds()
-    recall(rounds, 17, 20)
-    recall(rounds, 8, 10)
+    restore(rounds, 17, 20)
+    restore(rounds, 8, 10)
     expect(rounds.missing({ from: 5, to: 30 })).toEqual({ from: 5, to: 17 })
     expect(rounds.missing({ from: 8, to: 10 })).toBeNull()
     expect([8, 9, 10, 12, 40].map((round) => rounds.heldFrom(round))).toEqual([8, 8, 8, 12, 17])
@@ -96,7 +96,7 @@ describe('rounds within a budget', () => {
 
   test('no longer count once cut, replayed or not', () => {
     const { rounds } = fortyRounds()
-    recall(rounds, 8, 12)
+    restore(rounds, 8, 12)
     rounds.cut(10)
     expect(rounds.count).toBe(10)
     expect(rounds.bytes).toBe(2 * WEIGHT)
@@ -116,13 +116,13 @@ test('a replayed round is rejected if either half of its digest differs or it wa
     chunkOf(30),
   ]
   for (const chunk of others)
-    expect(rounds.recall([chunk], { from: 0, to: 31 })).toEqual({ back: [], same: false })
+    expect(rounds.restore([chunk], { from: 0, to: 31 })).toEqual({ back: [], same: false })
 })
 
 test('the round just after the wanted range is evicted for it', () => {
   const { rounds } = fortyRounds()
-  recall(rounds, 5, 6)
-  recall(rounds, 0, 5)
+  restore(rounds, 5, 6)
+  restore(rounds, 0, 5)
   expect(rounds.missing({ from: 0, to: 6 })).toEqual({ from: 5, to: 6 })
 })
 

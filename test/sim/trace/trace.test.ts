@@ -211,9 +211,9 @@ describe('a trace of forty rounds', () => {
   test('cannot show an evicted round, and notifies when it is replayed', () => {
     const { trace, chunks, readFor } = open(100)
     expect(() => readFor(0, 5)).toThrow('round 0 has been let go')
-    const recall = vi.fn()
-    trace.listen({ recall })
-    trace.recall(chunks.slice(0, 2), { from: 0, to: 2 })
-    expect(recall.mock.calls).toEqual([[0], [1]])
+    const restore = vi.fn()
+    trace.listen({ restore })
+    trace.restore(chunks.slice(0, 2), { from: 0, to: 2 })
+    expect(restore.mock.calls).toEqual([[0], [1]])
   })
 })

@@ -13,8 +13,8 @@ async function runWithTimeout(tFailMs: number) {
 
 test('runs that diverge in a simultaneous timeout single out no node', async () => {
   const [run, twin] = [await runWithTimeout(5000), await runWithTimeout(4000)]
-  const parting = currentDivergence(run, twin)
-  expect(parting && describeDivergence(run, twin, parting, enLazy)).toBe(
+  const divergence = currentDivergence(run, twin)
+  expect(divergence && describeDivergence(run, twin, divergence, enLazy)).toBe(
     'The runs diverge in round 35.1 (8.775\u00a0s). Only in the comparison run 11 nodes mark n3 stale at the same moment.',
   )
 })

@@ -28,12 +28,12 @@ function expectedRow(run, frame, observer, member) {
   const state = isSelf ? 'self' : (name === 'redis' ? REDIS_WORDS : BELIEF_WORDS)[belief]
   const row = { belief, value, detail: '', state, left: null, brief: value }
   const runs = belief === LIVE && !isSelf
-  const monotonic = run.plan.monotonicOf(observer)
+  const monotonic = run.schedule.monotonicOf(observer)
   const silentMs = monotonic.at(frame.tick) - monotonic.at(learnedTick)
   const leftOf = (used, limit) => (runs ? Math.min(1, Math.max(0, 1 - used / limit)) : null)
   switch (name) {
     case 'timestamps':
-      return { ...row, left: leftOf(run.plan.clockOf(observer).at(frame.tick) - stamp, params.tFailMs) }
+      return { ...row, left: leftOf(run.schedule.clockOf(observer).at(frame.tick) - stamp, params.tFailMs) }
     case 'heartbeats':
     case 'all-to-all': {
       const detail = isListed ? en.format.hundredths(monotonic.at(learnedTick) / 1000) : ''

@@ -18,7 +18,7 @@ test('suspecting a node across a partition is not a false positive', () => {
   const content = diagramContent({ trace, news, fromTick: 0, toTick: 300, flightRounds: 2 })
   const alarms = (marks: ReturnType<typeof laneMarks>) => marks.filter(({ isFalseAlarm }) => isFalseAlarm)
   expect(alarms(laneMarks(content)).length).toBeGreaterThanOrEqual(8)
-  const isCutOff = createPartitionCheck({ plan: scheduleOf(scenario, FAULTS), events: news })
+  const isCutOff = createPartitionCheck({ schedule: scheduleOf(scenario, FAULTS), events: news })
   for (const { node, subject } of alarms(laneMarks(content, isCutOff)))
     expect(Math.floor(node / 2), 'within a side').toBe(Math.floor((subject as number) / 2))
 })

@@ -78,10 +78,13 @@ describe('no theory curve is drawn', () => {
 
   test('if a fault was injected or active during the spread', () => {
     const loss = { kind: 'loss', from: '', to: '', percent: 1 }
-    const struck = (at: number, forTicks: number) => lackOf({}, { actions: [{ ...loss, at, forTicks }] })
+    const strikethrough = (at: number, forTicks: number) =>
+      lackOf({}, { actions: [{ ...loss, at, forTicks }] })
     const made = MADE_ROUND * plain.ticksPerRound
-    expect([struck(made, 1), struck(made - 9, 10), struck(made - 9, 0)]).toEqual(Array(3).fill('disturbed'))
-    expect([struck(made - 9, 9), struck(ROUNDS * plain.ticksPerRound, 1)]).toEqual([null, null])
+    expect([strikethrough(made, 1), strikethrough(made - 9, 10), strikethrough(made - 9, 0)]).toEqual(
+      Array(3).fill('disturbed'),
+    )
+    expect([strikethrough(made - 9, 9), strikethrough(ROUNDS * plain.ticksPerRound, 1)]).toEqual([null, null])
   })
 
   test('if a node was suspected during the spread', () =>
@@ -89,7 +92,7 @@ describe('no theory curve is drawn', () => {
 
   test('if the cluster had not converged when the stamp was issued', () => {
     const { theory, lack } = premiseFor({ raw: { params: plain }, madeRound: 1 })
-    expect([theory, lack]).toEqual([null, 'strangers'])
+    expect([theory, lack]).toEqual([null, 'notConverged'])
   })
 
   test('if the round in which it was issued is no longer in memory', () => {

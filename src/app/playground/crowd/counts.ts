@@ -8,7 +8,7 @@ export interface SampleCounts {
   readonly others: number
   /** How many of them suspect the member, and how many do not know it yet. */
   readonly doubts: number
-  readonly strangers: number
+  readonly unaware: number
   /** How many of the suspecting nodes consider it dead. */
   readonly sure: number
   /** How many nodes have the given stamp or a newer one. */
@@ -30,7 +30,7 @@ export function sampleCountsOf(sample: RoundSample, stamp: number): SampleCounts
 function count(sample: RoundSample, stamp: number): SampleCounts {
   const { member, up, beliefs, has } = sample
   const news = stampIndexIn(sample, stamp)
-  let [others, doubts, strangers, sure, having] = [0, 0, 0, 0, 0]
+  let [others, doubts, unaware, sure, having] = [0, 0, 0, 0, 0]
   for (let node = 0; node < up.length; node++) {
     if (up[node] === 0) continue
     if ((has[node] as number) >= news) having++
@@ -38,10 +38,10 @@ function count(sample: RoundSample, stamp: number): SampleCounts {
     const belief = beliefs[node] as number
     others++
     if (isSuspectedOrFailed(belief)) doubts++
-    if (belief === UNKNOWN) strangers++
+    if (belief === UNKNOWN) unaware++
     if (isDeadOrRemoved(belief)) sure++
   }
-  return { others, doubts, strangers, sure, having }
+  return { others, doubts, unaware, sure, having }
 }
 
 const suspectersCache = new WeakMap<RoundSample, readonly number[]>()

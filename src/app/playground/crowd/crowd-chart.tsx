@@ -19,12 +19,12 @@ const MAX_CORNERS = 250
 /** Plots how many nodes have the member's update and how many suspect it, next to the theory. */
 export function CrowdChart({ account, scenario, width }: Props) {
   const { crowd, spread, format } = useMessages()
-  const { points, theory, mode, patience, healing } = account
+  const { points, theory, mode, timeoutRounds, healing } = account
   const having = account.condition === 'up' ? crowd.having : crowd.havingLast
   const last = Math.max(
     MIN_ROUNDS,
     theory ? theory.band.to + 1 : 0,
-    patience === null ? 0 : Math.ceil(patience) + 3,
+    timeoutRounds === null ? 0 : Math.ceil(timeoutRounds) + 3,
     points.at(-1)?.rounds ?? 0,
   )
   const field = chartLayout(width, HEIGHT_PX, 0, last, scenario.nodes)
@@ -39,7 +39,9 @@ export function CrowdChart({ account, scenario, width }: Props) {
     <figure>
       <Chart field={field} label={crowd.curve} xLabel={crowd.rounds} number={format.number}>
         {theory && <TheoryBand theory={theory} last={last} x={field.x} y={field.y} />}
-        {patience !== null && <Mark field={field} rounds={patience} row={0} name={crowd.patience} />}
+        {timeoutRounds !== null && (
+          <Mark field={field} rounds={timeoutRounds} row={0} name={crowd.timeoutRounds} />
+        )}
         {healing !== null && <Mark field={field} rounds={healing} row={1} name={crowd.healed} />}
         {mode !== 'beliefs' && <path className="measured" d={pathOf('having')} />}
         {mode !== 'rumour' && <path className="doubting" d={pathOf('doubts')} />}

@@ -47,12 +47,12 @@ export function CrowdFaultMenu({ state, now, close }: Props) {
   if (selected === null)
     return (
       <div className="break-body">
-        <CrowdTargetPicker nodes={context.nodes} struck={target} choose={setTarget} />
+        <CrowdTargetPicker nodes={context.nodes} target={target} choose={setTarget} />
         <FaultList
           choices={faultChoicesFor(target, context)}
           moment={context}
           extras={[]}
-          strike={(choice) => inject(choice, defaultFaultDraft(choice, context), null)}
+          inject={(choice) => inject(choice, defaultFaultDraft(choice, context), null)}
           adjust={setSelected}
         />
       </div>
@@ -79,18 +79,18 @@ export function CrowdFaultMenu({ state, now, close }: Props) {
 
 interface CrowdTargetPickerProps {
   readonly nodes: number
-  readonly struck: InjectionTarget
-  choose(struck: InjectionTarget): void
+  readonly target: InjectionTarget
+  choose(target: InjectionTarget): void
 }
 
 const KINDS = ['node', 'link', 'cluster'] as const
 
 /** Picks a fault's target by node number, since there are too many nodes to list. */
-function CrowdTargetPicker({ nodes, struck, choose }: CrowdTargetPickerProps) {
+function CrowdTargetPicker({ nodes, target, choose }: CrowdTargetPickerProps) {
   const { pick } = useMessages().acting
   const id = useId()
-  const { kind } = struck
-  const node = kind === 'node' ? struck.node : 0
+  const { kind } = target
+  const node = kind === 'node' ? target.node : 0
   const chooseKind = (next: (typeof KINDS)[number]): void => {
     if (next === 'node') choose({ kind: next, node })
     else if (next === 'link') choose({ kind: next, from: node, to: node === 0 ? 1 : 0 })
@@ -119,14 +119,14 @@ function CrowdTargetPicker({ nodes, struck, choose }: CrowdTargetPickerProps) {
           <NodeInput
             label={pick.from}
             nodes={nodes}
-            value={struck.from}
-            choose={(from) => from !== struck.to && choose({ ...struck, from })}
+            value={target.from}
+            choose={(from) => from !== target.to && choose({ ...target, from })}
           />
           <NodeInput
             label={pick.to}
             nodes={nodes}
-            value={struck.to}
-            choose={(to) => to !== struck.from && choose({ ...struck, to })}
+            value={target.to}
+            choose={(to) => to !== target.from && choose({ ...target, to })}
           />
         </span>
       )}

@@ -127,7 +127,7 @@ export function CrowdForm({ run, present, wanted }: Props) {
       )}
       {canRun && hasShortTimeout(scaled) && (
         <label>
-          {words.crowd.patience}{' '}
+          {words.crowd.timeoutRounds}{' '}
           <select
             value={String(raisesTimeout)}
             onChange={({ target }) => setRaisesTimeout(target.value === 'true')}

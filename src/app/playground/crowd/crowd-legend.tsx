@@ -11,7 +11,7 @@ interface Props {
   readonly protocol: string
   readonly member: number
   /** The round that produced the followed update; null if it is the last one of a member that stopped. */
-  readonly newsRound: number | null
+  readonly updateRound: number | null
   /** The square styles on screen, separated by spaces. The legend lists only these. */
   readonly looks: string
 }
@@ -39,7 +39,7 @@ export function SquareLegend({ signs }: { readonly signs: readonly (readonly [nu
 }
 
 /** The grid's legend. It is memoised so that it is not repainted every round. */
-export const CrowdLegend = memo(({ protocol, member, newsRound, looks }: Props) => {
+export const CrowdLegend = memo(({ protocol, member, updateRound, looks }: Props) => {
   const { crowd } = useMessages()
   const inWords = useSquareLabel()
   const telling = displayModeOf(protocol)
@@ -56,7 +56,7 @@ export const CrowdLegend = memo(({ protocol, member, newsRound, looks }: Props) 
       : [
           ...(telling === 'news'
             ? ([
-                [SQUARE_INFORMED, newsRound === null ? crowd.hasLast : crowd.has(newsRound)],
+                [SQUARE_INFORMED, updateRound === null ? crowd.hasLast : crowd.has(updateRound)],
                 [SQUARE_OLDER, crowd.lacks],
               ] as const)
             : []),

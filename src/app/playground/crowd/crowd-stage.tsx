@@ -70,7 +70,7 @@ export function CrowdStage({ state, now }: Props) {
         <CrowdLegend
           protocol={protocol}
           member={now.member}
-          newsRound={now.up[now.member] === 1 && summary.makesNews ? since.newsRound : null}
+          updateRound={now.up[now.member] === 1 && summary.makesUpdates ? since.updateRound : null}
           looks={[...new Set(squareStylesOf(now, stamp))].sort().join(' ')}
         />
       </div>

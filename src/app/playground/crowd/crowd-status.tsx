@@ -19,23 +19,23 @@ export function CrowdStatus({ state: { scenario }, now, account }: Props) {
   const { params, nodes } = scenario
   const headline = (): string => {
     if (mode === 'rumour') return words.haveHeard(counts.having, nodes)
-    const { doubts, others, strangers } = counts
+    const { doubts, others, unaware } = counts
     const describe = { up: words.isUp, frozen: words.isFrozen, down: words.isDown, left: words.hasLeft }[
       condition
     ]
-    return describe(now.member, doubts, others, strangers)
+    return describe(now.member, doubts, others, unaware)
   }
   const steadyLine = (): string | null => {
-    const { having, others, strangers, doubts } = counts
-    const isCalm = division === null && condition === 'up' && strangers === 0
-    if (!isCalm || mode === 'rumour' || !account.makesNews) return null
-    const { newsRound } = account.since
-    if (mode === 'news' && having <= others) return words.spreading(having, others + 1, newsRound)
-    if (mode === 'news') return words.allHave(newsRound, now.member)
+    const { having, others, unaware, doubts } = counts
+    const isCalm = division === null && condition === 'up' && unaware === 0
+    if (!isCalm || mode === 'rumour' || !account.makesUpdates) return null
+    const { updateRound } = account.since
+    if (mode === 'news' && having <= others) return words.spreading(having, others + 1, updateRound)
+    if (mode === 'news') return words.allHave(updateRound, now.member)
     return doubts === 0 ? words.tryKilling(now.member) : null
   }
   const detectionLine = (): string | null => {
-    if (detection === null || counts.strangers === counts.others) return null
+    if (detection === null || counts.unaware === counts.others) return null
     const { first, round } = detection
     const timeout = timeoutRoundsOf(scenario)
     if (first === null) return timeout === null ? null : words.willNotice(timeout, round + timeout)

@@ -61,9 +61,9 @@ export interface CrowdSummary {
   /**
    * Rounds from the last action until the member's timeout expires; null if it expired earlier or never does.
    */
-  readonly patience: number | null
+  readonly timeoutRounds: number | null
   /** Whether the member produced the followed update. A frozen member produces none. */
-  readonly makesNews: boolean
+  readonly makesUpdates: boolean
 }
 
 /** Summarises the samples since the last action. */
@@ -71,7 +71,7 @@ export function summariseCrowd(state: CrowdState, now: RoundSample): CrowdSummar
   const { samples, scenario } = state
   const mode = displayModeOf(scenario.protocol)
   const since = curveStartOf(state, now)
-  const seen = samples.filter(({ round }) => round >= since.newsRound && round <= now.round)
+  const seen = samples.filter(({ round }) => round >= since.updateRound && round <= now.round)
   const [oldest = now] = seen
   const stamp = newestStamp(oldest)
   const counts = sampleCountsOf(now, stamp)
@@ -113,8 +113,8 @@ export function summariseCrowd(state: CrowdState, now: RoundSample): CrowdSummar
       : points,
     theory: isNew && oldest.live > CONVERGED_FRACTION && !isDisturbed ? state.theory : null,
     detection,
-    patience: roundsUntilTimeout(scenario, since, detection?.round ?? cut),
-    makesNews: isNewer,
+    timeoutRounds: roundsUntilTimeout(scenario, since, detection?.round ?? cut),
+    makesUpdates: isNewer,
   }
 }
 
@@ -174,7 +174,7 @@ function detectionIn(columns: readonly RoundSample[], now: RoundSample): Failure
 /** The round at which the curve starts, and the round whose newest stamp is followed. */
 interface CurveStart {
   readonly round: number
-  readonly newsRound: number
+  readonly updateRound: number
 }
 
 /** Finds the last action before a round, or the last request to follow a new update if that is later. */
@@ -187,10 +187,10 @@ export function curveStartOf(
   // A heal does not restart the curve: the user wants to see the blocked update get across.
   const act = scenario.actions.findLast(({ at, kind }) => kind !== 'heal' && at < shown * ticksPerRound)
   const round = act ? Math.floor(act.at / ticksPerRound) : 0
-  if (act === undefined || mark >= round) return { round: mark, newsRound: mark + 1 }
+  if (act === undefined || mark >= round) return { round: mark, updateRound: mark + 1 }
   // An older update may have crossed before a partition. A dead member produces no more, so its last one is
   // followed.
-  return { round, newsRound: up[member] === 1 ? round + 1 : Math.max(1, round) }
+  return { round, updateRound: up[member] === 1 ? round + 1 : Math.max(1, round) }
 }
 
 /** The focus member's actual state, whatever the others believe. */

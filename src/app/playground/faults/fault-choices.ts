@@ -28,7 +28,7 @@ export function faultChoicesFor(target: InjectionTarget, context: FaultContext):
   const found = FAULTS.filter((fault) => appliesTo(fault, target))
   // Faults for exactly this kind of target come first.
   const ordered = [...found].sort(
-    (a, b) => Number(b.strikes === target.kind) - Number(a.strikes === target.kind),
+    (a, b) => Number(b.targetKind === target.kind) - Number(a.targetKind === target.kind),
   )
   return ordered.flatMap((fault) => {
     const given = fieldsFromTarget(fault, target)
@@ -47,9 +47,9 @@ export function appliesToStream({ fault, given }: FaultChoice): boolean {
 
 /** The cluster as a target also gets the faults that affect any number of links. */
 function appliesTo(fault: Fault, { kind }: InjectionTarget): boolean {
-  if (kind !== 'cluster') return fault.strikes === kind
+  if (kind !== 'cluster') return fault.targetKind === kind
   return (
-    fault.strikes === 'cluster' || fault.fields.some((field) => field.kind === 'members' && !field.proper)
+    fault.targetKind === 'cluster' || fault.fields.some((field) => field.kind === 'members' && !field.proper)
   )
 }
 
@@ -122,7 +122,9 @@ export function faultContextOf(run: Run): FaultContext {
   const { frame, shownTick } = run
   const { scenario } = run.store.get()
   const truths = Array.from({ length: scenario.nodes }, (_, node) => truthOf(frame, node))
-  const inForce = run.plan.activeFaults.filter(({ from, until }) => from <= shownTick && shownTick < until)
+  const inForce = run.schedule.activeFaults.filter(
+    ({ from, until }) => from <= shownTick && shownTick < until,
+  )
   return {
     pace: scenario.params,
     nodes: scenario.nodes,

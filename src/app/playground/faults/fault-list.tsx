@@ -23,13 +23,13 @@ interface Props {
   readonly moment: FaultContext
   readonly extras: readonly FaultListExtra[]
   /** Injects the fault at once, with the values used last. */
-  strike(choice: FaultChoice): void
+  inject(choice: FaultChoice): void
   /** Opens the fault's form. */
   adjust(choice: FaultChoice): void
 }
 
 /** Lists the applicable faults. A click injects one, and the button next to it opens its form. */
-export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
+export function FaultList({ choices, moment, extras, inject, adjust }: Props) {
   const words = useMessages()
   const [hovered, setHovered] = useState<FaultChoice | null>(null)
   const move = (event: KeyboardEvent<HTMLElement>): void => {
@@ -65,7 +65,7 @@ export function FaultList({ choices, moment, extras, strike, adjust }: Props) {
               <button
                 type="button"
                 className="bare fault"
-                onClick={() => (needsInput(choice) ? adjust(choice) : strike(choice))}
+                onClick={() => (needsInput(choice) ? adjust(choice) : inject(choice))}
               >
                 <LazyIcon name={faultIcon(choice.fault)} />
                 <span className="name">

@@ -122,7 +122,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
       })
     return (
       <>
-        {pointed === null && <TargetPicker run={run} moment={context} struck={target} choose={pick} />}
+        {pointed === null && <TargetPicker run={run} moment={context} target={target} choose={pick} />}
         {target.kind === 'message' && known && (
           <MessageContent run={run} from={target.from} seq={target.seq} />
         )}
@@ -130,7 +130,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
           choices={isStream(run, target) ? choices.filter(appliesToStream) : choices}
           moment={context}
           extras={target.kind === 'cluster' ? extras : []}
-          strike={inject}
+          inject={inject}
           adjust={(choice) => setShown({ page: 'fault', choice })}
         />
       </>

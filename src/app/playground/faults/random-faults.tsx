@@ -113,7 +113,7 @@ export interface RandomFaultOptions {
 const OPERATOR_ACTIONS = ['join', 'remove']
 /** Faults on single messages are only injected by hand. */
 const RANDOM_FAULTS = FAULTS.filter(
-  ({ kind, strikes }) => strikes !== 'message' && !OPERATOR_ACTIONS.includes(kind),
+  ({ kind, targetKind }) => targetKind !== 'message' && !OPERATOR_ACTIONS.includes(kind),
 )
 
 /** Draws a batch of random faults that starts at the given round. */

@@ -14,20 +14,20 @@ import type { FaultContext, InjectionTarget } from './fault-choices.ts'
 interface Props {
   readonly run: Run
   readonly moment: FaultContext
-  readonly struck: InjectionTarget
-  choose(struck: InjectionTarget): void
+  readonly target: InjectionTarget
+  choose(target: InjectionTarget): void
 }
 
 const KINDS = ['node', 'link', 'message', 'cluster'] as const
 
 /** Picks a fault's target without a pointer. */
-export function TargetPicker({ run, moment, struck, choose }: Props) {
+export function TargetPicker({ run, moment, target, choose }: Props) {
   // The in-flight messages change while the run plays.
   useRefresh(run)
   const words = useMessages()
   const { pick } = words.acting
   const id = useId()
-  const { kind } = struck
+  const { kind } = target
   const messages = kind === 'message' ? messagesInFlight(run) : []
   const timeLeft = (dueTick: number): string | null => {
     const { ticksPerRound, roundMs } = moment.pace
@@ -67,13 +67,13 @@ export function TargetPicker({ run, moment, struck, choose }: Props) {
           </label>
         ))}
       </div>
-      {kind === 'node' && nodeSelect(pick.node, struck.node, (node) => choose({ kind, node }))}
+      {kind === 'node' && nodeSelect(pick.node, target.node, (node) => choose({ kind, node }))}
       {kind === 'link' && (
         <span className="ends">
-          {nodeSelect(pick.from, struck.from, (from) =>
-            choose({ kind, from, to: from === struck.to ? struck.from : struck.to }),
+          {nodeSelect(pick.from, target.from, (from) =>
+            choose({ kind, from, to: from === target.to ? target.from : target.to }),
           )}
-          {nodeSelect(pick.to, struck.to, (to) => choose({ kind, from: struck.from, to }), struck.from)}
+          {nodeSelect(pick.to, target.to, (to) => choose({ kind, from: target.from, to }), target.from)}
         </span>
       )}
       {kind === 'message' &&
@@ -83,7 +83,7 @@ export function TargetPicker({ run, moment, struck, choose }: Props) {
           <label>
             {pick.message}
             <select
-              value={`${struck.from} ${struck.seq}`}
+              value={`${target.from} ${target.seq}`}
               onChange={(event) => {
                 const found = messages.find(({ from, seq }) => `${from} ${seq}` === event.target.value)
                 if (found) choose(messageOf(found))

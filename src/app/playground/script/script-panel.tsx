@@ -12,7 +12,7 @@ const TEST_OPTIONS = { runs: 50, hasTrueClocks: false }
 /** Tests the nodes' script against the invariants, and links each violation to a run that shows it. */
 export function ScriptPanel({ run }: { readonly run: Run }) {
   const { ownText } = useMessages()
-  const { verdict, complaint, example, isLost, start } = useScriptTests(run, TEST_OPTIONS)
+  const { verdict, diagnostic, example, isLost, start } = useScriptTests(run, TEST_OPTIONS)
   const removeScript = (): void => {
     const { code: _, ...scenario } = run.store.get().scenario
     void run.load(scenario)
@@ -27,8 +27,8 @@ export function ScriptPanel({ run }: { readonly run: Run }) {
           {ownText.whatBroke}
         </button>
       )}
-      {example.law !== null && <BackToOwnRun leave={example.leave} />}
-      {complaint && <CannotRun complaint={complaint} />}
+      {example.invariant !== null && <BackToOwnRun leave={example.leave} />}
+      {diagnostic && <CannotRun diagnostic={diagnostic} />}
       {isLost && <p>{ownText.lost}</p>}
       {run.protocol.name !== CUSTOM_PROTOCOL && (
         <button type="button" className="quiet" onClick={removeScript}>

@@ -27,12 +27,12 @@ export function ScriptResults({ run, verdict: { runs, broken, isOver }, example 
       </p>
       <ul>
         {broken.map((one) => (
-          <li key={one.law}>
+          <li key={one.invariant}>
             <p>
-              {lookUpLabel(ownText.laws, one.law)}{' '}
+              {lookUpLabel(ownText.invariants, one.invariant)}{' '}
               <span className="note">{ownText.brokenIn(one.runs, runs)}</span>
             </p>
-            {example.law === one.law ? (
+            {example.invariant === one.invariant ? (
               <CounterexampleNote run={run} broken={one} />
             ) : (
               <button type="button" disabled={!isOver} onClick={() => void example.show(one)}>
@@ -47,11 +47,11 @@ export function ScriptResults({ run, verdict: { runs, broken, isOver }, example 
 }
 
 /** Explains why a script cannot be tested. */
-export function CannotRun({ complaint }: { readonly complaint: Diagnostic }) {
+export function CannotRun({ diagnostic }: { readonly diagnostic: Diagnostic }) {
   const { code, ownText } = useMessages()
   return (
     <p role="alert">
-      {ownText.cannotRun} <InlineCode>{code.complaint(complaint)}</InlineCode>
+      {ownText.cannotRun} <InlineCode>{code.diagnostic(diagnostic)}</InlineCode>
     </p>
   )
 }
@@ -62,19 +62,19 @@ interface CounterexampleNoteProps {
 }
 
 /** Explains the counterexample that is on the page. */
-function CounterexampleNote({ run, broken: { tick, parting } }: CounterexampleNoteProps) {
+function CounterexampleNote({ run, broken: { tick, divergence } }: CounterexampleNoteProps) {
   const words = useMessages()
   const { ownText, transport } = words
   const when = (at: number): string =>
     transport.positionOf(roundOf(at, runTimeBase(run)), clockAt(at, runTimeBase(run)))
-  const [here, there] = [parting?.first, parting?.second].map(
+  const [here, there] = [divergence?.first, divergence?.second].map(
     (event) => event && describePlainEvent(event, words),
   )
-  if (!parting) return null
+  if (!divergence) return null
   return (
     <div className="own-text-shown" role="status">
-      <p>{ownText.parts(when(parting.tick), here ?? null, there ?? null)}</p>
-      {parting.tick < tick && (
+      <p>{ownText.parts(when(divergence.tick), here ?? null, there ?? null)}</p>
+      {divergence.tick < tick && (
         <button type="button" onClick={() => void run.player.seek(tick + 1)}>
           {ownText.falls(when(tick))}
         </button>

@@ -15,7 +15,7 @@ export interface ScriptTests {
   /** The current script's results; null before it is tested. */
   readonly verdict: ScriptCheckResult | null
   /** Why the latest draft cannot be tested; null if it can, or before a test. */
-  readonly complaint: Diagnostic | null
+  readonly diagnostic: Diagnostic | null
   /** The run that shows a violation. */
   readonly example: CounterexampleState
   /** Whether the test worker was lost. */
@@ -38,7 +38,7 @@ export function useScriptTests(
   const example = useCounterexample(run)
   const [request, setRequest] = useState<{ readonly text: string } | null>(null)
   const [result, setResult] = useState<ScriptCheckResult | 'lost' | null>(null)
-  const [complaint, setComplaint] = useState<Diagnostic | null>(null)
+  const [diagnostic, setDiagnostic] = useState<Diagnostic | null>(null)
   const isRequested = text !== undefined && request?.text === text
   useEffect(() => {
     if (request === null) return
@@ -50,12 +50,12 @@ export function useScriptTests(
   }, [request, run, runs, hasTrueClocks])
   return {
     verdict: isRequested && result !== 'lost' ? result : null,
-    complaint,
+    diagnostic,
     example,
     isLost: isRequested && result === 'lost',
     async start() {
       const compileError = await loadScriptDraft(run, example.leave)
-      setComplaint(compileError)
+      setDiagnostic(compileError)
       const { code } = run.store.get().scenario
       // A new object, so that the same script can be tested again.
       setRequest(compileError || !code ? null : { text: code.text })
@@ -74,7 +74,7 @@ async function loadScriptDraft(run: Run, leave: () => Promise<void>): Promise<Di
   if (!code) return null
   const draft = readDraft(code.text)
   const compiled = draft === null ? null : compile(draft, run.protocol)
-  if (compiled?.ok === false) return compiled.complaints[0] ?? null
+  if (compiled?.ok === false) return compiled.diagnostics[0] ?? null
   await leave()
   const { scenario } = run.store.get()
   const text = draft ?? code.text
@@ -89,14 +89,14 @@ export type ViolatedInvariant = ScriptCheckResult['broken'][number]
 /** A run that violates an invariant. It replaces the user's own run until they go back. */
 export interface CounterexampleState {
   /** The violated invariant; null while the user's own run is shown. */
-  readonly law: string | null
+  readonly invariant: string | null
   show(broken: ViolatedInvariant): Promise<void>
   leave(): Promise<void>
 }
 
 /** The invariant, and the branch to return to. */
 interface Shown {
-  readonly law: string
+  readonly invariant: string
   readonly home: number
 }
 
@@ -107,15 +107,15 @@ function useCounterexample(run: Run): CounterexampleState {
   // Editing a counterexample creates a branch, which is still not the user's own run.
   const away = shown !== null && shown.home !== branch ? shown : null
   return {
-    law: away?.law ?? null,
-    async show({ law, scenario, tick, parting, line }) {
+    invariant: away?.invariant ?? null,
+    async show({ invariant, scenario, tick, divergence, line }) {
       const home = away?.home ?? branch
       const opened = await run.load(scenario)
       if (!opened.ok) return
-      setShown({ law, home })
-      const first = line ?? parting?.first ?? parting?.second
+      setShown({ invariant, home })
+      const first = line ?? divergence?.first ?? divergence?.second
       if (first) run.viewState.set({ selected: first.node })
-      await run.player.seek(line?.position ?? (parting?.tick ?? tick) + 1)
+      await run.player.seek(line?.position ?? (divergence?.tick ?? tick) + 1)
       run.viewState.set({ step: line && { position: line.position, step: line.step } })
     },
     async leave() {

@@ -125,7 +125,9 @@ export function validateDraftValue(parameter: Parameter, typed: DraftValue): Inp
 /** Returns the protocol's timing assumption that these values break, or null. */
 export function brokenTimingAssumption(draft: SettingsDraft, values: Params): InputError | null {
   const found = declaredIn(draft)
-  return found?.premise && satisfiesParameters(values, parametersOf(found)) ? found.premise(values) : null
+  return found?.checkTiming && satisfiesParameters(values, parametersOf(found))
+    ? found.checkTiming(values)
+    : null
 }
 
 /** A run's actions, split by whether they survive new settings. */
@@ -143,7 +145,7 @@ export function adaptActions(draft: SettingsDraft, { actions, params }: Scenario
   const dropped: Action[] = []
   for (const action of actions) {
     const fault = FAULTS.find(({ kind }) => kind === action.kind)
-    const moved = fault && fault.strikes !== 'message' ? rescaleAction(action, fault, scale) : null
+    const moved = fault && fault.targetKind !== 'message' ? rescaleAction(action, fault, scale) : null
     const read = moved && readAction(moved, { faults: FAULTS, nodes })
     if (read?.ok) retained.push(read.value)
     else dropped.push(action)

@@ -34,7 +34,7 @@ export function SharePanel({ run, learn, close }: Props) {
   return (
     <div className="share-dialog">
       {link.ok ? (
-        <ShareLink link={link.value} options={<ShareOptions wish={options} change={setOptions} />} />
+        <ShareLink link={link.value} options={<ShareOptions value={options} change={setOptions} />} />
       ) : (
         <NoLink problem={link.problem} />
       )}
@@ -62,20 +62,20 @@ const DEFAULT_LINK_OPTIONS: ShareLinkOptions = {
 }
 
 interface ShareOptionsProps {
-  readonly wish: ShareLinkOptions
-  change(wish: ShareLinkOptions): void
+  readonly value: ShareLinkOptions
+  change(value: ShareLinkOptions): void
 }
 
 /** The inputs for a link's options. */
-function ShareOptions({ wish, change }: ShareOptionsProps) {
+function ShareOptions({ value, change }: ShareOptionsProps) {
   const { language, recording } = useMessages()
   const { options } = recording.share
   const box = (name: 'fromStart' | 'inLanguage' | 'present', label: string) => (
     <label>
       <input
         type="checkbox"
-        checked={wish[name]}
-        onChange={(event) => change({ ...wish, [name]: event.target.checked })}
+        checked={value[name]}
+        onChange={(event) => change({ ...value, [name]: event.target.checked })}
       />{' '}
       {label}
     </label>
@@ -87,8 +87,8 @@ function ShareOptions({ wish, change }: ShareOptionsProps) {
         <input
           type="text"
           maxLength={200}
-          value={wish.caption}
-          onChange={(event) => change({ ...wish, caption: event.target.value })}
+          value={value.caption}
+          onChange={(event) => change({ ...value, caption: event.target.value })}
         />
       </label>
       {box('fromStart', options.fromStart)}

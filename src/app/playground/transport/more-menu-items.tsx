@@ -22,7 +22,7 @@ interface Props {
 }
 
 const SPARED: readonly OverflowDialog[] = ['measure', 'crowd']
-const NEWS: readonly EventFilter[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
+const EVENT_FILTERS: readonly EventFilter[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
 
 /** The menu's entries: play backward, step by message, run until an event, present, and record a video. */
 export function MoreMenuItems({ run, open, onRecording }: Props) {
@@ -52,12 +52,12 @@ export function MoreMenuItems({ run, open, onRecording }: Props) {
       </button>
       <div className="until">
         <label>
-          {more.untilNews}
+          {more.untilEvent}
           <select
             value={wanted}
             onChange={(event) => run.player.setEventFilter(event.target.value as EventFilter)}
           >
-            {NEWS.map((each) => (
+            {EVENT_FILTERS.map((each) => (
               <option key={each} value={each}>
                 {more.conditions[each]}
               </option>

@@ -76,7 +76,7 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
   const { nodes } = scenario
   const { first, end } = part ?? { first: 0, end: nodes }
   const isLocal = (node: number): boolean => node >= first && node < end
-  const plan = scheduleOf(scenario, registry.faults)
+  const schedule = scheduleOf(scenario, registry.faults)
   const snapshots = structuredClone(from?.hosts)
   const held = snapshots?.flatMap((host) => host?.inbox ?? [])
   const queue = createMessageQueue(nodes, held)
@@ -85,14 +85,20 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
     if (processes[message.to]) queue.put(message)
     else if (!isLocal(message.to)) part?.forward(message)
   }
-  const host = createFastHost({ plan, protocol: findProtocol(scenario, registry), recordOf, post, overhear })
+  const host = createFastHost({
+    schedule,
+    protocol: findProtocol(scenario, registry),
+    recordOf,
+    post,
+    overhear,
+  })
   const processes = Array.from({ length: nodes }, (_, node) => {
     const snapshot = snapshots?.[node]
     return snapshot === null || !isLocal(node) ? null : host.start(node, snapshot)
   })
   const roster = createFastRoster(host, processes, queue.hangUp)
   let settled = from?.coordinator.now ?? 0
-  let incidents = createEventQueue(scheduledEventsOf(plan), settled)
+  let incidents = createEventQueue(scheduledEventsOf(schedule), settled)
 
   const nextTick = (): number => Math.min(incidents.nextTick, queue.nextTick(), roster.nextTick())
   const settle = (tick: number): void => {
@@ -127,9 +133,9 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
       for (const { body } of roster.held()) yield body
     },
     follow(next) {
-      const plan = scheduleOf(next, registry.faults)
-      incidents = createEventQueue(scheduledEventsOf(plan), settled)
-      host.follow(plan)
+      const schedule = scheduleOf(next, registry.faults)
+      incidents = createEventQueue(scheduledEventsOf(schedule), settled)
+      host.follow(schedule)
     },
   }
 }

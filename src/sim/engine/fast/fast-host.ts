@@ -16,7 +16,7 @@ export interface FastProcess {
   readonly state: NodeState
   readonly seeds: readonly number[]
   /** The wrong name or address that it uses, if any. */
-  readonly guise: ClaimedIdentity | null
+  readonly identity: ClaimedIdentity | null
   /** Receives its events, if anyone listens. */
   readonly record: NodeRecorder | null
   /** The sequence number of its next message. */
@@ -43,7 +43,7 @@ export interface FastHost {
   /** Returns its entry for one member. */
   glance(process: FastProcess, member: number): MemberSummary
   /** Switches to a schedule that agrees with the old one up to now. */
-  follow(plan: FaultSchedule): void
+  follow(schedule: FaultSchedule): void
 }
 
 /** How a process starts during a run. */
@@ -55,7 +55,7 @@ export interface ProcessStart {
 }
 
 export interface FastHostOptions {
-  readonly plan: FaultSchedule
+  readonly schedule: FaultSchedule
   // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
   readonly protocol: Protocol<any>
   recordOf?(node: number): NodeRecorder
@@ -72,10 +72,10 @@ export function createFastHost({
   overhear,
   ...options
 }: FastHostOptions): FastHost {
-  let { plan } = options
-  const { scenario } = plan
+  let { schedule } = options
+  const { scenario } = schedule
   // All clocks are correct and the network is shared, so node 0's schedule serves for every node.
-  const world = createNodeEnvironment(scenario, 0, nodeScheduleOf(plan, 0))
+  const world = createNodeEnvironment(scenario, 0, nodeScheduleOf(schedule, 0))
   const env = Object.assign(world.env, { copyOf: createPooledCopier() })
   /** The recorder of the running process. */
   let record: NodeRecorder | null = null
@@ -93,7 +93,7 @@ export function createFastHost({
   const switchTo = (process: FastProcess, tick: number): void => {
     world.moveTo(process.node)
     world.setSeeds(process.seeds)
-    if (process.guise) world.pose(process.guise)
+    if (process.identity) world.pose(process.identity)
     world.setTick(tick, tick + 1)
     process.tick = tick
     record = process.record
@@ -110,10 +110,10 @@ export function createFastHost({
   return {
     elapse,
     start(node, from, { tick, nextSeq, memory } = INITIAL_START) {
-      const seeds = from?.seeds ?? seedsOf(plan, node)
+      const seeds = from?.seeds ?? seedsOf(schedule, node)
       world.moveTo(node)
       world.setSeeds(seeds)
-      if (from) world.pose(from.guise)
+      if (from) world.pose(from.identity)
       world.setTick(from?.tick ?? tick, from ? from.tick + 1 : tick)
       const begin = (): NodeState =>
         memory === null ? protocol.start(env) : resumeFrom(protocol, memory, env)
@@ -121,7 +121,7 @@ export function createFastHost({
         node,
         state: from?.state ?? begin(),
         seeds,
-        guise: from?.guise ?? null,
+        identity: from?.identity ?? null,
         record: recordOf?.(node) ?? null,
         nextSeq: from?.nextSeq ?? nextSeq,
         tick: env.tick,
@@ -158,8 +158,8 @@ export function createFastHost({
       return glanceAt(protocol, process.state, member, env)
     },
     follow(next) {
-      plan = next
-      world.plan = nodeScheduleOf(next, 0)
+      schedule = next
+      world.schedule = nodeScheduleOf(next, 0)
     },
   }
 }

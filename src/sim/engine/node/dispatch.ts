@@ -18,7 +18,7 @@ export interface DispatchOptions {
   readonly protocol: Pick<Protocol<never>, 'garble'>
   readonly nodes: number
   /** Its schedule holds the current network. */
-  readonly world: Pick<NodeEnvironment, 'plan'>
+  readonly world: Pick<NodeEnvironment, 'schedule'>
   /** Called for each message and duplicate. `lost` is the drop reason, or −1. */
   put(message: Message, lost: number, isGarbled: boolean): void
 }
@@ -27,7 +27,7 @@ export interface DispatchOptions {
 export function createDispatch({ protocol, nodes, world, put }: DispatchOptions): Dispatch {
   return (from, seq, { to, kind, body: original, bytes, transport = 'datagram' }, sentTick) => {
     if (!(to >= 0 && to < nodes) || to === from) throw new Error(`a message to node ${to} cannot be`)
-    const { network } = world.plan
+    const { network } = world.schedule
     const { ticks, lost, copyTicks, garbling } = network.judge(from, to, seq, kind, sentTick, transport)
     const body = garbling === null ? original : corruptRandomStamp(protocol, original, nodes, garbling)
     const dueTick = sentTick + ticks

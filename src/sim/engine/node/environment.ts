@@ -10,18 +10,22 @@ import type { Scenario } from '../../core/scenario.ts'
 export interface NodeEnvironment {
   readonly env: Env
   /** The node's schedule. Replaced when the scenario changes. */
-  plan: NodeSchedule
+  schedule: NodeSchedule
   /** Advances to a tick. The node's next round begins no earlier than `earliestRoundTick`. */
   setTick(tick: number, earliestRoundTick: number): void
   setSeeds(seeds: readonly number[]): void
   /** Switches to another node with the same clocks and network. */
   moveTo(node: number): void
   /** Makes the process use another node's name or address. */
-  pose(guise: ClaimedIdentity): void
+  pose(identity: ClaimedIdentity): void
 }
 
 /** Creates a node's environment at tick 0. */
-export function createNodeEnvironment(scenario: Scenario, node: number, plan: NodeSchedule): NodeEnvironment {
+export function createNodeEnvironment(
+  scenario: Scenario,
+  node: number,
+  schedule: NodeSchedule,
+): NodeEnvironment {
   const { params, nodes, seed } = scenario
   const ticksPerRound = params.ticksPerRound
   let phase = roundPhaseOf(scenario, node)
@@ -31,23 +35,23 @@ export function createNodeEnvironment(scenario: Scenario, node: number, plan: No
     advertisedNode: node,
     nodes,
     seeds: [] as readonly number[],
-    absent: plan.absent,
+    absent: schedule.absent,
     params,
     tick: 0,
     clockMs: 0,
     monotonicMs: 0,
     nextRoundTick: phase,
-    tickAfterClock: (ms: number) => world.plan.clock.tickAfter(ms, env.tick),
-    tickAfterMonotonic: (ms: number) => world.plan.monotonic.tickAfter(ms, env.tick),
-    generation: () => world.plan.clock.latest(env.tick),
+    tickAfterClock: (ms: number) => world.schedule.clock.tickAfter(ms, env.tick),
+    tickAfterMonotonic: (ms: number) => world.schedule.monotonic.tickAfter(ms, env.tick),
+    generation: () => world.schedule.clock.latest(env.tick),
     rng: (purpose: string) => createRng(seed, env.nodeIndex, env.tick, purpose),
   }
   const world: NodeEnvironment = {
     env,
-    plan,
+    schedule,
     setTick(tick, earliestRoundTick) {
       env.tick = tick
-      const { clock, monotonic } = world.plan
+      const { clock, monotonic } = world.schedule
       env.clockMs = clock.at(tick)
       env.monotonicMs = monotonic.at(tick)
       const waitTicks = (phase + ticksPerRound - (earliestRoundTick % ticksPerRound)) % ticksPerRound

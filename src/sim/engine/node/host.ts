@@ -55,7 +55,7 @@ export interface HostSnapshot {
   readonly inbox: readonly Message[]
   readonly nextSeq: number
   readonly seeds: readonly number[]
-  readonly guise: ClaimedIdentity
+  readonly identity: ClaimedIdentity
 }
 
 export interface HostOptions extends Pick<OutboxOptions, 'overhear'> {
@@ -94,10 +94,10 @@ export function createHost(options: HostOptions): Host {
   return {
     node,
     receive: (message) => inbox.put(message),
-    start({ tick, firstSeq, through, guise }, memory) {
+    start({ tick, firstSeq, through, identity }, memory) {
       outbox.restart(firstSeq)
-      if (guise && protocol.names?.(scenario.params)) pose(guise)
-      setSeeds(through === undefined ? world.plan.seeds : [through])
+      if (identity && protocol.names?.(scenario.params)) pose(identity)
+      setSeeds(through === undefined ? world.schedule.seeds : [through])
       // A node that starts on its phase begins its first round at once.
       setTick(tick, tick)
       const state = memory === null ? protocol.start(env) : resumeFrom(protocol, structuredClone(memory), env)
@@ -112,7 +112,7 @@ export function createHost(options: HostOptions): Host {
     },
     elapse: (tick) => running().elapse(tick),
     follow(next) {
-      world.plan = nodeScheduleOf(scheduleOf(next, faults), node)
+      world.schedule = nodeScheduleOf(scheduleOf(next, faults), node)
     },
     members: () => protocol.members(running().state, env),
     glance: (member) => glanceAt(protocol, running().state, member, env),
@@ -127,13 +127,13 @@ export function createHost(options: HostOptions): Host {
         inbox: inbox.all(),
         nextSeq,
         seeds: env.seeds,
-        guise: { name: env.self, address: env.advertisedNode },
+        identity: { name: env.self, address: env.advertisedNode },
       }
     },
     restore(snapshot) {
-      const { tick, state, inbox: held, nextSeq, seeds, guise } = structuredClone(snapshot)
+      const { tick, state, inbox: held, nextSeq, seeds, identity } = structuredClone(snapshot)
       setSeeds(seeds)
-      pose(guise)
+      pose(identity)
       setTick(tick, tick + 1)
       inbox = createInbox(held)
       outbox.restart(nextSeq)

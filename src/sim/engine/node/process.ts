@@ -74,13 +74,13 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     commandTick = tick
   }
   const nextTick = (): number => {
-    const { slowdown } = world.plan
+    const { slowdown } = world.schedule
     const tick = Math.min(state.wakeTick, inbox.dueTick, clockChangeTick)
     return slowdown === null ? tick : slowdown(tick)
   }
   const elapse = (tick: number): void => {
     if (!protocol.elapse) return
-    const { slowdown } = world.plan
+    const { slowdown } = world.schedule
     let last = tick
     while (slowdown && last > env.tick && slowdown(last) !== last) last--
     if (last <= env.tick) return
@@ -89,7 +89,7 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
   }
   const runTick = (tick: number, resumes: boolean): void => {
     if (tick < openTick) throw new Error(`node ${node} is at tick ${openTick} and cannot go back to ${tick}`)
-    const { clock, slowdown } = world.plan
+    const { clock, slowdown } = world.schedule
     const clockChanges = clockChangeTick <= tick
     if (clockChanges) clockChangeTick = clock.nextChange(tick)
     if (!resumes) elapse(tick - 1)
@@ -109,7 +109,7 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     elapse,
     begin: () => record?.began(env.tick, protocol.members(state, env)),
     run({ from, until }, { thawed, frozen, leaves, joins, removes, edits }) {
-      clockChangeTick = world.plan.clock.nextChange(env.tick)
+      clockChangeTick = world.schedule.clock.nextChange(env.tick)
       if (edits) editInbox(parts, edits)
       inbox.sort()
       if (leaves) leave(from)

@@ -30,7 +30,7 @@ export function protocolForNode(
 
 /** Whether handling a message can send one. Always true with a script, whose behaviour is unknown. */
 export function canReplyIn(scenario: Scenario, registry: Pick<EngineRegistry, 'protocols'>): boolean {
-  return scenario.code !== undefined || findProtocol(scenario, registry).answers(scenario.params)
+  return scenario.code !== undefined || findProtocol(scenario, registry).canReply(scenario.params)
 }
 
 /** The source location of an error that does not come from the node's own script. */

@@ -158,7 +158,7 @@ export function followRun(scenario: Scenario, script: string, registry: EngineRe
     follow(name) {
       let followed: ReplayedCall | null = null
       replay.visit(name, (call, state, env) => {
-        if (!followed?.complaint) followed = replayCall(script, base, call, structuredClone(state), env)
+        if (!followed?.diagnostic) followed = replayCall(script, base, call, structuredClone(state), env)
       })
       return followed
     },

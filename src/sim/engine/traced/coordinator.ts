@@ -55,7 +55,7 @@ export interface CoordinatorOptions {
   readonly scenario: Scenario
   readonly faults: readonly Fault[]
   /** Whether handling a message can itself send one. */
-  readonly answers: boolean
+  readonly canReply: boolean
   /**
    * Set if the reports' words stay valid after their window, so that the next window can start before they
    * are written.
@@ -68,21 +68,21 @@ export interface CoordinatorOptions {
 export function createCoordinator({
   scenario,
   faults,
-  answers,
+  canReply,
   defersWrite,
   from,
 }: CoordinatorOptions): Coordinator {
-  const plan = scheduleOf(scenario, faults)
-  const { ticksPerRound } = plan.timeBase
+  const schedule = scheduleOf(scenario, faults)
+  const { ticksPerRound } = schedule.timeBase
   const writer = createTraceWriter(ticksPerRound, from)
   const traffic = createTraffic(from?.traffic)
   const roster = createRoster(scenario.nodes, writer, traffic, from?.nodes)
   const { nodes, orders, pauses } = roster
-  const lookahead = createLookahead(plan, answers, roster, traffic)
+  const lookahead = createLookahead(schedule, canReply, roster, traffic)
   const accounting = createMessageAccounting(roster, traffic, writer, lookahead)
   let now = from?.now ?? 0
-  const breaks = createScheduledEvents(plan, roster, traffic, writer, now)
-  if (from) pauses.renew((node) => thawTick(plan, node, from.now))
+  const breaks = createScheduledEvents(schedule, roster, traffic, writer, now)
+  if (from) pauses.renew((node) => thawTick(schedule, node, from.now))
   let started = now > 0
   let lost: readonly number[] = []
   /** Whether a process may have ended in the last window with streams still in flight. */
@@ -90,7 +90,8 @@ export function createCoordinator({
 
   const begin = (): void => {
     started = true
-    for (let node = 0; node < nodes.length; node++) if (!plan.absent.has(node)) roster.startProcess(node, 0)
+    for (let node = 0; node < nodes.length; node++)
+      if (!schedule.absent.has(node)) roster.startProcess(node, 0)
   }
   const dropStreams = (): void => {
     hasEnded = false
@@ -117,7 +118,7 @@ export function createCoordinator({
       // A script error crashes its node at the window's start, which must not depend on the engine or on
       // `limit`.
       const roundEnd = scenario.code ? (Math.floor(now / ticksPerRound) + 1) * ticksPerRound : NEVER
-      const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + plan.latency.min)
+      const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + schedule.latency.min)
       const opens = active < until || orders.hasPending() ? lookahead.busyNodes(until, now) : []
       return { from: now, until, ...orders.takeProcesses(), opens }
     },

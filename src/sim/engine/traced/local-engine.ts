@@ -41,9 +41,9 @@ export interface LocalOptions extends Pick<ShardOptions, 'overhear'> {
 /** Creates a synchronous engine. */
 export function createLocalEngine(options: LocalOptions): LocalEngine {
   const { scenario, registry, records = true, recordOf, overhear, from } = options
-  const answers = canReplyIn(scenario, registry)
+  const canReply = canReplyIn(scenario, registry)
   const coordinate = (next: Scenario, snapshot?: CoordinatorSnapshot): Coordinator =>
-    createCoordinator({ scenario: next, faults: registry.faults, answers, from: snapshot })
+    createCoordinator({ scenario: next, faults: registry.faults, canReply, from: snapshot })
   let coordinator = coordinate(scenario, from?.coordinator)
   const shard = createShard({ scenario, registry, records, recordOf, overhear })
   const memories = [...(from?.memories ?? shard.hosts.map(() => null))]

@@ -33,7 +33,7 @@ export function createLocalRun(scenario: Scenario, registry: EngineRegistry): En
       checkpoints.cut(settled * ticksPerRound - 1)
       return settled
     },
-    recall: async (from, to) =>
+    replay: async (from, to) =>
       replayRounds(current, registry, checkpoints.nearest(from * ticksPerRound), from, to),
     inspect: async (round) => inspect(current, round),
     dispose() {

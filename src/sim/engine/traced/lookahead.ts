@@ -17,13 +17,13 @@ export interface Lookahead {
 
 /** `canReply` is true if handling a message can send one. */
 export function createLookahead(
-  plan: FaultSchedule,
+  schedule: FaultSchedule,
   canReply: boolean,
   roster: Roster,
   traffic: Traffic,
 ): Lookahead {
   const { nodes, orders, pauses } = roster
-  const strides = nodes.map((_, node) => plan.slowdownOf(node))
+  const strides = nodes.map((_, node) => schedule.slowdownOf(node))
 
   const firstActive = (node: number, tick: number, now: number): number => {
     if (pauses.isFrozen(node)) return NEVER

@@ -35,7 +35,7 @@ interface Lost {
 export function createMessageAccounting(
   roster: Roster,
   traffic: Traffic,
-  ledger: TraceWriter,
+  writer: TraceWriter,
   { firstActive }: Pick<Lookahead, 'firstActive'>,
 ): MessageAccounting {
   const { nodes } = roster
@@ -70,7 +70,7 @@ export function createMessageAccounting(
       })
       traffic.forgetBefore(until)
       for (const { from, seq, to, dueTick, reason } of unread.sort(bySender))
-        ledger.note(dueTick, headWord(DROP, to, reason), from, seq)
+        writer.note(dueTick, headWord(DROP, to, reason), from, seq)
     },
   }
 }

@@ -17,7 +17,7 @@ export type InjectMessageFault = (touch: MessageOperation, reason: number, now: 
 export function createMessageFaultInjector(
   roster: Roster,
   traffic: Traffic,
-  ledger: TraceWriter,
+  writer: TraceWriter,
 ): InjectMessageFault {
   return (touch, reason, now) => {
     const found = traffic.take(touch.from, touch.seq)
@@ -31,19 +31,19 @@ export function createMessageFaultInjector(
     const move = (tick: number): void => {
       traffic.post(tick, row)
       if (tick === dueTick) return
-      ledger.note(now, headWord(TOUCH, to, MOVED), from, seq, tick)
+      writer.note(now, headWord(TOUCH, to, MOVED), from, seq, tick)
       editInbox({ does: 'move', dueTick: tick })
     }
     const copy = (tick: number): void => {
       const copySeq = seq + MANUAL_COPY
       if (isStream || seq >= MANUAL_COPY || traffic.has(from, copySeq)) return
       traffic.post(tick, { ...row, seq: copySeq })
-      ledger.note(now, headWord(TOUCH, to, COPIED), from, copySeq, tick)
+      writer.note(now, headWord(TOUCH, to, COPIED), from, copySeq, tick)
       editInbox({ does: 'copy', dueTick: tick })
     }
     switch (touch.does) {
       case 'drop':
-        ledger.note(now, headWord(DROP, to, reason), from, seq)
+        writer.note(now, headWord(DROP, to, reason), from, seq)
         editInbox({ does: 'drop' })
         break
       case 'deliver':
@@ -59,7 +59,7 @@ export function createMessageFaultInjector(
       case 'flip':
         move(dueTick)
         if (isStream) break
-        ledger.note(now, headWord(TOUCH, to, GARBLED), from, seq, dueTick)
+        writer.note(now, headWord(TOUCH, to, GARBLED), from, seq, dueTick)
         editInbox({ does: 'flip', subject: touch.subject, bit: touch.bit })
     }
   }

@@ -33,13 +33,13 @@ export interface Roster {
 /** Creates a roster from a snapshot, or with `count` nodes that are all down. */
 export function createRoster(
   count: number,
-  ledger: TraceWriter,
+  writer: TraceWriter,
   traffic: Traffic,
   from?: readonly NodeStatus[],
 ): Roster {
   const nodes: NodeStatus[] = from ? structuredClone([...from]) : initialNodeStatuses(count)
   const orders = createNodeOrders()
-  const pauses = createPauses(nodes, orders, ledger)
+  const pauses = createPauses(nodes, orders, writer)
   const statusOf = (node: number): NodeStatus => nodes[node] as NodeStatus
 
   const markDown = (node: number, tick: number): void => {
@@ -48,10 +48,10 @@ export function createRoster(
     orders.forget(node)
     // Unread messages are lost with their receiver.
     for (const { from: sender, seq } of traffic.takeWaiting(node))
-      ledger.note(tick, headWord(DROP, node, GONE), sender, seq)
+      writer.note(tick, headWord(DROP, node, GONE), sender, seq)
   }
   const bringDown = (node: number, reason: number, tick: number): void => {
-    ledger.note(tick, headWord(DOWN, node, reason))
+    writer.note(tick, headWord(DOWN, node, reason))
     markDown(node, tick)
   }
   const isAlive = (node: number, life: number): boolean => {
@@ -60,23 +60,23 @@ export function createRoster(
   }
   const dropStreams = (node: number, tick: number): void => {
     for (const { seq, to, life } of traffic.takeStreams(node)) {
-      ledger.note(tick, headWord(DROP, to, GONE), node, seq)
+      writer.note(tick, headWord(DROP, to, GONE), node, seq)
       if (isAlive(to, life)) orders.edit(to, { from: node, seq, does: 'drop' })
     }
   }
   const end = (node: number, reason: number, tick: number): void => {
     // A process that ends in the tick it would start in never runs, but the trace still shows it going up and
     // down.
-    if (!orders.end(node, reason === CRASHED)) ledger.note(tick, headWord(UP, node, 0))
+    if (!orders.end(node, reason === CRASHED)) writer.note(tick, headWord(UP, node, 0))
     bringDown(node, reason, tick)
     dropStreams(node, tick)
   }
   const startProcess: Roster['startProcess'] = (node, tick, how = {}) => {
     const status = statusOf(node)
-    const { life, nextSeq, guise } = status
+    const { life, nextSeq, identity } = status
     const fresh = { up: true, wakeTick: tick, sendTick: tick, quitTick: NEVER }
     Object.assign(status, fresh, { life: life + 1 })
-    orders.start({ node, tick, firstSeq: nextSeq, ...(guise ? { guise } : {}), ...how })
+    orders.start({ node, tick, firstSeq: nextSeq, ...(identity ? { identity } : {}), ...how })
   }
   const opening = (node: number): NodeOpening => orders.opening(node, pauses.isFrozen(node))
 
@@ -121,7 +121,7 @@ interface Pauses {
 }
 
 /** Creates the tracker from the pauses in the nodes' records. */
-export function createPauses(nodes: readonly NodeStatus[], orders: NodeOrders, ledger: TraceWriter): Pauses {
+export function createPauses(nodes: readonly NodeStatus[], orders: NodeOrders, writer: TraceWriter): Pauses {
   const frozen = new Set(nodes.flatMap(({ frozenUntil }, node) => (frozenUntil > 0 ? [node] : [])))
   const statusOf = (node: number): NodeStatus => nodes[node] as NodeStatus
 
@@ -131,7 +131,7 @@ export function createPauses(nodes: readonly NodeStatus[], orders: NodeOrders, l
   }
   const resume = (node: number, tick: number): void => {
     forget(node)
-    ledger.note(tick, headWord(PAUSE, node, RESUMED))
+    writer.note(tick, headWord(PAUSE, node, RESUMED))
     orders.thaw(node)
   }
 
@@ -139,7 +139,7 @@ export function createPauses(nodes: readonly NodeStatus[], orders: NodeOrders, l
     isFrozen: (node) => statusOf(node).frozenUntil > 0,
     freeze(node, until, tick) {
       if (!frozen.has(node)) {
-        ledger.note(tick, headWord(PAUSE, node, FROZE))
+        writer.note(tick, headWord(PAUSE, node, FROZE))
         statusOf(node).frozenFrom = tick
       }
       statusOf(node).frozenUntil = until
@@ -176,7 +176,7 @@ export interface NodeStatus {
   /** When its process quits by itself, or NEVER. */
   quitTick: number
   /** The wrong name or address in its configuration; usually null. */
-  guise: ClaimedIdentity | null
+  identity: ClaimedIdentity | null
   /** When it resumes: NEVER if paused indefinitely, 0 if not paused. */
   frozenUntil: number
   /** When the current pause began. */
@@ -192,7 +192,7 @@ export function initialNodeStatuses(count: number): NodeStatus[] {
     wakeTick: NEVER,
     sendTick: NEVER,
     quitTick: NEVER,
-    guise: null,
+    identity: null,
     frozenUntil: 0,
     frozenFrom: 0,
   }))

@@ -27,16 +27,16 @@ export interface ScheduledEvents {
 
 /** Queues the events from `firstTick` on. */
 export function createScheduledEvents(
-  plan: FaultSchedule,
+  schedule: FaultSchedule,
   roster: Roster,
   traffic: Traffic,
-  ledger: TraceWriter,
+  writer: TraceWriter,
   firstTick: number,
 ): ScheduledEvents {
   const { nodes, pauses } = roster
-  const injectMessageFault = createMessageFaultInjector(roster, traffic, ledger)
-  const incidents = createEventQueue(scheduledEventsOf(plan), firstTick)
-  const clockChanges = createEventQueue(clockChangesOf(plan), firstTick)
+  const injectMessageFault = createMessageFaultInjector(roster, traffic, writer)
+  const incidents = createEventQueue(scheduledEventsOf(schedule), firstTick)
+  const clockChanges = createEventQueue(clockChangesOf(schedule), firstTick)
   return {
     nextTick() {
       const nextQuit = nodes.reduce(
@@ -81,7 +81,7 @@ export function applyProcessChange(roster: Roster, change: ProcessChange, tick: 
       break
     case 'pose':
       if (up) end(node, KILLED, tick)
-      account.guise = change.as
+      account.identity = change.as
       startProcess(node, tick)
       break
     case 'join':

@@ -62,9 +62,14 @@ export type ToCoordinator =
       readonly shards?: number | undefined
       readonly script: WorkerScript
     }
-  | { readonly type: 'advance'; readonly call: number; readonly round: number; readonly calmly: boolean }
+  | {
+      readonly type: 'advance'
+      readonly call: number
+      readonly round: number
+      readonly inBackground: boolean
+    }
   | { readonly type: 'fork'; readonly call: number; readonly scenario: Scenario; readonly tick: number }
-  | { readonly type: 'recall'; readonly call: number; readonly from: number; readonly to: number }
+  | { readonly type: 'replay'; readonly call: number; readonly from: number; readonly to: number }
   | { readonly type: 'inspect'; readonly call: number; readonly round: number }
 
 /** The response to a request: rounds, a round's details, or the first round to be recomputed. */

@@ -71,9 +71,9 @@ export function createWorkerEngine(scenario: Scenario, listener: EngineListener,
   post({ type: 'begin', scenario, shards, script: absoluteScript(shardScriptOf(scenario)) })
 
   return {
-    advance: (round, calmly = false) =>
-      request((call) => ({ type: 'advance', call, round, calmly }), NO_CHUNKS),
-    recall: (from, to) => request((call) => ({ type: 'recall', call, from, to }), NO_CHUNKS),
+    advance: (round, inBackground = false) =>
+      request((call) => ({ type: 'advance', call, round, inBackground }), NO_CHUNKS),
+    replay: (from, to) => request((call) => ({ type: 'replay', call, from, to }), NO_CHUNKS),
     inspect: (round) => request((call) => ({ type: 'inspect', call, round }), NO_DETAILS),
     fork: (next, tick) => request<number>((call) => ({ type: 'fork', call, scenario: next, tick }), 0),
     dispose: end,

@@ -71,11 +71,11 @@ export function membersByNode(state: Named & Members, env: Env): Members {
   return state.nameConflicts === null ? state : byNode(state, state.nameConflicts, env)
 }
 
-function byNode(state: Named, namesakes: NameConflicts, { nodes, self, nodeIndex: own }: Env): Members {
+function byNode(state: Named, conflicts: NameConflicts, { nodes, self, nodeIndex: own }: Env): Members {
   const stamps = new Float64Array(nodes).fill(ABSENT)
-  const beliefs = namesakes.nameless.map((isNameless) => (isNameless ? REMOVED : UNKNOWN))
+  const beliefs = conflicts.nameless.map((isNameless) => (isNameless ? REMOVED : UNKNOWN))
   const notes = state.notes.map(() => new Int32Array(nodes))
-  namesakes.holders.forEach((place, member) => {
+  conflicts.holders.forEach((place, member) => {
     const belief = at(state.beliefs, member)
     // A node that has had two names keeps the live entry; the process itself uses its current name.
     if (belief === UNKNOWN || (place === own ? member !== self : beliefs[place] === LIVE)) return

@@ -46,7 +46,7 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
   const verdicts: Record<Verdict, number> = { right: 0, behind: 0, 'false-alarm': 0, none: 0 }
   const silent: DetectionCounts[] = []
   const alarms: DetectionCounts[] = []
-  let [up, frozen, unnoticed, strangers, acrossCut] = [0, 0, 0, 0, 0]
+  let [up, frozen, unnoticed, unawareCount, acrossCut] = [0, 0, 0, 0, 0]
   for (let node = 0; node < frame.nodes; node++) {
     const truth = truthOf(frame, node)
     const opinions = beliefCountsOf(frame, node)
@@ -57,7 +57,7 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
     const notice = detectionFromCounts(opinions, node, truth)
     if (truth !== 'down') {
       up++
-      strangers += notice.unaware
+      unawareCount += notice.unaware
     }
     if (truth === 'frozen') frozen++
     const cutOff = cut === null ? 0 : falsePositivesAcrossCut(frame, cut, node)
@@ -75,7 +75,7 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
     if (verdicts.right === pairs) return frozen > 0 ? 'waiting' : 'converged'
     if (sideSizes(believedSidesOf(frame)).length > 1) return 'split'
     if (falseAlarms > 0) return 'healing'
-    return verdicts.behind > strangers ? 'overlooked' : 'meeting'
+    return verdicts.behind > unawareCount ? 'overlooked' : 'meeting'
   }
   return {
     up,

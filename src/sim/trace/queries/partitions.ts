@@ -18,9 +18,9 @@ interface PartitionCache {
 const caches = new WeakMap<FaultSchedule, PartitionCache>()
 const MAX_CACHED = 64
 
-function cacheOf(plan: FaultSchedule): PartitionCache {
-  const known = caches.get(plan) ?? { cuts: createCuts(plan), anyCut: new Map(), sides: new Map() }
-  caches.set(plan, known)
+function cacheOf(schedule: FaultSchedule): PartitionCache {
+  const known = caches.get(schedule) ?? { cuts: createCuts(schedule), anyCut: new Map(), sides: new Map() }
+  caches.set(schedule, known)
   return known
 }
 
@@ -33,11 +33,11 @@ function memoize<Kept>(known: Map<string, Kept>, key: string, find: () => Kept):
 }
 
 /** Whether any link is cut at a tick. */
-export function isAnyCut(plan: FaultSchedule, tick: number): boolean {
-  const { cuts, anyCut } = cacheOf(plan)
+export function isAnyCut(schedule: FaultSchedule, tick: number): boolean {
+  const { cuts, anyCut } = cacheOf(schedule)
   if (!cuts.any(tick)) return false
-  return memoize(anyCut, keyAt(plan, tick), () => {
-    const nodes = Array.from({ length: plan.scenario.nodes }, (_, node) => node)
+  return memoize(anyCut, keyAt(schedule, tick), () => {
+    const nodes = Array.from({ length: schedule.scenario.nodes }, (_, node) => node)
     return nodes.some((from) => nodes.some((to) => from !== to && cuts.isCut(from, to, tick)))
   })
 }
@@ -47,9 +47,9 @@ export function isAnyCut(plan: FaultSchedule, tick: number): boolean {
  * directly or through other nodes that are up. Paused nodes count, since they forward their backlog later.
  * Sides are numbered from 0 in the order of their first members; a node that is down has NO_SIDE.
  */
-export function cutSides(plan: FaultSchedule, tick: number, up: Uint8Array): Int32Array {
-  const { cuts, sides } = cacheOf(plan)
-  return memoize(sides, `${keyAt(plan, tick)} ${up.join('')}`, () => sidesUnder(cuts, tick, up))
+export function cutSides(schedule: FaultSchedule, tick: number, up: Uint8Array): Int32Array {
+  const { cuts, sides } = cacheOf(schedule)
+  return memoize(sides, `${keyAt(schedule, tick)} ${up.join('')}`, () => sidesUnder(cuts, tick, up))
 }
 
 /** A cache key for the active faults. A fault that changes over time gets a new key each tick. */

@@ -15,14 +15,14 @@ import { sideSizes } from './sides.ts'
  */
 function eventsUnder(
   trace: Trace,
-  plan: FaultSchedule,
+  schedule: FaultSchedule,
   protocol: Pick<Declaration, 'beliefs'>,
 ): readonly ClusterEvent[] {
   const events = clusterEventsOf(trace)
   if (!detectsFailures(protocol)) return events.filter(({ kind }) => kind !== 'agreed')
-  const cuts = plan.activeFaults.filter(({ fault }) => fault.question === 'passage')
+  const cuts = schedule.activeFaults.filter(({ fault }) => fault.question === 'passage')
   if (cuts.length === 0) return events
-  const sidesAt = cutSidesIn(events, plan)
+  const sidesAt = cutSidesIn(events, schedule)
   const isCut = (tick: number): boolean => sideSizes(sidesAt(tick)).length > 1
   const endTick = trace.rounds * trace.ticksPerRound
   const healed = [...new Set(cuts.map(({ until }) => until))].filter(
@@ -41,14 +41,14 @@ function eventsUnder(
 export function createRunEventReader(
   trace: Trace,
   protocol: Pick<Declaration, 'beliefs'>,
-): (plan: FaultSchedule) => readonly ClusterEvent[] {
-  let known: { readonly plan: FaultSchedule; readonly news: readonly ClusterEvent[] } | null = null
+): (schedule: FaultSchedule) => readonly ClusterEvent[] {
+  let known: { readonly schedule: FaultSchedule; readonly news: readonly ClusterEvent[] } | null = null
   const forget = (): void => {
     known = null
   }
   trace.listen({ append: forget, cut: forget })
-  return (plan) => {
-    if (known?.plan !== plan) known = { plan, news: eventsUnder(trace, plan, protocol) }
+  return (schedule) => {
+    if (known?.schedule !== schedule) known = { schedule, news: eventsUnder(trace, schedule, protocol) }
     return known.news
   }
 }

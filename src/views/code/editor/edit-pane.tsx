@@ -61,7 +61,7 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
   }, [text, declares])
   const diagnostics = useMemo(() => {
     const compiled = compile(text, protocol)
-    return compiled.ok ? [] : compiled.complaints
+    return compiled.ok ? [] : compiled.diagnostics
   }, [text, protocol])
   const done = (): void => {
     settleDraft(protocol.name, began, text)
@@ -81,7 +81,7 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
       <TextEditor
         text={text}
         params={params}
-        complaints={diagnostics}
+        diagnostics={diagnostics}
         field={field}
         change={change}
         label={codeView.editor}
@@ -90,8 +90,8 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
       />
       <div className="code-aside">
         <DiagnosticList
-          complaints={diagnostics}
-          goTo={(complaint) => field.current && focusAt(field.current, complaint)}
+          diagnostics={diagnostics}
+          goTo={(diagnostic) => field.current && focusAt(field.current, diagnostic)}
         />
         <RunScriptForm
           run={run}
@@ -119,21 +119,21 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
 }
 
 interface DiagnosticListProps {
-  readonly complaints: readonly Diagnostic[]
-  goTo(complaint: Diagnostic): void
+  readonly diagnostics: readonly Diagnostic[]
+  goTo(diagnostic: Diagnostic): void
 }
 
 /** Lists a script's diagnostics. Clicking one jumps to its line. */
-function DiagnosticList({ complaints, goTo }: DiagnosticListProps) {
+function DiagnosticList({ diagnostics, goTo }: DiagnosticListProps) {
   const { code, codeView } = useMessages()
   return (
-    <div className="code-complaints" aria-live="polite">
-      {complaints.length === 0 && <p>{codeView.canRun}</p>}
+    <div className="code-diagnostics" aria-live="polite">
+      {diagnostics.length === 0 && <p>{codeView.canRun}</p>}
       <ul>
-        {complaints.map((complaint) => (
-          <li key={`${complaint.line} ${complaint.column}`}>
-            <button type="button" onClick={() => goTo(complaint)}>
-              <InlineCode>{code.complaint(complaint)}</InlineCode>
+        {diagnostics.map((diagnostic) => (
+          <li key={`${diagnostic.line} ${diagnostic.column}`}>
+            <button type="button" onClick={() => goTo(diagnostic)}>
+              <InlineCode>{code.diagnostic(diagnostic)}</InlineCode>
             </button>
           </li>
         ))}

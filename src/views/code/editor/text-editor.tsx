@@ -13,7 +13,7 @@ interface Props {
   readonly params: Params
   /** The accessible name. */
   readonly label: string
-  readonly complaints: readonly Diagnostic[]
+  readonly diagnostics: readonly Diagnostic[]
   readonly field: RefObject<HTMLTextAreaElement | null>
   /** The cursor's line (1-based). */
   readonly cursor: number
@@ -22,7 +22,7 @@ interface Props {
 }
 
 /** The textarea leaves caret movement, undo and screen reader support to the browser. */
-export function TextEditor({ text, params, label, complaints, field, cursor, moveCursor, change }: Props) {
+export function TextEditor({ text, params, label, diagnostics, field, cursor, moveCursor, change }: Props) {
   const { pointing, tip } = useTokenTooltip(params)
   /** After Escape, Tab moves the focus instead of indenting. */
   const tabLeaves = useRef(false)
@@ -42,7 +42,7 @@ export function TextEditor({ text, params, label, complaints, field, cursor, mov
     <div className="code-text code-editor" {...pointing}>
       <ol aria-hidden="true">
         {text.split('\n').map((line, i) => {
-          const diagnostic = complaints.find((one) => one.line === i + 1)
+          const diagnostic = diagnostics.find((one) => one.line === i + 1)
           const from = (diagnostic?.column ?? 1) - 1
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified by position.

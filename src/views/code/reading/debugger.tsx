@@ -109,7 +109,7 @@ interface StepSummaryProps {
 function StepSummary({ text, followed, at, next }: StepSummaryProps) {
   const words = useMessages()
   const { codeView } = words
-  const { steps, complaint, isWhole } = followed
+  const { steps, diagnostic, isWhole } = followed
   const step = steps[at] as LineStep
   const caller = steps[step.caller]
   const { named, kept, rng, sent, calls, ends } = stepEffects(followed, at)
@@ -139,9 +139,9 @@ function StepSummary({ text, followed, at, next }: StepSummaryProps) {
         ))}
         {assigned.length + effects.length === 0 && <li className="note">{codeView.nothing}</li>}
       </ul>
-      {isLast && complaint && (
+      {isLast && diagnostic && (
         <p className="refused">
-          <InlineCode>{words.code.complaint(complaint)}</InlineCode>
+          <InlineCode>{words.code.diagnostic(diagnostic)}</InlineCode>
         </p>
       )}
       {isLast && !isWhole && <p className="note">{codeView.cut(steps.length)}</p>}

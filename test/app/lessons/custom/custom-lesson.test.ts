@@ -3,7 +3,7 @@ import { type LessonJson, readCustomLesson } from '../../../../src/app/lessons/c
 import { loadAllMessages } from '../../../../src/locales/index.ts'
 import { createRng, type Rng } from '../../../../src/sim/core/rng.ts'
 import { PAGE_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
-import { PATIENCE_MS, share } from '../../../support/cases.ts'
+import { share, TIMEOUT_MS } from '../../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
 
 const written: LessonJson = {
@@ -69,7 +69,7 @@ describe('a custom lesson', () => {
     expect(read(raw)).toMatchObject({ ok: false, problem: name === undefined ? {} : { values: { name } } })
   })
 
-  test('is rejected with a message however it is corrupted', { timeout: PATIENCE_MS }, async () => {
+  test('is rejected with a message however it is corrupted', { timeout: TIMEOUT_MS }, async () => {
     const { problems } = await loadAllMessages('en')
     const rng = createRng(1, 0, 0, 'lesson')
     let refused = 0

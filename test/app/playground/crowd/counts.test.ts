@@ -20,7 +20,7 @@ test('no node has an update for a member that all have removed', () => {
   expect(sampleCountsOf(column, newestStamp(column))).toEqual({
     others: 3,
     doubts: 3,
-    strangers: 0,
+    unaware: 0,
     sure: 3,
     having: 0,
   })

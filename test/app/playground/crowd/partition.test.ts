@@ -21,8 +21,8 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
       return readRoundSample(engine, MEMBER, round)
     })
     const now = columns[40] as (typeof columns)[number]
-    const { newsRound } = curveStartOf({ scenario, marks: [0] } as unknown as CrowdState, now)
-    const stamp = newestStamp(columns[newsRound] as typeof now)
+    const { updateRound } = curveStartOf({ scenario, marks: [0] } as unknown as CrowdState, now)
+    const stamp = newestStamp(columns[updateRound] as typeof now)
     const having = [...now.has.keys()].filter((node) => (now.has[node] as number) >= stampIndexIn(now, stamp))
     expect(having.length).toBeGreaterThan(NODES / 4)
     expect(having.filter((node) => node < NODES / 2)).toEqual([])

@@ -12,13 +12,13 @@ const scenario = scenarioOf({
 })
 
 test.each([
-  [3, 4, 1, { round: 0, newsRound: 1 }],
-  [6, 4, 1, { round: 5, newsRound: 6 }],
+  [3, 4, 1, { round: 0, updateRound: 1 }],
+  [6, 4, 1, { round: 5, updateRound: 6 }],
   // The curve follows the last update of a node that ends, and the first of one that restarts or resumes.
-  [8, 4, 0, { round: 7, newsRound: 7 }],
-  [8, 3, 1, { round: 7, newsRound: 8 }],
-  [13, 4, 1, { round: 12, newsRound: 13 }],
-  [21, 4, 1, { round: 20, newsRound: 21 }],
+  [8, 4, 0, { round: 7, updateRound: 7 }],
+  [8, 3, 1, { round: 7, updateRound: 8 }],
+  [13, 4, 1, { round: 12, updateRound: 13 }],
+  [21, 4, 1, { round: 20, updateRound: 21 }],
 ])('in round %i the curve of member %i starts at the most recent action', (round, member, isUp, since) => {
   const state = { scenario, marks: [0, 5, 20] } as unknown as CrowdState
   const up = new Uint8Array(8).fill(1)

@@ -104,11 +104,11 @@ test('a false positive before a failure does not count as detecting it', () => {
 test('silence is measured from its start whatever is followed later, and a paused member issues no update', () => {
   const params = { tFailMs: T_FAIL * 250, tCleanupMs: T_CLEANUP * 250 }
   const cut = tell(34, { params, actions: [{ at: 200, kind: 'partition', members: '0-15' }] }, [0, 30])
-  expect(cut(33)).toMatchObject({ patience: T_FAIL - 10, since: { round: 30 }, makesNews: true })
+  expect(cut(33)).toMatchObject({ timeoutRounds: T_FAIL - 10, since: { round: 30 }, makesUpdates: true })
   const frozen = tell(34, { params, actions: [{ at: 200, kind: 'freeze', node: MEMBER }] }, [0, 30])
-  expect(frozen(33)).toMatchObject({ patience: null, makesNews: false })
+  expect(frozen(33)).toMatchObject({ timeoutRounds: null, makesUpdates: false })
   const killed = tell(34, { protocol: 'swim', actions: [{ at: 200, kind: 'kill', node: MEMBER }] })
-  expect(killed(33).patience, 'silence alone tells SWIM nothing').toBe(null)
+  expect(killed(33).timeoutRounds, 'silence alone tells SWIM nothing').toBe(null)
 })
 
 test('the curve starts from the existing suspicions, not from zero', () => {

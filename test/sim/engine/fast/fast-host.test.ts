@@ -18,7 +18,7 @@ function open(scene: Scene = {}) {
   const [post, overhear] = [vi.fn(), vi.fn()]
   const planUnder = (actions: readonly object[]) => scheduleOf(stage({ actions }).scenario, registry.faults)
   const host = createFastHost({
-    plan: scheduleOf(scenario, registry.faults),
+    schedule: scheduleOf(scenario, registry.faults),
     protocol,
     post,
     overhear,
@@ -69,7 +69,14 @@ describe('a fast-engine process', () => {
   test('keeps its identity when restored from a snapshot', () => {
     const { host, calls, record, post } = open({ says: [12] })
     const state = { wakeTick: 12, sendTick: 12 }
-    const process = host.start(0, { tick: 9, state, inbox: [], nextSeq: 5, seeds: [2], guise: { name: 1 } })
+    const process = host.start(0, {
+      tick: 9,
+      state,
+      inbox: [],
+      nextSeq: 5,
+      seeds: [2],
+      identity: { name: 1 },
+    })
     expect(record.restart.mock.calls).toMatchObject([[{ stamps: Float64Array.of(1, 9, 0) }]])
     expect(record.began).not.toHaveBeenCalled()
     host.wake(process, 12)
@@ -95,7 +102,7 @@ test('a fast-engine process without timers starts with its seeds, reads and repl
   const { host, record, post } = open({ protocol: { elapse: undefined, onMessage } })
   const process = host.start(0)
   host.read(process, message, 4)
-  expect(process).toMatchObject({ guise: null, seeds: act({}).calls[0]?.seeds })
+  expect(process).toMatchObject({ identity: null, seeds: act({}).calls[0]?.seeds })
   expect([record.read.mock.calls, post.mock.calls]).toMatchObject([
     [[4, message, {}]],
     [[{ to: 2, sentTick: 4 }]],
@@ -116,7 +123,7 @@ test.each([
       inbox: [],
       nextSeq: 0,
       seeds: [],
-      guise: {},
+      identity: {},
     })
     expect(members.mock.lastCall?.[1]).toMatchObject({ tick, nextRoundTick })
   },

@@ -6,17 +6,17 @@ import { createCrowdEngine } from '../../../../src/sim/engine/fast/large-cluster
 import { readRoundSample } from '../../../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createTrace } from '../../../../src/sim/trace/trace.ts'
-import { PATIENCE_MS, share } from '../../../support/cases.ts'
+import { share, TIMEOUT_MS } from '../../../support/cases.ts'
 import { columnFrom, openCrowdHere } from '../../../support/crowd.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 
-const STORMS = share(500)
+const FUZZ_RUNS = share(500)
 
 describe('a large cluster', () => {
   test(
-    `agrees with the trace about every member, in ${STORMS} fuzzed runs of any protocol`,
+    `agrees with the trace about every member, in ${FUZZ_RUNS} fuzzed runs of any protocol`,
     () => {
-      for (let number = 0; number < STORMS; number++) {
+      for (let number = 0; number < FUZZ_RUNS; number++) {
         const { scenario, rounds } = generateFuzzCase(23, number, LOCAL_REGISTRY)
         const { nodes, params } = scenario
         const { absent } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
@@ -40,7 +40,7 @@ describe('a large cluster', () => {
         }
       }
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 
   test('handles an injected fault as if it had been scheduled from the start', async () => {

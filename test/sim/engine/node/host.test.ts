@@ -9,7 +9,7 @@ function open(scene: Scene = {}, records = true) {
 
 function started(scene?: Scene, records?: boolean) {
   const opened = open(scene, records)
-  opened.host.start({ tick: 0, firstSeq: 4, through: 2, guise: { name: 1, address: 2 } }, null)
+  opened.host.start({ tick: 0, firstSeq: 4, through: 2, identity: { name: 1, address: 2 } }, null)
   return opened
 }
 

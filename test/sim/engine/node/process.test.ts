@@ -160,7 +160,7 @@ test('the trace records all that a process does, replies included, from the tick
     stage({
       sends: [6],
       actions,
-      protocol: { members, onMessage, answers: () => true, onLeave: undefined },
+      protocol: { members, onMessage, canReply: () => true, onLeave: undefined },
     }),
   ).run(10)
   const write = (pen: Pen) => {

@@ -102,7 +102,7 @@ describe('a replayed run', () => {
     const call: CallId = { kind: 'down', node: 3, tick: crash?.tick ?? -1, from: -1, seq: -1 }
     thread.onmessage?.(new MessageEvent('message', { data: { scenario: failing, text, call } }))
     expect(answers).toHaveLength(1)
-    expect(answers[0]?.complaint).toMatchObject({ code: 'no-entry', line: 11 })
+    expect(answers[0]?.diagnostic).toMatchObject({ code: 'no-entry', line: 11 })
     expect(answers[0]?.steps.at(-1)).toMatchObject({ line: 11, routine: 'onRound' })
   })
 })

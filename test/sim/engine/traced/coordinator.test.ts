@@ -9,8 +9,8 @@ import { hear, scenarioOf } from '../../../support/play.ts'
 
 const { faults } = LOCAL_REGISTRY
 
-function conduct(raw: object, answers = false) {
-  return createCoordinator({ scenario: scenarioOf(raw), faults, answers })
+function conduct(raw: object, canReply = false) {
+  return createCoordinator({ scenario: scenarioOf(raw), faults, canReply })
 }
 
 /** A report of a node that did nothing but wake. */
@@ -188,7 +188,7 @@ test('the streams of a node lost just before a checkpoint are also dropped after
   settle()
   expect([first.now, first.isUp(1)]).toEqual([10, false])
   const from = first.snapshot()
-  const second = createCoordinator({ scenario: scenarioOf(three), faults, answers: false, from })
+  const second = createCoordinator({ scenario: scenarioOf(three), faults, canReply: false, from })
   first.takeChunks()
   const drops = [first, second].map((coordinator) => {
     const found: number[][] = []
@@ -237,11 +237,11 @@ describe('a window in which n0 is slow', () => {
     actions: readonly object[],
     wakeTick: number,
     posted: readonly number[],
-    answers: boolean,
+    canReply: boolean,
   ) => {
     const coordinator = conduct(
       { ...three, actions: [{ at: 0, kind: 'slow', node: 0, every: 10 }, ...actions] },
-      answers,
+      canReply,
     )
     const said: string[] = []
     for (let window = coordinator.plan(30); window && said.length < 9; window = coordinator.plan(30)) {
@@ -296,8 +296,8 @@ describe('a window in which n0 is slow', () => {
       false,
       '3–4 n0, 4–30',
     ],
-  ])('%s', (_, actions, wakeTick, posted, answers, windows) => {
-    expect(windowsOf(actions, wakeTick, posted, answers)).toBe(windows)
+  ])('%s', (_, actions, wakeTick, posted, canReply, windows) => {
+    expect(windowsOf(actions, wakeTick, posted, canReply)).toBe(windows)
   })
 })
 

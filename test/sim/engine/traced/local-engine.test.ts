@@ -5,8 +5,8 @@ import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engin
 import { act, at, type Scene, stage } from '../../../support/diary.ts'
 import { wordsBy } from '../../../support/written.ts'
 
-const complaint = { code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} } as const
-const OWN = packDiagnostic({ ...complaint, line: 7 })
+const diagnostic = { code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} } as const
+const OWN = packDiagnostic({ ...diagnostic, line: 7 })
 
 /** Some members run a script, and n0 throws at a given tick, after starting or waking. */
 function failing(scene: Scene, tick: number, message: string, members = '') {
@@ -51,12 +51,12 @@ describe('with scripted nodes', () => {
 
   test.each([
     ['what makes no sense to it', 'oops', 0],
-    ['a complaint', OWN, 7],
+    ['a diagnostic', OWN, 7],
   ])('a node without a script is crashed by %s', (_, message, line) => {
     const { engine } = failing({ wakes: [15] }, 15, message, '1')
     engine.run(20)
     expect(engine.crashes.map((crash) => [crash.tick, unpackDiagnostic(crash.message)])).toEqual([
-      [10, { ...complaint, line }],
+      [10, { ...diagnostic, line }],
     ])
   })
 

@@ -54,19 +54,19 @@ describe('the orders for a window', () => {
 
 describe('a pause', () => {
   const open = () => {
-    const ledger = createTraceWriter(10)
+    const writer = createTraceWriter(10)
     const orders = createNodeOrders()
     const accounts = initialNodeStatuses(3)
     const told = (): string[] => {
       const events: string[] = []
-      ledger.enqueue([], 100)
-      hear(ledger.takeChunks(), {
+      writer.enqueue([], 100)
+      hear(writer.takeChunks(), {
         froze: (tick, node) => events.push(`${tick} froze ${node}`),
         goesOn: (tick, node) => events.push(`${tick} goes on ${node}`),
       })
       return events
     }
-    return { orders, accounts, pauses: createPauses(accounts, orders, ledger), told, ledger }
+    return { orders, accounts, pauses: createPauses(accounts, orders, writer), told, writer }
   }
 
   test('lasts until its tick, and pausing again replaces that tick', () => {
@@ -87,12 +87,12 @@ describe('a pause', () => {
   })
 
   test('ends with its node, and follows a changed scenario', () => {
-    const { pauses, accounts, orders, ledger } = open()
+    const { pauses, accounts, orders, writer } = open()
     pauses.freeze(1, 30, 5)
     pauses.freeze(2, 30, 5)
     pauses.forget(1)
     expect([pauses.isFrozen(1), accounts[1]?.frozenUntil]).toEqual([false, 0])
-    const again = createPauses(accounts, orders, ledger)
+    const again = createPauses(accounts, orders, writer)
     again.renew((node) => 100 + node)
     expect([again.nextEnd(), again.isFrozen(1), again.isFrozen(2)]).toEqual([102, false, true])
   })

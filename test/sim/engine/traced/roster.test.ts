@@ -9,16 +9,16 @@ import { hear } from '../../../support/play.ts'
 
 /** Three running nodes. */
 function open() {
-  const ledger = createTraceWriter(10)
+  const writer = createTraceWriter(10)
   const traffic = createTraffic()
-  const roster = createRoster(3, ledger, traffic)
+  const roster = createRoster(3, writer, traffic)
   for (const node of [0, 1, 2]) roster.startProcess(node, 0)
   roster.orders.takeProcesses()
   roster.orders.clear()
   const told = (): string[] => {
     const events: string[] = []
-    ledger.enqueue([], 100)
-    hear(ledger.takeChunks(), {
+    writer.enqueue([], 100)
+    hear(writer.takeChunks(), {
       down: (tick, node, reason) => events.push(`${tick} down ${node} ${reason}`),
       up: (tick, node) => events.push(`${tick} up ${node}`),
       drop: (tick, from, seq, to, reason) => events.push(`${tick} drop ${from}/${seq} ${to} ${reason}`),

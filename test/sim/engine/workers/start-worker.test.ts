@@ -133,9 +133,9 @@ test('a large cluster reports its lost worker without raising a page error', asy
   const told = crowd.run(order)
   started().onmessage({ data: { round: 3 } })
   expect([await told, started().heard]).toEqual([{ round: 3 }, [order]])
-  const manner = { exchange: 'push', fanout: 1 } as const
-  const reckoned = crowd.computeTheory(9, manner)
-  expect(started().heard.at(-1)).toEqual({ nodes: 9, manner })
+  const gossipMode = { exchange: 'push', fanout: 1 } as const
+  const reckoned = crowd.computeTheory(9, gossipMode)
+  expect(started().heard.at(-1)).toEqual({ nodes: 9, gossipMode })
   const preventDefault = vi.fn()
   started().onerror({ preventDefault })
   expect(await reckoned).toBe(null)

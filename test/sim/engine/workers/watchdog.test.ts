@@ -51,39 +51,39 @@ describe('the watchdog', () => {
 describe('pending requests', () => {
   const open = (gone: readonly number[] = []) => {
     const told: string[] = []
-    const errands = createPendingRequests({
+    const requests = createPendingRequests({
       timeoutMs: 1000,
       isThere: (shard) => !gone.includes(shard),
       onTimeout(shards) {
         told.push(`silent: ${shards}`)
-        shards.forEach(errands.settle)
+        shards.forEach(requests.settle)
       },
       onComplete: () => told.push('over'),
     })
-    const ask = (atOnce: number) => errands.ask([0, 1, 2, 3], atOnce, (shard) => told.push(`ask ${shard}`))
-    return { errands, told, ask }
+    const ask = (atOnce: number) => requests.ask([0, 1, 2, 3], atOnce, (shard) => told.push(`ask ${shard}`))
+    return { requests, told, ask }
   }
 
   test('are sent with limited concurrency, the next after each response', async () => {
-    const { errands, told, ask } = open([1])
+    const { requests, told, ask } = open([1])
     const asked = ask(2)
-    expect([errands.isPending(), ...told]).toEqual([true, 'ask 0', 'ask 2'])
-    errands.settle(2)
-    errands.settle(2)
+    expect([requests.isPending(), ...told]).toEqual([true, 'ask 0', 'ask 2'])
+    requests.settle(2)
+    requests.settle(2)
     expect(told.slice(2)).toEqual(['ask 3'])
-    errands.settle(0)
-    expect(errands.isPending()).toBe(true)
-    errands.settle(3)
-    expect([errands.isPending(), ...told.slice(3)]).toEqual([false, 'over'])
+    requests.settle(0)
+    expect(requests.isPending()).toBe(true)
+    requests.settle(3)
+    expect([requests.isPending(), ...told.slice(3)]).toEqual([false, 'over'])
     await asked
     vi.advanceTimersByTime(100_000)
     expect(told).toHaveLength(4)
   })
 
   test('give up on shards that time out, and continue without them', async () => {
-    const { told, ask, errands } = open()
+    const { told, ask, requests } = open()
     const asked = ask(3)
-    errands.settle(1)
+    requests.settle(1)
     vi.advanceTimersByTime(60_000)
     await asked
     expect(told).toEqual(['ask 0', 'ask 1', 'ask 2', 'ask 3', 'silent: 0,2,3', 'over'])
@@ -98,17 +98,17 @@ describe('pending requests', () => {
   })
 
   test('reject their promise on failure', async () => {
-    const { ask, errands } = open()
+    const { ask, requests } = open()
     const asked = ask(2)
-    errands.fail(new Error('lost'))
+    requests.fail(new Error('lost'))
     await expect(asked).rejects.toThrow('lost')
-    expect([errands.isPending(), vi.getTimerCount()]).toEqual([false, 0])
+    expect([requests.isPending(), vi.getTimerCount()]).toEqual([false, 0])
   })
 
   test('resolve at once if there are no shards', async () => {
-    const { told, ask, errands } = open([0, 1, 2, 3])
+    const { told, ask, requests } = open([0, 1, 2, 3])
     await ask(2)
-    expect([errands.isPending(), told, vi.getTimerCount()]).toEqual([false, [], 0])
+    expect([requests.isPending(), told, vi.getTimerCount()]).toEqual([false, [], 0])
   })
 })
 

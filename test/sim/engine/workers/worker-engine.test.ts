@@ -123,7 +123,7 @@ describe('the worker engine', () => {
     const { engine, coordinator, say, crashed } = open()
     const answers = Promise.all([engine.advance(1), engine.fork(scenario, 50)])
     expect(coordinator.told.slice(1)).toMatchObject([
-      { call: 0, calmly: false },
+      { call: 0, inBackground: false },
       { call: 1, tick: 50 },
     ])
     const crash = { nodes: [1], tick: 3, message: 'why' }
@@ -138,7 +138,7 @@ describe('the worker engine', () => {
     vi.advanceTimersByTime(60_999)
     expect(failed).not.toHaveBeenCalled()
     vi.advanceTimersByTime(1)
-    const answers = Promise.all([engine.recall(0, 1), engine.fork(scenario, 50)])
+    const answers = Promise.all([engine.replay(0, 1), engine.fork(scenario, 50)])
     expect(coordinator.told).toHaveLength(1)
     expect(await answers).toEqual([[], 0])
   })

@@ -8,7 +8,7 @@ import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engin
 import { enqueue } from '../../../../src/sim/protocols/swim/broadcast-queue.ts'
 import { CONFLICTS, type PlainState } from '../../../../src/sim/protocols/swim/state.ts'
 import { aliveUpdate } from '../../../../src/sim/protocols/swim/update.ts'
-import { IS_FULL, measured, PATIENCE_MS, share } from '../../../support/cases.ts'
+import { IS_FULL, measured, share, TIMEOUT_MS } from '../../../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../../../support/play.ts'
 
 const MEMBERLIST = { dialect: 'memberlist' }
@@ -46,7 +46,7 @@ describe('dissemination', () => {
           )
         }
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   )
 })
 

@@ -19,13 +19,13 @@ test('diverging runs are equal exactly up to the reported tick', () => {
     const [one, other] = chunks.map((all) => traceOf(scenario, all))
     if (!one || !other) throw new Error('there are two traces')
     const end = endTick(scenario, rounds)
-    const parting = findTraceDivergence(one, other, end)
-    expect(parting === null).toBe(digestOf(chunks[0] ?? []) === digestOf(chunks[1] ?? []))
-    if (parting === null) continue
+    const divergence = findTraceDivergence(one, other, end)
+    expect(divergence === null).toBe(digestOf(chunks[0] ?? []) === digestOf(chunks[1] ?? []))
+    if (divergence === null) continue
     parted++
-    expect(one.digestAt(parting.tick)).toEqual(other.digestAt(parting.tick))
-    expect(one.digestAt(parting.tick + 1)).not.toEqual(other.digestAt(parting.tick + 1))
-    expect(findTraceDivergence(one, other, parting.tick)).toBe(null)
+    expect(one.digestAt(divergence.tick)).toEqual(other.digestAt(divergence.tick))
+    expect(one.digestAt(divergence.tick + 1)).not.toEqual(other.digestAt(divergence.tick + 1))
+    expect(findTraceDivergence(one, other, divergence.tick)).toBe(null)
   }
   expect(parted).toBeGreaterThan(2)
 })
@@ -34,15 +34,15 @@ test('a node that picks another peer is named', () => {
   const scenarios = [7, 8].map((seed) => scenarioOf({ nodes: 6, seed }))
   const chunks = scenarios.map((scenario) => play(scenario, 4))
   const [one, other] = chunks.map((all, i) => traceOf(scenarios[i] ?? scenarioOf({}), all))
-  const parting = one && other ? findTraceDivergence(one, other, 40) : null
+  const divergence = one && other ? findTraceDivergence(one, other, 40) : null
   const sends = chunks.map((all) => {
     const found: string[] = []
     hear(all, { send: (tick, from, _seq, to) => found.push(`${tick}: ${from} → ${to}`) })
     return found
   })
   const first = sends[0]?.findIndex((sent, i) => sent !== sends[1]?.[i]) ?? -1
-  const said = [parting?.first, parting?.second].map(
-    (sent) => `${parting?.tick}: ${sent?.node} → ${sent?.other}`,
+  const said = [divergence?.first, divergence?.second].map(
+    (sent) => `${divergence?.tick}: ${sent?.node} → ${sent?.other}`,
   )
   expect(said).toEqual(sends.map((found) => found[first]))
 })

@@ -105,6 +105,6 @@ test('outages and statistics start with the rounds in memory, and are complete o
   expect([outagesAt(trace, 25), roundStatsBefore(trace, 3), outagesAt(trace, 600)]).toEqual([[], [], []])
   expect(roundStatsBefore(trace, 60)).toEqual(roundStatsBefore(whole, 60).slice(trace.heldFrom(60)))
   expect(roundStatsBefore(trace, 59).at(-1)?.round).toBe(58)
-  trace.recall(chunks, { from: 0, to: 60 })
+  trace.restore(chunks, { from: 0, to: 60 })
   expect(told(trace)).toEqual(told(whole))
 })

@@ -39,11 +39,11 @@ describe('a fault whose cut links change over time', () => {
   /** Whether it does so for any of several random actions. */
   const changes = (one: Fault): boolean =>
     randomFaults({ faults: [one], nodes: 3, seed: 1, from: 0, until: 200, count: 12 }).some((action) => {
-      const plan = scheduleOf({ ...scenarioOf({ nodes: 3 }), actions: [action] }, [one])
-      const { isCut } = createCuts(plan)
+      const schedule = scheduleOf({ ...scenarioOf({ nodes: 3 }), actions: [action] }, [one])
+      const { isCut } = createCuts(schedule)
       const cutAt = (tick: number) =>
         [0, 1, 2].map((from) => [0, 1, 2].map((to) => isCut(from, to, tick))).join()
-      return plan.activeFaults.some(({ from, until }) => {
+      return schedule.activeFaults.some(({ from, until }) => {
         const ticks = Array.from({ length: Math.min(until - from, 100) }, (_, i) => from + i)
         return new Set(ticks.map(cutAt)).size > 1
       })
@@ -57,7 +57,7 @@ describe('a fault whose cut links change over time', () => {
   test('is detected', () => {
     const flap = fault({
       kind: 'flap',
-      strikes: 'cluster',
+      targetKind: 'cluster',
       fields: [FOR_TICKS],
       question: 'passage',
       passes: (_, { sentTick }) => sentTick % 4 < 2,
@@ -67,11 +67,11 @@ describe('a fault whose cut links change over time', () => {
 })
 
 test('a node that has not joined is on no side of a cut', () => {
-  const plan = planUnder(
+  const schedule = planUnder(
     { at: 0, kind: 'partition', members: '0', forTicks: 30 },
     { at: 20, kind: 'join', node: 2, through: 0 },
   )
-  const sidesAt = cutSidesIn([{ kind: 'up', tick: 20, node: 2 }], plan)
+  const sidesAt = cutSidesIn([{ kind: 'up', tick: 20, node: 2 }], schedule)
   expect([...sidesAt(19)]).toEqual([0, 1, NO_SIDE])
   expect([...sidesAt(20)]).toEqual([0, 1, 1])
 })
@@ -134,11 +134,11 @@ describe('convergence at tick 5', () => {
   test('is recomputed only for a new round or schedule, and never for protocols without failure detection', () => {
     const trace = agreeing()
     const tell = createRunEventReader(trace, timestampsDeclaration)
-    const plan = planUnder(cut(0, 10))
-    expect(tell(plan)).toBe(tell(plan))
+    const schedule = planUnder(cut(0, 10))
+    expect(tell(schedule)).toBe(tell(schedule))
     trace.append({ round: 1, words: wordsBy((pen) => pen.tick(15).down(2)), digest: EMPTY_DIGEST })
-    expect([plan, planUnder()].map((one) => tell(one).at(-2)?.tick)).toEqual([10, 5])
-    expect(createRunEventReader(trace, { beliefs: [LIVE] })(plan)).toMatchObject([{ kind: 'down' }])
+    expect([schedule, planUnder()].map((one) => tell(one).at(-2)?.tick)).toEqual([10, 5])
+    expect(createRunEventReader(trace, { beliefs: [LIVE] })(schedule)).toMatchObject([{ kind: 'down' }])
   })
 })
 
@@ -150,8 +150,8 @@ test('all other events are reported during a cut, and a cut may end at the first
     pen.tick(7).down(2)
   })
   const cut = { kind: 'partition', members: '0' }
-  const plan = planUnder({ ...cut, at: 0, forTicks: 1 }, { ...cut, at: 5 })
-  expect(createRunEventReader(trace, timestampsDeclaration)(plan)).toMatchObject([
+  const schedule = planUnder({ ...cut, at: 0, forTicks: 1 }, { ...cut, at: 5 })
+  expect(createRunEventReader(trace, timestampsDeclaration)(schedule)).toMatchObject([
     { kind: 'agreed', tick: 1 },
     { kind: 'down' },
   ])

@@ -109,7 +109,7 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
   const chunks = play(scenario, ROUNDS)
   const { ticksPerRound } = scenario.params
   const protocol = findProtocol(scenario, LOCAL_REGISTRY)
-  const plan = scheduleOf(scenario, FAULTS)
+  const schedule = scheduleOf(scenario, FAULTS)
   const open = () => ({
     trace: traceOf(scenario, []),
     witness: new Witness(NODES, absentNodes(scenario.actions, FAULTS)),
@@ -135,8 +135,8 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
     })
     expect(roundStatsBefore(trace, 7).map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6])
     // The witness is slow to compute partitions.
-    const told = factsOf(witness, { plan, protocol, frame })
-    expect(createRunEventReader(trace, protocol)(plan).map(lineOfNews)).toEqual(told.map(lineOf))
+    const told = factsOf(witness, { schedule, protocol, frame })
+    expect(createRunEventReader(trace, protocol)(schedule).map(lineOfNews)).toEqual(told.map(lineOf))
     const alarms = witness.facts.filter(({ what }) => what === 'false-alarm').length
     expect(roundStatsBefore(trace, ROUNDS).reduce((sum, { doubts }) => sum + doubts, 0)).toBe(alarms)
   })

@@ -31,12 +31,13 @@ export function flightsToDraw(
 ): DrawnFlights {
   const { calls, lost, member } = now
   const [news, own]: [number[], number[]] = [[], []]
-  const isNews = stamp === null ? Number.POSITIVE_INFINITY : stampIndexIn(before, stamp)
+  const firstNewStamp = stamp === null ? Number.POSITIVE_INFINITY : stampIndexIn(before, stamp)
   for (let i = 0; i < lost.length; i++) {
     const [from, to] = [calls[2 * i] as number, calls[2 * i + 1] as number]
     const one = [from, to, lost[i] as number]
     if ([from, to].includes(close ?? member)) own.push(...one)
-    else if ((before.has[from] as number) >= isNews && (before.has[to] as number) < isNews) news.push(...one)
+    else if ((before.has[from] as number) >= firstNewStamp && (before.has[to] as number) < firstNewStamp)
+      news.push(...one)
   }
   return { news: thinOut(news), own }
 }

@@ -27,8 +27,8 @@ export function createCoordinatedRun({
   let { scenario } = options
   const { ticksPerRound } = scenario.params
   const coordinate = (next: Scenario, from?: CoordinatorSnapshot): Coordinator => {
-    const answers = canReplyIn(next, registry)
-    return createCoordinator({ scenario: next, faults: registry.faults, answers, defersWrite: true, from })
+    const canReply = canReplyIn(next, registry)
+    return createCoordinator({ scenario: next, faults: registry.faults, canReply, defersWrite: true, from })
   }
   let coordinator = coordinate(scenario)
   /** The end of the last window sent to the nodes. */
@@ -59,10 +59,10 @@ export function createCoordinatedRun({
   }
 
   /** Settles all ticks before `tick`, window by window. */
-  async function settle(tick: number, calmly: boolean): Promise<void> {
+  async function settle(tick: number, inBackground: boolean): Promise<void> {
     for (let window = coordinator.plan(tick); window !== null; window = coordinator.plan(tick)) {
       windowEnd = window.until
-      const reports = mesh.settle(window, calmly)
+      const reports = mesh.settle(window, inBackground)
       // Write the previous window while the nodes run this one.
       coordinator.write()
       coordinator.settle(window, await reports)
@@ -70,19 +70,19 @@ export function createCoordinatedRun({
   }
 
   return {
-    async advance(round, calmly = false) {
+    async advance(round, inBackground = false) {
       const chunks: Chunk[] = []
       while (coordinator.now < round * ticksPerRound) {
         const settled = coordinator.now / ticksPerRound
         if (settled > 0 && settled % CHECKPOINT_ROUNDS === 0) checkpoints.add(await checkpoint())
         const nextCheckpoint = (Math.floor(settled / CHECKPOINT_ROUNDS) + 1) * CHECKPOINT_ROUNDS
-        await settle(Math.min(round, nextCheckpoint) * ticksPerRound, calmly)
+        await settle(Math.min(round, nextCheckpoint) * ticksPerRound, inBackground)
         chunks.push(...coordinator.takeChunks())
       }
       return chunks
     },
 
-    async recall(from, to) {
+    async replay(from, to) {
       return replayRounds(scenario, registry, checkpoints.nearest(from * ticksPerRound), from, to)
     },
 

@@ -33,10 +33,10 @@ export function runCoordinator(thread: Thread<ToCoordinator, FromCoordinator>): 
         break
       }
       case 'advance':
-        postChunks(command.call, await run.advance(command.round, command.calmly))
+        postChunks(command.call, await run.advance(command.round, command.inBackground))
         break
-      case 'recall':
-        postChunks(command.call, await run.recall(command.from, command.to))
+      case 'replay':
+        postChunks(command.call, await run.replay(command.from, command.to))
         break
       case 'inspect':
         post({ type: 'answer', call: command.call, answer: await run.inspect(command.round) })

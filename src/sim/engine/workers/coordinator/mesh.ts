@@ -13,7 +13,7 @@ export interface Mesh {
    * Runs a window. Nodes missing from the returned reports have crashed.
    * @throws if a worker does not start, as do the other methods.
    */
-  settle(window: TickWindow, calmly: boolean): Promise<readonly WindowReport[]>
+  settle(window: TickWindow, inBackground: boolean): Promise<readonly WindowReport[]>
   /** Takes a snapshot of every running node. Call it between windows. */
   snapshots(): Promise<ReadonlyMap<number, HostSnapshot>>
   /** Restores every node from a checkpoint. */
@@ -69,8 +69,8 @@ export function createMesh(options: MeshOptions): Mesh {
       workers.broadcast({ type: 'follow', scenario })
     },
 
-    async settle({ from, until, downs, starts, opens }, calmly) {
-      setBackground(calmly)
+    async settle({ from, until, downs, starts, opens }, inBackground) {
+      setBackground(inBackground)
       if (downs.length > 0) await lifecycle.end(downs)
       ensureWorkers(starts.map(({ node }) => node))
       window++

@@ -21,7 +21,7 @@ export interface Supervisor {
    * Sends a request to each shard, with limited concurrency, and waits until each has responded or is lost.
    */
   ask(shards: Iterable<number>, send: (shard: number) => void): Promise<void>
-  setBackground(calmly: boolean): void
+  setBackground(inBackground: boolean): void
 }
 
 export interface SupervisorOptions {
@@ -90,14 +90,14 @@ export function createSupervisor({
     onComplete: losses.flush,
   })
   const ask: Supervisor['ask'] = (asked, send) => requests.ask([...asked], concurrency, send)
-  const lifecycle = createLifecycle({ placement, workers, errands: requests, losses, ask })
+  const lifecycle = createLifecycle({ placement, workers, requests, losses, ask })
   return {
     workers,
     responses,
     lifecycle,
     ask,
-    setBackground(calmly) {
-      concurrency = calmly ? BACKGROUND_CONCURRENCY : Number.POSITIVE_INFINITY
+    setBackground(inBackground) {
+      concurrency = inBackground ? BACKGROUND_CONCURRENCY : Number.POSITIVE_INFINITY
     },
   }
 }
@@ -170,13 +170,13 @@ interface Lifecycle {
 export interface LifecycleParts {
   readonly placement: Placement
   readonly workers: ShardWorkers
-  readonly errands: PendingRequests
+  readonly requests: PendingRequests
   readonly losses: Losses
   /** Sends a request to each shard, with the current window's concurrency. */
   ask(shards: Iterable<number>, send: (shard: number) => void): Promise<void>
 }
 
-function createLifecycle({ placement, workers, errands: requests, losses, ask }: LifecycleParts): Lifecycle {
+function createLifecycle({ placement, workers, requests, losses, ask }: LifecycleParts): Lifecycle {
   const lose = (shard: number, message: string): void => {
     const nodes = [...placement.nodesIn(shard)]
     nodes.forEach(placement.remove)

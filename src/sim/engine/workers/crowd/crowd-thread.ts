@@ -35,7 +35,7 @@ export interface CrowdRequest {
  */
 export interface TheoryRequest {
   readonly nodes: number
-  readonly manner: GossipMode
+  readonly gossipMode: GossipMode
 }
 
 /** The requested nodes do not fit in memory; `fits` is a count that does. */
@@ -99,8 +99,8 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
   }
   thread.onmessage = ({ data }) => {
     if ('ports' in data) neighbours = neighboursFromPorts(data.ports)
-    else if ('manner' in data)
-      thread.postMessage(spreadTheory(data.nodes, data.manner.exchange, data.manner.fanout), [])
+    else if ('gossipMode' in data)
+      thread.postMessage(spreadTheory(data.nodes, data.gossipMode.exchange, data.gossipMode.fanout), [])
     else void respond(data)
   }
 }

@@ -24,7 +24,7 @@ export interface CrowdWorkers {
    * Computes the theoretical spread curve, or null if the worker is lost. Use separate workers from those
    * that `run`.
    */
-  computeTheory(nodes: number, manner: GossipMode): Promise<SpreadTheory | null>
+  computeTheory(nodes: number, gossipMode: GossipMode): Promise<SpreadTheory | null>
   dispose(): void
 }
 
@@ -82,8 +82,8 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
       const result = await broadcast<RoundSample>(request)
       return Array.isArray(result) ? joinRoundSamples(result) : result
     },
-    async computeTheory(nodes, manner) {
-      const result = await broadcast<SpreadTheory>({ nodes, manner })
+    async computeTheory(nodes, gossipMode) {
+      const result = await broadcast<SpreadTheory>({ nodes, gossipMode })
       return (Array.isArray(result) && result[0]) || null
     },
   }

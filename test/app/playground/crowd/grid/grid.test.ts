@@ -41,7 +41,7 @@ test('a round sample shows who has the update, who suspects the member and who i
     list: null,
   }
   expect(newestStamp(column)).toBe(500)
-  expect(sampleCountsOf(column, 500)).toEqual({ others: 3, doubts: 1, strangers: 1, sure: 0, having: 1 })
+  expect(sampleCountsOf(column, 500)).toEqual({ others: 3, doubts: 1, unaware: 1, sure: 0, having: 1 })
   expect(sampleCountsOf(column, 250).having).toBe(3)
   const [older, news, gone] = squareStylesOf(column, 500)
   expect(new Set([older, news, gone, LIVE, STALE, UNKNOWN]).size).toBe(6)

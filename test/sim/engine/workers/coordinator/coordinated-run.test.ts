@@ -49,7 +49,7 @@ describe.each([
     const { run, calls } = begin()
     const chunks = [...(await run.advance(2)), ...(await run.advance(130))]
     calls.length = 0
-    expect(await run.recall(round, round + 1)).toEqual([chunks[round]])
+    expect(await run.replay(round, round + 1)).toEqual([chunks[round]])
     expect(calls.find(({ does }) => does === 'wakes')?.tick).toBe(10 * first + 5)
   })
 
@@ -71,7 +71,7 @@ describe.each([
     const chunks = await run.advance(68)
     const whole = straight(actions, 68)
     expect([chunks[0]?.round, chunks.at(-1)]).toEqual([round, whole[67]])
-    for (const again of [63, 67]) expect(await run.recall(again, again + 1)).toEqual([whole[again]])
+    for (const again of [63, 67]) expect(await run.replay(again, again + 1)).toEqual([whole[again]])
   })
 
   test('recomputes nothing when forked at its current position', async () => {
@@ -87,7 +87,7 @@ describe.each([
     await run.advance(66)
     await run.fork(stage({ actions }).scenario, 12)
     await run.advance(64)
-    expect(await run.recall(64, 65)).toEqual(straight(actions, 65).slice(64))
+    expect(await run.replay(64, 65)).toEqual(straight(actions, 65).slice(64))
   })
 })
 
@@ -105,7 +105,7 @@ test('nodes lost between two calls keep the same state as after a scheduled cras
   expect(crashed.mock.calls[0]?.[0]).toEqual({ nodes: [0, 1, 2], tick: 20, message: 'lost' })
   const whole = straight([...[0, 1, 2].map((node) => at(20, 'crash', { node })), ...actions], 5)
   expect(await run.advance(5)).toEqual(whole.slice(2))
-  expect(await run.recall(0, 5)).toEqual(whole)
+  expect(await run.replay(0, 5)).toEqual(whole)
 })
 
 test('a run in workers rewinds from the nearest checkpoint', async () => {
@@ -121,7 +121,7 @@ test('a run on one thread keeps the checkpoints before a change', async () => {
   await run.advance(130)
   await run.fork(scenario, 1290)
   calls.length = 0
-  await run.recall(64, 65)
+  await run.replay(64, 65)
   expect(deeds()).toBe('645 wakes')
 })
 

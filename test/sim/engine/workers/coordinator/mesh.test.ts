@@ -161,7 +161,7 @@ describe('a mesh', () => {
     for (const node of all) says(node)
     expect(await settled).toHaveLength(NODES)
     const state = { wakeTick: NEVER, sendTick: NEVER }
-    const host = { tick: 0, state, inbox: [], nextSeq: 0, seeds: [], guise: {} }
+    const host = { tick: 0, state, inbox: [], nextSeq: 0, seeds: [], identity: {} }
     const restored = mesh.restore({ hosts: all.map(() => host), memories: all.map(() => null) })
     expect(asked('restore')).toBe(NODES)
     for (const dummy of dummies) dummy.says({ type: 'restored' })

@@ -14,9 +14,9 @@ export const HEAD = 'let memberList = perMember(ABSENT)\nlet beliefs = perMember
 /**
  * Returns the diagnostics of a timestamps script: from compiling, or else from a start, a round or a message.
  */
-export function complaintsOf(text: string): readonly Diagnostic[] {
+export function diagnosticsOf(text: string): readonly Diagnostic[] {
   const compiled = compile(text, timestamps)
-  if (!compiled.ok) return compiled.complaints
+  if (!compiled.ok) return compiled.diagnostics
   try {
     const node = alone(scriptProtocol(compiled.program, timestamps), { nodes: 4, seeds: [1, 2] })
     node.at(20)
@@ -24,15 +24,15 @@ export function complaintsOf(text: string): readonly Diagnostic[] {
     node.hear(1, 0, Float64Array.of(0, 10, 10, 10))
     return []
   } catch (error) {
-    const complaint = unpackDiagnostic(String(error))
-    if (complaint === null) throw error
-    return [complaint]
+    const diagnostic = unpackDiagnostic(String(error))
+    if (diagnostic === null) throw error
+    return [diagnostic]
   }
 }
 
 /** Returns the diagnostics of some lines placed in the start function. */
 export function saidOf(lines: string): readonly string[] {
-  return complaintsOf(`${HEAD}function start() {\n${lines}\n}`).map(enLazy.code.complaint)
+  return diagnosticsOf(`${HEAD}function start() {\n${lines}\n}`).map(enLazy.code.diagnostic)
 }
 
-export const inChinese = zhLazy.code.complaint
+export const inChinese = zhLazy.code.diagnostic
