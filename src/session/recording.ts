@@ -9,8 +9,14 @@ import type { Engine, EngineListener } from '../sim/engine/engine.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import { createTrace, type RoundSpan, type Trace, type TraceChunk } from '../sim/trace/trace.ts'
 import { createDetails, type Details } from './details.ts'
+import type { RoundSamples } from './samples/round-samples.ts'
+
+/** A full trace has every message and change of belief. Round samples have the beliefs about one member. */
+export type RecordingKind = 'trace' | 'samples'
 
 export interface Recording {
+  readonly kind: RecordingKind
+  readonly samples: RoundSamples | null
   readonly trace: Trace
   /** Message contents and timers. */
   readonly details: Details
@@ -117,6 +123,8 @@ export function createRecording(options: RecordingOptions): Recording {
   const details = createDetails(trace, (round) => engine.inspect(round))
 
   return {
+    kind: 'trace',
+    samples: null,
     trace,
     details,
     get events() {

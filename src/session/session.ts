@@ -17,7 +17,8 @@ import { createCommandQueue } from './command-queue.ts'
 import type { Details } from './details.ts'
 import { createPlayer, type Player } from './player/player.ts'
 import { createRecorder } from './recorder.ts'
-import type { StartEngine } from './recording.ts'
+import type { RecordingKind, StartEngine } from './recording.ts'
+import type { RoundSamples } from './samples/round-samples.ts'
 import { createScheduleCommands, type ScheduleCommands } from './schedule-commands.ts'
 import { isRunFragment, readFragment, type SharedRun } from './share/link.ts'
 import { createShareCommands, type ShareCommands } from './share/share-commands.ts'
@@ -37,7 +38,11 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   readonly viewState: ViewStateStore
   /** The nodes' protocol. A load may replace it. */
   readonly protocol: Declaration
-  /** A load replaces the trace. */
+  /** What is recorded of this run. A load may change it. */
+  readonly kind: RecordingKind
+  /** The round samples of a large cluster; null for any other kind of recording. */
+  readonly samples: RoundSamples | null
+  /** A load replaces the trace. With round samples it has its size and rounds, but no events. */
   readonly trace: Trace
   /** Message contents and timers. A load replaces them. */
   readonly details: Details
@@ -110,6 +115,12 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     player: createPlayer(cursor, enqueue, showError),
     get protocol() {
       return scenarioDeclaration(store.get().scenario, registry)
+    },
+    get kind() {
+      return cursor.recording.kind
+    },
+    get samples() {
+      return cursor.recording.samples
     },
     get trace() {
       return cursor.recording.trace

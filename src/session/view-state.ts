@@ -11,6 +11,8 @@ export interface Followed {
   readonly stamp: number
   /** Follow the member's first stamp at or after this value. */
   readonly next?: true
+  /** In a large cluster: follow the member's first stamp after this round, whatever `stamp` is. */
+  readonly round?: number
 }
 
 /** What one node believes of another: a cell of the matrix. */
@@ -34,10 +36,11 @@ export function readPair(raw: unknown, nodes: number): Pair | undefined {
 /** Validates a followed stamp. */
 export function readFollowed(raw: unknown, nodes: number): Followed | undefined {
   if (typeof raw !== 'object' || raw === null) return undefined
-  const { member, stamp, next } = raw as Partial<Record<keyof Followed, unknown>>
+  const { member, stamp, next, round } = raw as Partial<Record<keyof Followed, unknown>>
   if (!isWholeBelow(member, nodes) || typeof stamp !== 'number' || !Number.isSafeInteger(stamp))
     return undefined
-  return { member, stamp, ...(next === true ? { next } : {}) }
+  const after = isWholeBelow(round, Number.MAX_SAFE_INTEGER) ? { round } : {}
+  return { member, stamp, ...(next === true ? { next } : {}), ...after }
 }
 
 /** Validates a call step, without checking that the call has that many. */

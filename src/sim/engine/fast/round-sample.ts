@@ -26,6 +26,8 @@ export interface RoundSample {
   readonly close: number | null
   /** The selected node's belief about each member; null if none is selected or it is down. */
   readonly list: Uint8Array<ArrayBuffer> | null
+  /** The timestamps in that list, by member; ABSENT where it has none. */
+  readonly listStamps?: Float64Array<ArrayBuffer>
   /** The sampled belief matrix. It is slow to read, so it is present only on request. */
   readonly blocks?: BeliefBlocks
   /** The fraction of all beliefs that are live: 1 in a converged cluster without suspicions. */
