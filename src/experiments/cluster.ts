@@ -43,6 +43,6 @@ export function createUntracedEngine(options: Omit<FastEngineOptions, 'registry'
 /** Counts the ordered pairs in which the observer does not believe the subject to be live. */
 export function countNonLivePairs(engine: Pick<FastEngine, 'hosts'>): number {
   let unbelieved = 0
-  for (const host of engine.hosts) if (host) unbelieved += engine.hosts.length - host.glance(0).live
+  for (const host of engine.hosts) if (host) unbelieved += engine.hosts.length - host.summarize(0).live
   return unbelieved
 }

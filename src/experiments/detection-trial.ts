@@ -138,6 +138,6 @@ export function declaresDead(scenario: Scenario): boolean {
 /** Returns the nodes that can detect the failure: all others that believe the victim live. */
 export function believersOf(engine: FastEngine, victim: number): number[] {
   return engine.hosts.flatMap((host, node) =>
-    node !== victim && host?.glance(victim).belief === LIVE ? [node] : [],
+    node !== victim && host?.summarize(victim).belief === LIVE ? [node] : [],
   )
 }

@@ -127,12 +127,12 @@ function createConvergedCluster(scenario: Scenario) {
 
 /** Returns, for each node, how many members it believes live (0 if it is down). */
 function liveCounts({ hosts }: FastEngine): number[] {
-  return hosts.map((host) => host?.glance(0).live ?? 0)
+  return hosts.map((host) => host?.summarize(0).live ?? 0)
 }
 
 /** Records the detection stages that a failure has reached by `tick`. */
 function recordDetection({ hosts }: FastEngine, { victim, believers, found }: Death, tick: number): void {
-  const beliefs = believers.flatMap((node) => hosts[node]?.glance(victim).belief ?? [])
+  const beliefs = believers.flatMap((node) => hosts[node]?.summarize(victim).belief ?? [])
   // If no node believed the victim live, there is nothing to detect.
   if (beliefs.length === 0) return
   if (beliefs.some(isSuspectedOrFailed)) found.firstDoubt ??= tick

@@ -79,7 +79,7 @@ function spreadInLargeCluster(scenario: Scenario, trials: number, onProgress?: O
   const next = (): void => engine.run(++round * params.ticksPerRound)
   const minOf = (origin: number, of: 'live' | 'stamp'): number =>
     engine.hosts.reduce(
-      (least, host) => Math.min(least, host?.glance(origin)[of] ?? 0),
+      (least, host) => Math.min(least, host?.summarize(origin)[of] ?? 0),
       Number.POSITIVE_INFINITY,
     )
   while (minOf(0, 'live') < nodes) next()
@@ -87,7 +87,7 @@ function spreadInLargeCluster(scenario: Scenario, trials: number, onProgress?: O
     const origin = trial % nodes
     const before = round
     next()
-    const newMs = engine.hosts[origin]?.glance(origin).stamp ?? 0
+    const newMs = engine.hosts[origin]?.summarize(origin).stamp ?? 0
     while (minOf(origin, 'stamp') < newMs) next()
     return round - before
   }

@@ -17,7 +17,7 @@ export type ConnectionError =
 
 export type SocketResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly trouble: ConnectionError }
+  | { readonly ok: false; readonly error: ConnectionError }
 
 /** Returns a successful result. */
 export function socketOk<T>(value: T): SocketResult<T> {
@@ -25,8 +25,8 @@ export function socketOk<T>(value: T): SocketResult<T> {
 }
 
 /** Returns a failed result. */
-export function socketErr(what: ConnectionError): { readonly ok: false; readonly trouble: ConnectionError } {
-  return { ok: false, trouble: what }
+export function socketErr(what: ConnectionError): { readonly ok: false; readonly error: ConnectionError } {
+  return { ok: false, error: what }
 }
 
 /** Returns an error's system code, such as ECONNREFUSED. */

@@ -50,32 +50,32 @@ const CODES: Readonly<Record<string, string>> = {
 }
 
 /** Describes a connection error in a sentence that the user can act on. */
-export function formatConnectionError(trouble: ConnectionError): string {
-  switch (trouble.what) {
+export function formatConnectionError(error: ConnectionError): string {
+  switch (error.what) {
     case 'no-answer':
-      return `Nobody answers at ${trouble.address}: ${CODES[trouble.code] ?? `${trouble.code}.`}`
+      return `Nobody answers at ${error.address}: ${CODES[error.code] ?? `${error.code}.`}`
     case 'not-understood': {
       const hints: Partial<Record<DecodeError, string>> = {
         encrypted: ' This node has no key, and can join only a cluster that does not encrypt.',
         labelled: ' This node knows no label.',
       }
-      const hint = hints[trouble.why] ?? ' Is this the port for members, and not that for clients?'
-      return `What ${trouble.address} answers ${formatDecodeError(trouble.why)}.${hint}`
+      const hint = hints[error.why] ?? ' Is this the port for members, and not that for clients?'
+      return `What ${error.address} answers ${formatDecodeError(error.why)}.${hint}`
     }
     case 'remote-error':
-      return `${trouble.address} refuses: ${sanitizeForTerminal(trouble.text)}`
+      return `${error.address} refuses: ${sanitizeForTerminal(error.text)}`
     case 'no-host':
-      return `No host is called "${sanitizeForTerminal(trouble.host)}".`
+      return `No host is called "${sanitizeForTerminal(error.host)}".`
     case 'no-members':
-      return `${trouble.address} answers, but no member of its cluster is alive.`
+      return `${error.address} answers, but no member of its cluster is alive.`
     case 'name-taken':
-      return `The cluster knows a member called ${sanitizeForTerminal(trouble.name)} at ${trouble.address}: choose another with --name.`
+      return `The cluster knows a member called ${sanitizeForTerminal(error.name)} at ${error.address}: choose another with --name.`
     case 'port-taken':
-      return `${trouble.address} is taken by another process: choose another port with --bind.`
+      return `${error.address} is taken by another process: choose another port with --bind.`
     case 'no-such-address':
-      return `This machine does not have the address ${trouble.address}: choose one of its own with --bind.`
+      return `This machine does not have the address ${error.address}: choose one of its own with --bind.`
     case 'no-socket':
-      return `${trouble.address} cannot be opened: ${CODES[trouble.code] ?? `${trouble.code}.`}`
+      return `${error.address} cannot be opened: ${CODES[error.code] ?? `${error.code}.`}`
   }
 }
 

@@ -36,7 +36,7 @@ const TRIES = 8
 export async function openSockets(at: Address, handlers: SocketHandlers): Promise<SocketResult<Sockets>> {
   for (let tries = 1; ; tries++) {
     const opened = await open(at, handlers)
-    if (opened.ok || at.port !== 0 || opened.trouble.what !== 'port-taken' || tries === TRIES) return opened
+    if (opened.ok || at.port !== 0 || opened.error.what !== 'port-taken' || tries === TRIES) return opened
   }
 }
 

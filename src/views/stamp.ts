@@ -23,9 +23,9 @@ export function describeStamp({ stamp: kind }: StampKind, stamp: number, { stamp
  */
 export function hasMeaningfulAge({
   stamp: kind,
-  hearsSome,
-}: Pick<Declaration, 'stamp' | 'hearsSome'>): boolean {
-  return hearsSome !== true && (kind === 'timestamp' || kind === 'heartbeat')
+  monitorsSubset,
+}: Pick<Declaration, 'stamp' | 'monitorsSubset'>): boolean {
+  return monitorsSubset !== true && (kind === 'timestamp' || kind === 'heartbeat')
 }
 
 /**

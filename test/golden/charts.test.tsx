@@ -151,7 +151,7 @@ function spreadOf(sight: Sight): string {
     const { activeFaults } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
     const checkTiming = theoryForSpread({
       scenario,
-      spans: activeFaults,
+      activeFaults,
       trace,
       news,
       madeTick: curve.first.tick,
@@ -174,19 +174,21 @@ function spreadOf(sight: Sight): string {
     )
   }
   const rounds = roundStatsBefore(trace, Math.floor(cursorTick / trace.ticksPerRound))
-  const pace = { roundMs: scenario.params.roundMs, ticksPerRound: trace.ticksPerRound }
+  const timeBase = { roundMs: scenario.params.roundMs, ticksPerRound: trace.ticksPerRound }
   parts.push(
     inEnglish(
       <OutagesSection
         outages={outagesAt(trace, cursorTick)}
-        pace={pace}
+        timeBase={timeBase}
         tick={cursorTick}
         width={600}
         suspects={scenario.protocol === 'swim'}
       />,
     ),
-    inEnglish(<BelievedSection rounds={rounds} roundMs={pace.roundMs} nodes={scenario.nodes} width={600} />),
-    inEnglish(<TrafficSection rounds={rounds} roundMs={pace.roundMs} width={600} />),
+    inEnglish(
+      <BelievedSection rounds={rounds} roundMs={timeBase.roundMs} nodes={scenario.nodes} width={600} />,
+    ),
+    inEnglish(<TrafficSection rounds={rounds} roundMs={timeBase.roundMs} width={600} />),
   )
   return `${parts.join('\n').replaceAll('><', '>\n<')}\n`
 }

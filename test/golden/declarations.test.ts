@@ -18,7 +18,7 @@ function factsUnder(declaration: Declaration, given: Params): string[] {
   if (!read.ok) return [inWords(read.problem)]
   const params = read.value
   const checked = declaration.check(params)
-  const asked = ['canReply', 'streams', 'removes', 'names', 'checkTiming', 'mistake'] as const
+  const asked = ['canReply', 'streams', 'removes', 'names', 'checkTiming', 'gossipTiming'] as const
   return [
     ...declaration.parameters.map(({ name, applies, first }) => {
       const once = first ? ` (once ${first(params)})` : ''

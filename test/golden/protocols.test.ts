@@ -11,8 +11,8 @@ import { keptRows } from './kept.ts'
 
 function summaryOf(scenario: Scenario): string {
   const sent: Message[] = []
-  const overhear = (message: Message): void => void sent.push(message)
-  const digest = digestOf(createLocalEngine({ scenario, registry, overhear }).run(ORDEAL_TICKS))
+  const onTransmit = (message: Message): void => void sent.push(message)
+  const digest = digestOf(createLocalEngine({ scenario, registry, onTransmit }).run(ORDEAL_TICKS))
   sent.sort((a, b) => a.from - b.from || a.seq - b.seq)
   const bodies = sent.map(({ body }) => (body instanceof Float64Array ? body.join() : body))
   const said = createHash('sha1').update(JSON.stringify(bodies)).digest('hex').slice(0, 8)

@@ -27,7 +27,7 @@ async function found(name: string) {
     datagram: (bytes, from) => node?.handlers.datagram(bytes, from),
     stream: (speech, from, reply) => node?.handlers.stream(speech, from, reply) ?? false,
   })
-  if (!sockets.ok) throw new Error(formatConnectionError(sockets.trouble))
+  if (!sockets.ok) throw new Error(formatConnectionError(sockets.error))
   const { address } = sockets.value
   const news: AgentEvent[] = []
   node = startNode({
@@ -43,14 +43,14 @@ async function found(name: string) {
 async function joined(at: Address, name: string, bind: Address | null = null) {
   const news: AgentEvent[] = []
   const node = await join({ at, name, bind, profile: 'lan' }, (item) => news.push(item))
-  if (!node.ok) throw new Error(formatConnectionError(node.trouble))
+  if (!node.ok) throw new Error(formatConnectionError(node.error))
   return { node: node.value, news }
 }
 
 const sentence = async (at: Address, options: { name?: string; bind?: Address } = {}) => {
   const node = await join({ at, name: null, bind: null, profile: 'lan', ...options }, () => {})
   if (node.ok) await node.value.leave()
-  return node.ok ? 'joined' : formatConnectionError(node.trouble)
+  return node.ok ? 'joined' : formatConnectionError(node.error)
 }
 
 /** Returns a node's latest belief about another. */

@@ -18,7 +18,7 @@ import type { Case } from '../support/scenarios.ts'
 function listen() {
   const sent: string[] = []
   return {
-    overhear: ({ from, to, seq, kind, bytes, sentTick, dueTick }: Message, isLost: boolean) =>
+    onTransmit: ({ from, to, seq, kind, bytes, sentTick, dueTick }: Message, isLost: boolean) =>
       void sent.push([sentTick, from, seq, to, kind, bytes, dueTick, isLost].join(' ')),
     take: () => sent.splice(0).sort(),
   }
@@ -28,8 +28,8 @@ const judgementsOf = ({ hosts }: FastEngine) => hosts.map((host) => host?.member
 
 function agree(scenario: Scenario, rounds: number): void {
   const [heard, heardCrowd] = [listen(), listen()]
-  const whole = createLocalEngine({ scenario, registry, overhear: heard.overhear })
-  const crowd = createCrowdEngine(scenario, registry, heardCrowd.overhear)
+  const whole = createLocalEngine({ scenario, registry, onTransmit: heard.onTransmit })
+  const crowd = createCrowdEngine(scenario, registry, heardCrowd.onTransmit)
   for (let round = 1; round <= rounds; round++) {
     for (const engine of [whole, crowd]) engine.run(round * scenario.params.ticksPerRound)
     const member = round % scenario.nodes

@@ -13,16 +13,16 @@ const STRIDE = 7
 
 function watched(scenario: Scenario, protocols: EngineRegistry['protocols']) {
   const sent: string[] = []
-  const overhear = ({ sentTick, from, seq, to, kind, bytes }: Message): void =>
+  const onTransmit = ({ sentTick, from, seq, to, kind, bytes }: Message): void =>
     void sent.push(`at ${sentTick} ${from} sends ${seq} to ${to}: kind ${kind}, ${bytes} bytes`)
   const registry = { ...LOCAL_REGISTRY, protocols }
-  const engine: LocalEngine = createLocalEngine({ scenario, registry, records: false, overhear })
+  const engine: LocalEngine = createLocalEngine({ scenario, registry, records: false, onTransmit })
   const upTo = (tick: number): string => {
     engine.run(tick)
     const lists = engine.hosts.map((host) => {
       if (host === null) return 'down'
       const { beliefs, stamps, notes = [] } = host.members()
-      const { belief, stamp, live } = host.glance(tick % scenario.nodes)
+      const { belief, stamp, live } = host.summarize(tick % scenario.nodes)
       // Compact timestamps count the live members only at the start of a round.
       return [beliefs, stamps, ...notes, belief, stamp, scenario.protocol === 'swim' && live].join(' ')
     })

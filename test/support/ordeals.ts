@@ -79,8 +79,8 @@ export function ordeal(name: string, protocol: string, params: Raw, seed: number
     const blow = blows[nth % blows.length] as Blow
     return blow(node, other, 1 + below(90)).map((action) => ({ ...action, at: tick + (action.at ?? 0) }))
   }).flat()
-  const pace = { roundMs: 1000, ticksPerRound: 10, latencyMinTicks: 1, latencyMaxTicks: 2 }
-  return scenarioOf({ protocol, nodes, seed, params: { ...pace, ...params }, actions })
+  const timeBase = { roundMs: 1000, ticksPerRound: 10, latencyMinTicks: 1, latencyMaxTicks: 2 }
+  return scenarioOf({ protocol, nodes, seed, params: { ...timeBase, ...params }, actions })
 }
 
 const SOON = { tFailMs: 2500 }

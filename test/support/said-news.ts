@@ -22,8 +22,8 @@ const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
 export function linesByWitness(witness: Witness, run: Run, words: Messages): readonly Told[] {
   const faults = faultEventsOf(run.schedule.activeFaults)
     .filter(({ tick }) => tick < run.frame.tick)
-    .map(({ kind, tick, span }) => {
-      const what = actionLabel(words.faultWords, span.action, run.store.get().scenario.params)
+    .map(({ kind, tick, activeFault }) => {
+      const what = actionLabel(words.faultWords, activeFault.action, run.store.get().scenario.params)
       return { tick, what: 'fault', text: kind === 'fault-begun' ? what : words.happened.over(what) }
     })
   const isCutOff = cutOffBy(witness, run)

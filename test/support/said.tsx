@@ -191,8 +191,10 @@ const acked: Saying = {
       return tick != null && (witness.opinionsOf(node)[1] as number) > 0 ? [tick] : []
     })
     if (ticks.length === 0) return [words.views.truth.noneTrusted]
-    const pace = runTimeBase(run)
-    return [plain(words.format.seconds(clockAt(run.frame.tick, pace) - clockAt(Math.min(...ticks), pace)))]
+    const timeBase = runTimeBase(run)
+    return [
+      plain(words.format.seconds(clockAt(run.frame.tick, timeBase) - clockAt(Math.min(...ticks), timeBase))),
+    ]
   },
 }
 
@@ -254,7 +256,7 @@ const outages: Saying = {
     const part = (
       <OutagesSection
         outages={outagesAt(trace, frame.tick)}
-        pace={runTimeBase(run)}
+        timeBase={runTimeBase(run)}
         tick={frame.tick}
         width={600}
         suspects={run.protocol.beliefs.includes(4)}

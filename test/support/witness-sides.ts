@@ -7,12 +7,16 @@ const FACES = 100
 /** Whether a datagram can get from one node to another at a tick. */
 export function canPass(schedule: FaultSchedule, from: number, to: number, tick: number): boolean {
   const flight = { from, to, seq: 0, kind: 0, sentTick: tick, ticks: 1, seed: schedule.scenario.seed }
-  return schedule.activeFaults.every((span) => {
-    const { fault, action } = span
-    if (fault.question !== 'passage' || tick < span.from || tick >= span.until) return true
+  return schedule.activeFaults.every((activeFault) => {
+    const { fault, action } = activeFault
+    if (fault.question !== 'passage' || tick < activeFault.from || tick >= activeFault.until) return true
     if (action.transport === 'streams') return true
     return Array.from({ length: FACES }, (_, face) => face).some((face) =>
-      fault.passes(span, { ...flight, transport: 'datagram' }, { next: () => face, below: (n) => face % n }),
+      fault.passes(
+        activeFault,
+        { ...flight, transport: 'datagram' },
+        { next: () => face, below: (n) => face % n },
+      ),
     )
   })
 }

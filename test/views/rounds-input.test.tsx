@@ -32,8 +32,8 @@ test('a range error is restated in rounds', () => {
 })
 
 test.each([enLazy, zhLazy])('no field of a fault mentions ticks ($language)', (words) => {
-  const pace = { roundMs: 250, ticksPerRound: 10 }
-  const props = { value: '20', nodes: 24, newcomer: false, pace, problem: null, change() {} }
+  const timeBase = { roundMs: 250, ticksPerRound: 10 }
+  const props = { value: '20', nodes: 24, newcomer: false, timeBase, problem: null, change() {} }
   const texts = FAULTS.flatMap(({ fields }) => fields)
     .filter(({ kind }) => kind === 'number')
     .map((field) => plain(markupOf(<FaultField field={field} {...props} />, words)))

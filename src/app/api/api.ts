@@ -17,11 +17,11 @@ declare global {
 
 export type { Playground }
 
-/** Creates the API for a run. `fetchWords` loads the messages in the page's current language. */
-export function createApi(run: Run, fetchWords: () => Promise<Messages>): Playground {
+/** Creates the API for a run. `fetchMessages` loads the messages in the page's current language. */
+export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Playground {
   const unwrap = async <T>(result: Result<T>): Promise<T> => {
     if (result.ok) return result.value
-    const { problems } = await fetchWords()
+    const { problems } = await fetchMessages()
     throw new Error(problems[result.problem.code](result.problem.values))
   }
   /** Rejects a call that needs the cluster if the cluster has failed. */

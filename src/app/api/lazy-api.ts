@@ -6,8 +6,8 @@ import type { Run } from '../../session/session.ts'
 import type { Playground } from './api.ts'
 
 /** Same interface as `createApi`, without adding it to the opening page. */
-export function createLazyApi(run: Run, fetchWords: () => Promise<Messages>): Playground {
-  const api = async (): Promise<Playground> => (await import('./api.ts')).createApi(run, fetchWords)
+export function createLazyApi(run: Run, fetchMessages: () => Promise<Messages>): Playground {
+  const api = async (): Promise<Playground> => (await import('./api.ts')).createApi(run, fetchMessages)
   return {
     load: async (scenario) => (await api()).load(scenario),
     step: async (rounds) => (await api()).step(rounds),

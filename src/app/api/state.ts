@@ -21,7 +21,7 @@ export function playgroundStateOf(run: Run): PlaygroundState {
     if (isUp !== 1) return 'down'
     return frozen[node] === 1 ? 'frozen' : 'up'
   })
-  const pace = runTimeBase(run)
+  const timeBase = runTimeBase(run)
   // The frame does not yet include actions at this very tick, but a caller expects to see its own action
   // applied.
   for (const action of scenario.actions) {
@@ -31,9 +31,9 @@ export function playgroundStateOf(run: Run): PlaygroundState {
     truths[change.node] = truthAfter(truths[change.node] as Truth, change)
   }
   return {
-    round: roundOf(cursorTick, pace),
+    round: roundOf(cursorTick, timeBase),
     tick: cursorTick,
-    timeMs: clockAt(cursorTick, pace),
+    timeMs: clockAt(cursorTick, timeBase),
     playing,
     nodes: truths.map((truth, id) => ({ id, truth })),
   }

@@ -13,17 +13,17 @@ export interface BrowserSetup {
   /** Wraps the URL of one of the page's own scripts for Trusted Types. */
   trusted(url: string): unknown
   /** Loads the messages in the page's current language. */
-  fetchWords(): Promise<Messages>
+  fetchMessages(): Promise<Messages>
 }
 
 /**
  * Starts reloading on new versions, print handling, URL sync, session restore, embedding and offline caching.
  */
-export function setUpBrowser(run: Run, { trusted, fetchWords }: BrowserSetup): void {
+export function setUpBrowser(run: Run, { trusted, fetchMessages }: BrowserSetup): void {
   reloadOnMissingChunk()
   setUpPrinting()
   syncUrl(run, setUpSessionRestore(run))
-  listenToHost(run, window.playground, fetchWords)
+  listenToHost(run, window.playground, fetchMessages)
   void registerServiceWorker(trusted)
 }
 

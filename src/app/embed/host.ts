@@ -13,7 +13,7 @@ import { watchRun } from './watch-run.ts'
 const MAX_PORTS = 8
 
 /** Starts listening for a host page. */
-export function listenToHost(run: Run, api: Playground, fetchWords: () => Promise<Messages>): void {
+export function listenToHost(run: Run, api: Playground, fetchMessages: () => Promise<Messages>): void {
   const ports: MessagePort[] = []
   const emit = (message: object): void => {
     for (const port of ports) port.postMessage(message)
@@ -27,7 +27,7 @@ export function listenToHost(run: Run, api: Playground, fetchWords: () => Promis
     if (request === null) return
     const { id, command, args } = request
     try {
-      if (!Object.hasOwn(api, command)) throw new Error((await fetchWords()).embed.noCommand(command))
+      if (!Object.hasOwn(api, command)) throw new Error((await fetchMessages()).embed.noCommand(command))
       const call = api[command as keyof Playground] as (...all: readonly unknown[]) => Promise<unknown>
       port.postMessage({ id, answer: await call(...args) })
     } catch (error) {

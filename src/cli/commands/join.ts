@@ -54,7 +54,7 @@ async function runNode(at: Address, options: Options, context: Context): Promise
     print(event)
     if (event.event === 'over') stop()
   })
-  if (!node.ok) throw new CliError(formatConnectionError(node.trouble), EXIT_FAILURE)
+  if (!node.ok) throw new CliError(formatConnectionError(node.error), EXIT_FAILURE)
 
   await new Promise<void>((resolve) => {
     stop = resolve

@@ -25,11 +25,11 @@ export const HEALED = 'healed partition'
 /** Returns the fault kinds that took effect in a run, and which of the outcomes above occurred. */
 export function coverageOf(run: FinishedRun): ReadonlySet<string> {
   const happened = new Set<string>()
-  const spans = faultScheduleOf(run).activeFaults
+  const activeFaults = faultScheduleOf(run).activeFaults
   const evidence = collectEvidence(run, happened)
-  for (const span of spans)
-    if (tookEffect(span, spans, evidence, endTickOf(run))) happened.add(span.fault.kind)
-  if (spans.some((span) => isHealed(span, run))) happened.add(HEALED)
+  for (const activeFault of activeFaults)
+    if (tookEffect(activeFault, activeFaults, evidence, endTickOf(run))) happened.add(activeFault.fault.kind)
+  if (activeFaults.some((activeFault) => isHealed(activeFault, run))) happened.add(HEALED)
   return happened
 }
 
@@ -94,7 +94,7 @@ function collectEvidence(run: FinishedRun, happened: Set<string>): Evidence {
 /** Whether a fault had any effect. */
 function tookEffect(
   { action, fault, from, until }: ActiveFault,
-  spans: readonly ActiveFault[],
+  activeFaults: readonly ActiveFault[],
   evidence: Evidence,
   end: number,
 ): boolean {
@@ -130,7 +130,7 @@ function tookEffect(
       return saw(`${does === 'flip' ? 'garbled' : 'moved'}/${name}`)
     }
     case 'none':
-      return spans.some(
+      return activeFaults.some(
         (other) => other.until === at && other.from < at && fault.ends?.(action, other.action, other.fault),
       )
   }

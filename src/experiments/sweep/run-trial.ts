@@ -99,7 +99,7 @@ const growing: TrialRunner = ({ scenario, tick, node }) => {
   messages = 0
   bytes = 0
   const stampAt = (observer: number): number =>
-    engine.hosts[observer]?.glance(node).stamp ?? Number.NEGATIVE_INFINITY
+    engine.hosts[observer]?.summarize(node).stamp ?? Number.NEGATIVE_INFINITY
   let newStamp = Number.POSITIVE_INFINITY
   for (let round = 1; round <= MAX_TRIAL_ROUNDS; round++) {
     engine.run(tick + round * scenario.params.ticksPerRound)

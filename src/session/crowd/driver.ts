@@ -157,14 +157,14 @@ export async function replayRoundSamples(
   { first, until }: { readonly first: number; readonly until: number },
   onProgress: (progress: CrowdProgress) => void,
 ): Promise<readonly RoundSample[]> {
-  const columns: RoundSample[] = []
+  const samples: RoundSample[] = []
   for (let rounds = first; rounds < until; rounds++) {
     const response = await worker.run({ scenario, rounds, member, close: null, block: null })
     if ('shard' in response || 'fits' in response) return []
-    columns.push(response)
+    samples.push(response)
     if (rounds % PROGRESS_ROUNDS === 0) onProgress({ round: rounds, until: until - 1 })
   }
-  return columns
+  return samples
 }
 
 /** Computes the theoretical spread curve in a separate worker. */

@@ -25,9 +25,9 @@ interface CrowdRunnerOptions {
   readonly store: CrowdStore
   start(shards: number): CrowdWorkers
   /** Called with the sample of a new round. */
-  take(column: RoundSample): void
+  take(sample: RoundSample): void
   /** Called with a fresh sample of the latest round. */
-  retake(column: RoundSample): void
+  retake(sample: RoundSample): void
   /** Called after each round while playing, with its duration. */
   playOn(tookMs: number): void
 }

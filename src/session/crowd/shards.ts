@@ -23,8 +23,10 @@ export function firstUnshardableAction(scenario: Scenario): Action | null {
   const isNumbered = scenario.protocol === 'timestamps'
   const { activeFaults } = scheduleOf(scenario, FAULTS)
   return (
-    activeFaults.find((span) => !isFastEngineFault(span) || (isNumbered && span.fault.question === 'content'))
-      ?.action ?? null
+    activeFaults.find(
+      (activeFault) =>
+        !isFastEngineFault(activeFault) || (isNumbered && activeFault.fault.question === 'content'),
+    )?.action ?? null
   )
 }
 

@@ -92,9 +92,9 @@ export const MAX_ROUND_SAMPLES = 1200
 /** Appends a sample, and shows it if the latest one was being shown. */
 export function appendSample(
   { samples: before, shown }: CrowdState,
-  column: RoundSample,
+  sample: RoundSample,
 ): Partial<CrowdState> {
-  const samples = [...before, column].slice(-MAX_ROUND_SAMPLES)
+  const samples = [...before, sample].slice(-MAX_ROUND_SAMPLES)
   if (shown === before.length - 1) return { samples, shown: samples.length - 1, isNext: samples.length > 1 }
   // Keep showing the same round when the oldest sample is dropped.
   return { samples, shown: Math.max(0, shown - (before.length + 1 - samples.length)) }

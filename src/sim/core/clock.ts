@@ -11,18 +11,18 @@ export interface TimeBase {
 export const NEVER = 2147483647
 
 /** The clock's reading at a tick, in whole virtual ms. */
-export function clockAt(tick: number, pace: TimeBase): number {
-  return Math.floor((tick * pace.roundMs) / pace.ticksPerRound)
+export function clockAt(tick: number, timeBase: TimeBase): number {
+  return Math.floor((tick * timeBase.roundMs) / timeBase.ticksPerRound)
 }
 
 /** The first tick at which the clock reads more than `ms`; NEVER when that lies beyond all ticks. */
-export function firstTickAfter(ms: number, pace: TimeBase): number {
-  return Math.min(NEVER, Math.ceil(((ms + 1) * pace.ticksPerRound) / pace.roundMs))
+export function firstTickAfter(ms: number, timeBase: TimeBase): number {
+  return Math.min(NEVER, Math.ceil(((ms + 1) * timeBase.ticksPerRound) / timeBase.roundMs))
 }
 
 /**
  * The round that a tick belongs to; round r is made of the ticks r·ticksPerRound … (r+1)·ticksPerRound − 1.
  */
-export function roundOf(tick: number, pace: TimeBase): number {
-  return Math.floor(tick / pace.ticksPerRound)
+export function roundOf(tick: number, timeBase: TimeBase): number {
+  return Math.floor(tick / timeBase.ticksPerRound)
 }

@@ -98,28 +98,28 @@ interface ClockFault<A> {
 /** Decides whether a message gets through. */
 interface PassageFault<A> {
   readonly question: 'passage'
-  passes(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
+  passes(interval: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Overrides a message's latency in ticks; null leaves it unchanged. */
 interface DelayFault<A> {
   readonly question: 'delay'
-  ticks(span: ActionInterval<A>, flight: SentMessage, rng: Rng): number | null
-  /** Bounds on `ticks`. The `most` argument is the maximum latency without this fault. */
-  least(action: A): number
-  most(action: A, max: number): number
+  ticks(interval: ActionInterval<A>, flight: SentMessage, rng: Rng): number | null
+  /** Bounds on `ticks`. The `maxTicks` argument is the maximum latency without this fault. */
+  minTicks(action: A): number
+  maxTicks(action: A, max: number): number
 }
 
 /** Decides whether a message is duplicated. */
 interface CopyFault<A> {
   readonly question: 'copies'
-  doubles(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
+  doubles(interval: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Decides whether a bit of a message is flipped. */
 interface ContentFault<A> {
   readonly question: 'content'
-  garbles(span: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
+  garbles(interval: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Acts on one in-flight message. */

@@ -28,14 +28,14 @@ export function latencyTicks(
 }
 
 /** Returns the latency bounds, taking all scheduled link faults into account. */
-export function latencyBounds({ params }: Scenario, spans: readonly ActiveFault[]): LatencyBounds {
+export function latencyBounds({ params }: Scenario, activeFaults: readonly ActiveFault[]): LatencyBounds {
   const baseMax = params.latencyMaxTicks
   let min = params.latencyMinTicks
   let max = baseMax
-  for (const { action, fault } of spans)
+  for (const { action, fault } of activeFaults)
     if (fault.question === 'delay') {
-      min = Math.min(min, fault.least(action))
-      max = Math.max(max, fault.most(action, baseMax))
+      min = Math.min(min, fault.minTicks(action))
+      max = Math.max(max, fault.maxTicks(action, baseMax))
     }
   return { min: Math.max(1, min), max }
 }

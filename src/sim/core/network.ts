@@ -33,7 +33,7 @@ type FaultOfType<Q extends FaultType> = Fault & { readonly question: Q }
 
 /** An active fault, narrowed to one type. */
 interface ActiveOfType<Q extends FaultType> {
-  readonly span: ActiveFault
+  readonly activeFault: ActiveFault
   readonly fault: FaultOfType<Q>
 }
 
@@ -43,12 +43,12 @@ export const HANDSHAKE = 1
 const MAX_TRIES = 6
 
 /** Creates the network that all nodes of a scenario share. */
-export function createNetwork(scenario: Scenario, spans: readonly ActiveFault[]): Network {
+export function createNetwork(scenario: Scenario, activeFaults: readonly ActiveFault[]): Network {
   const { seed } = scenario
-  const passages = activeOfType(spans, 'passage')
-  const delays = activeOfType(spans, 'delay')
-  const copies = activeOfType(spans, 'copies')
-  const contents = activeOfType(spans, 'content')
+  const passages = activeOfType(activeFaults, 'passage')
+  const delays = activeOfType(activeFaults, 'delay')
+  const copies = activeOfType(activeFaults, 'copies')
+  const contents = activeOfType(activeFaults, 'content')
   // Fast path for scenarios without link faults.
   if (passages.length + delays.length + copies.length + contents.length === 0)
     return {
@@ -61,10 +61,11 @@ export function createNetwork(scenario: Scenario, spans: readonly ActiveFault[])
     }
 
   const ticksOf = (flight: SentMessage): number =>
-    firstApplicable(delays, flight, ({ fault, span }, rng) => fault.ticks(span, flight, rng)) ?? flight.ticks
+    firstApplicable(delays, flight, ({ fault, activeFault }, rng) => fault.ticks(activeFault, flight, rng)) ??
+    flight.ticks
   const copyTicksOf = (flight: SentMessage): number => {
-    const isDoubled = firstApplicable(copies, flight, ({ fault, span }, rng) =>
-      fault.doubles(span, flight, rng) ? true : null,
+    const isDoubled = firstApplicable(copies, flight, ({ fault, activeFault }, rng) =>
+      fault.doubles(activeFault, flight, rng) ? true : null,
     )
     if (isDoubled === null) return -1
     const seq = flight.seq + LINK_COPY
@@ -80,10 +81,10 @@ export function createNetwork(scenario: Scenario, spans: readonly ActiveFault[])
     const oneWayTicks = ticksOf(flight)
     // The handshake's reply travels in the reverse direction.
     let ticks = oneWayTicks + HANDSHAKE * ticksOf({ ...flight, from: flight.to, to: flight.from })
-    for (const { span } of passages) {
-      const losses = isActiveFor(span, flight) ? streamRetransmissions(span, flight) : 0
+    for (const { activeFault } of passages) {
+      const losses = isActiveFor(activeFault, flight) ? streamRetransmissions(activeFault, flight) : 0
       if (losses === Number.POSITIVE_INFINITY)
-        return { ticks, lost: faultReasonCode(span.fault.kind), copyTicks: -1, garbling: null }
+        return { ticks, lost: faultReasonCode(activeFault.fault.kind), copyTicks: -1, garbling: null }
       ticks += losses * oneWayTicks
     }
     return { ticks, lost: -1, copyTicks: -1, garbling: null }
@@ -103,12 +104,12 @@ export function createNetwork(scenario: Scenario, spans: readonly ActiveFault[])
       }
       if (transport === 'stream') return streamTransit(flight)
       const ticks = ticksOf(flight)
-      const lost = firstApplicable(passages, flight, ({ fault, span }, rng) =>
-        fault.passes(span, flight, rng) ? null : faultReasonCode(fault.kind),
+      const lost = firstApplicable(passages, flight, ({ fault, activeFault }, rng) =>
+        fault.passes(activeFault, flight, rng) ? null : faultReasonCode(fault.kind),
       )
       if (lost !== null) return { ticks, lost, copyTicks: -1, garbling: null }
-      const garbling = firstApplicable(contents, flight, ({ fault, span }, rng) =>
-        fault.garbles(span, flight, rng) ? rng : null,
+      const garbling = firstApplicable(contents, flight, ({ fault, activeFault }, rng) =>
+        fault.garbles(activeFault, flight, rng) ? rng : null,
       )
       return { ticks, lost: -1, copyTicks: copyTicksOf(flight), garbling }
     },
@@ -118,14 +119,14 @@ export function createNetwork(scenario: Scenario, spans: readonly ActiveFault[])
 /**
  * Returns how many retransmissions a fault causes on a stream, in both directions; Infinity if it blocks it.
  */
-export function streamRetransmissions(span: ActiveFault, flight: SentMessage): number {
-  const { fault } = span
+export function streamRetransmissions(activeFault: ActiveFault, flight: SentMessage): number {
+  const { fault } = activeFault
   if (fault.question !== 'passage') return 0
   let all = 0
   for (const way of [flight, { ...flight, from: flight.to, to: flight.from }]) {
-    const rng = faultRng(span, way)
+    const rng = faultRng(activeFault, way)
     let losses = 0
-    while (!fault.passes(span, way, rng)) if (++losses === MAX_TRIES) return Number.POSITIVE_INFINITY
+    while (!fault.passes(activeFault, way, rng)) if (++losses === MAX_TRIES) return Number.POSITIVE_INFINITY
     all += losses
   }
   return all
@@ -138,16 +139,21 @@ function firstApplicable<Q extends FaultType, T>(
   evaluate: (one: ActiveOfType<Q>, rng: Rng) => T | null,
 ): T | null {
   for (const one of candidates) {
-    const result = isActiveFor(one.span, flight) ? evaluate(one, faultRng(one.span, flight)) : null
+    const result = isActiveFor(one.activeFault, flight)
+      ? evaluate(one, faultRng(one.activeFault, flight))
+      : null
     if (result !== null) return result
   }
   return null
 }
 
-function activeOfType<Q extends FaultType>(spans: readonly ActiveFault[], question: Q): ActiveOfType<Q>[] {
-  return spans.flatMap((span) =>
-    span.fault.question === question && span.until > span.from
-      ? [{ span, fault: span.fault as FaultOfType<Q> }]
+function activeOfType<Q extends FaultType>(
+  activeFaults: readonly ActiveFault[],
+  question: Q,
+): ActiveOfType<Q>[] {
+  return activeFaults.flatMap((activeFault) =>
+    activeFault.fault.question === question && activeFault.until > activeFault.from
+      ? [{ activeFault, fault: activeFault.fault as FaultOfType<Q> }]
       : [],
   )
 }

@@ -21,16 +21,20 @@ export interface NodeClock {
 }
 
 /** Creates a node's wall clock from the scenario's faults. */
-export function createNodeClock(spans: readonly ActiveFault[], node: number, pace: TimeBase): NodeClock {
-  const clockFaults = spans.filter(
+export function createNodeClock(
+  activeFaults: readonly ActiveFault[],
+  node: number,
+  timeBase: TimeBase,
+): NodeClock {
+  const clockFaults = activeFaults.filter(
     ({ fault, action, from, until }) =>
       fault.question === 'clock' && fault.node(action) === node && until > from,
   )
   if (clockFaults.length === 0)
     return {
-      at: (tick) => clockAt(tick, pace),
-      tickAfter: (ms) => firstTickAfter(ms, pace),
-      latest: (tick) => clockAt(tick, pace),
+      at: (tick) => clockAt(tick, timeBase),
+      tickAfter: (ms) => firstTickAfter(ms, timeBase),
+      latest: (tick) => clockAt(tick, timeBase),
       nextChange: () => NEVER,
     }
   const changes = [...new Set(clockFaults.flatMap(({ from, until }) => [from, until]))].sort((a, b) => a - b)
@@ -39,11 +43,11 @@ export function createNodeClock(spans: readonly ActiveFault[], node: number, pac
   const lastChange = (tick: number): number => changes.findLast((change) => change <= tick) ?? 0
   /** The reading at `tick` under the faults that are active at `now`. */
   const rawAt = (tick: number, now: number): number => {
-    const trueMs = clockAt(tick, pace)
+    const trueMs = clockAt(tick, timeBase)
     let ms = trueMs
     for (const { fault, action, from, until } of clockFaults)
       if (fault.question === 'clock' && now >= from && now < until)
-        ms += fault.aheadMs(action, trueMs - clockAt(from, pace))
+        ms += fault.aheadMs(action, trueMs - clockAt(from, timeBase))
     return ms
   }
   /** Between two changes the clock never runs backward; it stops instead. */
@@ -55,7 +59,10 @@ export function createNodeClock(spans: readonly ActiveFault[], node: number, pac
     latest: (tick) =>
       changes
         .filter((change) => change > 0 && change <= tick)
-        .map((change) => readingAt(change - 1, change - 1) + clockAt(tick, pace) - clockAt(change - 1, pace))
+        .map(
+          (change) =>
+            readingAt(change - 1, change - 1) + clockAt(tick, timeBase) - clockAt(change - 1, timeBase),
+        )
         .reduce((latest, reading) => Math.max(latest, reading), readingAt(tick, tick)),
     tickAfter(ms, now) {
       let low = lastChange(now)
@@ -90,21 +97,21 @@ const TRUE_SPEED = 1000
  * detectors, timeouts measured with it are unaffected by a step of the wall clock.
  */
 export function createMonotonicClock(
-  spans: readonly ActiveFault[],
+  activeFaults: readonly ActiveFault[],
   node: number,
-  pace: TimeBase,
+  timeBase: TimeBase,
 ): MonotonicClock {
-  const drifts = spans.flatMap(({ fault, action, from, until }) =>
+  const drifts = activeFaults.flatMap(({ fault, action, from, until }) =>
     fault.question === 'clock' && fault.node(action) === node && fault.drift && until > from
       ? [{ from, until, ppt: fault.drift(action) }]
       : [],
   )
   if (drifts.length === 0)
-    return { at: (tick) => clockAt(tick, pace), tickAfter: (ms) => firstTickAfter(ms, pace) }
+    return { at: (tick) => clockAt(tick, timeBase), tickAfter: (ms) => firstTickAfter(ms, timeBase) }
 
   const segments: Segment[] = [{ fromTick: 0, fromMs: 0, speed: TRUE_SPEED }]
   const readingIn = ({ fromTick, fromMs, speed }: Segment, tick: number): number =>
-    fromMs + Math.floor(((clockAt(tick, pace) - clockAt(fromTick, pace)) * speed) / TRUE_SPEED)
+    fromMs + Math.floor(((clockAt(tick, timeBase) - clockAt(fromTick, timeBase)) * speed) / TRUE_SPEED)
   const at = (tick: number): number => readingIn(segmentAt(tick), tick)
   const segmentAt = (tick: number): Segment =>
     segments.findLast(({ fromTick }) => fromTick <= tick) as Segment
@@ -124,7 +131,7 @@ export function createMonotonicClock(
       if (fromMs > ms) return fromTick
       if (speed === 0) return NEVER
       const neededMs = Math.ceil(((ms + 1 - fromMs) * TRUE_SPEED) / speed)
-      return firstTickAfter(clockAt(fromTick, pace) + neededMs - 1, pace)
+      return firstTickAfter(clockAt(fromTick, timeBase) + neededMs - 1, timeBase)
     },
   }
 }

@@ -26,7 +26,7 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
    * Whether a node monitors only some members and trusts others for the rest, so an entry's age is
    * meaningless.
    */
-  readonly hearsSome?: true
+  readonly monitorsSubset?: true
   /** Whether failed members stay listed until an operator removes them or a day has passed. */
   readonly keepsDead?: true
   /** The kinds of messages; a message carries an index into them. */
@@ -62,7 +62,7 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
    */
   canReply(params: SettingsOf<Parameters>): boolean
   /** The inputs of the false positive formula, or null if it does not apply. */
-  mistake?(params: SettingsOf<Parameters>): GossipTiming | null
+  gossipTiming?(params: SettingsOf<Parameters>): GossipTiming | null
 }
 
 /**
@@ -127,7 +127,7 @@ export interface Protocol<State extends NodeState, Parameters extends AnyParamet
   /** Projects the state onto the member list that all views and checks read. */
   members(state: State, env: Env<SettingsOf<Parameters>>): Members
   /** The same for one member, for protocols whose full projection is expensive. */
-  glance?(state: State, member: number, env: Env<SettingsOf<Parameters>>): MemberSummary
+  summarize?(state: State, member: number, env: Env<SettingsOf<Parameters>>): MemberSummary
 }
 
 /** A node's view of one member. */

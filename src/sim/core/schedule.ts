@@ -89,9 +89,9 @@ function createSchedule(scenario: Scenario, faults: readonly Fault[]): FaultSche
 }
 
 /** The total delay that actions on single messages add, in ticks. */
-function ticksAdded(spans: readonly ActiveFault[]): number {
+function ticksAdded(activeFaults: readonly ActiveFault[]): number {
   let ticks = 0
-  for (const { action, fault } of spans) {
+  for (const { action, fault } of activeFaults) {
     const touch = fault.question === 'flight' ? fault.touch(action) : null
     if (touch && 'ticks' in touch) ticks += touch.ticks
   }

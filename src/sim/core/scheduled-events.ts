@@ -37,7 +37,9 @@ export function clockChangesOf({ activeFaults }: FaultSchedule): readonly ClockC
 
 /** Returns the tick at which a node that is frozen at `tick` resumes by itself, or NEVER. */
 export function thawTick({ activeFaults }: FaultSchedule, node: number, tick: number): number {
-  const last = activeFaults.findLast((span) => span.from < tick && isFreezeOf(span, node))
+  const last = activeFaults.findLast(
+    (activeFault) => activeFault.from < tick && isFreezeOf(activeFault, node),
+  )
   return last ? actionEndTick(last.action, last.fault) : NEVER
 }
 

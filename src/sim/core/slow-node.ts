@@ -6,9 +6,9 @@ import type { ActiveFault } from './active-fault.ts'
 export type Slowdown = (tick: number) => number
 
 /** Creates a node's slowdown from the `slow` faults, or returns null if it has none. */
-export function createSlowdown(spans: readonly ActiveFault[], node: number): Slowdown | null {
+export function createSlowdown(activeFaults: readonly ActiveFault[], node: number): Slowdown | null {
   const slow: { readonly from: number; readonly until: number; readonly every: number }[] = []
-  for (const { fault, action, from, until } of spans)
+  for (const { fault, action, from, until } of activeFaults)
     if (fault.question === 'pace' && fault.node(action) === node && until > from)
       slow.push({ from, until, every: fault.every(action) })
   if (slow.length === 0) return null

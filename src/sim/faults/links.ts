@@ -65,8 +65,8 @@ export const LINK_FAULTS: readonly Fault[] = [
     ordered: ['minTicks', 'maxTicks'],
     question: 'delay',
     ticks: ({ action }, flight, rng) => (usesLink(action, flight) ? ticksWithin(action, rng) : null),
-    least: ({ minTicks }) => minTicks,
-    most: ({ maxTicks }, max) => Math.max(maxTicks, max),
+    minTicks: ({ minTicks }) => minTicks,
+    maxTicks: ({ maxTicks }, max) => Math.max(maxTicks, max),
   }),
   // Gives a percentage of messages a very high latency.
   fault({
@@ -76,8 +76,8 @@ export const LINK_FAULTS: readonly Fault[] = [
     question: 'delay',
     ticks: ({ action }, flight, rng) =>
       usesLink(action, flight) && rng.below(100) < action.percent ? action.ticks : null,
-    least: ({ ticks }) => ticks,
-    most: ({ ticks }, max) => Math.max(ticks, max),
+    minTicks: ({ ticks }) => ticks,
+    maxTicks: ({ ticks }, max) => Math.max(ticks, max),
   }),
   // Delays a percentage of datagrams so that later ones overtake them. Streams keep their order.
   fault({
@@ -91,8 +91,8 @@ export const LINK_FAULTS: readonly Fault[] = [
       return flight.ticks + 1 + rng.below(action.ticks)
     },
     // It never lowers the latency.
-    least: () => Number.POSITIVE_INFINITY,
-    most: ({ ticks }, max) => max + ticks,
+    minTicks: () => Number.POSITIVE_INFINITY,
+    maxTicks: ({ ticks }, max) => max + ticks,
   }),
   // Duplicates a percentage of datagrams. The copy has its own latency.
   fault({

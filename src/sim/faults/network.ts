@@ -37,8 +37,8 @@ export const NETWORK_FAULTS: readonly Fault[] = [
     ordered: ['minTicks', 'maxTicks'],
     question: 'delay',
     ticks: ({ action }, flight, rng) => (crossesBoundary(action, flight) ? ticksWithin(action, rng) : null),
-    least: ({ minTicks }) => minTicks,
-    most: ({ maxTicks }, max) => Math.max(maxTicks, max),
+    minTicks: ({ minTicks }) => minTicks,
+    maxTicks: ({ maxTicks }, max) => Math.max(maxTicks, max),
   }),
   // Cuts a percentage of links one by one, then restores them in another order (FoundationDB's
   // swizzle-clogging, which finds bugs that a clean partition does not). Each link is cut at a random tick in

@@ -110,12 +110,12 @@ const accounted: Invariant = {
 
 /** Whether the fault named as the reason for a drop was active for that message. */
 function isJustified(
-  spans: readonly ActiveFault[],
+  activeFaults: readonly ActiveFault[],
   reason: number,
   flight: { tick: number; dueTick: number; sentTick: number; from: number; seq: number },
 ): boolean {
   const { tick, dueTick, sentTick, from, seq } = flight
-  return spans.some(({ action, fault, from: began, until }) => {
+  return activeFaults.some(({ action, fault, from: began, until }) => {
     if (faultReasonCode(fault.kind) !== reason) return false
     if (fault.question === 'passage') return dueTick === tick && sentTick >= began && sentTick < until
     return fault.question === 'flight' && action.at === tick && action.from === from && action.seq === seq
@@ -152,14 +152,14 @@ const obeyed: Invariant = {
           transport,
         } as const
         const first = passages.find(
-          (span) =>
-            tick >= span.from &&
-            tick < span.until &&
-            affectsTransport(span.action, transport) &&
+          (activeFault) =>
+            tick >= activeFault.from &&
+            tick < activeFault.until &&
+            affectsTransport(activeFault.action, transport) &&
             (isStream
-              ? streamRetransmissions(span, flight) === Number.POSITIVE_INFINITY
-              : span.fault.question === 'passage' &&
-                !span.fault.passes(span, flight, faultRng(span, flight))),
+              ? streamRetransmissions(activeFault, flight) === Number.POSITIVE_INFINITY
+              : activeFault.fault.question === 'passage' &&
+                !activeFault.fault.passes(activeFault, flight, faultRng(activeFault, flight))),
         )
         if (first) expected.set(`${from}/${seq}`, faultReasonCode(first.fault.kind))
       },

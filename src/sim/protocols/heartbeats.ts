@@ -80,7 +80,7 @@ export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
   checkTiming: checkTimeoutAssumption,
   canReply: () => false,
 
-  mistake: ({ fanout, tFailMs, roundMs }) => ({ fanout, rounds: tFailMs / roundMs }),
+  gossipTiming: ({ fanout, tFailMs, roundMs }) => ({ fanout, rounds: tFailMs / roundMs }),
 }
 
 export const heartbeats: Protocol<HeartbeatState, typeof PARAMETERS> = {

@@ -51,7 +51,7 @@ export const ringDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
   parameters: BASELINE_PARAMETERS,
   stamp: 'heartbeat',
   beliefs: [LIVE, DEAD],
-  hearsSome: true,
+  monitorsSubset: true,
   messageKinds: [
     { name: 'beat', shape: 'letter', letter: 'B' },
     { name: 'hello', shape: 'ask', letter: 'H' },

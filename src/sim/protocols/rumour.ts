@@ -139,7 +139,7 @@ export const rumour: Protocol<RumourState, typeof PARAMETERS> = {
     }
   },
 
-  glance: ({ rumour }, member, { nodes }) => ({
+  summarize: ({ rumour }, member, { nodes }) => ({
     belief: LIVE,
     live: nodes,
     stamp: member === ORIGIN ? rumour : ABSENT,

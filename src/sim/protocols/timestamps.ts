@@ -100,7 +100,7 @@ export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
 
   // A pushed timestamp spreads like a heartbeat counter and ages from when it was taken. Other modes have no
   // formula.
-  mistake: ({ spread, exchange, fanout, tFailMs, roundMs }) =>
+  gossipTiming: ({ spread, exchange, fanout, tFailMs, roundMs }) =>
     spread === 'gossip' && exchange === 'push' ? { fanout, rounds: tFailMs / roundMs } : null,
 }
 

@@ -3,7 +3,7 @@
 import { nodeName } from '../../locales/node-name.ts'
 import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
 import { LEFT, NOT_YET } from '../../sim/core/event.ts'
-import { isMistaken } from '../../sim/trace/queries/detection.ts'
+import { isFalsePositive } from '../../sim/trace/queries/detection.ts'
 import { type Box, type Size, scaled } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen, wrapText } from '../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../ui/draw/shape.ts'
@@ -84,7 +84,7 @@ function drawNote(pen: Pen, input: GraphSceneInput, node: number, size: Size): v
       ? [name, truth]
       : [
           `${row.value} · ${row.state}`,
-          ...(isMistaken(frame, observer, node) ? [words.lists.actually(truth)] : []),
+          ...(isFalsePositive(frame, observer, node) ? [words.lists.actually(truth)] : []),
         ]
   const textSize = level === 'table' ? TEXT_SIZE : 12
   // A line that is only a little too long is set smaller instead.

@@ -1,6 +1,6 @@
 /** Draws a node's belief ring and name, and a node as one observer believes it to be. */
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
-import { isMistaken } from '../../sim/trace/queries/detection.ts'
+import { isFalsePositive } from '../../sim/trace/queries/detection.ts'
 import type { Ink, Label, Shape } from '../../ui/draw/shape.ts'
 import type { GraphSceneInput } from './scene-input.ts'
 
@@ -111,7 +111,7 @@ export function addBelieved(shapes: Shape[], input: BelievedInput, node: number,
   shapes.push({ shape: 'circle', x, y, r: radius, fill: filled ? 'body' : 'paper', ink, width, dash })
   if (belief === DEAD) shapes.push({ shape: 'cross', x, y, size: radius * 0.42, ink, width: 2.5, opacity: 1 })
   else if (radius >= LABEL_RADIUS) shapes.push(nodeNameLabel(x, y, names[node] ?? '', radius, textScale))
-  if (isMistaken(frame, observer, node)) addTruth(shapes, input, node)
+  if (isFalsePositive(frame, observer, node)) addTruth(shapes, input, node)
 }
 
 /** Adds the actual-state badge: a cross for a node that is down, a small body for one that is up. */

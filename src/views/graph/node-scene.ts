@@ -63,7 +63,7 @@ const SEGMENT_GAP = 0.025
 function addOpinions(shapes: Shape[], input: GraphSceneInput, node: number): void {
   const { frame, lists } = input
   if (frame.nodes > MAX_SEGMENTS) {
-    addRing(shapes, input, node, ringParts(beliefCountsOf(frame, node), input.leastLeft(node)))
+    addRing(shapes, input, node, ringParts(beliefCountsOf(frame, node), input.minTimeLeft(node)))
     return
   }
   const parts = [...frame.up.keys()]

@@ -58,7 +58,7 @@ export interface GraphSceneInput extends GraphGeometry, TableInput, MessageInput
   /**
    * The share of its timeout that is left for the first node to miss a silent one; null if none is waiting.
    */
-  leastLeft(node: number): number | null
+  minTimeLeft(node: number): number | null
   inkOf(flight: InFlightMessage): Ink
   /** Whether to outline a message. Defaults to none. */
   readonly isHighlighted?: ((flight: InFlightMessage) => boolean) | undefined

@@ -108,7 +108,7 @@ export function readGraphInput(
     lettered: needsKindLetters(protocol, schedule.scenario.params),
     asked: pair?.subject ?? null,
     isHighlighted: beside?.lacks,
-    leastLeft(node) {
+    minTimeLeft(node) {
       const silence = longestSilence(run, node)
       return silence && Math.max(0, 1 - silence.silentMs / silence.failMs)
     },

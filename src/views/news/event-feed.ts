@@ -43,8 +43,8 @@ export function useEventFeed(run: Run): EventFeed {
     const [item] = line
     const passing = line.filter(isMinorEvent)
     if (isSome(passing)) return describeTransientEvents(passing, passing.every(isCutOff), words)
-    if (!('span' in item)) return describeEvent(item, words)
-    const what = actionLabel(words.faultWords, item.span.action, runTimeBase(run))
+    if (!('activeFault' in item)) return describeEvent(item, words)
+    const what = actionLabel(words.faultWords, item.activeFault.action, runTimeBase(run))
     return item.kind === 'fault-begun' ? what : words.happened.over(what)
   }
   return { items: mergeFaultEvents(begun, news), lines: (items) => groupEvents(items, isCutOff), describe }

@@ -26,7 +26,7 @@ const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, LazyIconN
 }
 
 export function eventIcon(item: LogEvent): LazyIconName {
-  if (item.kind === 'fault-begun') return faultIcon(item.span.fault)
+  if (item.kind === 'fault-begun') return faultIcon(item.activeFault.fault)
   return 'wrongly' in item && item.wrongly ? 'alarm' : ICONS[item.kind]
 }
 
@@ -64,7 +64,7 @@ export interface EventLogFilter {
 export function matchesFilter(item: LogEvent, { groups, node }: EventLogFilter): boolean {
   if (!groups.has(eventCategory(item))) return false
   if (node === null || item.kind === 'agreed') return true
-  if ('span' in item) return faultAffects(item.span, node)
+  if ('activeFault' in item) return faultAffects(item.activeFault, node)
   if ('tied' in item && item.tied?.includes(node)) return true
   return item.node === node || ('observer' in item && item.observer === node)
 }

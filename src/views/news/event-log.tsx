@@ -180,6 +180,6 @@ function EventRow({ run, line, say, goTo }: EventRowProps) {
 
 /** Returns a unique React key for an event. */
 function eventKey(item: LogEvent): string {
-  if ('span' in item) return `${item.kind} ${item.index}`
+  if ('activeFault' in item) return `${item.kind} ${item.index}`
   return Object.values(item).join(' ')
 }

@@ -1,7 +1,7 @@
 /** The banner shown while the views display one observer's beliefs. */
 import '../follow/caption.css'
 import type { Run } from '../../session/session.ts'
-import { isMistaken } from '../../sim/trace/queries/detection.ts'
+import { isFalsePositive } from '../../sim/trace/queries/detection.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
@@ -22,7 +22,7 @@ export function ObserverBanner({ run, observer }: Props) {
   const { frame } = run
   let mistaken = 0
   for (let subject = 0; subject < frame.nodes; subject++)
-    if (subject !== observer && isMistaken(frame, observer, subject)) mistaken++
+    if (subject !== observer && isFalsePositive(frame, observer, subject)) mistaken++
   const up = frame.up[observer] === 1
   return (
     <section className="follow-caption observer-banner" aria-label={words.heading(observer)}>

@@ -27,7 +27,7 @@ export interface TheoryApplicability {
 
 export interface ApplicabilityOptions {
   readonly scenario: Scenario
-  readonly spans: readonly ActiveFault[]
+  readonly activeFaults: readonly ActiveFault[]
   readonly trace: Trace
   readonly news: readonly ClusterEvent[]
   /** The tick at which the stamp was created. */
@@ -82,7 +82,9 @@ function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | nu
 }
 
 /** Whether a fault was active or a member was suspected during the spread. */
-function isDisturbed({ spans, news, madeTick, tick }: ApplicabilityOptions): boolean {
-  const hasFault = spans.some(({ from, until }) => from < tick && (from >= madeTick || until > madeTick))
+function isDisturbed({ activeFaults, news, madeTick, tick }: ApplicabilityOptions): boolean {
+  const hasFault = activeFaults.some(
+    ({ from, until }) => from < tick && (from >= madeTick || until > madeTick),
+  )
   return hasFault || news.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
 }

@@ -75,7 +75,7 @@ export function CurveSection({ run, width }: Props) {
   const tick = full === null ? frame.tick : Math.min(frame.tick, madeTick + full * trace.ticksPerRound)
   const applicability = theoryForSpread({
     scenario,
-    spans: run.schedule.activeFaults,
+    activeFaults: run.schedule.activeFaults,
     trace,
     news: events,
     madeTick,

@@ -11,7 +11,7 @@ import { Chart, type ChartLayout, chartLayout } from './chart.tsx'
 
 interface Props {
   readonly outages: readonly Outage[]
-  readonly pace: TimeBase
+  readonly timeBase: TimeBase
   /** The cursor's tick. */
   readonly tick: number
   readonly width: number
@@ -25,12 +25,12 @@ const ROW_PX = 34
 const FRAME_PX = 48
 
 /** Charts, for each outage, when each observer detected it. */
-export function OutagesSection({ outages, pace, tick, width, suspects }: Props) {
+export function OutagesSection({ outages, timeBase, tick, width, suspects }: Props) {
   const words = useMessages()
   const { spread, format, time, transport } = words
   const shown = outages.slice(-MAX_OUTAGES)
   const describe = (outage: Outage): string =>
-    [describeOutage(outage, tick, pace, words), suspects && describeDeclaration(outage, pace, words)]
+    [describeOutage(outage, tick, timeBase, words), suspects && describeDeclaration(outage, timeBase, words)]
       .filter(Boolean)
       .join(' ')
   const longest = Math.max(
@@ -40,7 +40,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
       const { noticed, givenUp, endTick } = outage
       const detections = [...noticed.values(), ...(suspects ? givenUp.values() : [])]
       const times = detections.length > 0 ? detections : [endTick ?? tick]
-      return Math.max(...times.map((at) => (at - outage.tick) / pace.ticksPerRound))
+      return Math.max(...times.map((at) => (at - outage.tick) / timeBase.ticksPerRound))
     }),
   )
   const extent = useSharedExtent('rounds of an outage', longest)
@@ -55,7 +55,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
           <Chart
             field={field}
             label={shown.map((outage) => describe(outage)).join(' ')}
-            xLabel={time.axisTitle(spread.sinceOutage, pace.roundMs)}
+            xLabel={time.axisTitle(spread.sinceOutage, timeBase.roundMs)}
             number={format.number}
           >
             {shown.map((outage, row) => (
@@ -64,7 +64,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
                 outage={outage}
                 row={row}
                 field={field}
-                pace={pace}
+                timeBase={timeBase}
                 suspects={suspects}
               />
             ))}
@@ -76,7 +76,7 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
               {shown.map((outage) => (
                 <tr key={`${outage.node} ${outage.tick}`}>
                   <th scope="row">
-                    {transport.positionOf(roundOf(outage.tick, pace), clockAt(outage.tick, pace))}
+                    {transport.positionOf(roundOf(outage.tick, timeBase), clockAt(outage.tick, timeBase))}
                   </th>
                   <td>{describe(outage)}</td>
                 </tr>
@@ -90,24 +90,24 @@ export function OutagesSection({ outages, pace, tick, width, suspects }: Props) 
 }
 
 /** Describes how many running nodes detected the outage, and when. */
-export function describeOutage(outage: Outage, nowTick: number, pace: TimeBase, words: Messages): string {
+export function describeOutage(outage: Outage, nowTick: number, timeBase: TimeBase, words: Messages): string {
   const { node, endTick, noticed, notice } = outage
   const { observers, unaware } = notice
   const over = { isOver: endTick !== null, unaware }
-  const delays = delaysOf(outage, noticed, pace, words)
+  const delays = delaysOf(outage, noticed, timeBase, words)
   return delays === null
     ? words.spread.unnoticed(
         nodeName(node),
         observers,
-        delayTo(outage, endTick ?? nowTick, pace, words),
+        delayTo(outage, endTick ?? nowTick, timeBase, words),
         over,
       )
     : words.spread.noticed(nodeName(node), notice.detected, observers, delays, over)
 }
 
 /** Describes how many declared the node dead, and when. Null if none has. */
-function describeDeclaration(outage: Outage, pace: TimeBase, words: Messages): string | null {
-  const delays = delaysOf(outage, outage.givenUp, pace, words)
+function describeDeclaration(outage: Outage, timeBase: TimeBase, words: Messages): string | null {
+  const delays = delaysOf(outage, outage.givenUp, timeBase, words)
   return delays && words.spread.declared(outage.givenUp.size, delays)
 }
 
@@ -115,13 +115,13 @@ function describeDeclaration(outage: Outage, pace: TimeBase, words: Messages): s
 function delaysOf(
   outage: Outage,
   times: ReadonlyMap<number, number>,
-  pace: TimeBase,
+  timeBase: TimeBase,
   words: Messages,
 ): DetectionDelays | null {
   const ticks = [...times.values()]
   const [first] = ticks
   if (first === undefined) return null
-  const delayAt = (index: number): string => delayTo(outage, ticks.at(index) ?? first, pace, words)
+  const delayAt = (index: number): string => delayTo(outage, ticks.at(index) ?? first, timeBase, words)
   return {
     first: delayAt(0),
     median: delayAt(Math.ceil(ticks.length / 2) - 1),
@@ -130,11 +130,11 @@ function delaysOf(
   }
 }
 
-function delayTo(outage: Outage, tick: number, pace: TimeBase, { time }: Messages): string {
-  return time.duration((tick - outage.tick) / pace.ticksPerRound, pace.roundMs)
+function delayTo(outage: Outage, tick: number, timeBase: TimeBase, { time }: Messages): string {
+  return time.duration((tick - outage.tick) / timeBase.ticksPerRound, timeBase.roundMs)
 }
 
-interface StripProps extends Pick<Props, 'pace' | 'suspects'> {
+interface StripProps extends Pick<Props, 'timeBase' | 'suspects'> {
   readonly outage: Outage
   readonly row: number
   readonly field: ChartLayout
@@ -147,7 +147,7 @@ const LOW_PX = 7
  * Draws a tick mark per observer, taller for the first and last. With suspicion, suspicions are above the
  * line and declarations below.
  */
-function Strip({ outage, row, field, pace, suspects }: StripProps) {
+function Strip({ outage, row, field, timeBase, suspects }: StripProps) {
   const { spread, time } = useMessages()
   const y = field.top + ROW_PX * (row + 0.5)
   const strokes = (
@@ -156,11 +156,11 @@ function Strip({ outage, row, field, pace, suspects }: StripProps) {
     describe: (name: string, delay: string) => string,
   ) =>
     [...times].map(([observer, at], i) => {
-      const rounds = (at - outage.tick) / pace.ticksPerRound
+      const rounds = (at - outage.tick) / timeBase.ticksPerRound
       const [x, length] = [field.x(rounds), i === 0 || i === times.size - 1 ? TALL_PX : LOW_PX]
       return (
         <line key={`${observer} ${down}`} x1={x} x2={x} y1={y - up * length} y2={y + down * length}>
-          <title>{describe(nodeName(observer), time.duration(rounds, pace.roundMs))}</title>
+          <title>{describe(nodeName(observer), time.duration(rounds, timeBase.roundMs))}</title>
         </line>
       )
     })

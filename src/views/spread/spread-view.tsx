@@ -35,7 +35,7 @@ export function SpreadView({ run }: Props) {
           {detectsFailures(run.protocol) && (
             <OutagesSection
               outages={outagesAt(trace, frame.tick)}
-              pace={timeBase}
+              timeBase={timeBase}
               tick={frame.tick}
               width={width}
               suspects={run.protocol.beliefs.includes(SUSPECT)}

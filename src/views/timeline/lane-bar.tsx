@@ -19,11 +19,11 @@ import type { BarGrab, Reschedule } from './use-reschedule.ts'
 
 interface Props {
   /** The action as scheduled or, during a drag, as it would be if dropped now. */
-  readonly span: ActiveFault
+  readonly activeFault: ActiveFault
   readonly bar: PlacedBar
   readonly isMoving: boolean
   readonly isCurrent: boolean
-  readonly pace: TimeBase
+  readonly timeBase: TimeBase
   readonly hint: string
   readonly reschedule: Reschedule
   /** Opens the action's menu at a viewport position. */
@@ -40,10 +40,10 @@ const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 
 
 /** A bar that can be moved, resized, opened and removed. */
 export function LaneBar(props: Props) {
-  const { span, bar, isMoving, isCurrent, pace, hint, reschedule } = props
+  const { activeFault, bar, isMoving, isCurrent, timeBase, hint, reschedule } = props
   const words = useMessages()
-  const hold = (grip: Grip): BarGrab => ({ key: bar.key, span, grip })
-  const canResize = isResizable(span)
+  const hold = (grip: Grip): BarGrab => ({ key: bar.key, activeFault, grip })
+  const canResize = isResizable(activeFault)
   const onKeyDown = (event: KeyboardEvent): void => {
     const rounds = ROUNDS[event.key]
     if (rounds !== undefined && !event.ctrlKey && !event.metaKey) {
@@ -76,7 +76,7 @@ export function LaneBar(props: Props) {
   const classes = [
     'lane-bar',
     canResize ? 'lasting' : 'once',
-    isOpenEnded(span) ? 'open' : '',
+    isOpenEnded(activeFault) ? 'open' : '',
     isMoving ? 'moving' : '',
   ]
   return (
@@ -91,9 +91,9 @@ export function LaneBar(props: Props) {
       <button
         type="button"
         tabIndex={isCurrent ? 0 : -1}
-        aria-label={describeScheduledAction(span, pace, words)}
+        aria-label={describeScheduledAction(activeFault, timeBase, words)}
         aria-describedby={hint}
-        title={describeScheduledAction(span, pace, words)}
+        title={describeScheduledAction(activeFault, timeBase, words)}
         onFocus={props.becomeCurrent}
         onBlur={reschedule.commit}
         onKeyDown={onKeyDown}
@@ -104,10 +104,10 @@ export function LaneBar(props: Props) {
         onPointerUp={reschedule.release}
         onPointerCancel={reschedule.cancel}
       >
-        <LazyIcon name={faultIcon(span.fault)} />
+        <LazyIcon name={faultIcon(activeFault.fault)} />
         {bar.labelWidth >= MIN_LABEL_PX && (
           <span className="label" style={{ maxWidth: `${bar.labelWidth}px` }}>
-            {actionLabel(words.faultWords, span.action, pace)}
+            {actionLabel(words.faultWords, activeFault.action, timeBase)}
           </span>
         )}
       </button>
@@ -115,7 +115,7 @@ export function LaneBar(props: Props) {
       {canResize && grip('end')}
       {isMoving && (
         <output className={bar.x < TIP_PX ? 'lane-tip behind' : 'lane-tip'}>
-          {describeTimeRange(span, pace, words)}
+          {describeTimeRange(activeFault, timeBase, words)}
         </output>
       )}
     </div>

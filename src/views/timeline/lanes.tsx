@@ -64,14 +64,14 @@ export function Lanes({ run, spanRounds, width }: Props) {
       onKeyDown={(event) => handleArrowKey(event, list.current)}
     >
       <div className="lane-rows" style={{ height: `calc(${lanes.rows} * var(--lane))` }}>
-        {lanes.bars.map(({ bar, span }) => (
+        {lanes.bars.map(({ bar, activeFault }) => (
           <LaneBar
             key={bar.key}
-            span={span}
+            activeFault={activeFault}
             bar={bar}
             isMoving={reschedule.draft?.key === bar.key}
             isCurrent={bar.key === tabbed}
-            pace={scenario.params}
+            timeBase={scenario.params}
             hint={hint}
             reschedule={reschedule}
             open={(at) => void open(bar.key, at)}
@@ -83,8 +83,8 @@ export function Lanes({ run, spanRounds, width }: Props) {
           <LaneGroupButton
             key={group.keys[0]}
             group={group}
-            spans={members}
-            pace={runTimeBase(run)}
+            activeFaults={members}
+            timeBase={runTimeBase(run)}
             open={showAll(true)}
           />
         ))}
@@ -120,18 +120,18 @@ function focusAdjacent(list: HTMLElement | null, direction: 1 | -1): void {
 
 interface GroupProps {
   readonly group: PlacedGroup
-  readonly spans: readonly ActiveFault[]
-  readonly pace: TimeBase
+  readonly activeFaults: readonly ActiveFault[]
+  readonly timeBase: TimeBase
   open(): void
 }
 
 /** A button that stands for several overlapping actions. */
-function LaneGroupButton({ group, spans, pace, open }: GroupProps) {
+function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
   const { format, acting, time } = useMessages()
-  const { ticksPerRound, roundMs } = pace
-  const from = Math.min(...spans.map((span) => span.from)) / ticksPerRound
-  const until = Math.max(...spans.map((span) => span.from)) / ticksPerRound
-  const name = acting.lanes.many(spans.length, time.range(from, until, roundMs))
+  const { ticksPerRound, roundMs } = timeBase
+  const from = Math.min(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
+  const until = Math.max(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
+  const name = acting.lanes.many(activeFaults.length, time.range(from, until, roundMs))
   return (
     <button
       type="button"
@@ -146,7 +146,7 @@ function LaneGroupButton({ group, spans, pace, open }: GroupProps) {
       onClick={open}
     >
       <Icon name="more" />
-      <span className="label">{format.number(spans.length)}</span>
+      <span className="label">{format.number(activeFaults.length)}</span>
     </button>
   )
 }
@@ -161,7 +161,7 @@ interface LaneOptions {
 interface DrawnLanes {
   readonly rows: number
   /** In time order. A bar being dragged keeps its index, and therefore the focus. */
-  readonly bars: readonly { readonly bar: PlacedBar; readonly span: ActiveFault }[]
+  readonly bars: readonly { readonly bar: PlacedBar; readonly activeFault: ActiveFault }[]
   readonly groups: readonly { readonly group: PlacedGroup; readonly members: readonly ActiveFault[] }[]
 }
 
@@ -183,32 +183,32 @@ function useLanes(
   const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
 
   const byKey = useMemo(
-    () => new Map(activeFaults.map((span) => [keys.of(span.action), span])),
+    () => new Map(activeFaults.map((activeFault) => [keys.of(activeFault.action), activeFault])),
     [activeFaults, keys],
   )
   const lanes = useMemo(() => {
-    const items = [...byKey].map(([key, span]): LaneItem => {
-      const label = ICON_PX + labelWidth(actionLabel(words.faultWords, span.action, scenario.params))
-      return { key, ...extentOf(span, pxPerTick, width), label }
+    const items = [...byKey].map(([key, activeFault]): LaneItem => {
+      const label = ICON_PX + labelWidth(actionLabel(words.faultWords, activeFault.action, scenario.params))
+      return { key, ...extentOf(activeFault, pxPerTick, width), label }
     })
     const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
     return layoutLanes(items, { width, rows, minWidth })
   }, [byKey, words, pxPerTick, width, minWidth, all, scenario.params])
 
   /** The bar being dragged is drawn at its new position; the others stay in place. */
-  const shown = (key: number, span: ActiveFault): ActiveFault => {
+  const shown = (key: number, activeFault: ActiveFault): ActiveFault => {
     const next = nextOf(key)
-    if (next === undefined) return span
-    const after = scenario.actions.map((action) => (action === span.action ? next : action))
-    return activeFaultsOf(after, faults).find(({ action }) => action === next) ?? span
+    if (next === undefined) return activeFault
+    const after = scenario.actions.map((action) => (action === activeFault.action ? next : action))
+    return activeFaultsOf(after, faults).find(({ action }) => action === next) ?? activeFault
   }
-  const drawn = (bar: PlacedBar, span: ActiveFault): PlacedBar => {
+  const drawn = (bar: PlacedBar, activeFault: ActiveFault): PlacedBar => {
     if (nextOf(bar.key) === undefined) return bar
-    const { x, width: wide } = extentOf(span, pxPerTick, width)
+    const { x, width: wide } = extentOf(activeFault, pxPerTick, width)
     const long = Math.max(wide, minWidth)
     return {
       ...bar,
-      x: isResizable(span) ? x : x - minWidth / 2,
+      x: isResizable(activeFault) ? x : x - minWidth / 2,
       width: long,
       labelWidth: Math.max(bar.labelWidth, long),
     }
@@ -219,8 +219,8 @@ function useLanes(
     bars: inTime.flatMap((bar) => {
       const scheduled = byKey.get(bar.key)
       if (!scheduled) return []
-      const span = shown(bar.key, scheduled)
-      return { bar: drawn(bar, span), span }
+      const activeFault = shown(bar.key, scheduled)
+      return { bar: drawn(bar, activeFault), activeFault }
     }),
     groups: lanes.groups.map((group) => ({
       group,

@@ -20,22 +20,27 @@ function durationField({
 }
 
 /** Whether the action has a duration, and so can be resized. */
-export function isResizable(span: ActiveFault): boolean {
-  return durationField(span) !== null
+export function isResizable(activeFault: ActiveFault): boolean {
+  return durationField(activeFault) !== null
 }
 
 /** Whether the action lasts forever. */
-export function isOpenEnded(span: ActiveFault): boolean {
-  return isResizable(span) && span.until === NEVER
+export function isOpenEnded(activeFault: ActiveFault): boolean {
+  return isResizable(activeFault) && activeFault.until === NEVER
 }
 
 /**
  * Returns the action with `grip` moved by `ticks`, clamped to the start of the run and to its minimum
  * duration. Moving the end past `lastTick` makes it open-ended.
  */
-export function rescheduledAction(span: ActiveFault, grip: Grip, ticks: number, lastTick: number): Action {
-  const { action, from, until } = span
-  const duration = durationField(span)
+export function rescheduledAction(
+  activeFault: ActiveFault,
+  grip: Grip,
+  ticks: number,
+  lastTick: number,
+): Action {
+  const { action, from, until } = activeFault
+  const duration = durationField(activeFault)
   if (grip === 'whole' || duration === null) return { ...action, at: Math.max(0, action.at + ticks) }
   const minTicks = Math.max(1, duration.minimum)
   if (grip === 'start') {
@@ -43,7 +48,7 @@ export function rescheduledAction(span: ActiveFault, grip: Grip, ticks: number, 
     const at = Math.max(0, open ? from + ticks : Math.min(from + ticks, endOf(action) - minTicks))
     return { ...action, at, forTicks: open ? 0 : Math.min(endOf(action) - at, duration.maximum) }
   }
-  const end = (isOpenEnded(span) ? lastTick : until) + ticks
+  const end = (isOpenEnded(activeFault) ? lastTick : until) + ticks
   if (end > lastTick && duration.minimum === 0) return { ...action, forTicks: 0 }
   return { ...action, forTicks: Math.min(Math.max(minTicks, end - from), duration.maximum) }
 }
@@ -53,22 +58,26 @@ function endOf(action: Action): number {
 }
 
 /** Describes a scheduled action and its time range. */
-export function describeScheduledAction(span: ActiveFault, pace: TimeBase, words: Messages): string {
+export function describeScheduledAction(
+  activeFault: ActiveFault,
+  timeBase: TimeBase,
+  words: Messages,
+): string {
   return words.acting.lanes.at(
-    actionLabel(words.faultWords, span.action, pace),
-    describeTimeRange(span, pace, words),
+    actionLabel(words.faultWords, activeFault.action, timeBase),
+    describeTimeRange(activeFault, timeBase, words),
   )
 }
 
 /** Describes the time range only. */
 export function describeTimeRange(
-  span: ActiveFault,
+  activeFault: ActiveFault,
   { ticksPerRound, roundMs }: TimeBase,
   { acting, time }: Messages,
 ): string {
-  const from = span.from / ticksPerRound
-  if (!isResizable(span)) return time.moment(from, roundMs)
-  return isOpenEnded(span)
+  const from = activeFault.from / ticksPerRound
+  if (!isResizable(activeFault)) return time.moment(from, roundMs)
+  return isOpenEnded(activeFault)
     ? acting.lanes.whenOpen(time.moment(from, roundMs))
-    : time.range(from, span.until / ticksPerRound, roundMs)
+    : time.range(from, activeFault.until / ticksPerRound, roundMs)
 }

@@ -14,7 +14,7 @@ export interface BarDraft {
 /** A bar and the part of it that is being dragged. */
 export interface BarGrab {
   readonly key: number
-  readonly span: ActiveFault
+  readonly activeFault: ActiveFault
   readonly grip: Grip
 }
 
@@ -58,8 +58,8 @@ export function useReschedule(edits: LaneEdits, scale: LaneScale): Reschedule {
   // A ref, because the last pointer move may not have rendered before the release.
   const moving = useRef<BarDraft | null>(null)
 
-  const move = ({ key, span, grip }: BarGrab, ticks: number): void => {
-    moving.current = { key, next: rescheduledAction(span, grip, ticks, scale.lastTick) }
+  const move = ({ key, activeFault, grip }: BarGrab, ticks: number): void => {
+    moving.current = { key, next: rescheduledAction(activeFault, grip, ticks, scale.lastTick) }
     setDraft(moving.current)
   }
   const cancel = useCallback((): void => {

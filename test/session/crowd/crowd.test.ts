@@ -473,7 +473,7 @@ test('a new sample of the last round replaces it, unless it is of another member
   ] as const) {
     crowd.selectNode(close)
     await tell({ ...seen, close, member })
-    expect(state()?.samples.map((column) => column.close)).toEqual([2])
+    expect(state()?.samples.map((sample) => sample.close)).toEqual([2])
   }
 })
 

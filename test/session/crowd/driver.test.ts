@@ -33,7 +33,7 @@ function openWorkers() {
         if (last) expect(pastOf(scenario, last.rounds)).toEqual(pastOf(last.scenario, last.rounds))
         last = order
         isBusy = true
-        const column: RoundSample = {
+        const sample: RoundSample = {
           round: rounds,
           member,
           up: new Uint8Array(NODES),
@@ -50,7 +50,7 @@ function openWorkers() {
           waiting.push(() => {
             isBusy = false
             // A terminated worker sends nothing more.
-            if (!isOver) resolve(column)
+            if (!isOver) resolve(sample)
           })
         })
       },
@@ -140,9 +140,9 @@ test(
         if (state === null) throw new Error('there is no crowd')
         const { samples, shown, marks } = state
         const last = samples.at(-1)?.round ?? -1
-        expect(samples.map((column) => column.round)).toEqual(Array.from({ length: last + 1 }, (_, at) => at))
+        expect(samples.map((sample) => sample.round)).toEqual(Array.from({ length: last + 1 }, (_, at) => at))
         expect(samples.map(({ stamps }) => stamps)).toEqual(
-          samples.map((column) => pastOf(state.scenario, column.round)),
+          samples.map((sample) => pastOf(state.scenario, sample.round)),
         )
         expect(samples.filter(({ member }) => member !== state.member)).toEqual([])
         expect(samples[shown], 'one of them is shown').toBeDefined()

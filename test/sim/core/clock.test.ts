@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { clockAt, firstTickAfter, NEVER, roundOf } from '../../../src/sim/core/clock.ts'
 import { CASES } from '../../support/cases.ts'
 
-const pace = fc.record({
+const timeBase = fc.record({
   roundMs: fc.integer({ min: 10, max: 60_000 }),
   ticksPerRound: fc.integer({ min: 2, max: 1000 }),
 })
@@ -12,7 +12,7 @@ const tick = fc.integer({ min: 0, max: 100_000_000 })
 describe('the clock', () => {
   test('reads whole rounds exactly, so that ages of whole rounds are exact', () => {
     fc.assert(
-      fc.property(pace, fc.nat(1_000_000), (one, round) => {
+      fc.property(timeBase, fc.nat(1_000_000), (one, round) => {
         expect(clockAt(round * one.ticksPerRound, one)).toBe(round * one.roundMs)
       }),
       { numRuns: CASES.plain },
@@ -21,7 +21,7 @@ describe('the clock', () => {
 
   test('reads the elapsed whole milliseconds', () => {
     fc.assert(
-      fc.property(pace, tick, (one, at) => {
+      fc.property(timeBase, tick, (one, at) => {
         const exact = (BigInt(at) * BigInt(one.roundMs)) / BigInt(one.ticksPerRound)
         expect(BigInt(clockAt(at, one))).toBe(exact)
       }),
@@ -31,7 +31,7 @@ describe('the clock', () => {
 
   test('finds the first tick at which it exceeds a reading', () => {
     fc.assert(
-      fc.property(pace, tick, (one, at) => {
+      fc.property(timeBase, tick, (one, at) => {
         const ms = clockAt(at, one)
         const first = firstTickAfter(ms, one)
         expect(clockAt(first, one)).toBeGreaterThan(ms)

@@ -6,9 +6,9 @@ import { createMonotonicClock } from '../../../src/sim/core/node-clock.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { CASES } from '../../support/cases.ts'
 
-const pace = { roundMs: 1000, ticksPerRound: 10 }
+const timeBase = { roundMs: 1000, ticksPerRound: 10 }
 const clockUnder = (...actions: readonly { at: number; kind: string; [field: string]: number | string }[]) =>
-  createMonotonicClock(activeFaultsOf(actions, FAULTS), 0, pace)
+  createMonotonicClock(activeFaultsOf(actions, FAULTS), 0, timeBase)
 const drift = (at: number, ppt: number, forTicks = 0) => ({ at, kind: 'drift', node: 0, ppt, forTicks })
 
 describe('the monotonic clock', () => {

@@ -127,7 +127,7 @@ describe('a round', () => {
 
 test('the false positive probability matches the paper, and falls with T_fail and the fanout', () => {
   const mistake = (params: Record<string, unknown>, nodes = 50): number => {
-    const gossiping = heartbeats.mistake?.(node({ params: { roundMs: 1000, ...params } }).env.params)
+    const gossiping = heartbeats.gossipTiming?.(node({ params: { roundMs: 1000, ...params } }).env.params)
     return falsePositiveAfterRounds(nodes, gossiping?.fanout ?? 0, gossiping?.rounds ?? 0)
   }
   expect(mistake({ tFailMs: 28_200 })).toBeCloseTo(1e-6, 7)

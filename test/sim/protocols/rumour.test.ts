@@ -177,5 +177,5 @@ test('a single node sends no pull request', () => {
 
 test('the member summary shows the rumour only as the origin’s stamp', () => {
   const { state, env } = alone(rumour, { nodes: 2 })
-  expect([0, 1].map((member) => rumour.glance?.(state, member, env).stamp)).toEqual([1, ABSENT])
+  expect([0, 1].map((member) => rumour.summarize?.(state, member, env).stamp)).toEqual([1, ABSENT])
 })

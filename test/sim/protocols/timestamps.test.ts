@@ -24,12 +24,12 @@ const beliefs = ({ state }: Observer) => [...state.beliefs]
 test('the false positive formula applies to random push only', () => {
   const { params } = node().env
   const given = { ...params, fanout: 2, tFailMs: 3000, roundMs: 500 }
-  expect(timestamps.mistake?.({ ...given, spread: 'gossip', exchange: 'push' })).toEqual({
+  expect(timestamps.gossipTiming?.({ ...given, spread: 'gossip', exchange: 'push' })).toEqual({
     fanout: 2,
     rounds: 6,
   })
-  expect(timestamps.mistake?.({ ...given, spread: 'broadcast', exchange: 'push' })).toBeNull()
-  expect(timestamps.mistake?.({ ...given, spread: 'gossip', exchange: 'pull' })).toBeNull()
+  expect(timestamps.gossipTiming?.({ ...given, spread: 'broadcast', exchange: 'push' })).toBeNull()
+  expect(timestamps.gossipTiming?.({ ...given, spread: 'gossip', exchange: 'pull' })).toBeNull()
 })
 
 describe('older than', () => {

@@ -50,8 +50,8 @@ function expectSame(found: number | null, wanted: number | null, where: string):
 describe.each(['cassandra', 'pekko', 'chitchat'])('as implemented by %s', (form) => {
   const scenario = scenarioIn(form)
   const rules = phiRules(phi, scenario.params) as PhiRules
-  const pace: TimeBase = scenario.params
-  const clock = { at: (tick: number): number => clockAt(tick, pace) }
+  const timeBase: TimeBase = scenario.params
+  const clock = { at: (tick: number): number => clockAt(tick, timeBase) }
   /** By tick, observer and subject. */
   const truth = new Map<string, number | null>()
   const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, records: false })
@@ -60,7 +60,7 @@ describe.each(['cassandra', 'pekko', 'chitchat'])('as implemented by %s', (form)
     engine.hosts.forEach((host, observer) => {
       const state = host?.snapshot().state as PhiState | undefined
       for (let subject = 0; state && subject < NODES; subject++)
-        truth.set(`${tick}/${observer}/${subject}`, truePhi(state, subject, clockAt(tick, pace), rules))
+        truth.set(`${tick}/${observer}/${subject}`, truePhi(state, subject, clockAt(tick, timeBase), rules))
     })
   }
 

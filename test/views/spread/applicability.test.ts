@@ -24,9 +24,9 @@ function premiseFor({ raw, madeRound = MADE_ROUND, budgetBytes }: Wish): TheoryA
   const news = clusterEventsOf(traceOf(scenario, chunks))
   const trace = traceOf(scenario, chunks, budgetBytes)
   const { ticksPerRound } = trace
-  const spans = activeFaultsOf(scenario.actions, LOCAL_REGISTRY.faults)
+  const activeFaults = activeFaultsOf(scenario.actions, LOCAL_REGISTRY.faults)
   const [madeTick, tick] = [madeRound * ticksPerRound, ROUNDS * ticksPerRound]
-  return theoryForSpread({ scenario, spans, trace, news, madeTick, tick })
+  return theoryForSpread({ scenario, activeFaults, trace, news, madeTick, tick })
 }
 
 const lackOf = (params: object, more: object = {}): string | null =>

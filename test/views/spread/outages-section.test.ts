@@ -8,8 +8,8 @@ import { describeOutage } from '../../../src/views/spread/outages-section.tsx'
 function sentence(ticks: readonly number[], words = enLazy): string {
   const notice = { observers: 3, detected: ticks.length, unaware: 0 }
   const outage = { node: 3, tick: 100, endTick: null, noticed: new Map(ticks.entries()), notice }
-  const pace = { roundMs: 250, ticksPerRound: 10 }
-  return describeOutage(outage as unknown as Outage, 999, pace, words).replaceAll('\u00a0', ' ')
+  const timeBase = { roundMs: 250, ticksPerRound: 10 }
+  return describeOutage(outage as unknown as Outage, 999, timeBase, words).replaceAll('\u00a0', ' ')
 }
 
 test.each([

@@ -87,12 +87,12 @@ describe('a scheduled fault', () => {
   })
 
   test('that has a duration moves as a whole, and is resized at either end', () => {
-    const span = spanOf(partition(100, 50))
-    expect(rescheduledAction(span, 'whole', 30, LAST)).toEqual(partition(130, 50))
-    expect(rescheduledAction(span, 'start', -30, LAST)).toEqual(partition(70, 80))
-    expect(rescheduledAction(span, 'start', 90, LAST)).toEqual(partition(149, 1))
-    expect(rescheduledAction(span, 'end', 30, LAST)).toEqual(partition(100, 80))
-    expect(rescheduledAction(span, 'end', -90, LAST)).toEqual(partition(100, 1))
+    const activeFault = spanOf(partition(100, 50))
+    expect(rescheduledAction(activeFault, 'whole', 30, LAST)).toEqual(partition(130, 50))
+    expect(rescheduledAction(activeFault, 'start', -30, LAST)).toEqual(partition(70, 80))
+    expect(rescheduledAction(activeFault, 'start', 90, LAST)).toEqual(partition(149, 1))
+    expect(rescheduledAction(activeFault, 'end', 30, LAST)).toEqual(partition(100, 80))
+    expect(rescheduledAction(activeFault, 'end', -90, LAST)).toEqual(partition(100, 1))
   })
 
   test('becomes open-ended when its end is dragged past the timeline, and finite when dragged back', () => {

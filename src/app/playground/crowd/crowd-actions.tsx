@@ -16,11 +16,11 @@ interface Props {
   /** Whether the network is partitioned. */
   readonly isCut: boolean
   /** Whether there is a network fault that Heal would end. */
-  readonly isTroubled: boolean
+  readonly hasFault: boolean
 }
 
 /** The focus member's input, the common actions, and the button that opens all faults. */
-export function CrowdActions({ state, now, condition, isCut, isTroubled }: Props) {
+export function CrowdActions({ state, now, condition, isCut, hasFault }: Props) {
   const { crowd: words, breaking } = useMessages()
   const [isBreaking, setBreaking] = useState(false)
   const { scenario, member } = state
@@ -46,7 +46,7 @@ export function CrowdActions({ state, now, condition, isCut, isTroubled }: Props
       {isCut
         ? button(words.heal, { kind: 'heal' })
         : button(words.partition, { kind: 'partition', members: `0-${Math.floor(nodes / 2) - 1}` })}
-      {isTroubled && !isCut && button(words.heal, { kind: 'heal' })}
+      {hasFault && !isCut && button(words.heal, { kind: 'heal' })}
       <button type="button" className="break-button" aria-haspopup="dialog" onClick={() => setBreaking(true)}>
         <Icon name="bolt" /> {breaking.anything}
       </button>

@@ -7,7 +7,7 @@ import { TheoryBand } from '../../../views/spread/curve-chart.tsx'
 import type { CrowdSummary } from './summary.ts'
 
 interface Props {
-  readonly account: CrowdSummary
+  readonly summary: CrowdSummary
   readonly scenario: Scenario
   readonly width: number
 }
@@ -17,10 +17,10 @@ const MIN_ROUNDS = 12
 const MAX_CORNERS = 250
 
 /** Plots how many nodes have the member's update and how many suspect it, next to the theory. */
-export function CrowdChart({ account, scenario, width }: Props) {
+export function CrowdChart({ summary, scenario, width }: Props) {
   const { crowd, spread, format } = useMessages()
-  const { points, theory, mode, timeoutRounds, healing } = account
-  const having = account.condition === 'up' ? crowd.having : crowd.havingLast
+  const { points, theory, mode, timeoutRounds, healing } = summary
+  const having = summary.condition === 'up' ? crowd.having : crowd.havingLast
   const last = Math.max(
     MIN_ROUNDS,
     theory ? theory.band.to + 1 : 0,

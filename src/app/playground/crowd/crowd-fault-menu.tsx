@@ -148,9 +148,9 @@ function crowdFaultContext({ scenario }: CrowdState, { round, up }: RoundSample)
   const declaration = DECLARATIONS.find(({ name }) => name === protocol)
   return {
     // No node can join: every list has a fixed slot for each node from the start.
-    pace: params,
+    timeBase: params,
     nodes,
-    mostNodes: nodes,
+    maxNodes: nodes,
     truths,
     inForce,
     streams: declaration?.streams?.(params) === true,

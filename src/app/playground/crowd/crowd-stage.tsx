@@ -37,11 +37,11 @@ export function CrowdStage({ state, now }: Props) {
   const summary = summariseCrowd(state, now)
   const { mode, since, division, detection } = summary
   const stamp = mode === 'beliefs' ? null : summary.stamp
-  const sides = division?.spans.map(({ action }) => action.members).join(' ')
+  const sides = division?.activeFaults.map(({ action }) => action.members).join(' ')
   const isOpen = division?.kind !== 'cut'
   // biome-ignore lint/correctness/useExhaustiveDependencies: the same sides give the same groups.
   const parts = useMemo(() => {
-    const groups = partitionGroupsOf(division?.spans ?? [], nodes)
+    const groups = partitionGroupsOf(division?.activeFaults ?? [], nodes)
     return groups && { groups, isOpen }
   }, [sides, isOpen, nodes])
   const first = detection?.first?.nodes ?? NOBODY
@@ -54,7 +54,7 @@ export function CrowdStage({ state, now }: Props) {
     <div className="crowd-stage">
       <div className="crowd-picture">
         <CrowdGrid
-          column={now}
+          sample={now}
           before={before}
           land={setLanded}
           isFrozen={summary.condition === 'frozen'}
@@ -78,7 +78,7 @@ export function CrowdStage({ state, now }: Props) {
         <CrowdStatus
           state={state}
           now={painted}
-          account={painted === now ? summary : summariseCrowd(state, painted)}
+          summary={painted === now ? summary : summariseCrowd(state, painted)}
         />
         <CrowdTransport state={state} now={now} />
         <CrowdActions
@@ -86,12 +86,12 @@ export function CrowdStage({ state, now }: Props) {
           now={now}
           condition={summary.condition}
           isCut={!isOpen}
-          isTroubled={summary.isTroubled}
+          hasFault={summary.hasFault}
         />
         <NodeCloseUp state={state} now={now} />
         <CurveOrMatrix protocol={protocol} now={now}>
           <h3>{words.since(since.round)}</h3>
-          <CrowdChart account={summary} scenario={scenario} width={width} />
+          <CrowdChart summary={summary} scenario={scenario} width={width} />
         </CurveOrMatrix>
         <CopyLine label={words.link} text={address} copy={recording.share.copy} />
       </div>

@@ -9,13 +9,13 @@ import { timeoutRoundsOf } from './timeouts.ts'
 interface Props {
   readonly state: CrowdState
   readonly now: RoundSample
-  readonly account: CrowdSummary
+  readonly summary: CrowdSummary
 }
 
 /** Describes the focus member's state, the reasons for it, and what happens next. */
-export function CrowdStatus({ state: { scenario }, now, account }: Props) {
+export function CrowdStatus({ state: { scenario }, now, summary }: Props) {
   const { crowd: words, faultWords, format } = useMessages()
-  const { mode, condition, faults, counts, division, detection } = account
+  const { mode, condition, faults, counts, division, detection } = summary
   const { params, nodes } = scenario
   const headline = (): string => {
     if (mode === 'rumour') return words.haveHeard(counts.having, nodes)
@@ -28,8 +28,8 @@ export function CrowdStatus({ state: { scenario }, now, account }: Props) {
   const steadyLine = (): string | null => {
     const { having, others, unaware, doubts } = counts
     const isCalm = division === null && condition === 'up' && unaware === 0
-    if (!isCalm || mode === 'rumour' || !account.makesUpdates) return null
-    const { updateRound } = account.since
+    if (!isCalm || mode === 'rumour' || !summary.makesUpdates) return null
+    const { updateRound } = summary.since
     if (mode === 'news' && having <= others) return words.spreading(having, others + 1, updateRound)
     if (mode === 'news') return words.allHave(updateRound, now.member)
     return doubts === 0 ? words.tryKilling(now.member) : null
@@ -53,22 +53,22 @@ export function CrowdStatus({ state: { scenario }, now, account }: Props) {
       : words.holdDead(sure, others)
   }
   const partitionLine = (): string | null => {
-    const [span] = division?.spans ?? []
-    if (division === null || span === undefined || mode === 'rumour') return null
+    const [activeFault] = division?.activeFaults ?? []
+    if (division === null || activeFault === undefined || mode === 'rumour') return null
     if (division.kind === 'cut') return words.parted
-    if (division.kind === 'far') return actionLabel(faultWords, span.action, params)
+    if (division.kind === 'far') return actionLabel(faultWords, activeFault.action, params)
     if (mode === 'beliefs') {
       if (params.dialect === 'serf') return words.apartSeldom
       return params.dialect === 'memberlist'
         ? words.apartAWhile(Number(params.gossipToDeadMs))
         : words.apartForGood
     }
-    const removed = span.from / params.ticksPerRound + Number(params.tCleanupMs) / params.roundMs
+    const removed = activeFault.from / params.ticksPerRound + Number(params.tCleanupMs) / params.roundMs
     return now.round < removed ? words.apart(Math.ceil(removed)) : words.meeting
   }
   /** A dead member sends no updates, so the picture does not change when the partition heals. */
   const healLine = (): string | null =>
-    account.healing !== null && mode !== 'rumour' && now.up[now.member] === 0
+    summary.healing !== null && mode !== 'rumour' && now.up[now.member] === 0
       ? words.healedUnseen(now.member)
       : null
   const activeFaultsLine = (): string | null => {
@@ -82,7 +82,7 @@ export function CrowdStatus({ state: { scenario }, now, account }: Props) {
       </p>
       {[
         steadyLine(),
-        account.hasDiedOut ? words.diedOut(nodes - counts.having) : null,
+        summary.hasDiedOut ? words.diedOut(nodes - counts.having) : null,
         detection?.doubts ? words.doubtedBefore(detection.doubts) : null,
         detectionLine(),
         declaredDeadLine(),

@@ -53,7 +53,7 @@ export interface CrowdSummary {
    */
   readonly healing: number | null
   /** Whether any network fault is active. */
-  readonly isTroubled: boolean
+  readonly hasFault: boolean
   /** Whether an undisturbed rumour has stopped spreading. */
   readonly hasDiedOut: boolean
   /** Null if the member is up, or was down before the first sample. */
@@ -87,25 +87,26 @@ export function summariseCrowd(state: CrowdState, now: RoundSample): CrowdSummar
   // A frozen member is up but produces no updates.
   const isNewer = mode !== 'news' || last === undefined || newestStamp(last) < stamp
   const detection = detectionIn(samples, now)
-  const cut = division?.kind === 'cut' ? roundOf(division.spans[0], scenario) : null
-  const isDescribed = (span: ActiveFault): boolean =>
+  const cut = division?.kind === 'cut' ? roundOf(division.activeFaults[0], scenario) : null
+  const isDescribed = (activeFault: ActiveFault): boolean =>
     mode !== 'rumour' &&
-    (division?.spans.includes(span) || (span.fault.kind === 'freeze' && span.action.node === now.member))
+    (division?.activeFaults.includes(activeFault) ||
+      (activeFault.fault.kind === 'freeze' && activeFault.action.node === now.member))
   const isNew = oldest.round > since.round && isNewer
-  const points = seen.map((column) => ({
-    rounds: column.round - since.round,
-    ...sampleCountsOf(column, stamp),
+  const points = seen.map((sample) => ({
+    rounds: sample.round - since.round,
+    ...sampleCountsOf(sample, stamp),
   }))
   return {
     mode,
     condition: memberConditionOf(begun, tick, now),
-    faults: begun.filter((span) => tick < span.until && !isDescribed(span)),
+    faults: begun.filter((activeFault) => tick < activeFault.until && !isDescribed(activeFault)),
     since,
     stamp,
     counts,
     division,
     healing: cut === null ? healedAfter(begun, sinceTick, scenario) : null,
-    isTroubled: begun.some(({ fault, until }) => tick < until && NETWORK_FAULT_TYPES.has(fault.question)),
+    hasFault: begun.some(({ fault, until }) => tick < until && NETWORK_FAULT_TYPES.has(fault.question)),
     hasDiedOut: mode === 'rumour' && isSilent(scenario, seen),
     // A new stamp starts out known only to its author.
     points: isNew
@@ -133,8 +134,8 @@ function isSilent({ actions, params }: Scenario, seen: readonly RoundSample[]): 
   return isPrompt && last.length > SILENT_ROUNDS && last.slice(1).every(({ calls }) => calls.length === 0)
 }
 
-function roundOf(span: ActiveFault | undefined, { params }: Scenario): number | null {
-  return span ? Math.floor(span.from / params.ticksPerRound) : null
+function roundOf(activeFault: ActiveFault | undefined, { params }: Scenario): number | null {
+  return activeFault ? Math.floor(activeFault.from / params.ticksPerRound) : null
 }
 
 /**
@@ -152,9 +153,9 @@ function roundsUntilTimeout(
   return rounds > 0 ? rounds : null
 }
 
-function detectionIn(columns: readonly RoundSample[], now: RoundSample): FailureDetection | null {
+function detectionIn(samples: readonly RoundSample[], now: RoundSample): FailureDetection | null {
   if (now.up[now.member] === 1) return null
-  const past = columns.filter(({ round }) => round <= now.round)
+  const past = samples.filter(({ round }) => round <= now.round)
   const lastUp = past.findLastIndex(({ up, member }) => up[member] === 1)
   const last = past[lastUp]
   if (last === undefined) return null
@@ -162,11 +163,11 @@ function detectionIn(columns: readonly RoundSample[], now: RoundSample): Failure
   // Nodes that suspected the member all along have not detected this failure. They still can, if its last
   // update reaches them first.
   let suspecting = suspectersIn(last)
-  for (const column of past.slice(lastUp + 1)) {
+  for (const sample of past.slice(lastUp + 1)) {
     const before = new Set(suspecting)
-    suspecting = suspectersIn(column)
+    suspecting = suspectersIn(sample)
     const nodes = suspecting.filter((node) => !before.has(node))
-    if (nodes.length > 0) return { round: last.round, doubts, first: { round: column.round, nodes } }
+    if (nodes.length > 0) return { round: last.round, doubts, first: { round: sample.round, nodes } }
   }
   return { round: last.round, doubts, first: null }
 }
@@ -198,11 +199,11 @@ export type MemberCondition = 'up' | 'frozen' | 'down' | 'left'
 
 /** Returns the member's state just before a tick. A round sample only says whether it has a process. */
 function memberConditionOf(
-  spans: readonly ActiveFault[],
+  activeFaults: readonly ActiveFault[],
   tick: number,
   { member, up }: Pick<RoundSample, 'member' | 'up'>,
 ): MemberCondition {
-  const own = spans.filter(
+  const own = activeFaults.filter(
     ({ fault, action, from }) => from < tick && fault.question === 'life' && action.node === member,
   )
   const isFrozenAt = (then: number): boolean =>
@@ -223,7 +224,7 @@ interface NetworkDivision {
   /** `cut`: nothing gets across. `apart`: healed, but the sides have not met again. `far`: high latency. */
   readonly kind: 'cut' | 'apart' | 'far'
   /** The partitions or regions that cause it. */
-  readonly spans: readonly ActiveFault[]
+  readonly activeFaults: readonly ActiveFault[]
 }
 
 /**
@@ -241,11 +242,11 @@ function networkDivisionOf(
   const active = (kind: string): readonly ActiveFault[] =>
     begun.filter(({ fault, until }) => fault.kind === kind && tick < until)
   const cuts = active('partition').filter(isFullPartition)
-  if (cuts.length > 0) return { kind: 'cut', spans: cuts }
+  if (cuts.length > 0) return { kind: 'cut', activeFaults: cuts }
   const last = begun.findLast(isFullPartition)
-  if (last && isApart(last, column)) return { kind: 'apart', spans: [last] }
+  if (last && isApart(last, column)) return { kind: 'apart', activeFaults: [last] }
   const regions = active('region')
-  return regions.length > 0 ? { kind: 'far', spans: regions } : null
+  return regions.length > 0 ? { kind: 'far', activeFaults: regions } : null
 }
 
 /** Whether a fault is a partition that blocks both datagrams and streams. */

@@ -91,7 +91,7 @@ function changesAnything(fault: Fault, action: Action, context: FaultContext): b
   const { node } = action
   const truth = typeof node === 'number' ? truths[node] : undefined
   if (fault.question === 'none')
-    return inForce.some((span) => fault.ends?.(action, span.action, span.fault) === true)
+    return inForce.some((activeFault) => fault.ends?.(action, activeFault.action, activeFault.fault) === true)
   const change = fault.question === 'life' ? fault.change(action) : null
   if (change?.does === 'pose') return names
   if (truth === undefined) return true
@@ -103,9 +103,9 @@ function changesAnything(fault: Fault, action: Action, context: FaultContext): b
 
 export interface FaultContext {
   /** The time base. */
-  readonly pace: TimeBase
+  readonly timeBase: TimeBase
   readonly nodes: number
-  readonly mostNodes: number
+  readonly maxNodes: number
   readonly truths: readonly Truth[]
   /** Whether some messages travel by stream, so that a fault can target one transport. */
   readonly streams: boolean
@@ -126,9 +126,9 @@ export function faultContextOf(run: Run): FaultContext {
     ({ from, until }) => from <= shownTick && shownTick < until,
   )
   return {
-    pace: scenario.params,
+    timeBase: scenario.params,
     nodes: scenario.nodes,
-    mostNodes: run.registry.maximumNodes,
+    maxNodes: run.registry.maximumNodes,
     truths,
     inForce,
     streams: run.protocol.streams?.(scenario.params) === true,

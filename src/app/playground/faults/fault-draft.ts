@@ -95,8 +95,8 @@ function defaultValue(
 }
 
 /** Returns the next node to join: a new one or, at the node limit, one that is down. */
-function nextJoiningNode({ nodes, mostNodes, truths }: FaultContext): number {
-  return nodes < mostNodes ? nodes : Math.max(0, truths.indexOf('down'))
+function nextJoiningNode({ nodes, maxNodes, truths }: FaultContext): number {
+  return nodes < maxNodes ? nodes : Math.max(0, truths.indexOf('down'))
 }
 
 /** Whether a remembered value is still valid. The scenario may have changed since. */

@@ -18,13 +18,13 @@ interface Props {
   readonly nodes: number
   /** Whether the field may name the next node, which does not exist yet. */
   readonly newcomer: boolean
-  readonly pace: TimeBase
+  readonly timeBase: TimeBase
   readonly problem: InputError | null
   change(value: DraftValue): void
 }
 
 /** The input for one field of a fault, generated from its declaration. */
-export function FaultField({ field, value, nodes, newcomer, pace, problem, change }: Props) {
+export function FaultField({ field, value, nodes, newcomer, timeBase, problem, change }: Props) {
   const words = useMessages()
   const id = useId()
   const label = parameterLabel(words.faultFields, field.name)
@@ -78,7 +78,7 @@ export function FaultField({ field, value, nodes, newcomer, pace, problem, chang
       </div>
     )
   const common = { named: words.faultFields, value, problem, change }
-  if (isTickDuration(field)) return <RoundsField parameter={field} pace={pace} {...common} />
+  if (isTickDuration(field)) return <RoundsField parameter={field} timeBase={timeBase} {...common} />
   // Any other field declared in ticks is a factor.
   const isFactor = field.kind === 'number' && field.unit === 'ticks'
   return <ParameterField parameter={field} unit={isFactor ? '×' : undefined} {...common} />

@@ -42,14 +42,14 @@ export function FaultForm(props: Props) {
   const words = useMessages()
   const { form } = words.acting
   const id = useId()
-  const { ticksPerRound } = moment.pace
+  const { ticksPerRound } = moment.timeBase
   const [draft, setDraft] = useState(first)
   const [round, setRound] = useState(firstTick === null ? '' : String(firstTick / ticksPerRound))
   const [rejection, setRefused] = useState<InputError | null>(null)
   const about = words.faultWords[fault.kind]
   const tick = round.trim() === '' ? firstTick : Math.round(Number(round) * ticksPerRound)
   const action = { at: tick ?? 0, kind: fault.kind, ...parseFaultDraft(fault, draft) }
-  const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, maxNodes: moment.mostNodes })
+  const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, maxNodes: moment.maxNodes })
   const error = read.ok ? rejection : read.problem
   const concerns = (name: string): boolean =>
     error !== null && [error.values.name, error.values.low].includes(name)
@@ -78,8 +78,8 @@ export function FaultForm(props: Props) {
             field={field}
             value={draft[field.name] as DraftValue}
             nodes={moment.nodes}
-            newcomer={field.name === fault.newcomer && moment.nodes < moment.mostNodes}
-            pace={moment.pace}
+            newcomer={field.name === fault.newcomer && moment.nodes < moment.maxNodes}
+            timeBase={moment.timeBase}
             problem={concerns(field.name) ? error : null}
             change={(value) => change(field.name, value)}
           />
@@ -99,7 +99,7 @@ export function FaultForm(props: Props) {
               onChange={(event) => setRound(event.target.value)}
             />
             <small>
-              {tick !== null && tick > 0 && words.format.exactSeconds(clockAt(tick, moment.pace))}
+              {tick !== null && tick > 0 && words.format.exactSeconds(clockAt(tick, moment.timeBase))}
             </small>
           </span>
           <p className={concerns('at') ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
@@ -117,7 +117,7 @@ export function FaultForm(props: Props) {
       <div className="dialog-foot">
         {props.children}
         <button type="submit" className="prime" disabled={!read.ok}>
-          {submitLabel(actionLabel(words.faultWords, action as Action, moment.pace))}
+          {submitLabel(actionLabel(words.faultWords, action as Action, moment.timeBase))}
         </button>
       </div>
     </form>

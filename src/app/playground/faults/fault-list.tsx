@@ -100,5 +100,5 @@ function describeChoice(
 ): string {
   const { fault } = choice
   const fields = parseFaultDraft(fault, defaultFaultDraft(choice, moment))
-  return actionLabel(words.faultWords, { at: 0, kind: fault.kind, ...fields }, moment.pace)
+  return actionLabel(words.faultWords, { at: 0, kind: fault.kind, ...fields }, moment.timeBase)
 }

@@ -187,19 +187,19 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
   const words = useMessages()
   const { menu, storm } = words.acting
   const scenario = useRun(run, (state) => state.scenario)
-  const spans = usePlan(run).activeFaults
+  const activeFaults = usePlan(run).activeFaults
   const randomFaults = randomFaultsIn(scenario)
   return (
     <>
-      {spans.length === 0 && <p className="fault-none">{menu.nothingScheduled}</p>}
+      {activeFaults.length === 0 && <p className="fault-none">{menu.nothingScheduled}</p>}
       <ul className="fault-list scheduled">
-        {spans.map((span, i) => {
-          const name = describeScheduledAction(span, scenario.params, words)
+        {activeFaults.map((activeFault, i) => {
+          const name = describeScheduledAction(activeFault, scenario.params, words)
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: an action is identified by its index.
             <li key={i}>
-              <button type="button" className="bare fault" onClick={() => edit(span.action)}>
-                <LazyIcon name={faultIcon(span.fault)} />
+              <button type="button" className="bare fault" onClick={() => edit(activeFault.action)}>
+                <LazyIcon name={faultIcon(activeFault.fault)} />
                 <span>{name}</span>
               </button>
               <button
@@ -207,7 +207,7 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
                 className="quiet round"
                 aria-label={menu.removeThis(name)}
                 title={menu.remove}
-                onClick={() => void removeActions(run, [span.action])}
+                onClick={() => void removeActions(run, [activeFault.action])}
               >
                 <LazyIcon name="trash" />
               </button>
@@ -219,14 +219,14 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
         <button type="button" className="quiet" onClick={back}>
           <LazyIcon name="back" /> {menu.back}
         </button>
-        {randomFaults.length > 0 && randomFaults.length < spans.length && (
+        {randomFaults.length > 0 && randomFaults.length < activeFaults.length && (
           <button type="button" onClick={() => void removeActions(run, randomFaults)}>
             {storm.remove(randomFaults.length)}
           </button>
         )}
-        {spans.length > 0 && (
+        {activeFaults.length > 0 && (
           <button type="button" onClick={() => void removeActions(run, scenario.actions)}>
-            <LazyIcon name="trash" /> {menu.removeAll(spans.length)}
+            <LazyIcon name="trash" /> {menu.removeAll(activeFaults.length)}
           </button>
         )}
       </div>

@@ -30,7 +30,7 @@ export function TargetPicker({ run, moment, target, choose }: Props) {
   const { kind } = target
   const messages = kind === 'message' ? messagesInFlight(run) : []
   const timeLeft = (dueTick: number): string | null => {
-    const { ticksPerRound, roundMs } = moment.pace
+    const { ticksPerRound, roundMs } = moment.timeBase
     const ticks = dueTick - Math.floor(run.shownTick)
     return ticks > 0 ? words.time.duration(ticks / ticksPerRound, roundMs) : null
   }

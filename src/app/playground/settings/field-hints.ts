@@ -26,7 +26,7 @@ export function fieldHint(
   parameter: Parameter,
   draft: SettingsDraft,
   values: Params,
-  mostNodes: number,
+  maxNodes: number,
   words: Messages,
 ): string | undefined {
   const value = values[parameter.name]
@@ -41,18 +41,17 @@ export function fieldHint(
   const time = value < 1000 ? [] : [words.format.duration(value)]
   if (parameter.name === 'roundMs') return time[0]
   const spans = [...time, words.settings.rounds(value / roundMs)].join(' · ')
-  const mistake =
-    parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, mostNodes, words) : undefined
+  const mistake = parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, maxNodes, words) : undefined
   return mistake === undefined ? spans : `${spans}\n${mistake}`
 }
 
 /** Describes how many workers the nodes would run in. */
 export function workerCountHint(
   { nodes }: SettingsDraft,
-  mostNodes: number,
+  maxNodes: number,
   { settings }: Messages,
 ): string | undefined {
-  if (validateDraftValue(nodeCountParameter(mostNodes), nodes) !== null) return undefined
+  if (validateDraftValue(nodeCountParameter(maxNodes), nodes) !== null) return undefined
   const workers = workersFor(Number(nodes))
   return settings.workers(workers, Number(nodes) / workers)
 }
@@ -93,13 +92,13 @@ const SWIM_HINTS: Readonly<Record<string, (nodes: number, values: SwimSettings, 
 function falsePositiveHint(
   draft: SettingsDraft,
   values: Params,
-  mostNodes: number,
+  maxNodes: number,
   { mistake }: Messages,
 ): string | undefined {
   const protocol = DECLARATIONS.find(({ name }) => name === draft.protocol)
-  if (!protocol?.mistake || !satisfiesParameters(values, parametersOf(protocol))) return undefined
-  if (validateDraftValue(nodeCountParameter(mostNodes), draft.nodes) !== null) return undefined
-  const gossiping = protocol.mistake(values)
+  if (!protocol?.gossipTiming || !satisfiesParameters(values, parametersOf(protocol))) return undefined
+  if (validateDraftValue(nodeCountParameter(maxNodes), draft.nodes) !== null) return undefined
+  const gossiping = protocol.gossipTiming(values)
   if (gossiping === null) return undefined
   const probability = falsePositiveAfterRounds(
     parseDraftNumber(draft.nodes),

@@ -106,15 +106,15 @@ export function ParameterField(props: Props) {
 interface RoundsFieldProps
   extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'fractional'> {
   readonly parameter: NumberParameter
-  readonly pace: TimeBase
+  readonly timeBase: TimeBase
 }
 
 /**
  * A duration that is typed in rounds, with seconds beside it. `value`, `problem` and `change` are in ticks.
  */
-export function RoundsField({ parameter, pace, value, problem, change, ...rest }: RoundsFieldProps) {
+export function RoundsField({ parameter, timeBase, value, problem, change, ...rest }: RoundsFieldProps) {
   const { format, time } = useMessages()
-  const { ticksPerRound, roundMs } = pace
+  const { ticksPerRound, roundMs } = timeBase
   const ticks = parseDraftNumber(value)
   const [typed, setTyped] = useState<string | null>(null)
   // Keep what was typed ("0.", "0.25") for as long as it stands for the value.

@@ -59,7 +59,9 @@ export function SettingsFields({ draft, maximumNodes, change }: Props) {
       change: (next: DraftValue) => change({ own: { ...draft.own, [parameter.name]: next } }),
     }
     if (isTickDuration(parameter))
-      return <RoundsField key={parameter.name} parameter={parameter} pace={timeBaseIn(values)} {...field} />
+      return (
+        <RoundsField key={parameter.name} parameter={parameter} timeBase={timeBaseIn(values)} {...field} />
+      )
     const aside = fieldHint(parameter, draft, values, maximumNodes, words)
     return <ParameterField key={parameter.name} parameter={parameter} aside={aside} {...field} />
   }

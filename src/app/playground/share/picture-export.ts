@@ -24,14 +24,14 @@ interface Footer {
 
 function footerOf(run: Run, words: Messages, { size, palette, caption }: PaintedScene): Footer {
   const { tick } = run.frame
-  const pace = runTimeBase(run)
+  const timeBase = runTimeBase(run)
   const shapes: Shape[] = []
   const scale = palette.textScale
   const width = size.width / scale - 2 * MARGIN
   const origin = { x: MARGIN * scale, y: size.height }
   const pen = createPen(shapes, origin, scale)
   let y = LINE_HEIGHT / 2 + MARGIN / 2
-  const position = `${words.transport.round(roundOf(tick, pace))} · ${words.transport.time(clockAt(tick, pace))}`
+  const position = `${words.transport.round(roundOf(tick, timeBase))} · ${words.transport.time(clockAt(tick, timeBase))}`
   for (const line of wrapText(caption ? `${position} — ${caption}` : position, TEXT_SIZE + 1, width)) {
     pen.text(line, 0, y, { size: TEXT_SIZE + 1 })
     y += LINE_HEIGHT

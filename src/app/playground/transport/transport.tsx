@@ -120,16 +120,16 @@ function Position({ run }: PositionProps) {
   const destination = usePlayer(run, (state) => (state.computing ? state.destinationTick : null))
   const starting = useRun(run, (state) => state.status === 'starting')
   const nodes = useRun(run, (state) => state.scenario.nodes)
-  const pace = runTimeBase(run)
+  const timeBase = runTimeBase(run)
   const { tick } = run.frame
   if (starting) return <output className="position">{transport.starting(nodes)}</output>
   return (
     <output className="position" aria-live={playing ? 'off' : 'polite'}>
-      <b>{transport.round(roundOf(tick, pace))}</b>{' '}
+      <b>{transport.round(roundOf(tick, timeBase))}</b>{' '}
       <span>
         {destination === null
-          ? transport.time(clockAt(tick, pace))
-          : transport.onTheWay(roundOf(destination, pace))}
+          ? transport.time(clockAt(tick, timeBase))
+          : transport.onTheWay(roundOf(destination, timeBase))}
       </span>
     </output>
   )

@@ -32,9 +32,9 @@ export function UndoButton({ run }: Props) {
   )
 }
 
-function undoInWords({ change }: UndoStep, pace: TimeBase, { acting, faultWords }: Messages): string {
+function undoInWords({ change }: UndoStep, timeBase: TimeBase, { acting, faultWords }: Messages): string {
   if (change === null) return acting.undoBranch
-  const what = actionLabel(faultWords, change.action, pace)
+  const what = actionLabel(faultWords, change.action, timeBase)
   if (change.kind === 'edit') return acting.undoEdit(what)
   return change.kind === 'act' ? acting.undo(what) : acting.undoRemoval(what)
 }

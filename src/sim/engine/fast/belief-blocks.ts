@@ -47,7 +47,7 @@ export function sampleBeliefBlocks({ hosts }: Pick<FastEngine, 'hosts'>, place: 
   )
   const counts = new Uint8Array(across * across * BLOCK_KINDS)
   const kindOf = (observer: number, member: number): number =>
-    hosts[observer]?.glance(member).belief ?? OBSERVER_DOWN
+    hosts[observer]?.summarize(member).belief ?? OBSERVER_DOWN
   // The last block may be smaller, in which case its last member is sampled more than once.
   const memberOf = (block: number, i: number): number =>
     Math.min(nodes - 1, block * side + Math.floor(((i + 0.5) * side) / samplesPerSide))

@@ -14,11 +14,11 @@ import type { ListPayload } from './list-transfer.ts'
 /** What one shard sends another between two ticks. */
 export interface Handover {
   readonly block: MessageBlock
-  readonly cargo: ListPayload | undefined
+  readonly payload: ListPayload | undefined
   /** The sender's next event, or the due tick of one of its messages if that is earlier. */
   readonly nextTick: number
   /** The sender's nodes that quit at that tick. */
-  readonly quitters: readonly number[]
+  readonly exitedNodes: readonly number[]
 }
 
 /** A shard's index and its links to the other shards. */
@@ -41,7 +41,7 @@ export function createCrowdShard(
   scenario: Scenario,
   registry: EngineRegistry,
   { shard, swaps }: Neighbours,
-  onSend?: FastEngineOptions['overhear'],
+  onSend?: FastEngineOptions['onTransmit'],
 ): CrowdShard {
   const shards = swaps.length
   const range = shardRange(shard, scenario.nodes, shards)
@@ -56,31 +56,32 @@ export function createCrowdShard(
     scenario,
     registry: { ...registry, protocols },
     part: { ...range, forward },
-    overhear: onSend,
+    onTransmit: onSend,
   })
   bodies = () => [...engine.bodies(), ...outgoing.flat().map(({ body }) => body)]
 
   /**
    * Exchanges handovers with all shards. Returns the common next tick and the remote nodes that quit then.
    */
-  const exchange = async (): Promise<Pick<Handover, 'nextTick' | 'quitters'>> => {
+  const exchange = async (): Promise<Pick<Handover, 'nextTick' | 'exitedNodes'>> => {
     const sent = outgoing.map((messages) => messages.splice(0))
     const mine = sent.flat().reduce((tick, { dueTick }) => Math.min(tick, dueTick), engine.nextTick())
     const cargoes = shipping?.load(sent)
-    const status = { nextTick: mine, quitters: engine.quitters(mine) }
+    const status = { nextTick: mine, exitedNodes: engine.exitedNodes(mine) }
     const theirs = await Promise.all(
       sent.flatMap(
         (messages, other) =>
-          swaps[other]?.({ ...status, block: packBlock(0, messages, newRow), cargo: cargoes?.[other] }) ?? [],
+          swaps[other]?.({ ...status, block: packBlock(0, messages, newRow), payload: cargoes?.[other] }) ??
+          [],
       ),
     )
-    for (const { block, cargo } of theirs)
-      if (cargo) shipping?.unload(cargo, unpackBlock(block), engine.receive)
+    for (const { block, payload } of theirs)
+      if (payload) shipping?.unload(payload, unpackBlock(block), engine.receive)
       else unpackBlock(block).forEach(engine.receive)
     const nextTick = Math.min(mine, ...theirs.map((other) => other.nextTick))
     return {
       nextTick,
-      quitters: theirs.flatMap((other) => (other.nextTick === nextTick ? other.quitters : [])),
+      exitedNodes: theirs.flatMap((other) => (other.nextTick === nextTick ? other.exitedNodes : [])),
     }
   }
 
@@ -89,7 +90,7 @@ export function createCrowdShard(
     follow: engine.follow,
     async run(until) {
       for (let next = await exchange(); next.nextTick < until; next = await exchange()) {
-        for (const node of next.quitters) engine.hangUp(node)
+        for (const node of next.exitedNodes) engine.hangUp(node)
         engine.settle(next.nextTick)
       }
       engine.run(until)

@@ -37,7 +37,7 @@ export interface FastShard extends FastEngine {
   /** Accepts a message that a remote node sent in the last settled tick. */
   receive(message: Message): void
   /** The nodes that quit at the start of a tick. Other shards cannot see this in the schedule. */
-  quitters(tick: number): readonly number[]
+  exitedNodes(tick: number): readonly number[]
   /** Drops the streams of a remote process that has ended. */
   hangUp(node: number): void
 }
@@ -53,7 +53,7 @@ export interface FastEngineOptions {
   /** Returns a recorder for a node's events. By default nothing is recorded. */
   recordOf?(node: number): NodeRecorder
   /** Called for every sent message, with whether the network drops it. */
-  overhear?(message: Message, isLost: boolean): void
+  onTransmit?(message: Message, isLost: boolean): void
 }
 
 /**
@@ -72,7 +72,7 @@ export function isFastEngineFault({ fault, action }: ActiveFault): boolean {
 
 /** Creates a synchronous fast engine. */
 export function createFastEngine(options: FastEngineOptions): FastShard {
-  const { scenario, registry, from, part, recordOf, overhear } = options
+  const { scenario, registry, from, part, recordOf, onTransmit } = options
   const { nodes } = scenario
   const { first, end } = part ?? { first: 0, end: nodes }
   const isLocal = (node: number): boolean => node >= first && node < end
@@ -90,7 +90,7 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
     protocol: findProtocol(scenario, registry),
     recordOf,
     post,
-    overhear,
+    onTransmit,
   })
   const processes = Array.from({ length: nodes }, (_, node) => {
     const snapshot = snapshots?.[node]
@@ -121,7 +121,7 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
     nextTick,
     settle,
     receive: post,
-    quitters: roster.quitters,
+    exitedNodes: roster.exitedNodes,
     hangUp: queue.hangUp,
     run(until) {
       for (let tick = nextTick(); tick < until; tick = nextTick()) settle(tick)

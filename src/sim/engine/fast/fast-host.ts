@@ -8,7 +8,7 @@ import { createDispatch } from '../node/dispatch.ts'
 import { createNodeEnvironment } from '../node/environment.ts'
 import type { HostSnapshot } from '../node/host.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'
-import { glanceAt, resumeFrom } from '../node/protocol-defaults.ts'
+import { resumeFrom, summarizeState } from '../node/protocol-defaults.ts'
 
 /** The state that belongs to one process. */
 export interface FastProcess {
@@ -41,7 +41,7 @@ export interface FastHost {
   /** Returns its member list. The caller must not retain it. */
   members(process: FastProcess): Members
   /** Returns its entry for one member. */
-  glance(process: FastProcess, member: number): MemberSummary
+  summarize(process: FastProcess, member: number): MemberSummary
   /** Switches to a schedule that agrees with the old one up to now. */
   follow(schedule: FaultSchedule): void
 }
@@ -60,7 +60,7 @@ export interface FastHostOptions {
   readonly protocol: Protocol<any>
   recordOf?(node: number): NodeRecorder
   post(message: Message): void
-  overhear?(message: Message, isLost: boolean): void
+  onTransmit?(message: Message, isLost: boolean): void
 }
 
 const INITIAL_START: ProcessStart = { tick: 0, nextSeq: 0, memory: null }
@@ -69,7 +69,7 @@ export function createFastHost({
   protocol,
   recordOf,
   post,
-  overhear,
+  onTransmit,
   ...options
 }: FastHostOptions): FastHost {
   let { schedule } = options
@@ -85,7 +85,7 @@ export function createFastHost({
     world,
     put(message, lost, isGarbled) {
       record?.sent(message, isGarbled)
-      overhear?.(message, lost >= 0)
+      onTransmit?.(message, lost >= 0)
       if (lost < 0) post(message)
     },
   })
@@ -93,7 +93,7 @@ export function createFastHost({
   const switchTo = (process: FastProcess, tick: number): void => {
     world.moveTo(process.node)
     world.setSeeds(process.seeds)
-    if (process.identity) world.pose(process.identity)
+    if (process.identity) world.setIdentity(process.identity)
     world.setTick(tick, tick + 1)
     process.tick = tick
     record = process.record
@@ -113,7 +113,7 @@ export function createFastHost({
       const seeds = from?.seeds ?? seedsOf(schedule, node)
       world.moveTo(node)
       world.setSeeds(seeds)
-      if (from) world.pose(from.identity)
+      if (from) world.setIdentity(from.identity)
       world.setTick(from?.tick ?? tick, from ? from.tick + 1 : tick)
       const begin = (): NodeState =>
         memory === null ? protocol.start(env) : resumeFrom(protocol, memory, env)
@@ -153,9 +153,9 @@ export function createFastHost({
       switchTo(process, process.tick)
       return protocol.members(process.state, env)
     },
-    glance(process, member) {
+    summarize(process, member) {
       switchTo(process, process.tick)
-      return glanceAt(protocol, process.state, member, env)
+      return summarizeState(protocol, process.state, member, env)
     },
     follow(next) {
       schedule = next

@@ -5,7 +5,7 @@ import type { Message, NodeState } from '../../core/protocol.ts'
 import type { Host } from '../node/host.ts'
 import type { FastHost, FastProcess } from './fast-host.ts'
 
-export type FastNodeReader = Pick<Host, 'members' | 'memory' | 'glance'>
+export type FastNodeReader = Pick<Host, 'members' | 'memory' | 'summarize'>
 
 export interface FastRoster {
   /** By node; null where it is down. */
@@ -13,7 +13,7 @@ export interface FastRoster {
   /** The next tick at which a node wakes, resumes or quits. */
   nextTick(): number
   /** The nodes that quit by `tick`. */
-  quitters(tick: number): readonly number[]
+  exitedNodes(tick: number): readonly number[]
   /** Ends the nodes that quit by `tick`. */
   endDue(tick: number): void
   /** Kills, pauses or restarts a node. */
@@ -99,7 +99,7 @@ export function createFastRoster(
       for (let node = 0; node < nextTicks.length; node++) next = Math.min(next, nextTicks[node] as number)
       return next
     },
-    quitters: quits.dueAt,
+    exitedNodes: quits.dueAt,
     endDue(tick) {
       for (const node of quits.dueAt(tick)) end(node, tick)
     },
@@ -130,7 +130,7 @@ export function createFastRoster(
 function readerOf(process: FastProcess, host: FastHost): FastNodeReader {
   return {
     members: () => host.members(process),
-    glance: (member) => host.glance(process, member),
+    summarize: (member) => host.summarize(process, member),
     memory: () => process.state,
   }
 }

@@ -30,12 +30,12 @@ export function hasCompactVariant(protocol: string): boolean {
 export function createCrowdEngine(
   scenario: Scenario,
   registry: EngineRegistry,
-  onSend?: FastEngineOptions['overhear'],
+  onSend?: FastEngineOptions['onTransmit'],
 ): FastEngine {
   let engine: FastEngine | null = null
   const compact = compactVariantOf(scenario, () => engine?.bodies() ?? [])
   const protocols = compact ? [compact.protocol] : registry.protocols
-  const options = { scenario, registry: { ...registry, protocols }, overhear: onSend }
+  const options = { scenario, registry: { ...registry, protocols }, onTransmit: onSend }
   engine = supportsFastEngine(scenario, registry)
     ? createFastEngine(options)
     : createLocalEngine({ ...options, records: false })
@@ -98,14 +98,16 @@ export function maxNodesThatFit(nodes: number): number {
 
 /** Predicts each node's timestamps: one when it starts, then one per round. */
 function expectedStampsOf(scenario: Scenario): (node: number) => RegularTimes {
-  const pace = scenario.params
+  const timeBase = scenario.params
   const byPhase = new Map<number, RegularTimes>()
   return (node) => {
     const phase = roundPhaseOf(scenario, node)
-    const first = phase === 0 ? pace.ticksPerRound : phase
+    const first = phase === 0 ? timeBase.ticksPerRound : phase
     const usual =
       byPhase.get(phase) ??
-      regularTimes((index) => (index === 0 ? 0 : clockAt(first + (index - 1) * pace.ticksPerRound, pace)))
+      regularTimes((index) =>
+        index === 0 ? 0 : clockAt(first + (index - 1) * timeBase.ticksPerRound, timeBase),
+      )
     byPhase.set(phase, usual)
     return usual
   }

@@ -24,7 +24,7 @@ export interface ListTransfer {
   /** Builds the payload for each shard's messages. */
   load(byShard: readonly (readonly Message[])[]): ListPayload[]
   /** Copies a payload's lists into local memory and delivers the messages with the new ids. */
-  unload(cargo: ListPayload, messages: readonly Message[], receive: (message: Message) => void): void
+  unload(payload: ListPayload, messages: readonly Message[], receive: (message: Message) => void): void
 }
 
 interface Options {

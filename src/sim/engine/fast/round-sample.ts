@@ -57,11 +57,11 @@ export function readRoundSample(
   let live = 0
   hosts.forEach((host, node) => {
     if (!host) return
-    const glance = host.glance(member)
-    live += glance.live
+    const summarize = host.summarize(member)
+    live += summarize.live
     up[node] = 1
-    beliefs[node] = glance.belief
-    known[node] = glance.stamp
+    beliefs[node] = summarize.belief
+    known[node] = summarize.stamp
   })
   const stamps = [...new Set([ABSENT, ...known])].sort((a, b) => a - b)
   const stampIndexes = new Map(stamps.map((stamp, index) => [stamp, index]))

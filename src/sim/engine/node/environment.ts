@@ -17,7 +17,7 @@ export interface NodeEnvironment {
   /** Switches to another node with the same clocks and network. */
   moveTo(node: number): void
   /** Makes the process use another node's name or address. */
-  pose(identity: ClaimedIdentity): void
+  setIdentity(identity: ClaimedIdentity): void
 }
 
 /** Creates a node's environment at tick 0. */
@@ -64,7 +64,7 @@ export function createNodeEnvironment(
       env.self = env.nodeIndex = env.advertisedNode = next
       phase = roundPhaseOf(scenario, next)
     },
-    pose({ name = env.nodeIndex, address = env.nodeIndex }) {
+    setIdentity({ name = env.nodeIndex, address = env.nodeIndex }) {
       env.self = name
       env.advertisedNode = address
     },

@@ -14,7 +14,7 @@ import { createNodeEnvironment } from './environment.ts'
 import { createInbox, createOutbox, type OutboxOptions } from './mailbox.ts'
 import { createNodeRecorder, type NodeRecorder } from './node-recorder.ts'
 import { createProcess, type Process } from './process.ts'
-import { glanceAt, resumeFrom } from './protocol-defaults.ts'
+import { resumeFrom, summarizeState } from './protocol-defaults.ts'
 
 export interface Host {
   readonly node: number
@@ -30,7 +30,7 @@ export interface Host {
   /** Returns the node's member list. The caller must not retain it. */
   members(): Members
   /** Returns the node's entry for one member. */
-  glance(member: number): MemberSummary
+  summarize(member: number): MemberSummary
   /** The bodies of the messages in its inbox and outbox. */
   bodies(): readonly unknown[]
   /** The process's current state, not copied. */
@@ -58,7 +58,7 @@ export interface HostSnapshot {
   readonly identity: ClaimedIdentity
 }
 
-export interface HostOptions extends Pick<OutboxOptions, 'overhear'> {
+export interface HostOptions extends Pick<OutboxOptions, 'onTransmit'> {
   readonly scenario: Scenario
   readonly faults: readonly Fault[]
   // biome-ignore lint/suspicious/noExplicitAny: the state is opaque and only passed back to its protocol.
@@ -72,12 +72,12 @@ export interface HostOptions extends Pick<OutboxOptions, 'overhear'> {
 
 /** Creates a host without a process. Call `start` or `restore` next. */
 export function createHost(options: HostOptions): Host {
-  const { scenario, faults, protocol, node, records, overhear } = options
+  const { scenario, faults, protocol, node, records, onTransmit } = options
   const { nodes } = scenario
   const world = createNodeEnvironment(scenario, node, nodeScheduleOf(scheduleOf(scenario, faults), node))
-  const { env, setTick, setSeeds, pose } = world
+  const { env, setTick, setSeeds, setIdentity } = world
   const record = options.record ?? (records ? createNodeRecorder(node, nodes) : null)
-  const outbox = createOutbox({ protocol, node, nodes, world, record, overhear })
+  const outbox = createOutbox({ protocol, node, nodes, world, record, onTransmit })
   let inbox = createInbox()
   let process: Process | null = null
 
@@ -96,7 +96,7 @@ export function createHost(options: HostOptions): Host {
     receive: (message) => inbox.put(message),
     start({ tick, firstSeq, through, identity }, memory) {
       outbox.restart(firstSeq)
-      if (identity && protocol.names?.(scenario.params)) pose(identity)
+      if (identity && protocol.names?.(scenario.params)) setIdentity(identity)
       setSeeds(through === undefined ? world.schedule.seeds : [through])
       // A node that starts on its phase begins its first round at once.
       setTick(tick, tick)
@@ -115,7 +115,7 @@ export function createHost(options: HostOptions): Host {
       world.schedule = nodeScheduleOf(scheduleOf(next, faults), node)
     },
     members: () => protocol.members(running().state, env),
-    glance: (member) => glanceAt(protocol, running().state, member, env),
+    summarize: (member) => summarizeState(protocol, running().state, member, env),
     bodies: () => [...inbox.all(), ...outbox.messages].map(({ body }) => body),
     memory: () => process?.state ?? null,
     snapshot() {
@@ -133,7 +133,7 @@ export function createHost(options: HostOptions): Host {
     restore(snapshot) {
       const { tick, state, inbox: held, nextSeq, seeds, identity } = structuredClone(snapshot)
       setSeeds(seeds)
-      pose(identity)
+      setIdentity(identity)
       setTick(tick, tick + 1)
       inbox = createInbox(held)
       outbox.restart(nextSeq)

@@ -81,10 +81,10 @@ export interface OutboxOptions extends Omit<DispatchOptions, 'put'> {
   /** Null if nothing is recorded. */
   readonly record: NodeRecorder | null
   /** Called for every sent message, with whether the network drops it. */
-  overhear?(message: Message, isLost: boolean): void
+  onTransmit?(message: Message, isLost: boolean): void
 }
 
-export function createOutbox({ node, record, overhear, ...options }: OutboxOptions): Outbox {
+export function createOutbox({ node, record, onTransmit, ...options }: OutboxOptions): Outbox {
   let messages: Message[] = []
   let posted: number[] = []
   let nextSeq = 0
@@ -96,7 +96,7 @@ export function createOutbox({ node, record, overhear, ...options }: OutboxOptio
       if (lost < 0) messages.push(message)
       posted.push(packPosting(to, lost, seq >= LINK_COPY, transport === 'stream'), dueTick)
       record?.sent(message, isGarbled)
-      overhear?.(message, lost >= 0)
+      onTransmit?.(message, lost >= 0)
     },
   })
   return {

@@ -19,6 +19,6 @@ export function resumeFrom(protocol: Any, memory: NodeState, env: Env): NodeStat
 }
 
 /** Returns a node's entry for one member. */
-export function glanceAt(protocol: Any, state: NodeState, member: number, env: Env): MemberSummary {
-  return protocol.glance?.(state, member, env) ?? summarizeMember(protocol.members(state, env), member)
+export function summarizeState(protocol: Any, state: NodeState, member: number, env: Env): MemberSummary {
+  return protocol.summarize?.(state, member, env) ?? summarizeMember(protocol.members(state, env), member)
 }

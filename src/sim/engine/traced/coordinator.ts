@@ -35,7 +35,7 @@ export interface Coordinator {
   /**
    * Settles a window with the reports of its nodes. A node without a report crashed at the window's start.
    */
-  settle(window: TickWindow, accounts: readonly WindowReport[]): void
+  settle(window: TickWindow, reports: readonly WindowReport[]): void
   /** Writes the settled windows to the trace. `settle` does this itself unless `defersWrite` is set. */
   write(): void
   /** Returns the rounds completed since the last call. */
@@ -127,7 +127,7 @@ export function createCoordinator({
       lost = [...lost, ...nodes]
     },
 
-    settle(window, accounts) {
+    settle(window, reports) {
       const { from: start, until, opens } = window
       // Lost nodes come first, in the order in which their crashes were added to the scenario.
       const unreported = new Set([
@@ -135,7 +135,7 @@ export function createCoordinator({
         ...opens.map(({ node }) => node),
       ])
       lost = []
-      for (const account of accounts) {
+      for (const account of reports) {
         accounting.record(account)
         unreported.delete(account.node)
       }
@@ -145,7 +145,7 @@ export function createCoordinator({
       if (until > start) orders.clear()
       accounting.closeWindow(window)
       now = until
-      writer.enqueue(accounts, now)
+      writer.enqueue(reports, now)
       if (!defersWrite) writer.write()
     },
 

@@ -28,7 +28,7 @@ export interface LocalEngine {
   follow(scenario: Scenario): void
 }
 
-export interface LocalOptions extends Pick<ShardOptions, 'overhear'> {
+export interface LocalOptions extends Pick<ShardOptions, 'onTransmit'> {
   readonly scenario: Scenario
   readonly registry: EngineRegistry
   /** Whether to record events. Defaults to true. */
@@ -40,12 +40,12 @@ export interface LocalOptions extends Pick<ShardOptions, 'overhear'> {
 
 /** Creates a synchronous engine. */
 export function createLocalEngine(options: LocalOptions): LocalEngine {
-  const { scenario, registry, records = true, recordOf, overhear, from } = options
+  const { scenario, registry, records = true, recordOf, onTransmit, from } = options
   const canReply = canReplyIn(scenario, registry)
   const coordinate = (next: Scenario, snapshot?: CoordinatorSnapshot): Coordinator =>
     createCoordinator({ scenario: next, faults: registry.faults, canReply, from: snapshot })
   let coordinator = coordinate(scenario, from?.coordinator)
-  const shard = createShard({ scenario, registry, records, recordOf, overhear })
+  const shard = createShard({ scenario, registry, records, recordOf, onTransmit })
   const memories = [...(from?.memories ?? shard.hosts.map(() => null))]
   const end = (node: number): void => {
     memories[node] = shard.end(node) ?? memories[node] ?? null

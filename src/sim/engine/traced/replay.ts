@@ -39,8 +39,8 @@ export function createInspector(registry: EngineRegistry, checkpoints: Checkpoin
       replay.tick > startTick ||
       replay.tick < (from?.coordinator.now ?? 0)
     ) {
-      const overhear = (message: Message): void => onSend?.(message)
-      const engine = createLocalEngine({ scenario, registry, records: false, from, overhear })
+      const onTransmit = (message: Message): void => onSend?.(message)
+      const engine = createLocalEngine({ scenario, registry, records: false, from, onTransmit })
       replay = { scenario, engine, tick: 0 }
     }
     replay.engine.run(startTick)

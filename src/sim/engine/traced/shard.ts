@@ -39,7 +39,7 @@ export interface Shard {
 /** The protocols, faults and compiler that a shard needs. */
 export type ShardRegistry = Pick<EngineRegistry, 'protocols' | 'faults' | 'compile'>
 
-export interface ShardOptions extends Pick<HostOptions, 'overhear'> {
+export interface ShardOptions extends Pick<HostOptions, 'onTransmit'> {
   readonly scenario: Scenario
   readonly registry: ShardRegistry
   /** Whether events are recorded. */
@@ -48,7 +48,13 @@ export interface ShardOptions extends Pick<HostOptions, 'overhear'> {
   recordOf?(node: number): NodeRecorder
 }
 
-export function createShard({ scenario: first, registry, records, recordOf, overhear }: ShardOptions): Shard {
+export function createShard({
+  scenario: first,
+  registry,
+  records,
+  recordOf,
+  onTransmit,
+}: ShardOptions): Shard {
   /** Protocols by script. Nodes can share one because only one node runs at a time. */
   const protocols = new Map<string | undefined, ReturnType<typeof protocolForNode>>()
   const hosts: (Host | null)[] = Array.from({ length: first.nodes }, () => null)
@@ -65,7 +71,7 @@ export function createShard({ scenario: first, registry, records, recordOf, over
       node,
       records,
       record: recordOf?.(node),
-      overhear,
+      onTransmit,
     })
     hosts[node] = host
     return host

@@ -22,7 +22,7 @@ export interface TraceWriter {
    * Queues a window's events and settles all ticks before `until`. The reports must stay valid until they are
    * written.
    */
-  enqueue(accounts: readonly WindowReport[], until: number): void
+  enqueue(reports: readonly WindowReport[], until: number): void
   /** Writes the queued windows. Every read does this first. */
   write(): void
   takeChunks(): Chunk[]
@@ -31,7 +31,7 @@ export interface TraceWriter {
 /** A settled window that has not been written yet. */
 interface Entry {
   readonly noted: readonly Segment[]
-  readonly accounts: readonly WindowReport[]
+  readonly reports: readonly WindowReport[]
   readonly until: number
 }
 
@@ -57,9 +57,9 @@ export function createTraceWriter(
     }
   }
 
-  const writeEntry = ({ noted, accounts, until }: Entry): void => {
+  const writeEntry = ({ noted, reports, until }: Entry): void => {
     const segments = [...noted]
-    for (const { node, words } of accounts)
+    for (const { node, words } of reports)
       for (const segment of segmentsOf(node, words)) segments.push(segment)
     for (const { tick, words, start, end } of segments.sort(byTickAndNode)) {
       closeRounds(tick)
@@ -79,8 +79,8 @@ export function createTraceWriter(
     },
     note: (tick, ...words) =>
       ownSegments.push({ tick, node: -1, words: Uint32Array.from(words), start: 0, end: words.length }),
-    enqueue(accounts, until) {
-      queued.push({ noted: ownSegments, accounts, until })
+    enqueue(reports, until) {
+      queued.push({ noted: ownSegments, reports, until })
       ownSegments = []
     },
     write,

@@ -103,7 +103,7 @@ export function createCompactSwim(
       selectRow(env)
       return membersIn(state, env)
     },
-    glance(_, member, env) {
+    summarize(_, member, env) {
       selectRow(env)
       if (state.nameConflicts !== null) return summarizeMember(membersIn(state, env), member)
       const { beliefs, stamps, order, departed, suspicions } = state

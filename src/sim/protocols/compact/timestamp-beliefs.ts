@@ -23,7 +23,7 @@ export interface Beliefs {
   stampSelf(env: CompactEnv): void
   /** Records the clock reading. If the clock was set back, removed members stay removed. */
   observeClock(state: CompactState, env: CompactEnv): void
-  glance(state: CompactState, member: number, env: CompactEnv): MemberSummary
+  summarize(state: CompactState, member: number, env: CompactEnv): MemberSummary
   members(state: CompactState, env: CompactEnv): Members
 }
 
@@ -58,7 +58,7 @@ export function createBeliefs(lists: Lists, numbering: Numbering): Beliefs {
       }
       state.clockMs = clockMs
     },
-    glance(state, member, { nodeIndex, params }) {
+    summarize(state, member, { nodeIndex, params }) {
       const belief = of(nodeIndex, member, state.clockMs, params)
       return { belief, stamp: stampOf(nodeIndex, member, belief), live: state.live }
     },

@@ -61,7 +61,7 @@ export function createCompactTimestamps(
 
     elapse: beliefs.observeClock,
     garble: (body, subject, bit) => garble(body as CompactBody, subject, bit),
-    glance: beliefs.glance,
+    summarize: beliefs.summarize,
     members: beliefs.members,
   }
 }

@@ -71,7 +71,7 @@ export function verdictOf(frame: BeliefState, observer: number, subject: number)
  * Whether an observer believes a down or paused node live, or holds a false positive. Not knowing a node is
  * no error, and neither is suspecting a dead one.
  */
-export function isMistaken(frame: BeliefState, observer: number, subject: number): boolean {
+export function isFalsePositive(frame: BeliefState, observer: number, subject: number): boolean {
   const belief = frame.beliefs[observer * frame.nodes + subject]
   return belief === LIVE
     ? truthOf(frame, subject) !== 'up'

@@ -11,7 +11,7 @@ import { inMemberSet } from '../../core/member-set.ts'
 export interface FaultEvent {
   readonly kind: 'fault-begun' | 'fault-over'
   readonly tick: number
-  readonly span: ActiveFault
+  readonly activeFault: ActiveFault
   /** Its index in the schedule. */
   readonly index: number
 }
@@ -22,14 +22,14 @@ const TRACED_FAULTS: ReadonlySet<Fault['question']> = new Set(['life', 'flight']
  * Returns the starts and ends of faults in tick order. A fault that another action ends gets no end event;
  * that action has its own.
  */
-export function faultEventsOf(spans: readonly ActiveFault[]): readonly FaultEvent[] {
+export function faultEventsOf(activeFaults: readonly ActiveFault[]): readonly FaultEvent[] {
   const events: FaultEvent[] = []
-  spans.forEach((span, index) => {
-    const { action, fault, from, until } = span
+  activeFaults.forEach((activeFault, index) => {
+    const { action, fault, from, until } = activeFault
     if (TRACED_FAULTS.has(fault.question)) return
-    events.push({ kind: 'fault-begun', tick: from, span, index })
+    events.push({ kind: 'fault-begun', tick: from, activeFault, index })
     const ends = until > from && until < NEVER && until === actionEndTick(action, fault)
-    if (ends) events.push({ kind: 'fault-over', tick: until, span, index })
+    if (ends) events.push({ kind: 'fault-over', tick: until, activeFault, index })
   })
   // The sort is stable, so an end stays before a start at the same tick.
   return events.sort((a, b) => a.tick - b.tick)

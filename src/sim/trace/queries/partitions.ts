@@ -112,10 +112,10 @@ export function createCuts({ activeFaults, scenario: { seed } }: FaultSchedule):
       transport: 'datagram',
     }
     return inForce(tick).some(
-      (span) =>
-        span.fault.question === 'passage' &&
-        !span.fault.passes(span, flight, LOWEST) &&
-        !span.fault.passes(span, flight, HIGHEST),
+      (activeFault) =>
+        activeFault.fault.question === 'passage' &&
+        !activeFault.fault.passes(activeFault, flight, LOWEST) &&
+        !activeFault.fault.passes(activeFault, flight, HIGHEST),
     )
   }
   return {

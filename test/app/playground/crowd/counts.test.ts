@@ -4,7 +4,7 @@ import type { RoundSample } from '../../../../src/session/crowd/crowd.ts'
 import { ABSENT, REMOVED } from '../../../../src/sim/core/belief.ts'
 
 test('no node has an update for a member that all have removed', () => {
-  const column: RoundSample = {
+  const sample: RoundSample = {
     round: 99,
     member: 2,
     live: 0.7,
@@ -17,7 +17,7 @@ test('no node has an update for a member that all have removed', () => {
     calls: new Uint16Array(0),
     lost: new Uint8Array(0),
   }
-  expect(sampleCountsOf(column, newestStamp(column))).toEqual({
+  expect(sampleCountsOf(sample, newestStamp(sample))).toEqual({
     others: 3,
     doubts: 3,
     unaware: 0,

@@ -14,7 +14,7 @@ async function accountsOf(said: object) {
   for (let rounds = 0; rounds <= ROUNDS; rounds++) samples.push(await columnFrom(crowd, { scenario, rounds }))
   crowd.dispose()
   const state = { scenario, marks: [0], samples, theory: null } as unknown as CrowdState
-  return samples.map((column) => summariseCrowd(state, column))
+  return samples.map((sample) => summariseCrowd(state, sample))
 }
 
 test.each([false, true])(

@@ -16,13 +16,13 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     const actions = [{ at: 200, kind: 'partition', members: '0-31' }]
     const scenario = scenarioOf({ nodes: NODES, seed, params: { tFailMs: 60_000 }, actions })
     const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
-    const columns = Array.from({ length: 41 }, (_, round) => {
+    const samples = Array.from({ length: 41 }, (_, round) => {
       engine.run(round * scenario.params.ticksPerRound)
       return readRoundSample(engine, MEMBER, round)
     })
-    const now = columns[40] as (typeof columns)[number]
+    const now = samples[40] as (typeof samples)[number]
     const { updateRound } = curveStartOf({ scenario, marks: [0] } as unknown as CrowdState, now)
-    const stamp = newestStamp(columns[updateRound] as typeof now)
+    const stamp = newestStamp(samples[updateRound] as typeof now)
     const having = [...now.has.keys()].filter((node) => (now.has[node] as number) >= stampIndexIn(now, stamp))
     expect(having.length).toBeGreaterThan(NODES / 4)
     expect(having.filter((node) => node < NODES / 2)).toEqual([])

@@ -171,7 +171,7 @@ test('a node that suspected a member and then received its last update detects t
 
 test('the network is impaired while a link fault is active, but not by a kill', () => {
   const at = run(6, { at: 0, kind: 'kill', node: 1 }, { at: 25, kind: 'loss', percent: 10, forTicks: 20 })
-  expect([2, 3, 4, 5].map((round) => at(round).isTroubled)).toEqual([false, true, true, false])
+  expect([2, 3, 4, 5].map((round) => at(round).hasFault)).toEqual([false, true, true, false])
 })
 
 test('a partition of one transport is an active fault and draws no wall', () => {
@@ -179,7 +179,7 @@ test('a partition of one transport is an active fault and draws no wall', () => 
   expect(at(2)).toMatchObject({
     division: null,
     faults: [{ action: { kind: 'partition' } }],
-    isTroubled: true,
+    hasFault: true,
   })
   expect(at(4).healing).toBe(null)
 })

@@ -7,9 +7,9 @@ import {
 } from '../../../../src/app/playground/faults/fault-choices.ts'
 
 const moment: FaultContext = {
-  pace: { roundMs: 250, ticksPerRound: 10 },
+  timeBase: { roundMs: 250, ticksPerRound: 10 },
   nodes: 3,
-  mostNodes: 256,
+  maxNodes: 256,
   truths: ['up', 'up', 'up'] as const,
   streams: true,
   removes: false,

@@ -51,7 +51,7 @@ test('a partition into halves splits the blocks into quadrants', () => {
 })
 
 test('a large cluster samples part of each block and all of the selected one', () => {
-  const host = { glance: (member: number) => ({ belief: member % 2 === 0 ? LIVE : STALE }) }
+  const host = { summarize: (member: number) => ({ belief: member % 2 === 0 ? LIVE : STALE }) }
   const hosts = new Array(10_000).fill(host)
   const { side, across, asked, counts, pairs } = sampleBeliefBlocks({ hosts }, { row: 99, column: 99 })
   expect([side, across, asked, pairs.length]).toEqual([100, 100, 25, 10_000])
@@ -63,7 +63,7 @@ test('a large cluster samples part of each block and all of the selected one', (
 function observersAmong(nodes: number): readonly number[] {
   const asked = new Set<number>()
   const hosts = Array.from({ length: nodes }, (_, node) => ({
-    glance: () => asked.add(node) && { belief: LIVE },
+    summarize: () => asked.add(node) && { belief: LIVE },
   }))
   const { side } = sampleBeliefBlocks({ hosts: hosts as never }, { row: 0, column: 0 })
   return [...asked].map((node) => node - side).filter((place) => place >= 0 && place < side)
@@ -76,7 +76,7 @@ test('a large block is sampled at fifteen evenly spaced members at most', () => 
 
 test('in a partial last block, the last member stands in for the missing ones, which show as down in detail', () => {
   const hosts = Array.from({ length: 10 }, (_, node) => ({
-    glance: (member: number) => ({ belief: node === 9 && member === 9 ? STALE : LIVE }),
+    summarize: (member: number) => ({ belief: node === 9 && member === 9 ? STALE : LIVE }),
   }))
   const { side, across, counts, pairs } = sampleBeliefBlocks({ hosts: hosts as never }, { row: 2, column: 2 })
   expect([side, across, counts.length]).toEqual([4, 3, 9 * (BELIEFS.length + 1)])

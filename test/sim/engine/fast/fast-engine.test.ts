@@ -36,7 +36,8 @@ const STOPS = [1, 24, 52, 75, 98, 100, 137, 200, 241, 260, 303]
 const stateOf = (engine: FastEngine) => ({
   hosts: engine.hosts.map(
     (host) =>
-      host && structuredClone({ memory: host.memory(), members: host.members(), glance: host.glance(1) }),
+      host &&
+      structuredClone({ memory: host.memory(), members: host.members(), summarize: host.summarize(1) }),
   ),
   bodies: [...engine.bodies()].length,
 })

@@ -15,16 +15,16 @@ function open(scene: Scene = {}) {
     take: vi.fn(),
     restart: vi.fn(),
   }
-  const [post, overhear] = [vi.fn(), vi.fn()]
+  const [post, onTransmit] = [vi.fn(), vi.fn()]
   const planUnder = (actions: readonly object[]) => scheduleOf(stage({ actions }).scenario, registry.faults)
   const host = createFastHost({
     schedule: scheduleOf(scenario, registry.faults),
     protocol,
     post,
-    overhear,
+    onTransmit,
     recordOf: () => record,
   })
-  return { ...rest, host, record, post, overhear, planUnder }
+  return { ...rest, host, record, post, onTransmit, planUnder }
 }
 
 const message = { seq: 0 } as Message
@@ -63,7 +63,7 @@ describe('a fast-engine process', () => {
     host.wake(other, 7)
     expect(calls.map(({ seeds }) => seeds)).toEqual([one.seeds, one.seeds])
     expect([...host.members(one).stamps]).toEqual([0, 3, 0])
-    expect(host.glance(other, 1).stamp).toBe(7)
+    expect(host.summarize(other, 1).stamp).toBe(7)
   })
 
   test('keeps its identity when restored from a snapshot', () => {
@@ -85,11 +85,11 @@ describe('a fast-engine process', () => {
   })
 
   test('sends under the current schedule, and lost messages only reach the listener', () => {
-    const { host, post, overhear, record, planUnder } = open({ says: [2, 4] })
+    const { host, post, onTransmit, record, planUnder } = open({ says: [2, 4] })
     const process = host.start(0)
     host.follow(planUnder([{ at: 3, kind: 'loss', percent: 100 }]))
     for (const tick of [2, 4]) host.wake(process, tick)
-    expect(overhear.mock.calls).toMatchObject([
+    expect(onTransmit.mock.calls).toMatchObject([
       [{ seq: 0 }, false],
       [{ seq: 1 }, true],
     ])

@@ -9,10 +9,10 @@ const remember = (tick: number) => at(tick, 'restart', { memory: true })
 
 function actLean(scene: Scene) {
   const staged = stage(scene)
-  const overhear = vi.fn()
-  const engine = createFastEngine({ ...staged, overhear })
+  const onTransmit = vi.fn()
+  const engine = createFastEngine({ ...staged, onTransmit })
   engine.run(30)
-  return { ...staged, engine, sent: overhear.mock.calls.map(([{ seq }]) => seq) }
+  return { ...staged, engine, sent: onTransmit.mock.calls.map(([{ seq }]) => seq) }
 }
 
 test.each<[string, Scene]>([

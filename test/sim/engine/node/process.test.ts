@@ -140,10 +140,10 @@ test.each([
   ['onLeave', at(9, 'leave')],
 ])('messages returned from %s are sent, with and without a trace', (call, action) => {
   for (const records of [true, false]) {
-    const overhear = vi.fn()
+    const onTransmit = vi.fn()
     const protocol = { [call]: () => [{ to: 1, kind: 0, body: call, bytes: 1 }] }
-    createLocalEngine({ ...stage({ actions: [action], protocol }), records, overhear }).run(20)
-    expect(overhear.mock.calls).toMatchObject([[{ body: call, sentTick: 9 }, false]])
+    createLocalEngine({ ...stage({ actions: [action], protocol }), records, onTransmit }).run(20)
+    expect(onTransmit.mock.calls).toMatchObject([[{ body: call, sentTick: 9 }, false]])
   }
 })
 

@@ -150,10 +150,10 @@ describe('a message in flight to a node that dies', () => {
     const wakes = new Map([[0, 100]])
     for (let window = coordinator.plan(20); window !== null; window = coordinator.plan(20)) {
       const { from, opens } = window
-      const accounts = opens.map(({ node }) =>
+      const reports = opens.map(({ node }) =>
         account(node, wakes.get(node) ?? 100, from === 0 && node === 0 ? [1, 9] : []),
       )
-      coordinator.settle(window, accounts)
+      coordinator.settle(window, reports)
     }
     const drops: number[][] = []
     hear(coordinator.takeChunks(), {
@@ -179,9 +179,9 @@ describe('a node that does not report', () => {
 
 test('the streams of a node lost just before a checkpoint are also dropped after resuming from it', () => {
   const first = conduct(three)
-  const settle = (...accounts: readonly WindowReport[]) => {
+  const settle = (...reports: readonly WindowReport[]) => {
     const window = first.plan(10)
-    if (window) first.settle(window, accounts)
+    if (window) first.settle(window, reports)
   }
   settle(account(0, 100), account(1, 5, [packPosting(0, -1, false, true), 15]), account(2, 100))
   settle(account(1, 8))

@@ -106,7 +106,7 @@ test('the engine lists a message’s body from sending until it is read', () => 
   const count = (): number => held.push([...engine.bodies()].length)
   const engine = createLocalEngine({
     ...stage({ says: [2], sends: [2], actions: [at(3, 'kill', { node: 2 })] }),
-    overhear: count,
+    onTransmit: count,
   })
   for (const tick of [3, 4, 5]) {
     engine.run(tick)

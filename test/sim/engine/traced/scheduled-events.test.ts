@@ -5,7 +5,7 @@ const kill = at(3, 'kill')
 const freeze = at(3, 'freeze')
 const join = at(6, 'join', { through: 2, running: true })
 const commands = [join, at(6, 'remove', { node: 2, by: 0 }), at(6, 'leave')]
-const pose = at(6, 'conflict', { other: 1, running: true })
+const setIdentity = at(6, 'conflict', { other: 1, running: true })
 
 test.each<[string, Scene['actions'], string, string]>([
   [
@@ -20,8 +20,8 @@ test.each<[string, Scene['actions'], string, string]>([
   ['who is down starts in order to join', [kill, join], '3 n0 killed, 6 n0 up', '6 starts'],
   ['who is down just starts again', [kill, at(6, 'restart')], '3 n0 killed, 6 n0 up', '6 starts'],
   ['who runs is ended before it starts again', [at(6, 'restart')], '6 n0 killed, 6 n0 up', '6 starts'],
-  ['who runs is ended before it poses as another', [pose], '6 n0 killed, 6 n0 up', '6 starts'],
-  ['who is down just starts as another', [kill, pose], '3 n0 killed, 6 n0 up', '6 starts'],
+  ['who runs is ended before it poses as another', [setIdentity], '6 n0 killed, 6 n0 up', '6 starts'],
+  ['who is down just starts as another', [kill, setIdentity], '3 n0 killed, 6 n0 up', '6 starts'],
   ['who remembers wakes at once', [at(6, 'restart', { memory: true })], '6 n0 killed, 6 n0 up', '6 wakes'],
   ['who is not frozen does not go on', [at(6, 'thaw')], '', ''],
   ['a pause without an end lasts until the thaw', [freeze, at(6, 'thaw')], '3 n0 stops, 6 n0 goes on', ''],
@@ -50,7 +50,7 @@ test.each([
   ['name', false, { self: 0, advertisedNode: 0 }],
 ])('a copied %s survives a restart if members identify themselves: %s', (shared, names, who) => {
   const { calls } = act({
-    actions: [{ ...pose, shared }, at(9, 'restart')],
+    actions: [{ ...setIdentity, shared }, at(9, 'restart')],
     protocol: { names: () => names },
   })
   expect(calls.at(-1)).toMatchObject(who)

@@ -63,8 +63,8 @@ function lifeIn<State extends NodeState>(protocol: Protocol<State, typeof SWIM_P
   const seen: unknown[] = []
   const look = (sent: unknown): void => {
     protocol.start({ ...env, self: 4, nodeIndex: 4, advertisedNode: 4 })
-    const glance = protocol.glance?.(state, 3, env) ?? summarizeMember(protocol.members(state, env), 3)
-    seen.push([sent, glance, state.wakeTick, state.sendTick, state.quitTick])
+    const summarize = protocol.summarize?.(state, 3, env) ?? summarizeMember(protocol.members(state, env), 3)
+    seen.push([sent, summarize, state.wakeTick, state.sendTick, state.quitTick])
   }
   const hear = (kind: number, ...updates: Update[]): void => {
     const flight = { from: 1, seq: 0, sentTick: 0, dueTick: 0 }

@@ -20,40 +20,40 @@ function nodeOf(params: Record<string, unknown>) {
   const protocol = createCompactTimestamps(lists, numbering, held)
   const node = alone(protocol, { nodes: 3, params: { exchange: 'pull', ...params } })
   const meet = (member: number, stampMs: number) => node.hear(member, REQUEST, { member, stampMs })
-  const glance = (member: number) => protocol.glance?.(node.state, member, node.env)
-  return { protocol, node, held, meet, glance }
+  const summarize = (member: number) => protocol.summarize?.(node.state, member, node.env)
+  return { protocol, node, held, meet, summarize }
 }
 
 test('live members are counted at the start of a round, and nothing is sent before the next', () => {
-  const { node, meet, glance } = nodeOf({})
+  const { node, meet, summarize } = nodeOf({})
   meet(1, 0)
-  expect(glance(1)?.live).toBe(1)
+  expect(summarize(1)?.live).toBe(1)
   node.at(10, 10)
   node.tick()
-  expect([glance(1)?.live, node.state.sendTick]).toEqual([2, 20])
+  expect([summarize(1)?.live, node.state.sendTick]).toEqual([2, 20])
 })
 
 test('a timestamp is accepted up to the skew limit and no further', () => {
-  const { meet, glance } = nodeOf({ maxFutureMs: 1 })
+  const { meet, summarize } = nodeOf({ maxFutureMs: 1 })
   for (const member of [1, 2]) meet(member, member)
-  expect([glance(1)?.belief, glance(2)?.belief]).toEqual([LIVE, UNKNOWN])
+  expect([summarize(1)?.belief, summarize(2)?.belief]).toEqual([LIVE, UNKNOWN])
 })
 
 test('a process that starts after the first tick inherits nothing from the previous one', () => {
-  const { protocol, node, meet, glance } = nodeOf({})
+  const { protocol, node, meet, summarize } = nodeOf({})
   meet(1, 0)
   protocol.start({ ...node.env, tick: 1 })
-  expect(glance(1)?.belief).toBe(UNKNOWN)
+  expect(summarize(1)?.belief).toBe(UNKNOWN)
 })
 
 test('when the clock is set back, removed members stay removed until they call', () => {
-  const { node, meet, glance } = nodeOf({ tFailMs: 10 })
+  const { node, meet, summarize } = nodeOf({ tFailMs: 10 })
   for (const member of [1, 2]) meet(member, 5)
   node.at(100)
   node.tick()
   node.at(10)
   meet(1, 3)
-  expect([glance(1)?.stamp, glance(2)?.belief]).toEqual([3, REMOVED])
+  expect([summarize(1)?.stamp, summarize(2)?.belief]).toEqual([3, REMOVED])
 })
 
 test('only 32 bounds, a scratch list and each process’s last snapshot are held', () => {

@@ -7,7 +7,7 @@ import {
   detectionCountsOf,
   hasNotJoined,
   isConverged,
-  isMistaken,
+  isFalsePositive,
 } from '../../../../src/sim/trace/queries/detection.ts'
 import { outagesAt } from '../../../../src/sim/trace/queries/outages.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
@@ -45,7 +45,7 @@ describe('the beliefs about a node', () => {
 
   test('are wrong for a false positive, or for a live belief about an unresponsive node', () => {
     const frame = frameOf(LIVE, SUSPECT, DEAD, UNKNOWN)
-    const mistaken = () => [0, 1, 2, 3].map((observer) => isMistaken(frame, observer, 4))
+    const mistaken = () => [0, 1, 2, 3].map((observer) => isFalsePositive(frame, observer, 4))
     expect(mistaken()).toEqual([false, true, true, false])
     frame.frozen[4] = 1
     expect(mistaken()).toEqual([true, false, true, false])

@@ -10,7 +10,8 @@ import {
 
 const newsOf = (...actions: Action[]): string[] =>
   faultEventsOf(activeFaultsOf(actions, FAULTS)).map(
-    ({ kind, tick, span }) => `${tick} ${span.action.kind}${kind === 'fault-begun' ? '' : ' over'}`,
+    ({ kind, tick, activeFault }) =>
+      `${tick} ${activeFault.action.kind}${kind === 'fault-begun' ? '' : ' over'}`,
   )
 const spanOf = (action: Action): ActiveFault => activeFaultsOf([action], FAULTS)[0] as ActiveFault
 const everyone = { from: '', to: '' }

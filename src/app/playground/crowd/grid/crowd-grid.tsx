@@ -12,7 +12,7 @@ import { createSquarePainter, paintGrid } from './paint-grid.ts'
 import type { PartitionGroups } from './partitions.ts'
 
 interface Props extends MessageFilter {
-  readonly column: RoundSample
+  readonly sample: RoundSample
   /**
    * The previous round, from which the messages are animated; null if this round was not reached by a step.
    */
@@ -38,7 +38,7 @@ interface Props extends MessageFilter {
  * to it does the same by keyboard.
  */
 export function CrowdGrid(props: Props) {
-  const { column, before, flightMs, close, stamp, parts, first, label, isFrozen, land } = props
+  const { sample, before, flightMs, close, stamp, parts, first, label, isFrozen, land } = props
   const stage = useRef<HTMLDivElement>(null)
   const gridCanvas = useRef<HTMLCanvasElement>(null)
   const messageCanvas = useRef<HTMLCanvasElement>(null)
@@ -51,7 +51,7 @@ export function CrowdGrid(props: Props) {
     repaintTheme: () => setStaged((old) => ({ ...old, theme: old.theme + 1 })),
   })
   useCanvasHost(stage, staged)
-  const nodes = column.up.length
+  const nodes = sample.up.length
   const layout = useMemo(() => gridLayoutOf(nodes, size), [nodes, size])
   const [paintField] = useState(createSquarePainter)
   const [paintFlights] = useState(createFlightPainter)
@@ -69,7 +69,7 @@ export function CrowdGrid(props: Props) {
     const { palette } = colours.current
     const paint = (shown: RoundSample): void => {
       paintGrid(below, {
-        column: shown,
+        sample: shown,
         isFrozen,
         paintField,
         close,
@@ -81,20 +81,20 @@ export function CrowdGrid(props: Props) {
         scale,
       })
       seen.current.painted = shown
-      land(before !== null && shown === column ? shown.round : null)
+      land(before !== null && shown === sample ? shown.round : null)
     }
-    const isNew = seen.current.flown !== column
-    seen.current.flown = column
-    if (before === null || !isNew || prefersReducedMotion()) return paint(column)
+    const isNew = seen.current.flown !== sample
+    seen.current.flown = sample
+    if (before === null || !isNew || prefersReducedMotion()) return paint(sample)
     if (seen.current.painted !== before) paint(before)
-    const flights = flightsToDraw(column, before, { close, stamp })
+    const flights = flightsToDraw(sample, before, { close, stamp })
     const cancel = animateFlight({
       durationMs: flightMs,
       paint: (done) =>
         paintFlights(above, palette, (plot) => plotFlights(flights, done, layout, scale, plot)),
       land() {
         clearCanvas(above)
-        paint(column)
+        paint(sample)
       },
     })
     return () => {
@@ -102,7 +102,7 @@ export function CrowdGrid(props: Props) {
       clearCanvas(above)
     }
   }, [
-    column,
+    sample,
     before,
     flightMs,
     isFrozen,

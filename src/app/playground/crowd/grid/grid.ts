@@ -71,9 +71,9 @@ export function squareCentre(
 }
 
 /** Draws the close-up node's messages: solid lines for those it sent, dashed for those it received. */
-export function contactShapes(column: RoundSample, node: number, layout: GridLayout, scale: number): Scene {
+export function contactShapes(sample: RoundSample, node: number, layout: GridLayout, scale: number): Scene {
   const from = squareCentre(node, layout)
-  const { called, missed, callers } = contactsOf(column, node)
+  const { called, missed, callers } = contactsOf(sample, node)
   const lineTo = (other: number, dash: readonly number[]): Scene => {
     const to = squareCentre(other, layout)
     const line = { shape: 'line', x1: from.x, y1: from.y, x2: to.x, y2: to.y, opacity: 1 } as const
@@ -109,9 +109,9 @@ export const MIN_SQUARE_STYLE = SQUARE_DOWN
  * Returns each node's square style. `stamp` is the followed stamp, or null if the protocol has none to
  * follow.
  */
-export function squareStylesOf(column: RoundSample, stamp: number | null): Int8Array {
-  const { up, beliefs, has } = column
-  const news = stamp === null ? 0 : stampIndexIn(column, stamp)
+export function squareStylesOf(sample: RoundSample, stamp: number | null): Int8Array {
+  const { up, beliefs, has } = sample
+  const news = stamp === null ? 0 : stampIndexIn(sample, stamp)
   const styles = new Int8Array(up.length)
   for (let node = 0; node < styles.length; node++) {
     const belief = beliefs[node] as number

@@ -20,7 +20,7 @@ import { groupShapes, type PartitionGroups, wallShapes } from './partitions.ts'
 
 /** What the grid shows at the end of a round. */
 export interface GridState extends MessageFilter {
-  readonly column: RoundSample
+  readonly sample: RoundSample
   /** Whether the member is frozen, which a round sample does not record. */
   readonly isFrozen: boolean
   /** Holds the previous image. */
@@ -37,9 +37,9 @@ export interface GridState extends MessageFilter {
 
 /** Paints the nodes, the partitions, and the rings around the highlighted nodes. */
 export function paintGrid(context: CanvasRenderingContext2D, still: GridState): void {
-  const { column, isFrozen, paintField, close, stamp, parts, first, places, palette, scale } = still
+  const { sample, isFrozen, paintField, close, stamp, parts, first, places, palette, scale } = still
   clearCanvas(context)
-  paintField(context, squareStylesOf(column, stamp), places, palette)
+  paintField(context, squareStylesOf(sample, stamp), places, palette)
   if (parts)
     paintScene(
       context,
@@ -47,11 +47,11 @@ export function paintGrid(context: CanvasRenderingContext2D, still: GridState): 
       palette,
       1,
     )
-  if (close !== null) paintScene(context, contactShapes(column, close, places, scale), palette, 1)
+  if (close !== null) paintScene(context, contactShapes(sample, close, places, scale), palette, 1)
   const letters = { scale, textScale: palette.textScale }
   paintScene(context, firstDetectorShapes(first, places, letters), palette, 1)
-  paintScene(context, focusRingShapes(column, isFrozen, places, scale * palette.textScale), palette, 1)
-  paintScene(context, tagShapes(column.member, column.up[column.member] === 0, places, letters), palette, 1)
+  paintScene(context, focusRingShapes(sample, isFrozen, places, scale * palette.textScale), palette, 1)
+  paintScene(context, tagShapes(sample.member, sample.up[sample.member] === 0, places, letters), palette, 1)
 }
 
 /** The last painted state. */

@@ -8,8 +8,8 @@ import { type GridLayout, squareCentre } from './grid.ts'
 /**
  * Returns each node's group, or null if there is no partition. Two partitions at once give up to four groups.
  */
-export function partitionGroupsOf(spans: readonly ActiveFault[], nodes: number): Uint8Array | null {
-  const sides = spans.flatMap(({ action, fault }) => {
+export function partitionGroupsOf(activeFaults: readonly ActiveFault[], nodes: number): Uint8Array | null {
+  const sides = activeFaults.flatMap(({ action, fault }) => {
     const field = fault.fields.find((each) => each.kind === 'members' && each.proper)
     return field ? [String(action[field.name])] : []
   })

@@ -87,10 +87,10 @@ export function createMesh(options: MeshOptions): Mesh {
       await ask(new Set([...starting.keys(), ...opening.keys()]), (shard) => {
         workers.post(shard, packWork(workOf(shard)))
       })
-      const accounts = responses.takeAccounts()
+      const reports = responses.takeReports()
       const leavers = opens.filter(({ leaves }) => leaves)
       if (leavers.length > 0) await lifecycle.end(leavers.map(({ node }) => ({ node, crash: false })))
-      return accounts
+      return reports
     },
 
     async snapshots() {

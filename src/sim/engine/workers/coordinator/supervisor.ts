@@ -119,19 +119,19 @@ interface ShardResponses {
   /** Resets the block count of a shard whose worker starts or is restored. */
   begin(shard: number): void
   /** Ends the window and returns its nodes' reports. */
-  takeAccounts(): readonly WindowReport[]
+  takeReports(): readonly WindowReport[]
   takeCopies(): ReadonlyMap<number, HostSnapshot>
 }
 
 function createShardResponses(shards: number): ShardResponses {
   const posted: number[] = Array.from({ length: shards }, () => 0)
-  let accounts: WindowReport[] = []
+  let reports: WindowReport[] = []
   let calls: BlockRecipient[] = []
   let copies = new Map<number, HostSnapshot>()
   return {
     report(parcel) {
       const report = unpackReports(parcel)
-      accounts.push(...report.accounts)
+      reports.push(...report.reports)
       calls.push(...report.calls)
       return report.calls.filter(({ isFirst }) => isFirst)
     },
@@ -142,10 +142,10 @@ function createShardResponses(shards: number): ShardResponses {
     begin(shard) {
       posted[shard] = 0
     },
-    takeAccounts() {
+    takeReports() {
       for (const { shard } of calls) posted[shard] = (posted[shard] as number) + 1
-      const taken = accounts
-      accounts = []
+      const taken = reports
+      reports = []
       calls = []
       return taken
     },

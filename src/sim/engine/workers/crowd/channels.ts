@@ -35,7 +35,7 @@ function swapThrough(port: MessagePort): (mine: Handover) => Promise<Handover> {
     })
   let next = listen()
   return async (mine) => {
-    const rows = [blockRow(mine.block), ...(mine.cargo?.crates ?? [])]
+    const rows = [blockRow(mine.block), ...(mine.payload?.crates ?? [])]
     port.postMessage(
       mine,
       rows.map(({ buffer }) => buffer),

@@ -61,14 +61,14 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
       scenario.params.ticksPerRound,
       MAX_SYNC_ENTRIES / (neighbours?.swaps.length ?? 1),
     )
-    const overhear: FastEngineOptions['overhear'] = (message, isLost) => {
+    const onTransmit: FastEngineOptions['onTransmit'] = (message, isLost) => {
       limit(message)
       sends.calls.push(message.from, message.to)
       sends.lost.push(isLost ? 1 : 0)
     }
     return neighbours
-      ? createCrowdShard(scenario, WORKER_REGISTRY, neighbours, overhear)
-      : createCrowdEngine(scenario, WORKER_REGISTRY, overhear)
+      ? createCrowdShard(scenario, WORKER_REGISTRY, neighbours, onTransmit)
+      : createCrowdEngine(scenario, WORKER_REGISTRY, onTransmit)
   }
   const run = async ({ scenario, rounds, member, close, block }: CrowdRequest): Promise<RoundSample> => {
     engine ??= begin(scenario)

@@ -135,13 +135,13 @@ const REPORT_STEP = 256
  * | its data    | two words per posting (receiver and fate, due tick), then the events |
  */
 export function packReports(
-  accounts: readonly WindowReport[],
+  reports: readonly WindowReport[],
   calls: readonly BlockRecipient[],
   allocate: BufferPool<Uint32Array>,
 ): Uint32Array {
   let length = 2 + calls.length
-  for (let i = 0; i < accounts.length; i++) {
-    const { posted, words } = accounts[i] as WindowReport
+  for (let i = 0; i < reports.length; i++) {
+    const { posted, words } = reports[i] as WindowReport
     length += REPORT_HEAD + posted.length + words.length
   }
   const packed = allocate(length - (length % REPORT_STEP) + REPORT_STEP)
@@ -152,8 +152,8 @@ export function packReports(
     const { shard, isFirst } = calls[i] as BlockRecipient
     packed[at++] = 2 * shard + (isFirst ? 1 : 0)
   }
-  for (let i = 0; i < accounts.length; i++) {
-    const { node, wakeTick, sendTick, quitTick, posted, words } = accounts[i] as WindowReport
+  for (let i = 0; i < reports.length; i++) {
+    const { node, wakeTick, sendTick, quitTick, posted, words } = reports[i] as WindowReport
     packed[at++] = node
     packed[at++] = wakeTick
     packed[at++] = sendTick
@@ -168,16 +168,16 @@ export function packReports(
 }
 
 /** Reverses `packReports`. */
-export function unpackReports(packed: Uint32Array): { accounts: WindowReport[]; calls: BlockRecipient[] } {
+export function unpackReports(packed: Uint32Array): { reports: WindowReport[]; calls: BlockRecipient[] } {
   const calls: BlockRecipient[] = []
-  const accounts: WindowReport[] = []
+  const reports: WindowReport[] = []
   const read = (at: number): number => packed[at] as number
   let at = 2 + read(1)
   for (let i = 2; i < at; i++) calls.push({ shard: read(i) >>> 1, isFirst: (read(i) & 1) === 1 })
   while (at < read(0)) {
     const wordsAt = at + REPORT_HEAD + read(at + 4)
     const end = wordsAt + read(at + 5)
-    accounts.push({
+    reports.push({
       node: read(at),
       wakeTick: read(at + 1),
       sendTick: read(at + 2),
@@ -187,7 +187,7 @@ export function unpackReports(packed: Uint32Array): { accounts: WindowReport[]; 
     })
     at = end
   }
-  return { accounts, calls }
+  return { reports, calls }
 }
 
 /**

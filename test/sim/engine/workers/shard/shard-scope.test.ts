@@ -44,7 +44,7 @@ test.each([...shards.map((name) => [name, name]), ['shard', 'swim']])(
     const starts = [{ start: { node: 1, tick: 0, firstSeq: 0 }, memory: null }]
     thread.says({ type: 'open', window: 1, expect: 0, from: 0, until: 1, starts, opens: [{ node: 1 }] })
     await turn()
-    expect(unpackReports(thread.told.shift() as Uint32Array).accounts).toMatchObject([{ node: 1 }])
+    expect(unpackReports(thread.told.shift() as Uint32Array).reports).toMatchObject([{ node: 1 }])
     events.dispatchEvent(Object.assign(new Event('unhandledrejection'), { reason: 'why' }))
     expect(thread.told).toEqual([{ type: 'rejected', message: 'why' }])
   },

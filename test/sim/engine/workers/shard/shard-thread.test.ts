@@ -122,7 +122,7 @@ describe('a shard', () => {
     })
     const { thread, report } = open({ wakes: [0], protocol: { [call]: fail } })
     expect(thread.told[0]).toEqual({ type: 'threw', node: 0, message: 'Error: oops' })
-    expect(report().accounts).toMatchObject([{ node: 1 }])
+    expect(report().reports).toMatchObject([{ node: 1 }])
     thread.says([2, 0, 1, 5, 1, 0])
     expect(thread.told.at(-2)).toMatchObject({ message: 'Error: n0 is to run, and has ended' })
   })
