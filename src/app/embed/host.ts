@@ -18,7 +18,6 @@ export function listenToHost(run: Run, api: Playground, fetchMessages: () => Pro
   const emit = (message: object): void => {
     for (const port of ports) port.postMessage(message)
   }
-  watchRun(run, api, emit)
   requestEmbedHeight(emit)
   lastCompleted.watch(() => emit({ event: 'lesson', lesson: lastCompleted.get().name }))
 
@@ -38,6 +37,8 @@ export function listenToHost(run: Run, api: Playground, fetchMessages: () => Pro
   addEventListener('message', ({ source, data }) => {
     const isHost = source !== null && source !== window && (source === parent || source === opener)
     if (!isHost || data !== 'PING') return
+    // Reading the state copies the whole frame, so a page without a host never does.
+    if (ports.length === 0) watchRun(run, api, emit)
     const { port1, port2 } = new MessageChannel()
     port1.onmessage = (event) => void handleRequest(port1, event.data)
     ports.push(port1)

@@ -29,7 +29,7 @@ import { ComparedRunContext } from '../compared-run.ts'
 import { focusMember } from '../lists/focus.ts'
 import { usePartitionDraft } from '../partition-draft.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useRun, useViewState } from '../use-run.ts'
+import { usePlayer, useRun, useViewState } from '../use-run.ts'
 import { nodeInDirection } from './arrow-navigation.ts'
 import { Caption } from './caption.tsx'
 import { NodeButton } from './node-button.tsx'
@@ -41,6 +41,12 @@ import './graph.css'
 
 const CutLayer = lazy(async () => (await import('./partition-layer.tsx')).PartitionLayer)
 const GraphTip = lazy(async () => (await import('./graph-tooltip.tsx')).GraphTooltip)
+
+/**
+ * Describing a node reads every list. While a larger cluster plays, only the node that has the tab stop is
+ * described.
+ */
+const MAX_DESCRIBED_NODES = 64
 
 /**
  * The cluster as a force graph of member lists. A canvas has the shapes, an SVG layer above it the text, and
@@ -62,6 +68,8 @@ export function GraphView({ run }: { readonly run: Run }) {
   const [reached, setReached] = useState(0)
   /** The node that is in the tab order. */
   const stop = reached < nodes ? reached : 0
+
+  const isBusy = usePlayer(run, (state) => state.playing) && nodes > MAX_DESCRIBED_NODES
 
   const zoomBy = (factor: number): void =>
     control?.by(factor, picture.current?.input.places[focusMember(run)])
@@ -116,7 +124,7 @@ export function GraphView({ run }: { readonly run: Run }) {
             key={nodeName(node)}
             run={run}
             node={node}
-            label={nodeAccessibleName(run, node, words)}
+            label={isBusy && node !== stop ? nodeName(node) : nodeAccessibleName(run, node, words)}
             selected={selected === node}
             isStop={stop === node}
             reach={reach}

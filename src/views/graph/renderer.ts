@@ -19,6 +19,7 @@ import {
   type GraphForeground,
   graphBackground,
   graphForeground,
+  shapesOf,
   visibleTexts,
 } from './scene.ts'
 import type { GraphSceneInput } from './scene-input.ts'
@@ -57,10 +58,12 @@ export interface GraphRenderer extends Pick<GraphStage, 'pin' | 'release' | 'max
 }
 
 /**
- * While more nodes than these are moving through a tick, their rings and numbers are drawn once for that
- * tick.
+ * While the run moves, messages are drawn on every frame, but nodes and their lists only this often. A bar
+ * drains by about a pixel in that time.
  */
-const LARGE_NODES = 64
+function groundIntervalMs(nodes: number): number {
+  return Math.max(80, nodes)
+}
 
 export function createGraphRenderer(
   run: Run,
@@ -70,7 +73,8 @@ export function createGraphRenderer(
 ): GraphRenderer {
   const { canvas } = elements
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
-  const backing = createBackgroundCache()
+  const shapeCache = createBackgroundCache()
+  const textCache = createBackgroundCache()
   let palette = readPalette(canvas)
   let density = 1
   let viewport: Viewport = { area, textScale: palette.textScale, zoom: NO_ZOOM, hovered: null }
@@ -79,20 +83,35 @@ export function createGraphRenderer(
   let input = readGraphInput(run, stage.staging(), { ...first, ...marks })
   let ground: GraphBackground = { shapes: [], texts: [] }
   let front: GraphForeground = { envelopes: [], groups: [], cover: null }
-  let backed: { readonly shapes: Scene; readonly json: string } = { shapes: [], json: '' }
-  let painted: readonly unknown[] = []
-  let paintedTick = Number.NaN
-  let groundTick = Number.NaN
+  let cached = { shapes: [] as Scene, json: '', texts: [] as Scene }
+  let painted = { settings: [] as readonly unknown[], data: [] as readonly unknown[], tick: Number.NaN }
+  let isGroundStale = false
+  let groundMs = Number.NEGATIVE_INFINITY
 
   const look = (change: Partial<Viewport>): void => {
     viewport = { ...viewport, ...change }
   }
-  const paintGround = (): void => {
+  // Laying out SVG text costs more than all the painting, so during playback the text is on the canvas.
+  const paintGround = (playing: boolean): void => {
     ground = graphBackground(input)
-    // In a healthy large cluster only the numbers change, and they are not on the canvas.
+    const texts = visibleTexts(ground, front)
+    // In a healthy large cluster only the numbers change, and arcs are slow to paint.
     const json = input.level === 'ring' ? JSON.stringify(ground.shapes) : ''
-    if (json === '' || json !== backed.json) backed = { shapes: ground.shapes, json }
-    patchGroups(elements.texts, visibleTexts(ground, front))
+    const shapes = json !== '' && json === cached.json ? cached.shapes : ground.shapes
+    cached = { shapes, json, texts: shapesOf(texts) }
+    patchGroups(elements.texts, playing ? [] : texts)
+    groundMs = performance.now()
+  }
+  const paintFront = (playing: boolean): void => {
+    clearCanvas(context)
+    paintScene(context, front.envelopes, palette, density)
+    context.resetTransform()
+    context.drawImage(shapeCache.paint(cached.shapes, palette, density), 0, 0)
+    if (playing) {
+      context.drawImage(textCache.paint(cached.texts, palette, density), 0, 0)
+      paintScene(context, shapesOf(front.groups), palette, density)
+    }
+    patchGroups(elements.front, playing ? [] : front.groups)
   }
 
   return {
@@ -132,12 +151,12 @@ export function createGraphRenderer(
       density = nextDensity
       canvas.width = Math.round(next.width * density)
       canvas.height = Math.round(next.height * density)
-      backing.resize(canvas.width, canvas.height)
+      for (const cache of [shapeCache, textCache]) cache.resize(canvas.width, canvas.height)
     },
     repaintTheme() {
       palette = readPalette(canvas)
       look({ textScale: palette.textScale })
-      backing.invalidate()
+      for (const cache of [shapeCache, textCache]) cache.invalidate()
     },
     paint(words, glides) {
       const { shownTick, trace, details } = run
@@ -152,38 +171,26 @@ export function createGraphRenderer(
         for (const wanted of [round, round + (playing && backward ? -1 : 1)])
           details.prefetch(clamp(wanted, 0, trace.rounds))
 
-      const viewState = run.viewState.get()
       const stepped = [playing ? null : cursorTick, lastMove]
-      const sources = [
-        viewport,
-        marks,
-        viewState,
-        words.words,
-        words.beside && words,
-        run.schedule,
-        trace.wordsOf(round),
-        details.version,
-        ...stepped,
-      ]
-      const isSame = !moved && sources.every((source, i) => source === painted[i])
-      if (isSame && shownTick === paintedTick) return false
-      painted = sources
-      paintedTick = shownTick
+      const settings = [viewport, marks, run.viewState.get(), words.words, run.schedule, ...stepped]
+      const data = [words.beside && words, trace.wordsOf(round), details.version]
+      const isSame = !moved && areSame(settings, painted.settings)
+      const isUnchanged = isSame && areSame(data, painted.data)
+      if (isUnchanged && shownTick === painted.tick && !isGroundStale) return false
+      painted = { settings, data, tick: shownTick }
 
       input = readGraphInput(run, stage.staging(), { ...words, ...marks })
       front = graphForeground(input)
-      const isCoarse =
-        input.level === 'ring' && trace.nodes > LARGE_NODES && (playing || shownTick !== cursorTick)
-      const tick = isCoarse ? Math.floor(shownTick) + 0.5 : shownTick
-      if (!isSame || tick !== groundTick) paintGround()
-      groundTick = tick
-      clearCanvas(context)
-      paintScene(context, front.envelopes, palette, density)
-      context.resetTransform()
-      context.drawImage(backing.paint(backed.shapes, palette, density), 0, 0)
-      patchGroups(elements.front, front.groups)
+      const isMoving = playing || (shownTick !== cursorTick && input.level === 'ring')
+      isGroundStale = isSame && isMoving && performance.now() - groundMs < groundIntervalMs(trace.nodes)
+      if (!isGroundStale) paintGround(playing)
+      paintFront(playing)
       graphShown(run).report(input)
-      return !isSame
+      return !isUnchanged
     },
   }
+}
+
+function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.every((each, i) => each === b[i])
 }

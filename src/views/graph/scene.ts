@@ -27,7 +27,7 @@ export interface GraphBackground {
 
 /** What moves over the ground, or covers it. */
 export interface GraphForeground {
-  /** These pass behind the nodes, so that they never hide a name or a number. */
+  /** Envelopes and the cards' tethers pass behind the nodes, so that they never hide a name or a number. */
   readonly envelopes: Scene
   /** Above the nodes: message cards, and the open table or the merge. */
   readonly groups: readonly Group[]
@@ -42,7 +42,6 @@ export function graphBackground(input: GraphSceneInput): GraphBackground {
   const shapes: Shape[] = []
   const texts: Group[] = []
   addLinks(shapes, input)
-  addTethers(shapes, input)
   if (following) addInfectionTree(shapes, following, hubs, radius, selected)
   for (let node = 0; node < frame.nodes; node++) {
     if (!overlaps(boxes[node] as Box, { x: 0, y: 0, ...area })) continue
@@ -70,6 +69,7 @@ export function graphForeground(input: GraphSceneInput): GraphForeground {
     }
   }
   const envelopes: Shape[] = []
+  addTethers(envelopes, input)
   addEnvelopes(envelopes, input)
   const groups: Group[] = messages.cards
     .filter(({ box }) => open === null || !overlaps(box, open.box))
@@ -100,8 +100,16 @@ function uncovered(shapes: Scene, cover: Box): Scene {
   return shapes.filter((shape) => shape.shape !== 'label' || !overlaps(boxOfLabel(shape), cover))
 }
 
+/** The groups' shapes, in order. */
+export function shapesOf(groups: readonly Group[]): Scene {
+  return groups.flatMap(({ shapes }) => shapes)
+}
+
 /** The whole picture, from back to front. */
 export function flattenLayers(ground: GraphBackground, front: GraphForeground): Scene {
-  const above = [...visibleTexts(ground, front), ...front.groups].flatMap(({ shapes }) => shapes)
-  return [...front.envelopes, ...ground.shapes, ...above]
+  return [
+    ...front.envelopes,
+    ...ground.shapes,
+    ...shapesOf([...visibleTexts(ground, front), ...front.groups]),
+  ]
 }

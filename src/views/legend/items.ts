@@ -84,10 +84,11 @@ function beliefItems(run: Run, words: Messages): LegendItem[] {
   const { nodes, up, reason, beliefs } = frame
   const { muted } = viewState.get()
   const lists = readMemberLists(run, words)
-  const isHeld = (belief: number): boolean =>
-    beliefs.some(
-      (held, pair) => held === belief && pair % (nodes + 1) !== 0 && up[Math.floor(pair / nodes)] === 1,
-    )
+  const isHeld = (belief: number): boolean => {
+    for (let pair = beliefs.indexOf(belief); pair >= 0; pair = beliefs.indexOf(belief, pair + 1))
+      if (pair % (nodes + 1) !== 0 && up[Math.floor(pair / nodes)] === 1) return true
+    return false
+  }
   const items = beliefsShown(protocol)
     .filter((belief) => isHeld(belief) || muted.includes(beliefName(belief)))
     .map((belief): LegendItem => {
