@@ -51,6 +51,7 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
       down: (node: number): string => `${nodeName(node)} is down`,
       empty: 'no entries',
       opaque: 'not shown',
+      unsent: 'not sent',
     },
     narration: {
       phases: { pick: 'Pick', send: 'Send', merge: 'Merge', reply: 'Reply' },

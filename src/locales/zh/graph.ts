@@ -34,6 +34,7 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       down: (node) => `${nodeName(node)} 已停止`,
       empty: '不含条目',
       opaque: '无法显示',
+      unsent: '未发送',
     },
     narration: {
       phases: { pick: '选择', send: '发送', merge: '合并', reply: '应答' },

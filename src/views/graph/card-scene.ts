@@ -16,7 +16,14 @@ export interface MessageCard {
   draw(pen: Pen): void
 }
 
+/** A reply has round corners, and any other message square ones. */
+export interface CardStyle {
+  readonly fill: Ink
+  readonly isReply: boolean
+}
+
 const PADDING = 6
+const CORNERS = { request: 2, reply: 10 }
 const LINE_HEIGHT = 15
 const TEXT_SIZE = 12
 const MARK_WIDTH = 12
@@ -30,7 +37,7 @@ export function tableCard(
   rows: readonly MessageRow[],
   maxLines: number,
   more: (count: number) => string,
-  fill: Ink,
+  style: CardStyle,
 ): MessageCard {
   const shown = excerpt(rows, maxLines, ({ isNew }) => Number(isNew))
   const rest = rows.length > shown.length ? more(rows.length - shown.length) : ''
@@ -52,7 +59,7 @@ export function tableCard(
   return {
     size,
     draw(pen) {
-      pen.rect({ x: 0, y: 0, ...size }, { fill, radius: 6 })
+      drawBack(pen, size, style)
       pen.text(heading, PADDING, yOf(0), { size: TEXT_SIZE - 1, ink: 'paper' })
       for (const [i, row] of shown.entries()) drawMessageRow(pen, row, size.width, yOf(i + 1), TEXT_SIZE)
       pen.text(rest, PADDING, yOf(lines - 1), { size: TEXT_SIZE - 1, ink: 'line' })
@@ -75,25 +82,30 @@ export function drawMessageRow(
 }
 
 /** A bar for each entry: tall if it is new to the receiver, short if not. */
-export function stripCard(rows: readonly MessageRow[], nodes: number, fill: Ink): MessageCard {
+export function stripCard(rows: readonly MessageRow[], nodes: number, style: CardStyle): MessageCard {
   const pitch = Math.min(4, MAX_STRIP_WIDTH / nodes)
-  const size = { width: nodes * pitch + PADDING + 2, height: BAR_HEIGHT + PADDING + 2 }
+  const inset = style.isReply ? 8 : 4
+  const size = { width: nodes * pitch + 2 * inset, height: BAR_HEIGHT + PADDING + 2 }
   const foot = size.height - 4
   const barsOf = (isNew: boolean): number[] =>
     rows
       .filter((row) => row.isNew === isNew)
       .flatMap(({ member }) => {
-        const x = 4 + (member + 0.5) * pitch
+        const x = inset + (member + 0.5) * pitch
         return [x, foot, x, foot - (isNew ? BAR_HEIGHT : BAR_HEIGHT / 4)]
       })
   return {
     size,
     draw(pen) {
-      pen.rect({ x: 0, y: 0, ...size }, { fill, radius: 4 })
+      drawBack(pen, size, style)
       pen.strokes(barsOf(false), 'line', pitch * 0.7)
       pen.strokes(barsOf(true), 'paper', pitch * 0.7)
     },
   }
+}
+
+function drawBack(pen: Pen, size: Size, { fill, isReply }: CardStyle): void {
+  pen.rect({ x: 0, y: 0, ...size }, { fill, radius: isReply ? CORNERS.reply : CORNERS.request })
 }
 
 /** The point on a box's edge in the direction of another point, and that direction as a unit vector. */

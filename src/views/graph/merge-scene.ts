@@ -130,6 +130,13 @@ export function mergeScene(input: GraphSceneInput, merge: Merge): MergeScene {
       // The trace has the last word: a receiver may refuse an entry that is newer than its own.
       if (row)
         drawMessageRow(pen, { ...row, isNew: changed.includes(member) }, messageWidth, lineY(line), TEXT_SIZE)
+      // Where a message is a copy of the list, a gap needs explaining.
+      else if (merged.drains && rows.length > 0)
+        pen.text(words.merge.unsent, messageWidth / 2, lineY(line), {
+          size: SMALL_TEXT,
+          ink: 'line',
+          anchor: 'middle',
+        })
     }
     if (!isLost) arrow(pen, messageWidth)
     else

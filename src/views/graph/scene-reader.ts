@@ -171,8 +171,9 @@ function cardsOf(
     if (entries === null) return null
     const rows = messageRows(lists, to, entries)
     const fill = inkOf(flight) === 'removed' ? 'soft' : inkOf(flight)
+    const style = { fill, isReply: run.protocol.messageKinds[kind]?.shape === 'answer' }
     const isList = lists.drains && entries.length > 0 && entries.every(({ belief }) => belief === UNKNOWN)
-    if (level === 'strip' && isList) return stripCard(rows, nodes, fill)
+    if (level === 'strip' && isList) return stripCard(rows, nodes, style)
     // Without its explanation in brackets, which would make the card twice as wide.
     const name = kindName(words.messageKinds, run.protocol.messageKinds[kind]).replace(
       /^.*[(（](.*)[)）]$/,
@@ -180,7 +181,7 @@ function cardsOf(
     )
     const route = `${nodeName(from)} → ${nodeName(to)}`
     const heading = level === 'strip' ? name : isList ? route : `${name} ${route}`
-    return tableCard(heading, rows, CARD_LINES[level], words.lists.more, fill)
+    return tableCard(heading, rows, CARD_LINES[level], words.lists.more, style)
   }
   return (flight) => {
     if (!cards.has(flight)) cards.set(flight, cardOf(flight))

@@ -108,7 +108,8 @@ function messageItems(run: Run, words: Messages, shown: GraphContents): LegendIt
   const items = protocol.messageKinds.flatMap((kind, index): LegendItem[] => {
     const name = mutedMessage(kind.name)
     if (!shown.kinds.has(index) && !viewState.get().muted.includes(name)) return []
-    const sign = shown.hasCards ? LEGEND_SYMBOLS.card : envelopeSymbol(kind, lettered)
+    const card = kind.shape === 'answer' ? LEGEND_SYMBOLS.replyCard : LEGEND_SYMBOLS.card
+    const sign = shown.hasCards ? card : envelopeSymbol(kind, lettered)
     return [{ name, sign, text: kindName(words.messageKinds, kind), hides: true }]
   })
   const isBars = shown.level === 'strip' && !shown.hasMerge && readMemberLists(run, words).drains

@@ -59,7 +59,7 @@ const arc =
   (from: number, to: number, ink: Ink, dash: readonly number[] = []): LegendSymbol =>
   (centre, scale) => [{ shape: 'arc', ...centre, r: 6 * scale, from, to, ink, width: 3 * scale, dash }]
 
-const card = drawn((pen) => pen.rect({ x: -8, y: -7, width: 16, height: 14 }, { fill: 'ink', radius: 3 }))
+const card = drawn((pen) => pen.rect({ x: -8, y: -7, width: 16, height: 14 }, { fill: 'ink', radius: 2 }))
 
 export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
@@ -75,6 +75,7 @@ export const LEGEND_SYMBOLS = {
     pen.rect({ x: -7.5, y: -5.5, width: 15, height: 11 }, { fill: 'changed', ink: 'bodyEdge', radius: 3 }),
   ),
   card,
+  replyCard: drawn((pen) => pen.rect({ x: -9, y: -7, width: 18, height: 14 }, { fill: 'ink', radius: 7 })),
   newRow: all(
     card,
     drawn((pen) => pen.triangle(CENTRE, { x: 0, y: -1 }, 7, 'paper')),
