@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { noCircles } from './tidy/circles.ts'
+import { noCircles } from './tidy/cycles.ts'
 import { documents, linkedInVain, namedInVain, readDocument } from './tidy/documents.ts'
+import { noLanguage, noNetwork, sameBits, virtualTime } from './tidy/forbidden-apis.ts'
 import { importsResolve, importTable, noDeadFiles, tableIsThere } from './tidy/imports.ts'
 import { differences, type Messages } from './tidy/messages.ts'
 import { openingReadsLoadedMessages } from './tidy/opening.ts'
 import { chineseOnlyInLocales, namesComeFromLocales, wordsComeFromLocales } from './tidy/page.ts'
-import { hasNamesItsSubject, sheetsAreLayered } from './tidy/sheets.ts'
 import { readHouse, sourcesOf } from './tidy/source.ts'
-import { noLanguage, noNetwork, sameBits, virtualTime } from './tidy/words.ts'
+import { hasNamesItsSubject, sheetsAreLayered } from './tidy/style-sheets.ts'
 
 const rules = [
   importTable,

@@ -2,8 +2,8 @@
 import type { Belief } from '../sim/core/belief.ts'
 import type { CaptureError } from './capture/pcap.ts'
 import type { DecodeError } from './codec/result.ts'
-import type { ConnectionError } from './connection-error.ts'
 import type { AgentEvent } from './events.ts'
+import type { ConnectionError } from './sockets.ts'
 
 const MAX_LENGTH = 200
 

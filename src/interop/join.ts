@@ -10,12 +10,11 @@ import { epochMs } from './clock.ts'
 import { crc32 } from './codec/datagram.ts'
 import type { Profile } from './codec/part.ts'
 import { type Member, writePushPull } from './codec/stream.ts'
-import { type SocketResult, socketErr, socketOk } from './connection-error.ts'
 import type { AgentEvent } from './events.ts'
 import { createMemberDirectory, INDEXES } from './member-directory.ts'
 import { type RealNode, startNode } from './node.ts'
 import { emptyMetaFor } from './serf.ts'
-import { openSockets, tcpRequest } from './sockets.ts'
+import { openSockets, type SocketResult, socketErr, socketOk, tcpRequest } from './sockets.ts'
 
 /** The names of memberlist's default configurations. */
 export const PROFILES = ['lan', 'wan', 'local'] as const

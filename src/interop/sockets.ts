@@ -4,15 +4,8 @@ import { once } from 'node:events'
 import { connect, createServer, type Server, type Socket, type Socket as Stream } from 'node:net'
 import { type Address, canonicalIp, formatHostPort } from './address.ts'
 import { after } from './clock.ts'
-import { type Decoded, decodeErr } from './codec/result.ts'
+import { type Decoded, type DecodeError, decodeErr } from './codec/result.ts'
 import { createStreamBuffer, MAX_STREAM_BYTES, readStream, type StreamMessage } from './codec/stream.ts'
-import {
-  type ConnectionError,
-  type SocketResult,
-  socketErr,
-  socketOk,
-  systemErrorCode,
-} from './connection-error.ts'
 
 /** Handlers for incoming messages. */
 export interface SocketHandlers {
@@ -175,4 +168,39 @@ export async function tcpRequest(to: Address, bytes: Uint8Array): Promise<Socket
   if (result.ok) return socketOk({ message: result.value, localHost })
   if ('code' in result) return socketErr({ what: 'no-answer', address, code: result.code })
   return socketErr({ what: 'not-understood', address, why: result.why })
+}
+
+// Errors in connecting to a cluster, as plain data. `format.ts` turns them into sentences.
+
+export type ConnectionError =
+  /** The connection failed or timed out. */
+  | { readonly what: 'no-answer'; readonly address: string; readonly code: string }
+  /** The reply is not a valid memberlist message. */
+  | { readonly what: 'not-understood'; readonly address: string; readonly why: DecodeError }
+  /** The remote end reported an error. */
+  | { readonly what: 'remote-error'; readonly address: string; readonly text: string }
+  | { readonly what: 'no-host'; readonly host: string }
+  | { readonly what: 'no-members'; readonly address: string }
+  | { readonly what: 'name-taken'; readonly name: string; readonly address: string }
+  | { readonly what: 'port-taken'; readonly address: string }
+  | { readonly what: 'no-such-address'; readonly address: string }
+  | { readonly what: 'no-socket'; readonly address: string; readonly code: string }
+
+export type SocketResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly error: ConnectionError }
+
+/** Returns a successful result. */
+export function socketOk<T>(value: T): SocketResult<T> {
+  return { ok: true, value }
+}
+
+/** Returns a failed result. */
+export function socketErr(what: ConnectionError): { readonly ok: false; readonly error: ConnectionError } {
+  return { ok: false, error: what }
+}
+
+/** Returns an error's system code, such as ECONNREFUSED. */
+function systemErrorCode(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : 'unknown'
 }

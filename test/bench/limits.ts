@@ -10,7 +10,7 @@ import { spreadTheory } from '../../src/sim/core/spread-theory.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { mutateDatagram } from '../interop/support/mutated-datagrams.ts'
 import { diagnosticsOf } from '../support/diagnostics.ts'
-import { HOSTILE_TEXTS } from '../support/hostile-texts.ts'
+import { HOSTILE_SCRIPTS } from '../support/hostile-scripts.ts'
 import { mutateLink } from '../support/mutated-links.ts'
 import { project } from './site.ts'
 import { formatTable, verdict } from './table.ts'
@@ -53,7 +53,7 @@ export function benchLimits(): Record<string, number> {
   let many = 10_001
 
   const rows = [
-    ['slowest hostile script', 50, slowestMs(HOSTILE_TEXTS, diagnosticsOf)],
+    ['slowest hostile script', 50, slowestMs(HOSTILE_SCRIPTS, diagnosticsOf)],
     ['slowest mutated link', 200, slowestMs(links, readLink)],
     ['link of 50 MB', 1, slowestMs([`#run=${'A'.repeat(50_000_000)}`], readLink)],
     ['mean mutated datagram', 1, bestMs(() => datagrams.map((bytes) => readDatagram(bytes))) / MUTATIONS],

@@ -4,9 +4,9 @@ import { randomFaults } from '../../src/sim/core/random-faults.ts'
 import { createRng } from '../../src/sim/core/rng.ts'
 import type { Action, Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
-import { drawScenario } from '../support/drawn.ts'
+import { drawListingCase, PROTOCOL_LISTINGS } from '../support/listings.ts'
+import { drawScenario } from '../support/numbered-scenarios.ts'
 import { digestOf, endTick, play } from '../support/play.ts'
-import { drawTold, PROTOCOL_LISTINGS } from '../support/told.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 // Node runs hundreds of such scenarios through the same worker code (test/invariants). These check real workers.
@@ -52,7 +52,7 @@ test('scripted nodes, in full or mixed clusters, give the same digest without br
   await openPage(page)
   for (const told of PROTOCOL_LISTINGS)
     for (let number = 0; number < TOLD; number++) {
-      const { scenario, rounds } = drawTold(told, 18, number)
+      const { scenario, rounds } = drawListingCase(told, 18, number)
       const code = { text: told.text, members: number % 2 === 0 ? '' : '1-3' }
       await call(page, 'load', { ...scenario, code })
       await call(page, 'step', rounds)

@@ -269,7 +269,7 @@ test('the sides of a partition are selected node by node by keyboard', async ({ 
 
 test('the same seed gives the same random faults, and they are removed in one step', async ({ page }) => {
   await openCluster(page)
-  const blow = async (): Promise<void> => {
+  const operation = async (): Promise<void> => {
     await page.getByRole('button', { name: 'Break something' }).click()
     await menu(page).getByRole('radio', { name: 'Cluster' }).check()
     await menu(page)
@@ -282,7 +282,7 @@ test('the same seed gives the same random faults, and they are removed in one st
     await call(page, 'pause')
     await call(page, 'seek', 700)
   }
-  await blow()
+  await operation()
   const first = await call(page, 'digest')
   await page.getByRole('button', { name: 'Break something' }).click()
   await menu(page)
@@ -295,7 +295,7 @@ test('the same seed gives the same random faults, and they are removed in one st
   await page.keyboard.press('Escape')
   await expect(bars(page)).toHaveCount(0)
   await call(page, 'seek', 160)
-  await blow()
+  await operation()
   expect(await call(page, 'digest')).toBe(first)
 })
 

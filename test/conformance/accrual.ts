@@ -4,8 +4,7 @@
  * arrivals.
  */
 
-import { exceedsPhiThreshold, normalCdf, phiOf } from '../../src/sim/core/phi.ts'
-import type { PhiForm, PhiRules } from '../../src/sim/core/phi-parameters.ts'
+import { exceedsPhiThreshold, normalCdf, type PhiForm, type PhiRules, phiOf } from '../../src/sim/core/phi.ts'
 import {
   type Arrivals,
   addInterval,
@@ -18,9 +17,16 @@ import {
   recordArrival,
   variance,
 } from '../../src/sim/protocols/phi/arrivals.ts'
-import { collect, compareCollection, type Dead, deadIn, findDead, forgetCollected } from './collected.ts'
 import { claim, stepsOf } from './compare.ts'
 import { conformEndpoints, speaksOfEndpoints } from './endpoints.ts'
+import {
+  collect,
+  compareCollection,
+  type Dead,
+  deadIn,
+  findDead,
+  forgetCollected,
+} from './garbage-collection.ts'
 import { type Fields, type Reader, readFields, readInitial, takeAny, type Vector } from './vector.ts'
 
 /** The φ dialects, with each system's defaults. */

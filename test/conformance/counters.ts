@@ -6,7 +6,7 @@
 import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/belief.ts'
 import { heartbeats } from '../../src/sim/protocols/heartbeats.ts'
 import type { HeartbeatState } from '../../src/sim/protocols/parts/counters.ts'
-import { type Alone, alone } from '../support/alone.ts'
+import { type IsolatedNode, isolatedNode } from '../support/isolated-node.ts'
 import { claim, compareCalled, compareNames, compareSent, milliseconds, stepsOf } from './compare.ts'
 import { indexOf, namesIn } from './names.ts'
 import { type Fields, type Reader, readFields, readInitial, type Vector } from './vector.ts'
@@ -18,7 +18,7 @@ const NAMELESS = '?'
 
 interface Case {
   readonly names: readonly string[]
-  readonly node: Alone<HeartbeatState, typeof heartbeats.parameters>
+  readonly node: IsolatedNode<HeartbeatState, typeof heartbeats.parameters>
   /** The members contacted since the case began, and the last list sent. */
   readonly called: number[]
   sent: Float64Array | null
@@ -41,7 +41,7 @@ function begin(initial: Fields, named: readonly string[]): Case {
   const given = fields.has('seeds') ? fields.names('seeds') : names.filter((name) => name === NAMELESS)
   const seeds = given.map((name) => indexOf(names, name))
   const params = paramsOf(fields)
-  const node = alone(heartbeats, { nodes: names.length, self, clockMs, seeds, params })
+  const node = isolatedNode(heartbeats, { nodes: names.length, self, clockMs, seeds, params })
   node.at(clockMs)
   for (const [name, entry] of Object.entries(fields.object('table')))
     install(node, indexOf(names, name), entry, `initial.table.${name}`)

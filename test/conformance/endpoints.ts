@@ -7,7 +7,7 @@ import { ABSENT, LIVE, STALE } from '../../src/sim/core/belief.ts'
 import { ECHO, ECHO_REPLY, REPLY } from '../../src/sim/protocols/phi/messages.ts'
 import type { PhiState } from '../../src/sim/protocols/phi/state.ts'
 import { phi } from '../../src/sim/protocols/phi.ts'
-import { type Alone, alone } from '../support/alone.ts'
+import { type IsolatedNode, isolatedNode } from '../support/isolated-node.ts'
 import { claim, stepsOf } from './compare.ts'
 import { isStates, NAMELESS, NAMES, namedIn, removalsIn, statesIn, versionsIn } from './endpoint-names.ts'
 import { type Fields, type Reader, readFields, takeAny, type Vector } from './vector.ts'
@@ -40,7 +40,7 @@ interface Case {
   readonly versions: readonly number[]
   /** Milliseconds per time unit of the vector. */
   readonly unitMs: number
-  readonly node: Alone<PhiState, typeof phi.parameters>
+  readonly node: IsolatedNode<PhiState, typeof phi.parameters>
   outcome: string
   readonly echoed: string[]
 }
@@ -77,7 +77,7 @@ function begin(initial: Fields, all: readonly Fields[]): Case {
   config.end()
   const names = [String(fields.take('self') ?? 'A'), 'the teller', ...namedIn(all)]
   // A generation from the current second must not be ahead of the clock.
-  const node = alone(phi, { nodes: names.length, clockMs: clock * unitMs + unitMs - 1, params })
+  const node = isolatedNode(phi, { nodes: names.length, clockMs: clock * unitMs + unitMs - 1, params })
   const one: Case = { names, versions: versionsIn(all), unitMs, node, outcome: 'nothing', echoed: [] }
   for (const [name, state] of statesIn(fields)) install(one, name, state)
   for (const [name, sinceMs] of removalsIn(fields, node.env.clockMs, unitMs))

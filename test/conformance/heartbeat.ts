@@ -5,7 +5,7 @@
  */
 import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/belief.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
-import { letter, type Observer, observer } from '../support/observer.ts'
+import { letter, type Observer, observer } from '../support/timestamps-node.ts'
 import { claim, clockOf, compareCalled, compareNames, compareSent, milliseconds, stepsOf } from './compare.ts'
 import { indexOf, namesIn } from './names.ts'
 import { type Fields, type Reader, readFields, readInitial, type Vector } from './vector.ts'

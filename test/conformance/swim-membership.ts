@@ -5,9 +5,9 @@ import { resetProbeOrder } from '../../src/sim/protocols/swim/targets.ts'
 import { accusationUpdate, aliveUpdate, type Update } from '../../src/sim/protocols/swim/update.ts'
 import { swim } from '../../src/sim/protocols/swim.ts'
 import { indexOf } from './names.ts'
-import { calledIn, compareAllowed, isCall } from './swim-allowed.ts'
 import { beginCase, compareCase, happening, milliseconds, numberOf, type SwimCase } from './swim-case.ts'
 import { SOMEBODY, swimNames } from './swim-names.ts'
+import { calledIn, compareAllowed, isCall } from './swim-targets.ts'
 import { type Reader, readFields, readInitial, type Vector } from './vector.ts'
 
 /** Runs a vector. Throws if the outcome differs or the vector has an unknown field. */

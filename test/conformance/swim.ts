@@ -1,8 +1,9 @@
 /** Dispatches the SWIM vectors to their adapters, by component. */
-import { isCall } from './swim-allowed.ts'
+
 import { conformMembership } from './swim-membership.ts'
 import { conformFormula, conformQueue, conformSuspicion, conformTargets } from './swim-parts.ts'
 import { conformLocalHealth, conformProbe } from './swim-probe.ts'
+import { isCall } from './swim-targets.ts'
 import type { Vector } from './vector.ts'
 
 /** The dialects that SWIM implements. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { detectInLargeCluster } from '../../src/experiments/large-cluster-detection.ts'
+import { detectInLargeCluster } from '../../src/experiments/detect.ts'
 import { IS_FULL, measured } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 

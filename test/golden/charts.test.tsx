@@ -24,7 +24,7 @@ import { CurveChart } from '../../src/views/spread/curve-chart.tsx'
 import { BelievedSection, TrafficSection } from '../../src/views/spread/history-sections.tsx'
 import { OutagesSection } from '../../src/views/spread/outages-section.tsx'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
-import { expectKept } from './kept.ts'
+import { expectGolden } from './golden-file.ts'
 
 interface Sight {
   readonly scenario: Scenario
@@ -199,7 +199,7 @@ for (const [view, draw] of Object.entries({ 'space-time': spaceTimeOf, spread: s
       test(`draws “${name}” as in the golden file, and identically twice`, () => {
         const picture = draw(sight)
         expect(draw(sight)).toBe(picture)
-        expectKept(`${view} ${name}`.replaceAll(' ', '-'), picture)
+        expectGolden(`${view} ${name}`.replaceAll(' ', '-'), picture)
       })
   })
 

@@ -4,7 +4,7 @@ import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
 import { type Params, readParams } from '../../src/sim/core/parameter.ts'
 import { type Declaration, kindsInUse } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
-import { expectKept } from './kept.ts'
+import { expectGolden } from './golden-file.ts'
 
 const inWords = (value: unknown): string =>
   JSON.stringify(value ?? null, (_, part) => (typeof part === 'function' ? 'computed' : part))
@@ -69,5 +69,5 @@ test.each(published)('the declaration of $name matches its golden file', (declar
       (given) => `under ${inWords(given)} ${changes(given).join('; ') || 'the same'}`,
     ),
   ]
-  expectKept(`declared-${declaration.name}`, `${lines.join('\n')}\n`)
+  expectGolden(`declaration-${declaration.name}`, `${lines.join('\n')}\n`)
 })

@@ -2,7 +2,7 @@
 import { test } from 'vitest'
 import { BELIEFS } from '../../src/sim/core/belief.ts'
 import { digestOf, hear, play, scenarioOf } from '../support/play.ts'
-import { expectKept } from './kept.ts'
+import { expectGolden } from './golden-file.ts'
 
 const TROUBLE = [
   { at: 45, kind: 'kill', node: 2 },
@@ -47,5 +47,5 @@ test.each(Object.entries(RUNS))('%s: the belief changes match the golden file', 
     judge: (tick, observer, subject, _from, to) =>
       judged.push(`tick ${tick}: n${observer} believes n${subject} ${BELIEFS[to]}`),
   })
-  expectKept(`detector-${name.replace(/\W+/g, '-')}`, `digest ${digestOf(rounds)}\n${judged.join('\n')}\n`)
+  expectGolden(`detector-${name.replace(/\W+/g, '-')}`, `digest ${digestOf(rounds)}\n${judged.join('\n')}\n`)
 })

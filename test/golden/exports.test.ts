@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { EXPORTS } from '../../src/session/exports/registry.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
-import { expectKept } from './kept.ts'
+import { expectGolden } from './golden-file.ts'
 
 const TROUBLE = [
   { at: 12, kind: 'duplicate', from: 0, seq: 1, ticks: 3 },
@@ -25,6 +25,6 @@ test.each(EXPORTS.flatMap((to) => Object.entries(RUNS).map(([name, raw]) => [to,
     await run.player.seek(93)
     // Golden files wrap long lines at spaces.
     const text = (await run.export(to)).join('').replaceAll(',"', ', "')
-    expectKept(`export-${to.name}-of-${name}`, text)
+    expectGolden(`export-${to.name}-of-${name}`, text)
   },
 )

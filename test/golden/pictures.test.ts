@@ -15,7 +15,7 @@ import { drawGraph } from '../support/graph.ts'
 import { lightPalette } from '../support/light-palette.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
-import { expectKept } from './kept.ts'
+import { expectGolden } from './golden-file.ts'
 
 const size = { width: 900, height: 560 }
 const palette = lightPalette()
@@ -115,7 +115,7 @@ describe.each(pictures)('the picture of $name', ({ name, scenario, tick, choose 
     ['graph', graphOf],
     ['matrix', matrixOf],
   ] as const)('in the %s matches its golden file', async (view, draw) => {
-    expectKept(`${view}-${name}`, await draw(await open()))
+    expectGolden(`${view}-${name}`, await draw(await open()))
   })
 
   test('is identical however the cursor got there', async () => {

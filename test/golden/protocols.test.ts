@@ -5,14 +5,14 @@ import type { Message } from '../../src/sim/core/protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { ORDEAL_TICKS, ordealsOf, VARIANTS } from '../support/ordeals.ts'
 import { digestOf } from '../support/play.ts'
-import { keptRows } from './kept.ts'
+import { STRESS_TICKS, stressCasesOf, VARIANTS } from '../support/stress-cases.ts'
+import { goldenRows } from './golden-file.ts'
 
 function summaryOf(scenario: Scenario): string {
   const sent: Message[] = []
   const onTransmit = (message: Message): void => void sent.push(message)
-  const digest = digestOf(createLocalEngine({ scenario, registry, onTransmit }).run(ORDEAL_TICKS))
+  const digest = digestOf(createLocalEngine({ scenario, registry, onTransmit }).run(STRESS_TICKS))
   sent.sort((a, b) => a.from - b.from || a.seq - b.seq)
   const bodies = sent.map(({ body }) => (body instanceof Float64Array ? body.join() : body))
   const said = createHash('sha1').update(JSON.stringify(bodies)).digest('hex').slice(0, 8)
@@ -22,7 +22,9 @@ function summaryOf(scenario: Scenario): string {
 
 for (const protocol of Object.keys(VARIANTS) as (keyof typeof VARIANTS)[])
   describe(`${protocol} matches its golden file`, () => {
-    const rows = new Map(ordealsOf(protocol).map(({ name, scenario }) => [name, () => summaryOf(scenario())]))
-    const expectRow = keptRows(`ordeals-${protocol}`, rows)
+    const rows = new Map(
+      stressCasesOf(protocol).map(({ name, scenario }) => [name, () => summaryOf(scenario())]),
+    )
+    const expectRow = goldenRows(`stress-${protocol}`, rows)
     for (const row of rows.keys()) test(row, () => expectRow(row))
   })

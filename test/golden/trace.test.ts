@@ -1,7 +1,7 @@
 import { test } from 'vitest'
 import { play, scenarioOf } from '../support/play.ts'
-import { expectKept } from './kept.ts'
-import { inWords } from './words.ts'
+import { formatTrace } from './format-trace.ts'
+import { expectGolden } from './golden-file.ts'
 
 test('the trace of four nodes and one kill matches its golden file', () => {
   const scenario = scenarioOf({
@@ -10,5 +10,5 @@ test('the trace of four nodes and one kill matches its golden file', () => {
     actions: [{ at: 21, kind: 'kill', node: 2 }],
     params: { tFailMs: 500, tCleanupMs: 750 },
   })
-  expectKept('trace-kill', inWords(scenario, play(scenario, 6)))
+  expectGolden('trace-kill', formatTrace(scenario, play(scenario, 6)))
 })

@@ -1,7 +1,6 @@
 /** After any changes to a trace, derived data equals that of a trace that never evicted a round. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { arrivalsOf } from '../../src/sim/trace/queries/arrivals.ts'
 import { convergedCountAt } from '../../src/sim/trace/queries/convergence.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
 import { pathTo } from '../../src/sim/trace/queries/gossip-path.ts'
@@ -9,21 +8,21 @@ import { spreadOf } from '../../src/sim/trace/queries/infection.ts'
 import { lanesOf } from '../../src/sim/trace/queries/lanes.ts'
 import { outagesAt } from '../../src/sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../src/sim/trace/queries/round-stats.ts'
-import { messagesSentBetween } from '../../src/sim/trace/queries/sent-messages.ts'
+import { arrivalsOf, messagesSentBetween } from '../../src/sim/trace/queries/sent-messages.ts'
 import { silencesOf } from '../../src/sim/trace/queries/silences.ts'
 import type { Trace } from '../../src/sim/trace/trace.ts'
-import {
-  BATTERED_NODES,
-  type Blow,
-  batteredTrace,
-  blows,
-  budgets,
-  MIDDLE_BUDGET,
-  SMALL_BUDGET,
-} from '../support/battered.ts'
 import { CASES, TIMEOUT_MS } from '../support/cases.ts'
+import {
+  budgets,
+  createTraceUnderTest,
+  MIDDLE_BUDGET,
+  operations,
+  SMALL_BUDGET,
+  TRACE_NODES,
+  type TraceOperation,
+} from '../support/trace-operations.ts'
 
-const nodes = Array.from({ length: BATTERED_NODES }, (_, node) => node)
+const nodes = Array.from({ length: TRACE_NODES }, (_, node) => node)
 
 /** The statistics are a suffix of the full statistics. */
 function insistOnHistory(trace: Trace, whole: Trace, round: number): void {
@@ -102,7 +101,7 @@ function insistOnAll(trace: Trace, whole: Trace, round: number): void {
 /**
  * Rounds that were already queried are overwritten twice by other futures, and evicted rounds are restored.
  */
-const REWRITTEN: readonly Blow[] = [
+const REWRITTEN: readonly TraceOperation[] = [
   { does: 'append', rounds: 100 },
   { does: 'ask', round: 100 },
   { does: 'cut', round: 62, future: 2 },
@@ -119,15 +118,15 @@ test(
   'every query gives the same result, or reports that its rounds are not in memory',
   () => {
     fc.assert(
-      fc.property(budgets, blows, (budget, all) => {
-        const battered = batteredTrace(budget)
-        const { trace } = battered
+      fc.property(budgets, operations, (budget, all) => {
+        const subject = createTraceUnderTest(budget)
+        const { trace } = subject
         clusterEventsOf(trace)
-        for (const blow of all) {
-          if (blow.does === 'ask') insistOnAll(trace, battered.whole(), blow.round)
-          else battered.strike(blow)
+        for (const operation of all) {
+          if (operation.does === 'ask') insistOnAll(trace, subject.whole(), operation.round)
+          else subject.apply(operation)
         }
-        for (const round of [trace.rounds, 90, 30]) insistOnAll(trace, battered.whole(), round)
+        for (const round of [trace.rounds, 90, 30]) insistOnAll(trace, subject.whole(), round)
       }),
       {
         numRuns: CASES.law,

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { ABSENT, type Members } from '../../src/sim/core/belief.ts'
 import { merge } from '../../src/sim/protocols/timestamps.ts'
 import { CASES } from '../support/cases.ts'
-import { observer } from '../support/observer.ts'
+import { observer } from '../support/timestamps-node.ts'
 
 const NODES = 6
 const CLOCK_MS = 10_000

@@ -1,9 +1,9 @@
 /** The lessons about member lists describe what their tables show in the run that the student sees. */
 import { expect, test } from 'vitest'
-import { lesson as clock } from '../../src/lessons/clock/lesson.ts'
+import { lesson as clock } from '../../src/lessons/clock-skew/lesson.ts'
+import { lesson as noticing } from '../../src/lessons/failure-detection/lesson.ts'
 import type { Question } from '../../src/lessons/lesson.ts'
-import { lesson as noticing } from '../../src/lessons/noticing/lesson.ts'
-import { lesson as suspicion } from '../../src/lessons/suspicion/lesson.ts'
+import { lesson as suspicion } from '../../src/lessons/swim-suspicion/lesson.ts'
 import { lesson as zombies } from '../../src/lessons/zombies/lesson.ts'
 import { SUSPECT } from '../../src/sim/core/belief.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'

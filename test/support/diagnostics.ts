@@ -6,7 +6,7 @@ import { type Diagnostic, unpackDiagnostic } from '../../src/sim/core/diagnostic
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
 import { compile } from '../../src/sim/script/program.ts'
 import { scriptProtocol } from '../../src/sim/script/script-protocol.ts'
-import { alone } from './alone.ts'
+import { isolatedNode } from './isolated-node.ts'
 
 /** The declarations that every script needs. */
 export const HEAD = 'let memberList = perMember(ABSENT)\nlet beliefs = perMember(UNKNOWN)\n'
@@ -18,7 +18,7 @@ export function diagnosticsOf(text: string): readonly Diagnostic[] {
   const compiled = compile(text, timestamps)
   if (!compiled.ok) return compiled.diagnostics
   try {
-    const node = alone(scriptProtocol(compiled.program, timestamps), { nodes: 4, seeds: [1, 2] })
+    const node = isolatedNode(scriptProtocol(compiled.program, timestamps), { nodes: 4, seeds: [1, 2] })
     node.at(20)
     node.tick()
     node.hear(1, 0, Float64Array.of(0, 10, 10, 10))
@@ -31,7 +31,7 @@ export function diagnosticsOf(text: string): readonly Diagnostic[] {
 }
 
 /** Returns the diagnostics of some lines placed in the start function. */
-export function saidOf(lines: string): readonly string[] {
+export function messagesOf(lines: string): readonly string[] {
   return diagnosticsOf(`${HEAD}function start() {\n${lines}\n}`).map(enLazy.code.diagnostic)
 }
 

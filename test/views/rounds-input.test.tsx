@@ -7,8 +7,8 @@ import { enLazy } from '../../src/locales/en-lazy.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
 import { formatRounds, parseRounds } from '../../src/views/rounds-input.ts'
+import { markupOf, plain } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
-import { markupOf, plain } from '../support/saying.tsx'
 
 test('typed rounds become the nearest tick, and only 0 becomes 0', () => {
   const ticks = ['2', '0.25', '0.001', '0', '-1', '', 'x'].map((text) => parseRounds(text, 10))

@@ -18,8 +18,8 @@ import {
   visitEvents,
 } from '../../sim/invariants/invariant.ts'
 import { INVARIANTS } from '../../sim/invariants/registry.ts'
-import { firstDifference, sameVariables } from '../../sim/script/first-difference.ts'
 import { protocolListingOf } from '../../sim/script/listings/registry.ts'
+import { firstDifference, sameVariables } from '../../sim/script/replay-call.ts'
 import { findTraceDivergence, type TraceDivergence } from '../../sim/trace/queries/divergence.ts'
 import { type CallStep, callBefore, lastCall } from '../../sim/trace/queries/handler-calls.ts'
 import { createTrace, type Trace } from '../../sim/trace/trace.ts'

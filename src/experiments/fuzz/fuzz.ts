@@ -2,13 +2,26 @@
  * The fuzzer behind the `storm` command. It checks every invariant on random clusters with random faults,
  * shrinks each violation and reports it as a link.
  */
+
+import type { ActiveFault } from '../../sim/core/active-fault.ts'
+import { isSuspectedOrFailed, LIVE, REMOVED } from '../../sim/core/belief.ts'
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../sim/core/digest.ts'
-import { withoutDefaults } from '../../sim/core/scenario.ts'
+import { faultReasonCode, LINK_COPY } from '../../sim/core/event.ts'
+import { inMemberSet } from '../../sim/core/member-set.ts'
+import { type Action, withoutDefaults } from '../../sim/core/scenario.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
-import type { Invariant } from '../../sim/invariants/invariant.ts'
+import {
+  endTickOf,
+  type FinishedRun,
+  faultScheduleOf,
+  firstFrameOf,
+  type Invariant,
+  visitEvents,
+} from '../../sim/invariants/invariant.ts'
 import { INVARIANTS } from '../../sim/invariants/registry.ts'
+import { type Frame, foldFrame, isRunning } from '../../sim/trace/frame.ts'
+import { isConverged } from '../../sim/trace/queries/detection.ts'
 import type { OnProgress } from '../progress.ts'
-import { coverageOf, FALSE_ALARM, HEALED, RECOVERY } from './coverage.ts'
 import { checkFuzzCase, type FuzzCase, generateFuzzCase, shrink } from './fuzz-case.ts'
 
 /** A violated invariant, with a minimal set of faults. */
@@ -103,4 +116,166 @@ export function fuzzCaseLink({ scenario }: FuzzCase, tick: number): string {
     digest: null,
   }
   return `#run=${Buffer.from(JSON.stringify(shared)).toString('base64url')}`
+}
+
+// Fuzz coverage, read from the trace. A fault counts only if it had an effect, not if it was merely
+// scheduled.
+
+const FALSE_ALARM = 'false alarm'
+const RECOVERY = 'recovery'
+const HEALED = 'healed partition'
+
+/** Returns the fault kinds that took effect in a run, and which of the outcomes above occurred. */
+function coverageOf(run: FinishedRun): ReadonlySet<string> {
+  const happened = new Set<string>()
+  const activeFaults = faultScheduleOf(run).activeFaults
+  const evidence = collectEvidence(run, happened)
+  for (const activeFault of activeFaults)
+    if (tookEffect(activeFault, activeFaults, evidence, endTickOf(run))) happened.add(activeFault.fault.kind)
+  if (activeFaults.some((activeFault) => isHealed(activeFault, run))) happened.add(HEALED)
+  return happened
+}
+
+/** The evidence of faults in a trace. */
+interface Evidence {
+  /** Keyed by `tick/what/node` or `tick/what/from/seq`. */
+  readonly events: ReadonlySet<string>
+  /** The tick, sender and receiver of each message. */
+  readonly sends: readonly { readonly tick: number; readonly from: number; readonly to: number }[]
+  readonly dropReasons: ReadonlySet<number>
+  readonly copies: boolean
+  readonly garbled: boolean
+}
+
+function collectEvidence(run: FinishedRun, happened: Set<string>): Evidence {
+  const events = new Set<string>()
+  const sends: { tick: number; from: number; to: number }[] = []
+  const dropReasons = new Set<number>()
+  const frozen = new Set<number>()
+  const up = new Set<number>()
+  let copies = false
+  let garbled = false
+  visitEvents(run, {
+    up(tick, node) {
+      up.add(node)
+      events.add(`${tick}/up/${node}`)
+    },
+    down(tick, node) {
+      up.delete(node)
+      frozen.delete(node)
+      events.add(`${tick}/down/${node}`)
+    },
+    froze(tick, node) {
+      frozen.add(node)
+      events.add(`${tick}/froze/${node}`)
+    },
+    goesOn(tick, node) {
+      frozen.delete(node)
+      events.add(`${tick}/goes on/${node}`)
+    },
+    drop: (_tick, _from, _seq, _to, reason) => dropReasons.add(reason),
+    moved: (tick, from, seq) => events.add(`${tick}/moved/${from}/${seq}`),
+    copied: (tick, from) => events.add(`${tick}/copied/${from}`),
+    garbled(tick, from, seq) {
+      garbled = true
+      events.add(`${tick}/garbled/${from}/${seq}`)
+    },
+    send(tick, from, seq, to) {
+      if (seq >= LINK_COPY) copies = true
+      sends.push({ tick, from, to })
+    },
+    judge(tick, observer, subject, from, to) {
+      if (to === REMOVED) events.add(`${tick}/removes/${observer}/${subject}`)
+      if (!up.has(subject) || frozen.has(subject)) return
+      if (from === LIVE && isSuspectedOrFailed(to)) happened.add(FALSE_ALARM)
+      if (isSuspectedOrFailed(from) && to === LIVE) happened.add(RECOVERY)
+    },
+  })
+  return { events, sends, dropReasons, copies, garbled }
+}
+
+/** Whether a fault had any effect. */
+function tookEffect(
+  { action, fault, from, until }: ActiveFault,
+  activeFaults: readonly ActiveFault[],
+  evidence: Evidence,
+  end: number,
+): boolean {
+  const { at } = action
+  const saw = (what: string): boolean => evidence.events.has(`${at}/${what}`)
+  switch (fault.question) {
+    case 'life': {
+      const change = fault.change(action)
+      const { does, node } = change
+      if (does === 'remove') return saw(`removes/${node}/${change.member}`)
+      if (does === 'freeze') return saw(`froze/${node}`)
+      if (does === 'thaw') return saw(`goes on/${node}`)
+      return saw(`${does === 'restart' || does === 'join' ? 'up' : 'down'}/${node}`)
+    }
+    case 'pace':
+    case 'clock':
+      return until > from && from < end
+    case 'passage':
+      return evidence.dropReasons.has(faultReasonCode(fault.kind))
+    case 'delay':
+      return evidence.sends.some(
+        ({ tick, ...link }) => tick >= from && tick < until && concerns(action, link),
+      )
+    case 'copies':
+      return evidence.copies
+    case 'content':
+      return evidence.garbled
+    case 'flight': {
+      const { does } = fault.touch(action)
+      const name = `${action.from}/${action.seq}`
+      if (does === 'drop') return evidence.dropReasons.has(faultReasonCode(fault.kind))
+      if (does === 'duplicate') return saw(`copied/${action.from}`)
+      return saw(`${does === 'flip' ? 'garbled' : 'moved'}/${name}`)
+    }
+    case 'none':
+      return activeFaults.some(
+        (other) => other.until === at && other.from < at && fault.ends?.(action, other.action, other.fault),
+      )
+  }
+}
+
+/** Whether a link fault applies to a message between two nodes. */
+function concerns(action: Action, { from, to }: { readonly from: number; readonly to: number }): boolean {
+  if (typeof action.members === 'string')
+    return inMemberSet(action.members, from) !== inMemberSet(action.members, to)
+  return inMemberSet(String(action.from), from) && inMemberSet(String(action.to), to)
+}
+
+/**
+ * Whether the two sides suspected each other when a partition ended, and had converged by the end of the run.
+ */
+function isHealed({ action, fault, until }: ActiveFault, run: FinishedRun): boolean {
+  if (fault.kind !== 'partition' || until >= endTickOf(run)) return false
+  const members = String(action.members)
+  if (!hasSuspicionAcross(frameAt(run, until), members)) return false
+  const last = frameAt(run, endTickOf(run))
+  return isConverged(last) && !hasSuspicionAcross(last, members)
+}
+
+function hasSuspicionAcross(frame: Frame, members: string): boolean {
+  const { nodes, beliefs } = frame
+  for (let observer = 0; observer < nodes; observer++)
+    for (let subject = 0; subject < nodes; subject++)
+      if (
+        inMemberSet(members, observer) !== inMemberSet(members, subject) &&
+        isRunning(frame, observer) &&
+        isRunning(frame, subject) &&
+        isSuspectedOrFailed(beliefs[observer * nodes + subject] as number)
+      )
+        return true
+  return false
+}
+
+function frameAt(run: FinishedRun, tick: number): Frame {
+  const { scenario, chunks } = run
+  const ticksPerRound = scenario.params.ticksPerRound
+  const frame = firstFrameOf(run)
+  for (const { round, words } of chunks)
+    if (round * ticksPerRound < tick) foldFrame(frame, words, Math.min(tick, (round + 1) * ticksPerRound))
+  return frame
 }

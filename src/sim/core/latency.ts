@@ -1,6 +1,7 @@
-/** Message latency, and its bounds under a scenario's faults. */
-
+/** Message latency: its bounds under a scenario's faults, and what protocols assume about it. */
 import type { ActiveFault } from './active-fault.ts'
+import type { ScenarioParams } from './cluster-parameters.ts'
+import { err, type InputError } from './result.ts'
 import { drawOnce } from './rng.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -38,4 +39,22 @@ export function latencyBounds({ params }: Scenario, activeFaults: readonly Activ
       max = Math.max(max, fault.maxTicks(action, baseMax))
     }
   return { min: Math.max(1, min), max }
+}
+
+// Timing assumptions that protocols make about latency. The settings form warns when one is violated.
+
+/** The maximum one-way latency, in ms. */
+export function maxLatencyMs({ latencyMaxTicks, roundMs, ticksPerRound }: ScenarioParams): number {
+  return Math.ceil((latencyMaxTicks * roundMs) / ticksPerRound)
+}
+
+/**
+ * With one heartbeat per round, T_fail must exceed a round plus the latency. Otherwise healthy members time
+ * out again and again.
+ */
+export function checkTimeoutAssumption(
+  params: ScenarioParams & { readonly tFailMs: number },
+): InputError | null {
+  const neededMs = params.roundMs + maxLatencyMs(params)
+  return params.tFailMs > neededMs ? null : err('silence-too-short', { name: 'tFailMs', neededMs }).problem
 }

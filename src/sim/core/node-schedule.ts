@@ -2,8 +2,7 @@
 
 import { createNetwork, type Network } from './network.ts'
 import type { MonotonicClock, NodeClock } from './node-clock.ts'
-import type { FaultSchedule } from './schedule.ts'
-import type { Slowdown } from './slow-node.ts'
+import type { FaultSchedule, Slowdown } from './schedule.ts'
 
 export interface NodeSchedule {
   readonly clock: NodeClock

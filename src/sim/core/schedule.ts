@@ -2,7 +2,6 @@
  * The schedule: a scenario's actions resolved into active faults, clocks and latency bounds. It is computed
  * once and shared by the nodes, the coordinator and the views that show upcoming faults.
  */
-
 import { type ActiveFault, activeFaultsOf } from './active-fault.ts'
 import type { TimeBase } from './clock.ts'
 import type { Action, Fault, ProcessChange } from './fault.ts'
@@ -10,7 +9,6 @@ import { type LatencyBounds, latencyBounds } from './latency.ts'
 import { inMemberSet } from './member-set.ts'
 import { createMonotonicClock, createNodeClock, type MonotonicClock, type NodeClock } from './node-clock.ts'
 import type { Scenario } from './scenario.ts'
-import { createSlowdown, type Slowdown } from './slow-node.ts'
 
 export interface FaultSchedule {
   readonly scenario: Scenario
@@ -133,4 +131,24 @@ function mentions({ node, members, from, to }: Action, member: number): boolean 
   return [members, from, to].some(
     (some) => typeof some === 'string' && some !== '' && inMemberSet(some, member),
   )
+}
+
+// Slow nodes, which run only on some ticks.
+
+/** Returns the first tick at or after `tick` on which the node runs. */
+export type Slowdown = (tick: number) => number
+
+/** Creates a node's slowdown from the `slow` faults, or returns null if it has none. */
+export function createSlowdown(activeFaults: readonly ActiveFault[], node: number): Slowdown | null {
+  const slow: { readonly from: number; readonly until: number; readonly every: number }[] = []
+  for (const { fault, action, from, until } of activeFaults)
+    if (fault.question === 'pace' && fault.node(action) === node && until > from)
+      slow.push({ from, until, every: fault.every(action) })
+  if (slow.length === 0) return null
+  return (tick) => {
+    let at = tick
+    for (const { from, until, every } of slow)
+      if (at >= from && at < until) at = Math.min(until, Math.ceil(at / every) * every)
+    return at
+  }
 }

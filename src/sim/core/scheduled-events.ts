@@ -1,5 +1,4 @@
 /** The scheduled events that the coordinator must apply itself: instantaneous faults and clock changes. */
-
 import { type ActiveFault, actionEndTick } from './active-fault.ts'
 import { NEVER } from './clock.ts'
 import type { MessageOperation, ProcessChange } from './fault.ts'
@@ -53,4 +52,33 @@ function isFreezeOf({ action, fault }: ActiveFault, node: number): boolean {
   if (fault.question !== 'life') return false
   const change = fault.change(action)
   return change.does === 'freeze' && change.node === node
+}
+
+// A read-once queue of events sorted by tick.
+
+export interface EventQueue<Item> {
+  /** The tick of the next event, or NEVER. */
+  readonly nextTick: number
+  /** Removes and returns the next event if it is due by `tick`. */
+  take(tick: number): Item | null
+}
+
+/** Creates a queue of the items at or after `now`. `items` must be sorted by tick. */
+export function createEventQueue<Item extends { readonly at: number }>(
+  items: readonly Item[],
+  now: number,
+): EventQueue<Item> {
+  let next = 0
+  while ((items[next]?.at ?? NEVER) < now) next++
+  return {
+    get nextTick() {
+      return items[next]?.at ?? NEVER
+    },
+    take(tick) {
+      const item = items[next]
+      if (item === undefined || item.at > tick) return null
+      next++
+      return item
+    },
+  }
 }

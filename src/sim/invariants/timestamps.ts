@@ -5,7 +5,7 @@ import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
 import { LINK_COPY } from '../core/event.ts'
 import type { NodeClock } from '../core/node-clock.ts'
 import { type ParameterValues, satisfiesParameters } from '../core/parameter.ts'
-import type { Slowdown } from '../core/slow-node.ts'
+import type { Slowdown } from '../core/schedule.ts'
 import { timestamps } from '../protocols/timestamps.ts'
 import { type Frame, foldFrame, isRunning } from '../trace/frame.ts'
 import {

@@ -14,9 +14,9 @@
  * other stale, and so do the two ends of a cut link, even if all other nodes see both.
  */
 import { LIVE, STALE } from '../core/belief.ts'
+import { checkTimeoutAssumption } from '../core/latency.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
-import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
 import {
   BASELINE_PARAMETERS,
   type HeartbeatState,

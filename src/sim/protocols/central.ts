@@ -12,10 +12,10 @@
  * all.
  */
 import { ABSENT, DEAD, LIVE, STALE } from '../core/belief.ts'
+import { checkTimeoutAssumption } from '../core/latency.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
 import { stampEntries } from '../core/round-details.ts'
-import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
 import {
   BASELINE_PARAMETERS,
   type BaselineEnv,

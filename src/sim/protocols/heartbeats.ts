@@ -21,10 +21,10 @@
  */
 import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
 import type { SettingsOf } from '../core/cluster-parameters.ts'
+import { checkTimeoutAssumption } from '../core/latency.ts'
 import { number, onOrOff, type Params, valueIn } from '../core/parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
-import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
 import {
   type HeartbeatState,
   incrementHeartbeat,

@@ -10,7 +10,7 @@
  *   everyone.
  *
  * φ depends on the time, so a node exposes the mean and sd of the intervals instead. It evaluates φ once per
- * round, like the real systems' periodic tasks, and on each arrival. phi/removal.ts covers how failed members
+ * round, like the real systems' periodic tasks, and on each arrival. phi/state.ts covers how failed members
  * are forgotten. As in Cassandra, a counter starts at the process's generation, so a restart is not mistaken
  * for old heartbeats. Cassandra rejects a generation more than a year ahead unless the member is unknown:
  * such a member is admitted and then convicted, because its later heartbeats are rejected.
@@ -60,11 +60,14 @@ import {
   applyTombstone,
   convict,
   forgetAfterGrace,
+  initialPhiState,
   isQuarantined,
   isRemoved,
   isTombstoned,
-} from './phi/removal.ts'
-import { initialPhiState, PHI_SETTINGS, type PhiEnv, type PhiState } from './phi/state.ts'
+  PHI_SETTINGS,
+  type PhiEnv,
+  type PhiState,
+} from './phi/state.ts'
 
 const US_PER_MS = 1000
 const MAX_NOTE = 2_147_483_647

@@ -19,9 +19,9 @@
  * an operator rejoins it.
  */
 import { ABSENT, DEAD, LIVE } from '../core/belief.ts'
+import { checkTimeoutAssumption } from '../core/latency.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
-import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
 import {
   BASELINE_PARAMETERS,
   type BaselineEnv,

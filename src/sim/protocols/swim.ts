@@ -30,10 +30,9 @@
  * process may reuse its name. swim/precedence.ts lists memberlist's known gaps.
  */
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
-import { NEVER } from '../core/clock.ts'
+import { durationTicks, NEVER, tickIn } from '../core/clock.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
-import { durationTicks, tickIn } from '../core/timer.ts'
 import { applyUpdate } from './swim/apply-update.ts'
 import { at } from './swim/by-member.ts'
 import { gossip, nextTickerTick } from './swim/gossip.ts'

@@ -20,10 +20,10 @@
  */
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
 import type { SettingsOf } from '../core/cluster-parameters.ts'
+import { checkTimeoutAssumption } from '../core/latency.ts'
 import { choice, number, onOrOff, valueIn } from '../core/parameter.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
-import { checkTimeoutAssumption } from '../core/timing-assumption.ts'
 import { MAX_FUTURE, maxAcceptedStamp } from './parts/max-skew.ts'
 import { gossipCandidates, pickAnyPartners, pickPartners } from './parts/partners.ts'
 

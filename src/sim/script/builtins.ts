@@ -1,8 +1,8 @@
 /** The teaching language's built-in functions. Those whose work grows with their input use fuel per entry. */
 
+import { tickIn } from '../core/clock.ts'
 import { exp, ln, log10 } from '../core/math.ts'
 import { pickSome } from '../core/rng.ts'
-import { tickIn } from '../core/timer.ts'
 import { MAX_MESSAGES } from './limits.ts'
 import { allocate, type Machine, rngFor, spend } from './machine.ts'
 import { fieldOf } from './member-access.ts'

@@ -1,11 +1,10 @@
 /** Compiles calls to script functions, builtins and list methods. */
 import type { CallExpression, MemberExpression } from 'acorn'
 import { BUILTINS } from './builtins.ts'
-import type { CompileContext, Evaluate, ScriptFunction } from './compile-context.ts'
+import type { CompileContext, Evaluate, Locals, ScriptFunction } from './compile-context.ts'
 import { equivalentOf, similarName } from './hints.ts'
 import { descend, spend } from './machine.ts'
 import { fieldName, METHODS, ownerOf } from './member-access.ts'
-import type { Locals } from './scope.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import type { Value } from './value.ts'
 

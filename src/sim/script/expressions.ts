@@ -11,12 +11,11 @@ import type {
   UpdateExpression,
 } from 'acorn'
 import { compileCall } from './calls.ts'
-import type { CompileContext, Evaluate } from './compile-context.ts'
+import type { CompileContext, Evaluate, Locals } from './compile-context.ts'
 import { equivalentOf, similarName } from './hints.ts'
 import { allocate, checkStringLength } from './machine.ts'
 import { type Assignable, fieldName, memberTarget, readMember } from './member-access.ts'
 import type { AnyNode } from './parse.ts'
-import type { Locals } from './scope.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import { expectNumber, failWrongType, rejectNaN, type Value } from './value.ts'
 

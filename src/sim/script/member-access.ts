@@ -1,11 +1,10 @@
 /** Compiles access to list entries and record fields, and defines the list methods. */
 import type { MemberExpression } from 'acorn'
-import type { CompileContext, Evaluate } from './compile-context.ts'
+import type { CompileContext, Evaluate, Locals } from './compile-context.ts'
 import { similarName } from './hints.ts'
 import { MAX_LIST_LENGTH } from './limits.ts'
 import { allocate, type Machine, spend } from './machine.ts'
 import type { AnyNode } from './parse.ts'
-import type { Locals } from './scope.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import { expectInteger, expectList, failWrongType, isRecordValue, isTable, type Value } from './value.ts'
 

@@ -8,11 +8,18 @@ import { type Diagnostic, type DiagnosticCode, packDiagnostic } from '../core/di
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
 import { BUILTINS } from './builtins.ts'
 import { callFunction } from './calls.ts'
-import type { CompileContext, Execute, LineListener, ScriptFunction } from './compile-context.ts'
+import {
+  type Binding,
+  type CompileContext,
+  type Execute,
+  functionScope,
+  type LineListener,
+  outerScope,
+  type ScriptFunction,
+} from './compile-context.ts'
 import { compileExpression } from './expressions.ts'
 import { allocate, createMachine, resetMachine } from './machine.ts'
 import { type AnyNode, depthOf, parseScript } from './parse.ts'
-import { type Binding, functionScope, outerScope } from './scope.ts'
 import { HOOKS, type Hook, predefinedNames, SPECIAL_GLOBALS } from './script-api.ts'
 import { fail, NO_RANGE, ScriptError, toDiagnostic } from './script-error.ts'
 import { compileStatement } from './statements.ts'

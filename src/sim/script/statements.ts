@@ -14,13 +14,13 @@ import {
   type CompileContext,
   type Evaluate,
   type Execute,
+  type Locals,
   NORMAL,
   RETURN,
 } from './compile-context.ts'
 import { compileTest } from './expressions.ts'
 import { spend } from './machine.ts'
 import { type AnyNode, childrenOf } from './parse.ts'
-import type { Locals } from './scope.ts'
 import { fail } from './script-error.ts'
 import { failWrongType, isTable } from './value.ts'
 

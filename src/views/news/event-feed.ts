@@ -6,12 +6,13 @@ import type { Run } from '../../session/session.ts'
 import type { ClusterEvent, Judged, Tied } from '../../sim/trace/queries/cluster-event.ts'
 import {
   type EventGroup,
+  faultEventsOf,
   groupEvents,
   isMinorEvent,
   type LogEvent,
   type MinorEvent,
+  mergeFaultEvents,
 } from '../../sim/trace/queries/event-groups.ts'
-import { faultEventsOf, mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { exitReasonKey, runTimeBase } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'

@@ -1,8 +1,8 @@
 /** Tells suspicions caused by a partition from false positives. */
 import type { Run } from '../../session/session.ts'
-import { cutSidesIn } from '../../sim/trace/queries/cut-then.ts'
 import type { BeliefEvent } from '../../sim/trace/queries/event-groups.ts'
 import { isAnyCut } from '../../sim/trace/queries/partitions.ts'
+import { cutSidesIn } from '../../sim/trace/queries/past-partitions.ts'
 import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
 
 /**

@@ -2,7 +2,7 @@
 import './phi-curve.css'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import type { PhiRules } from '../../sim/core/phi-parameters.ts'
+import type { PhiRules } from '../../sim/core/phi.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useRefresh } from '../use-refresh.ts'

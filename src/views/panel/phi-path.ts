@@ -1,5 +1,5 @@
 /** Computes the SVG path of the φ curve. */
-import type { PhiRules } from '../../sim/core/phi-parameters.ts'
+import type { PhiRules } from '../../sim/core/phi.ts'
 import type { SilentSpan } from '../../sim/trace/queries/silences.ts'
 import { type ObserverClock, phiDuring } from './phi.ts'
 

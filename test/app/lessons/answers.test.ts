@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { formatAnswers } from '../../../src/app/lessons/answers.ts'
-import { lesson as rumour, texts } from '../../../src/lessons/rumour/lesson.ts'
+import { lesson as rumour, texts } from '../../../src/lessons/rumour-spreading/lesson.ts'
 import { loadAllMessages } from '../../../src/locales/index.ts'
 
 test('formats the answers of a student as plain text', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { readCustomLesson } from '../../../src/app/lessons/custom/custom-lesson.ts'
 import { startLesson } from '../../../src/app/lessons/lesson-session.ts'
-import { lesson as rumour } from '../../../src/lessons/rumour/lesson.ts'
+import { lesson as rumour } from '../../../src/lessons/rumour-spreading/lesson.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'

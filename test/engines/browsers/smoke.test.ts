@@ -10,7 +10,7 @@ import { MENU_VIEWS, VIEW_NAMES } from '../../browser/controls.ts'
 import { cli } from '../../support/cli.ts'
 import { CROWDS, expectAsInOneThread } from '../../support/crowd-agreement.ts'
 import { hearCrowd } from '../../support/crowd-in-page.ts'
-import { drawScenario } from '../../support/drawn.ts'
+import { drawScenario } from '../../support/numbered-scenarios.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
 import type { Browser } from './browser.ts'
 import { startFirefox } from './firefox.ts'
@@ -43,7 +43,7 @@ const ENGINES = [
 ]
 
 const ROUNDS = 12
-// These check each engine's real workers; texts.test.ts compares many more runs in its JavaScript engine.
+// These check each engine's real workers; scripts.test.ts compares many more runs in its JavaScript engine.
 const DRAWN = 12
 const SHARDED = 4
 const KILLED = { nodes: 12, seed: 7, actions: [{ at: 20, kind: 'kill', node: 3 }] }

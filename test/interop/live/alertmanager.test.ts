@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ALERTMANAGER, type Manager, startManager } from './support/alertmanager.ts'
-import { inCalm } from './support/calm.ts'
 import {
   build,
   doubts,
@@ -12,6 +11,7 @@ import {
   sleep,
   soon,
 } from './support/processes.ts'
+import { inCalm } from './support/stalls.ts'
 
 const QUIET_S = 10
 

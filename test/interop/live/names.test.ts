@@ -1,10 +1,10 @@
 /** Compares how real Serf agents and our nodes resolve a name conflict. */
 import { afterEach, describe, expect, test } from 'vitest'
-import { endsOf } from '../../support/ends.ts'
+import { exitsOf } from '../../support/exits.ts'
 import { liveScenario } from './support/band.ts'
-import { inCalm } from './support/calm.ts'
 import { endAll, endOf, soon } from './support/processes.ts'
 import { type Agent, SERF, startAgent } from './support/serf.ts'
+import { inCalm } from './support/stalls.ts'
 
 /** Slack for a busy machine and for a starting process's log, in seconds. */
 const SLACK_S = 1
@@ -16,7 +16,7 @@ function oursAmong(nodes: number) {
   // agent.
   const params = { dialect: 'serf', stagger: false }
   const scenario = liveScenario({ protocol: 'swim', nodes: nodes + 1, params, actions })
-  return endsOf(scenario, 40).map(({ node, tick }) => ({ node, seconds: (tick - 2000) / 100 }))
+  return exitsOf(scenario, 40).map(({ node, tick }) => ({ node, seconds: (tick - 2000) / 100 }))
 }
 
 describe.skipIf(SERF === undefined)('two Serf agents with the same name', () => {

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { bandIn, liveScenario } from './support/band.ts'
-import { inCalm } from './support/calm.ts'
 import { endOf, sleep, soon } from './support/processes.ts'
 import { endServers, REDIS, type Server, startCluster } from './support/redis.ts'
+import { inCalm } from './support/stalls.ts'
 
 const NODES = 6
 const NODE_TIMEOUT_MS = 2000

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bandOf } from './support/band.ts'
-import { inCalm } from './support/calm.ts'
 import {
   build,
   doubts,
@@ -14,6 +13,7 @@ import {
   whenBelieved,
 } from './support/processes.ts'
 import { type Agent, SERF, startAgent } from './support/serf.ts'
+import { inCalm } from './support/stalls.ts'
 
 /** How long the cluster must run without a suspicion. */
 const QUIET_S = Number(process.env.QUIET_S ?? 60)

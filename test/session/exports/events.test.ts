@@ -9,8 +9,8 @@ import { findProtocol } from '../../../src/sim/core/protocol.ts'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
+import { type Pen, wordsBy } from '../../support/handwritten-trace.ts'
 import { scenarioOf } from '../../support/play.ts'
-import { type Pen, wordsBy } from '../../support/written.ts'
 
 const scenario = scenarioOf({ protocol: 'rumour', nodes: 3 })
 const { faults } = LOCAL_REGISTRY

@@ -7,8 +7,8 @@ import { findProtocol } from '../../../src/sim/core/protocol.ts'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { readEvents } from '../../../src/sim/trace/reader.ts'
-import { expectOfEach } from '../../support/each.ts'
 import { endTick, play, scenarioOf, traceOf } from '../../support/play.ts'
+import { expectOfEach } from '../../support/some.ts'
 
 const ROUNDS = 40
 const scenario = scenarioOf({

@@ -10,7 +10,7 @@ import type { ParameterValue } from '../../../src/sim/core/parameter.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { CASES } from '../../support/cases.ts'
-import { drawScenario } from '../../support/drawn.ts'
+import { drawScenario } from '../../support/numbered-scenarios.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const twinWith = (scenario: Scenario, difference: Partial<Difference>): Scenario => {

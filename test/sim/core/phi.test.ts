@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { exceedsPhiThreshold, normalCdf, normalPhi, phiOf, scaledPhi } from '../../../src/sim/core/phi.ts'
-import type { PhiRules } from '../../../src/sim/core/phi-parameters.ts'
+import {
+  exceedsPhiThreshold,
+  normalCdf,
+  normalPhi,
+  type PhiRules,
+  phiOf,
+  scaledPhi,
+} from '../../../src/sim/core/phi.ts'
 import {
   type Arrivals,
   addInterval,

@@ -14,7 +14,7 @@ import {
 } from '../../../src/sim/core/parameter.ts'
 import type { Env } from '../../../src/sim/core/protocol.ts'
 import { type TimestampsSettings, timestamps } from '../../../src/sim/protocols/timestamps.ts'
-import { observer } from '../../support/observer.ts'
+import { observer } from '../../support/timestamps-node.ts'
 
 const PERIOD = number('periodMs', { unit: 'ms', default: 100, minimum: 1, maximum: 1000 })
 const PARAMETERS = [

@@ -7,9 +7,8 @@ import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { messageProgress } from '../../../src/sim/trace/queries/in-flight-message.ts'
 import { messagesSentBetween } from '../../../src/sim/trace/queries/sent-messages.ts'
 import { IS_FULL } from '../../support/cases.ts'
-import { expectOfEach } from '../../support/each.ts'
 import { digestOf, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
-import { some } from '../../support/some.ts'
+import { expectOfEach, some } from '../../support/some.ts'
 
 const ROUNDS = IS_FULL ? 60 : 40
 const NODES = 8

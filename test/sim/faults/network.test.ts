@@ -4,8 +4,8 @@ import { LIVE, REMOVED } from '../../../src/sim/core/belief.ts'
 import { inMemberSet } from '../../../src/sim/core/member-set.ts'
 import { isConverged } from '../../../src/sim/trace/queries/detection.ts'
 import { IS_FULL } from '../../support/cases.ts'
-import { expectOfEach } from '../../support/each.ts'
 import { scenarioOf } from '../../support/play.ts'
+import { expectOfEach } from '../../support/some.ts'
 import { watch } from '../../support/watch.ts'
 
 const NODES = 64

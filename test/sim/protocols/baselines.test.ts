@@ -5,7 +5,7 @@ import { allToAll } from '../../../src/sim/protocols/all-to-all.ts'
 import { central } from '../../../src/sim/protocols/central.ts'
 import { ring } from '../../../src/sim/protocols/ring.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
-import { alone } from '../../support/alone.ts'
+import { isolatedNode } from '../../support/isolated-node.ts'
 import { endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { watch } from '../../support/watch.ts'
 
@@ -47,7 +47,7 @@ function beliefsAfter(
 }
 
 test('a ring monitors from the start, even if a node’s first round begins later', () => {
-  const { env } = alone(ring, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
+  const { env } = isolatedNode(ring, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
   const [late, soon] = [60_000, 50_500].map((nextRoundTick) => ring.start({ ...env, nextRoundTick }))
   expect([late?.wakeTick, late?.sendTick]).toEqual([51_001, 51_001])
   expect([soon?.wakeTick, soon?.sendTick]).toEqual([50_500, 50_500])
@@ -61,7 +61,7 @@ test('a failure-free round takes n(n − 1), n and 2(n − 1) messages', () => {
 
 describe('all to all', () => {
   test('sends to everyone, and times heartbeats by the receiver’s clock', () => {
-    const one = alone(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const one = isolatedNode(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
     expect(one.tick().map(({ to }) => to)).toEqual([1, 2, 3])
     one.hear(1, 0, list({ 1: 7 }, 4))
     expect([...one.state.beliefs]).toEqual([LIVE, LIVE, UNKNOWN, UNKNOWN])
@@ -77,7 +77,7 @@ describe('all to all', () => {
 
   test('marks a leaving member stale at once, unless its counter has grown since', () => {
     const beliefsOf = (before: number, farewell: number) => {
-      const one = alone(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
+      const one = isolatedNode(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
       one.hear(1, kind(allToAll, 'beat'), list({ 1: before }, 4))
       one.hear(1, kind(allToAll, 'farewell'), list({ 1: farewell }, 4))
       return one.state.beliefs[1]
@@ -86,7 +86,7 @@ describe('all to all', () => {
   })
 
   test('wakes at a timeout, even in the middle of a round', () => {
-    const one = alone(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const one = isolatedNode(allToAll, { nodes: 4, clockMs: 50_000, params: { tFailMs: 1000 } })
     one.at(50_300, 1000)
     one.state.roundTick = 60_000
     one.hear(1, kind(allToAll, 'beat'), list({ 1: 7 }, 4))
@@ -113,7 +113,7 @@ describe('a ring', () => {
   })
 
   test('sends to the next live member and monitors the previous one', () => {
-    const one = alone(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const one = isolatedNode(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
     expect(one.tick().map((message) => [message.to, message.kind])).toEqual(
       [0, 2, 3].map((to) => [to, kind(ring, 'hello')]),
     )
@@ -131,7 +131,7 @@ describe('a ring', () => {
   })
 
   test('revives a dead member on its heartbeat, and announces that if it is the successor', () => {
-    const one = alone(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const one = isolatedNode(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
     one.at(51_001, 250)
     one.state.roundTick = 51_250
     one.tick()
@@ -142,7 +142,7 @@ describe('a ring', () => {
   })
 
   test('lets the accused send a hello, and answers a hello with the dead', () => {
-    const accused = alone(ring, { nodes: 4, self: 2, clockMs: 50_000 })
+    const accused = isolatedNode(ring, { nodes: 4, self: 2, clockMs: 50_000 })
     accused.tick()
     accused.hear(
       3,
@@ -157,7 +157,7 @@ describe('a ring', () => {
     accused.at(50_250, 250)
     expect(accused.tick().map((message) => message.kind)).toEqual(Array(3).fill(kind(ring, 'hello')))
     // Node 2 is dead to node 3, so node 3 is the successor of node 1.
-    const successor = alone(ring, { nodes: 4, self: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const successor = isolatedNode(ring, { nodes: 4, self: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
     successor.at(51_001, 250)
     successor.state.roundTick = 51_250
     successor.tick()
@@ -167,7 +167,7 @@ describe('a ring', () => {
   })
 
   test('with one member left neither sends nor monitors', () => {
-    const one = alone(ring, { nodes: 3, self: 0, clockMs: 50_000 })
+    const one = isolatedNode(ring, { nodes: 3, self: 0, clockMs: 50_000 })
     one.tick()
     const gone = Float64Array.of(ABSENT, 5, 5, ABSENT, 1, 1)
     one.hear(1, kind(ring, 'gone'), gone)
@@ -179,7 +179,7 @@ describe('a ring', () => {
   })
 
   test('takes eight bytes per mentioned member, and mentions no others', () => {
-    const one = alone(ring, { nodes: 4, self: 0, clockMs: 50_000 })
+    const one = isolatedNode(ring, { nodes: 4, self: 0, clockMs: 50_000 })
     const [hello] = one.tick()
     expect(hello).toMatchObject({ bytes: 8, body: { length: 8 } })
     for (const member of [1, 2]) one.state.beliefs[member] = DEAD
@@ -193,7 +193,7 @@ describe('a ring', () => {
   })
 
   test('gives a new predecessor a full timeout, and does not extend an unchanged one’s', () => {
-    const one = alone(ring, { nodes: 4, self: 2, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const one = isolatedNode(ring, { nodes: 4, self: 2, clockMs: 50_000, params: { tFailMs: 1000 } })
     const deadlineAfter = (clockMs: number, from: number, name: string, body: Float64Array) => {
       one.at(clockMs, 1000)
       one.hear(from, kind(ring, name), body)
@@ -211,7 +211,7 @@ describe('a ring', () => {
   })
 
   test('leaves announcing a returned member to its successor', () => {
-    const one = alone(ring, { nodes: 4, self: 2, clockMs: 50_000 })
+    const one = isolatedNode(ring, { nodes: 4, self: 2, clockMs: 50_000 })
     one.state.beliefs[0] = DEAD
     expect(one.hear(0, kind(ring, 'beat'), list({ 0: 5 }, 8)), 'node 1 speaks').toEqual([])
     expect(one.state.beliefs[0]).toBe(LIVE)
@@ -220,7 +220,7 @@ describe('a ring', () => {
 
   test('rejects a counter too far ahead of its clock', () => {
     const params = { maxFutureMs: 500 }
-    const one = alone(ring, { nodes: 4, self: 2, clockMs: 50_000, params })
+    const one = isolatedNode(ring, { nodes: 4, self: 2, clockMs: 50_000, params })
     const said = (from: number, count: number) => {
       one.hear(from, kind(ring, 'beat'), list({ [from]: count }, 8))
       return one.state.stamps[from]
@@ -238,7 +238,7 @@ describe('a ring', () => {
   })
 
   test('restarted with memory sends a hello and gives its predecessor a full timeout', () => {
-    const one = alone(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const one = isolatedNode(ring, { nodes: 4, self: 1, clockMs: 50_000, params: { tFailMs: 1000 } })
     one.tick()
     one.at(90_000, 5000)
     const state = ring.resume?.(one.state, one.env)
@@ -249,7 +249,7 @@ describe('a ring', () => {
   })
 
   test('keeps the update with the higher counter, and dead on a tie', () => {
-    const one = alone(ring, { nodes: 4, self: 0, clockMs: 50_000 })
+    const one = isolatedNode(ring, { nodes: 4, self: 0, clockMs: 50_000 })
     const say = (name: string, count: number): number => {
       one.hear(3, kind(ring, name), Float64Array.of(ABSENT, ABSENT, count, ABSENT, ABSENT, ABSENT, 1, ABSENT))
       return one.state.beliefs[2] as number
@@ -284,7 +284,7 @@ describe('a central monitor', () => {
   })
 
   test('replies to each caller with its list, and alone declares members dead', () => {
-    const monitor = alone(central, { nodes: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const monitor = isolatedNode(central, { nodes: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
     expect(monitor.tick()).toEqual([])
     expect(monitor.hear(1, kind(central, 'request'), list({ 1: 7 }, 3))).toMatchObject([
       { to: 1, kind: kind(central, 'reply'), body: Float64Array.of(50_001, 7, ABSENT, LIVE, LIVE, UNKNOWN) },
@@ -292,7 +292,7 @@ describe('a central monitor', () => {
     monitor.at(51_001, 1000)
     monitor.tick()
     expect(monitor.state.beliefs[1]).toBe(DEAD)
-    const other = alone(central, { nodes: 3, self: 2, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const other = isolatedNode(central, { nodes: 3, self: 2, clockMs: 50_000, params: { tFailMs: 1000 } })
     expect(other.tick()).toMatchObject([{ to: 0, kind: kind(central, 'request') }])
     other.hear(0, kind(central, 'reply'), Float64Array.of(9, 7, 3, LIVE, LIVE, DEAD))
     other.at(90_000, 1000)
@@ -301,7 +301,7 @@ describe('a central monitor', () => {
   })
 
   test('replies with nine bytes per known member, and declares a leaving member dead', () => {
-    const monitor = alone(central, { nodes: 4, clockMs: 50_000 })
+    const monitor = isolatedNode(central, { nodes: 4, clockMs: 50_000 })
     const [first] = monitor.hear(1, kind(central, 'request'), list({ 1: 7 }, 4))
     const [second] = monitor.hear(2, kind(central, 'request'), list({ 2: 7 }, 4))
     expect([first?.bytes, second?.bytes]).toEqual([18, 27])
@@ -311,7 +311,7 @@ describe('a central monitor', () => {
   })
 
   test('wakes at a timeout, and increments its own heartbeat only in rounds', () => {
-    const monitor = alone(central, { nodes: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
+    const monitor = isolatedNode(central, { nodes: 3, clockMs: 50_000, params: { tFailMs: 1000 } })
     monitor.at(50_000, 10_000)
     monitor.tick()
     monitor.at(50_300, 10_000)
@@ -324,14 +324,14 @@ describe('a central monitor', () => {
   })
 
   test('is notified by leaving members, and itself leaves silently', () => {
-    const [monitor, other] = [0, 2].map((self) => alone(central, { nodes: 3, self, clockMs: 50_000 }))
+    const [monitor, other] = [0, 2].map((self) => isolatedNode(central, { nodes: 3, self, clockMs: 50_000 }))
     if (!monitor || !other) throw new Error('there are two')
     expect(central.onLeave?.(monitor.state, monitor.env)).toEqual([])
     expect(central.onLeave?.(other.state, other.env)).toMatchObject([{ to: 0, bytes: 8 }])
   })
 
   test('overrides every entry but the receiver’s own and those with a newer counter', () => {
-    const one = alone(central, { nodes: 4, self: 2, clockMs: 50_000 })
+    const one = isolatedNode(central, { nodes: 4, self: 2, clockMs: 50_000 })
     const own = one.state.stamps[2]
     one.hear(0, kind(central, 'reply'), Float64Array.of(9, 7, 99_999, ABSENT, LIVE, LIVE, DEAD, DEAD))
     expect([...one.state.beliefs], 'it has never heard of node 3').toEqual([LIVE, LIVE, LIVE, UNKNOWN])
@@ -341,7 +341,7 @@ describe('a central monitor', () => {
   })
 
   test('has a reordered, older list ignored', () => {
-    const one = alone(central, { nodes: 3, self: 2, clockMs: 50_000 })
+    const one = isolatedNode(central, { nodes: 3, self: 2, clockMs: 50_000 })
     one.hear(0, kind(central, 'reply'), Float64Array.of(9, 7, ABSENT, LIVE, DEAD, UNKNOWN))
     one.hear(0, kind(central, 'reply'), Float64Array.of(8, 7, ABSENT, LIVE, LIVE, UNKNOWN))
     expect(one.state.beliefs[1]).toBe(DEAD)

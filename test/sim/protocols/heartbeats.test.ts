@@ -3,19 +3,21 @@ import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/bel
 import { falsePositiveAfterRounds } from '../../../src/sim/core/false-positive.ts'
 import { heartbeats } from '../../../src/sim/protocols/heartbeats.ts'
 import type { HeartbeatState } from '../../../src/sim/protocols/parts/counters.ts'
-import { type Alone, type AloneOptions, alone } from '../../support/alone.ts'
+import { type IsolatedNode, type IsolatedNodeOptions, isolatedNode } from '../../support/isolated-node.ts'
 
 /** Node 0 of five, at 100 s of its clock, with T_fail 5 s and T_cleanup 10 s. */
-const node = (options: Partial<AloneOptions> = {}): Alone<HeartbeatState, typeof heartbeats.parameters> =>
-  alone(heartbeats, { nodes: 5, clockMs: 100_000, ...options })
+const node = (
+  options: Partial<IsolatedNodeOptions> = {},
+): IsolatedNode<HeartbeatState, typeof heartbeats.parameters> =>
+  isolatedNode(heartbeats, { nodes: 5, clockMs: 100_000, ...options })
 
 const list = (entries: Readonly<Record<number, number>>): Float64Array =>
   Float64Array.from({ length: 5 }, (_, member) => entries[member] ?? ABSENT)
-const hear = (one: Alone<HeartbeatState>, entries: Readonly<Record<number, number>>) =>
+const hear = (one: IsolatedNode<HeartbeatState>, entries: Readonly<Record<number, number>>) =>
   one.hear(1, 0, list(entries))
 
 /** Wakes the node between rounds. */
-function wake(one: Alone<HeartbeatState>, clockMs: number): void {
+function wake(one: IsolatedNode<HeartbeatState>, clockMs: number): void {
   one.at(clockMs)
   one.state.roundTick = clockMs + 1
   one.tick()
@@ -87,7 +89,7 @@ describe('silence', () => {
 
 describe('a round', () => {
   /** Members 1 and 2 live, 3 failed. */
-  const some = (params: Record<string, unknown> = {}): Alone<HeartbeatState> => {
+  const some = (params: Record<string, unknown> = {}): IsolatedNode<HeartbeatState> => {
     const one = node({ params })
     hear(one, { 3: 30 })
     one.at(104_000)

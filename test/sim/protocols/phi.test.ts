@@ -3,7 +3,7 @@ import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { REMOVAL } from '../../../src/sim/protocols/phi/messages.ts'
 import type { PhiState } from '../../../src/sim/protocols/phi/state.ts'
 import { phi } from '../../../src/sim/protocols/phi.ts'
-import { type Alone, type AloneOptions, alone } from '../../support/alone.ts'
+import { type IsolatedNode, type IsolatedNodeOptions, isolatedNode } from '../../support/isolated-node.ts'
 
 const [LIST, REQUEST, REPLY, BEAT, ECHO_REPLY, FAREWELL] = [
   'push',
@@ -22,14 +22,14 @@ const [LIST, REQUEST, REPLY, BEAT, ECHO_REPLY, FAREWELL] = [
 ]
 
 /** Node 0 of four, at 100 s of its clock. */
-const node = (options: Partial<AloneOptions> = {}): Alone<PhiState, typeof phi.parameters> =>
-  alone(phi, { nodes: 4, clockMs: 100_000, ...options })
+const node = (options: Partial<IsolatedNodeOptions> = {}): IsolatedNode<PhiState, typeof phi.parameters> =>
+  isolatedNode(phi, { nodes: 4, clockMs: 100_000, ...options })
 
 const list = (entries: Readonly<Record<number, number>>): Float64Array =>
   Float64Array.from({ length: 4 }, (_, member) => entries[member] ?? ABSENT)
 
 /** Delivers one message per second that increments member 1's counter, and lets the node run its check. */
-function hearSeconds(one: Alone<PhiState>, seconds: number, kind = LIST): void {
+function hearSeconds(one: IsolatedNode<PhiState>, seconds: number, kind = LIST): void {
   for (let second = 0; second < seconds; second++) {
     one.at(one.env.clockMs + 1000, 1000)
     const canReply = one.hear(1, kind, list({ 1: 1000 + one.env.clockMs / 1000 }))
@@ -39,7 +39,7 @@ function hearSeconds(one: Alone<PhiState>, seconds: number, kind = LIST): void {
 }
 
 /** Returns the seconds of silence until the member is convicted, checking once per second. */
-function secondsUntilGone(one: Alone<PhiState>): number {
+function secondsUntilGone(one: IsolatedNode<PhiState>): number {
   for (let seconds = 1; seconds < 1000; seconds++) {
     one.at(one.env.clockMs + 1000, 1000)
     one.tick()
@@ -189,7 +189,7 @@ describe('a process restarted with memory', () => {
     hearSeconds(one, 200)
     return one
   }
-  const resume = (one: Alone<PhiState, typeof phi.parameters>) => {
+  const resume = (one: IsolatedNode<PhiState, typeof phi.parameters>) => {
     one.at(one.env.clockMs + AWAY_MS, 1000)
     phi.resume?.(one.state, one.env)
   }
@@ -283,7 +283,7 @@ test('the more failed members there are, the likelier a round contacts one', () 
 
 test('Cassandra needs one-round intervals to be recorded, and replies even in push mode', () => {
   const under = (maxIntervalMs: number) =>
-    alone(phi, { nodes: 1, params: { form: 'cassandra', exchange: 'push', maxIntervalMs } }).env.params
+    isolatedNode(phi, { nodes: 1, params: { form: 'cassandra', exchange: 'push', maxIntervalMs } }).env.params
   expect([249, 250].map((ms) => phi.checkTiming?.(under(ms))?.code)).toEqual([
     'intervals-too-long',
     undefined,
@@ -292,7 +292,7 @@ test('Cassandra needs one-round intervals to be recorded, and replies even in pu
 })
 
 test('an earlier process’s leave message does not affect the next', () => {
-  const node = alone(phi, { nodes: 2 })
+  const node = isolatedNode(phi, { nodes: 2 })
   node.hear(1, LIST, Float64Array.of(ABSENT, 9))
   node.hear(1, FAREWELL, Float64Array.of(ABSENT, 8))
   expect(node.state.beliefs[1]).toBe(LIVE)

@@ -7,9 +7,9 @@ import { FAIL, MEET, PING, PONG } from '../../../src/sim/protocols/redis/message
 import { forgetNode } from '../../../src/sim/protocols/redis/state.ts'
 import { redis } from '../../../src/sim/protocols/redis.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
-import { alone } from '../../support/alone.ts'
-import { answer, type Master, masterOf, saying } from '../../support/master.ts'
+import { isolatedNode } from '../../support/isolated-node.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
+import { answer, type Master, masterOf, saying } from '../../support/redis-node.ts'
 import { watch } from '../../support/watch.ts'
 
 const NODES = 6
@@ -97,7 +97,7 @@ describe('a majority of masters decides', () => {
   })
 
   test('a node neither gossips nor is gossiped about before it is listed', () => {
-    const one = alone(redis, { nodes: 5, seeds: [1, 2] })
+    const one = isolatedNode(redis, { nodes: 5, seeds: [1, 2] })
     one.hear(1, PING, saying(1, 3, true))
     expect(one.state.met[3]).toBe(0)
     answer(one, 1)
@@ -153,7 +153,7 @@ describe('a pong', () => {
   })
 
   test('completes a handshake, and the node’s next message announces its slots', () => {
-    const one = alone(redis, { nodes: 5, seeds: [1] })
+    const one = isolatedNode(redis, { nodes: 5, seeds: [1] })
     expect(one.tick().map(({ to, kind }) => [to, kind])).toEqual([[1, MEET]])
     one.hear(2, MEET, { sender: 2, epoch: 3, entries: [] })
     one.hear(3, PONG, { sender: 3, epoch: 4, entries: [] })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import * as redisWire from '../../../src/sim/protocols/redis/messages.ts'
 import { DECLARATIONS, PROTOCOLS } from '../../../src/sim/protocols/registry.ts'
 import * as swimWire from '../../../src/sim/protocols/swim/messages.ts'
-import { alone } from '../../support/alone.ts'
+import { isolatedNode } from '../../support/isolated-node.ts'
 
 const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name)
 
@@ -32,7 +32,7 @@ test('a message kind’s constant is its index in the declaration', () => {
 test.each(PROTOCOLS)(
   'a node of $name with no known members declares that it sends when it next wakes',
   (protocol) => {
-    const node = alone(protocol, { nodes: 2 })
+    const node = isolatedNode(protocol, { nodes: 2 })
     expect(node.state.sendTick).toBe(node.state.wakeTick)
     node.at(1, 10)
     node.tick()

@@ -9,7 +9,7 @@ import {
   rumour,
   SUSCEPTIBLE,
 } from '../../../src/sim/protocols/rumour.ts'
-import { type Alone, type AloneOptions, alone } from '../../support/alone.ts'
+import { type IsolatedNode, type IsolatedNodeOptions, isolatedNode } from '../../support/isolated-node.ts'
 
 const [RUMOUR, REQUEST, NEWS, KNOWN] = ['rumour', 'request', 'news', 'known'].map((name) =>
   rumour.messageKinds.findIndex((kind) => kind.name === name),
@@ -20,9 +20,9 @@ const ROUND = 10
 
 function node(
   params: Record<string, unknown>,
-  options: Partial<AloneOptions> = {},
-): Alone<RumourState, typeof rumour.parameters> {
-  const one = alone(rumour, {
+  options: Partial<IsolatedNodeOptions> = {},
+): IsolatedNode<RumourState, typeof rumour.parameters> {
+  const one = isolatedNode(rumour, {
     nodes: 5,
     self: 1,
     clockMs: 100,
@@ -34,13 +34,13 @@ function node(
 }
 
 /** Begins a round at the given tick. */
-function begin(one: Alone<RumourState>, tick: number): readonly Outgoing[] {
+function begin(one: IsolatedNode<RumourState>, tick: number): readonly Outgoing[] {
   one.at(tick, ROUND)
   return one.tick()
 }
 
 /** Goes to a later tick of the same round. */
-const within = (one: Alone<RumourState>, tick: number): void => one.at(tick, ROUND - (tick % ROUND))
+const within = (one: IsolatedNode<RumourState>, tick: number): void => one.at(tick, ROUND - (tick % ROUND))
 
 const told = Float64Array.of(1)
 const kinds = (sent: readonly Outgoing[]): number[] => sent.map(({ kind }) => kind)
@@ -84,7 +84,7 @@ describe('a node that hears the rumour', () => {
 
 describe('interest', () => {
   /** A node that is spreading the rumour and has just begun a round. */
-  function teller(params: Record<string, unknown>): Alone<RumourState> {
+  function teller(params: Record<string, unknown>): IsolatedNode<RumourState> {
     const one = node({ exchange: 'push', ...params })
     one.hear(2, RUMOUR, told)
     begin(one, 110)
@@ -171,11 +171,13 @@ test('the member list shows the rumour at its origin, and the node’s own notes
 })
 
 test('a single node sends no pull request', () => {
-  const sent = [1, 2].map((nodes) => alone(rumour, { nodes, params: { exchange: 'pull' } }).tick().length)
+  const sent = [1, 2].map(
+    (nodes) => isolatedNode(rumour, { nodes, params: { exchange: 'pull' } }).tick().length,
+  )
   expect(sent).toEqual([0, 1])
 })
 
 test('the member summary shows the rumour only as the origin’s stamp', () => {
-  const { state, env } = alone(rumour, { nodes: 2 })
+  const { state, env } = isolatedNode(rumour, { nodes: 2 })
   expect([0, 1].map((member) => rumour.summarize?.(state, member, env).stamp)).toEqual([1, ABSENT])
 })

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
-import { alone } from '../../support/alone.ts'
-import { letter, type Observer, type ObserverOptions, observer } from '../../support/observer.ts'
+import { isolatedNode } from '../../support/isolated-node.ts'
+import { letter, type Observer, type ObserverOptions, observer } from '../../support/timestamps-node.ts'
 
 const [PUSH, REQUEST, REPLY] = ['push', 'request', 'reply'].map((name) =>
   timestamps.messageKinds.findIndex((kind) => kind.name === name),
@@ -235,7 +235,7 @@ describe('a clock that was set back', () => {
 })
 
 test('a node keeps its live count as members appear and go stale', () => {
-  const node = alone(timestamps, { nodes: 3, params: { tFailMs: 10 } })
+  const node = isolatedNode(timestamps, { nodes: 3, params: { tFailMs: 10 } })
   node.hear(1, PUSH, Float64Array.of(ABSENT, 0, 5))
   expect(node.state.live).toBe(3)
   node.at(11)
@@ -244,7 +244,7 @@ test('a node keeps its live count as members appear and go stale', () => {
 })
 
 test('a node always sends its own entry, however old', () => {
-  const node = alone(timestamps, { nodes: 3, params: { tFailMs: 10, exchange: 'pull' } })
+  const node = isolatedNode(timestamps, { nodes: 3, params: { tFailMs: 10, exchange: 'pull' } })
   node.at(99)
   expect(node.hear(1, REQUEST, Float64Array.of(ABSENT, 99, ABSENT))[0]?.body).toEqual(
     Float64Array.of(0, 99, ABSENT),

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
-import { firstDifference, type RecordedCall } from '../../../src/sim/script/first-difference.ts'
-import { replayCall } from '../../../src/sim/script/replay-call.ts'
-import { alone } from '../../support/alone.ts'
+import { firstDifference, type RecordedCall, replayCall } from '../../../src/sim/script/replay-call.ts'
 import { HEAD } from '../../support/diagnostics.ts'
+import { isolatedNode } from '../../support/isolated-node.ts'
 
 const TOLD = [
   'let first = 0',
@@ -18,7 +17,13 @@ const WITH_REMARK = ['// A remark.', ...TOLD]
 /** Returns what runs when a node starts with these lines. */
 function started(lines: readonly string[]): RecordedCall {
   const text = `${HEAD}${lines.join('\n')}`
-  const { steps } = replayCall(text, timestamps, { does: 'start' }, null, alone(timestamps, { nodes: 4 }).env)
+  const { steps } = replayCall(
+    text,
+    timestamps,
+    { does: 'start' },
+    null,
+    isolatedNode(timestamps, { nodes: 4 }).env,
+  )
   expect(steps.length).toBeGreaterThan(3)
   return { text, steps }
 }

@@ -4,16 +4,16 @@ import { findProtocol } from '../../../src/sim/core/protocol.ts'
 import { createRng } from '../../../src/sim/core/rng.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { compileProtocol } from '../../../src/sim/script/compile-protocol.ts'
-import { alone } from '../../support/alone.ts'
 import { share, TIMEOUT_MS } from '../../support/cases.ts'
-import { PROTOCOL_LISTINGS } from '../../support/told.ts'
+import { isolatedNode } from '../../support/isolated-node.ts'
+import { PROTOCOL_LISTINGS } from '../../support/listings.ts'
 import { mistype } from './mutate.ts'
 
 const TEXTS = 4000
 
 /** Runs a scripted node for some rounds, feeding its own messages back to it. */
 function live(text: string, protocol: Parameters<typeof compileProtocol>[1]): void {
-  const node = alone(compileProtocol(text, protocol), {
+  const node = isolatedNode(compileProtocol(text, protocol), {
     nodes: 4,
     seeds: [1, 2],
     clockMs: 20,

@@ -4,10 +4,10 @@
  */
 import { type AnyNode, type Function as FunctionNode, parse } from 'acorn'
 import { BELIEFS } from '../../../src/sim/core/belief.ts'
+import { tickIn } from '../../../src/sim/core/clock.ts'
 import { exp, ln, log10 } from '../../../src/sim/core/math.ts'
 import type { Env } from '../../../src/sim/core/protocol.ts'
 import { pickSome, type Rng } from '../../../src/sim/core/rng.ts'
-import { tickIn } from '../../../src/sim/core/timer.ts'
 
 export type Kept = Record<string, unknown>
 

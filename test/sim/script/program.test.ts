@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { compile } from '../../../src/sim/script/program.ts'
-import { alone } from '../../support/alone.ts'
-import { diagnosticsOf, HEAD, inChinese, saidOf } from '../../support/diagnostics.ts'
+import { diagnosticsOf, HEAD, inChinese, messagesOf } from '../../support/diagnostics.ts'
+import { isolatedNode } from '../../support/isolated-node.ts'
 
 /** Evaluates an expression. */
 function resultOf(expression: string, functions = ''): unknown {
   const compiled = compile(`${HEAD}let result = ${expression}\n${functions}`, timestamps)
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.diagnostics))
-  const { env } = alone(timestamps, { nodes: 4, seeds: [1, 2], self: 3, clockMs: 500 })
+  const { env } = isolatedNode(timestamps, { nodes: 4, seeds: [1, 2], self: 3, clockMs: 500 })
   return compiled.program.begin(env).globals[2]
 }
 
@@ -110,7 +110,7 @@ describe('errors are reported with their line, in words that a beginner can act 
     ],
     ['beliefs[1] = 9', 'Line 2: 9 is not allowed in `beliefs`.'],
   ])('%s', (lines, sentence) => {
-    expect(saidOf(lines)).toEqual([sentence])
+    expect(messagesOf(lines)).toEqual([sentence])
   })
 
   test.each([
@@ -140,7 +140,7 @@ describe('errors are reported with their line, in words that a beginner can act 
     ['memberlist = 3', 'Line 4: `memberlist` is not defined. Did you mean `memberList`?'],
     ['else now()', 'Line 4: `else` must come right after the `}` of an `if (…) { … }`.'],
   ])('for Python syntax: %s', (lines, sentence) => {
-    expect(saidOf(lines)).toEqual([sentence])
+    expect(messagesOf(lines)).toEqual([sentence])
   })
 
   test('for a function body without braces', () => {

@@ -11,10 +11,10 @@ import {
   replayCall,
 } from '../../../src/sim/script/replay-call.ts'
 import { type ScriptState, scriptProtocol } from '../../../src/sim/script/script-protocol.ts'
-import { alone } from '../../support/alone.ts'
 import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
 import { HEAD } from '../../support/diagnostics.ts'
-import { drawTold, PROTOCOL_LISTINGS, programOf } from '../../support/told.ts'
+import { isolatedNode } from '../../support/isolated-node.ts'
+import { drawListingCase, PROTOCOL_LISTINGS, programOf } from '../../support/listings.ts'
 import { type Asked, type Kept, type Watched, watchCall } from './oracle.ts'
 
 interface Both {
@@ -58,7 +58,7 @@ function followStorm(told: ProtocolListing, number: number): readonly Both[] {
   const protocol = findProtocol(told, LOCAL_REGISTRY)
   const program = programOf(told.text, protocol)
   const kinds = protocol.messageKinds.map(({ name }) => name)
-  const { scenario, rounds } = drawTold(told, 17, number)
+  const { scenario, rounds } = drawListingCase(told, 17, number)
   const both: Both[] = []
   let heard = 0
   const listening = interceptCalls(scriptProtocol(program, protocol), (call, state, env) => {
@@ -106,7 +106,7 @@ describe('a replayed call', () => {
 
   test('records which step called each line’s function', () => {
     const text = `${HEAD}function start() { one(two()) }\nfunction one(a) { two() }\nfunction two() { return 3 }`
-    const { env } = alone(timestamps, { nodes: 4 })
+    const { env } = isolatedNode(timestamps, { nodes: 4 })
     const { steps } = replayCall(text, timestamps, { does: 'start' }, null, env)
     const callers = steps.map(({ routine, caller }) => [routine, steps[caller]?.routine])
     expect(callers).toEqual([

@@ -2,15 +2,15 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { digestHex, EMPTY_DIGEST, foldDigest } from '../../../src/sim/core/digest.ts'
 import { createFold, type Fold, type FoldRules } from '../../../src/sim/trace/fold.ts'
-import {
-  type Battered,
-  batteredTrace,
-  blows,
-  budgets,
-  MIDDLE_BUDGET,
-  SMALL_BUDGET,
-} from '../../support/battered.ts'
 import { CASES, TIMEOUT_MS } from '../../support/cases.ts'
+import {
+  budgets,
+  createTraceUnderTest,
+  MIDDLE_BUDGET,
+  operations,
+  SMALL_BUDGET,
+  type TraceUnderTest,
+} from '../../support/trace-operations.ts'
 
 /** The rounds read, one word each, starting at the first. */
 interface Rows {
@@ -35,7 +35,12 @@ const earliest = rules((first) => first)
 const middle = rules((first, last) => Math.floor((first + last) / 2))
 
 /** Asserts that a fold's result is correct, and available wherever a fresh fold's would be. */
-function insistOn(fold: Fold<Rows>, one: FoldRules<Rows>, { trace, truth }: Battered, round: number): void {
+function insistOn(
+  fold: Fold<Rows>,
+  one: FoldRules<Rows>,
+  { trace, truth }: TraceUnderTest,
+  round: number,
+): void {
   const until = Math.min(round, trace.rounds)
   const fresh = createFold(trace, one)
   const now = fresh.upTo(round)
@@ -56,15 +61,15 @@ describe('after any change to a trace', () => {
     'a fold is correct and knows as much as a fresh one',
     () => {
       fc.assert(
-        fc.property(budgets, blows, (budget, all) => {
-          const battered = batteredTrace(budget)
-          const folds = [earliest, middle].map((one) => ({ one, fold: createFold(battered.trace, one) }))
-          for (const blow of all) {
-            if (blow.does !== 'ask') battered.strike(blow)
-            else for (const { one, fold } of folds) insistOn(fold, one, battered, blow.round)
+        fc.property(budgets, operations, (budget, all) => {
+          const subject = createTraceUnderTest(budget)
+          const folds = [earliest, middle].map((one) => ({ one, fold: createFold(subject.trace, one) }))
+          for (const operation of all) {
+            if (operation.does !== 'ask') subject.apply(operation)
+            else for (const { one, fold } of folds) insistOn(fold, one, subject, operation.round)
           }
-          for (const round of [battered.trace.rounds, 90, 30, 0])
-            for (const { one, fold } of folds) insistOn(fold, one, battered, round)
+          for (const round of [subject.trace.rounds, 90, 30, 0])
+            for (const { one, fold } of folds) insistOn(fold, one, subject, round)
         }),
         { numRuns: CASES.plain },
       )
@@ -75,10 +80,10 @@ describe('after any change to a trace', () => {
 
 /** A trace with some rounds, and a fold that has read up to a given one. */
 function begunAt(round: number, settled: number, budget = SMALL_BUDGET) {
-  const battered = batteredTrace(budget)
-  battered.strike({ does: 'append', rounds: settled })
+  const subject = createTraceUnderTest(budget)
+  subject.apply({ does: 'append', rounds: settled })
   const read: number[] = []
-  const fold = createFold(battered.trace, {
+  const fold = createFold(subject.trace, {
     ...earliest,
     round(state, words, at) {
       read.push(at)
@@ -86,7 +91,7 @@ function begunAt(round: number, settled: number, budget = SMALL_BUDGET) {
     },
   })
   fold.upTo(round)
-  return { ...battered, battered, fold, read }
+  return { ...subject, subject, fold, read }
 }
 
 describe('a fold', () => {
@@ -99,38 +104,38 @@ describe('a fold', () => {
   })
 
   test('that is up to date follows each appended round', () => {
-    const { battered, read } = begunAt(5, 5)
-    battered.strike({ does: 'append', rounds: 2 })
+    const { subject, read } = begunAt(5, 5)
+    subject.apply({ does: 'append', rounds: 2 })
     expect(read).toEqual([0, 1, 2, 3, 4, 5, 6])
   })
 
   test('that is behind reads rounds before their eviction, and so keeps the beginning', () => {
-    const { battered, fold, trace } = begunAt(3, 5)
-    battered.strike({ does: 'append', rounds: 140 })
+    const { subject, fold, trace } = begunAt(3, 5)
+    subject.apply({ does: 'append', rounds: 140 })
     expect(trace.holds(100), 'much was let go').toBe(false)
     expect(fold.upTo(145)?.from).toBe(0)
-    insistOn(fold, earliest, battered, 145)
+    insistOn(fold, earliest, subject, 145)
   })
 
   test('reads a round while the preceding ones are still in memory', () => {
-    const battered = batteredTrace(MIDDLE_BUDGET)
-    battered.strike({ does: 'append', rounds: 5 })
-    const { trace } = battered
+    const subject = createTraceUnderTest(MIDDLE_BUDGET)
+    subject.apply({ does: 'append', rounds: 5 })
+    const { trace } = subject
     const alone: number[] = []
     const fold = createFold(trace, {
       ...earliest,
       round: (_state, _words, at) => alone.push(...(at > 0 && !trace.holds(at - 1) ? [at] : [])),
     })
     fold.upTo(3)
-    battered.strike({ does: 'append', rounds: 150 })
+    subject.apply({ does: 'append', rounds: 150 })
     expect(trace.holds(50), 'some was let go').toBe(false)
     expect(alone).toEqual([])
   })
 
   test('restarts earlier when rounds it missed are replayed', () => {
-    const battered = batteredTrace(MIDDLE_BUDGET)
-    battered.strike({ does: 'append', rounds: 120 })
-    const { trace } = battered
+    const subject = createTraceUnderTest(MIDDLE_BUDGET)
+    subject.apply({ does: 'append', rounds: 120 })
+    const { trace } = subject
     const begun: number[] = []
     const fold = createFold(trace, {
       ...middle,
@@ -142,44 +147,44 @@ describe('a fold', () => {
     for (let times = 0; times < 2; times++) fold.upTo(120)
     const [late] = begun as [number]
     expect(late).toBeGreaterThan(16)
-    battered.strike({ does: 'restore', from: late - 1, rounds: 1 })
+    subject.apply({ does: 'restore', from: late - 1, rounds: 1 })
     for (let times = 0; times < 2; times++) fold.upTo(120)
     expect(begun).toEqual([late, late - 16])
-    insistOn(fold, middle, battered, 120)
+    insistOn(fold, middle, subject, 120)
   })
 
   test('restarts after a gap', () => {
-    const battered = batteredTrace(MIDDLE_BUDGET)
-    battered.strike({ does: 'append', rounds: 120 })
-    const fold = createFold(battered.trace, earliest)
-    battered.strike({ does: 'restore', from: 2, rounds: 3 })
+    const subject = createTraceUnderTest(MIDDLE_BUDGET)
+    subject.apply({ does: 'append', rounds: 120 })
+    const fold = createFold(subject.trace, earliest)
+    subject.apply({ does: 'restore', from: 2, rounds: 3 })
     expect(fold.upTo(5)).toMatchObject({ from: 0 })
     expect(fold.upTo(120)?.from).toBeGreaterThan(16)
-    insistOn(fold, earliest, battered, 120)
+    insistOn(fold, earliest, subject, 120)
   })
 
   test('rewinds at a cut without rereading valid rounds', () => {
-    const { battered, fold, read } = begunAt(60, 60, MIDDLE_BUDGET)
-    battered.strike({ does: 'cut', round: 20, future: 1 })
-    battered.strike({ does: 'append', rounds: 10 })
-    insistOn(fold, earliest, battered, 30)
+    const { subject, fold, read } = begunAt(60, 60, MIDDLE_BUDGET)
+    subject.apply({ does: 'cut', round: 20, future: 1 })
+    subject.apply({ does: 'append', rounds: 10 })
+    insistOn(fold, earliest, subject, 30)
     expect(read.slice(60)).toEqual(Array.from({ length: 10 }, (_, i) => 20 + i))
   })
 
   test('restarts when the trace is cut before its start', () => {
-    const battered = batteredTrace(MIDDLE_BUDGET)
-    battered.strike({ does: 'append', rounds: 120 })
-    const fold = createFold(battered.trace, earliest)
+    const subject = createTraceUnderTest(MIDDLE_BUDGET)
+    subject.apply({ does: 'append', rounds: 120 })
+    const fold = createFold(subject.trace, earliest)
     expect(fold.upTo(120)?.from).toBeGreaterThan(16)
-    battered.strike({ does: 'cut', round: 16, future: 0 })
-    battered.strike({ does: 'append', rounds: 4 })
-    insistOn(fold, earliest, battered, 20)
+    subject.apply({ does: 'cut', round: 16, future: 0 })
+    subject.apply({ does: 'append', rounds: 4 })
+    insistOn(fold, earliest, subject, 20)
   })
 
   test('returns null if it cannot start that late', () => {
-    const battered = batteredTrace(SMALL_BUDGET)
-    battered.strike({ does: 'append', rounds: 120 })
-    const fold = createFold(battered.trace, {
+    const subject = createTraceUnderTest(SMALL_BUDGET)
+    subject.apply({ does: 'append', rounds: 120 })
+    const fold = createFold(subject.trace, {
       ...earliest,
       start: (first, last) => (first === 0 ? earliest.start(first, last) : null),
     })
@@ -187,9 +192,9 @@ describe('a fold', () => {
   })
 
   test('stops listening once closed', () => {
-    const { battered, fold, read } = begunAt(5, 5)
+    const { subject, fold, read } = begunAt(5, 5)
     fold.close()
-    battered.strike({ does: 'append', rounds: 2 })
+    subject.apply({ does: 'append', rounds: 2 })
     expect(read).toHaveLength(5)
   })
 })

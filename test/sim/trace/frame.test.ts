@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { NOT_YET } from '../../../src/sim/core/event.ts'
 import { copyFrame, countUp, emptyFrame, type Frame, foldFrame } from '../../../src/sim/trace/frame.ts'
-import { wordsBy } from '../../support/written.ts'
+import { wordsBy } from '../../support/handwritten-trace.ts'
 
 const NODES = 3
 const rowOf = (values: ArrayLike<number>, node: number) =>

@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { BY_STREAM } from '../../../src/sim/core/event.ts'
 import { type EventListener, readEvents } from '../../../src/sim/trace/reader.ts'
-import { WRITTEN_BYTES, wordsBy } from '../../support/written.ts'
+import { WRITTEN_BYTES, wordsBy } from '../../support/handwritten-trace.ts'
 
 /** Returns the events that a listener receives, as name and values, without the trailing `at`. */
 function heardIn(words: Uint32Array, events: readonly string[], rest: Partial<EventListener> = {}): string[] {

@@ -3,34 +3,34 @@ import { describe, expect, test } from 'vitest'
 import { EMPTY_DIGEST } from '../../../src/sim/core/digest.ts'
 import { createRoundIndex } from '../../../src/sim/trace/derived.ts'
 import { createTrace } from '../../../src/sim/trace/trace.ts'
-import { batteredTrace, blows, budgets, SMALL_BUDGET } from '../../support/battered.ts'
 import { CASES } from '../../support/cases.ts'
+import { budgets, createTraceUnderTest, operations, SMALL_BUDGET } from '../../support/trace-operations.ts'
 
 /** An index that counts how often it reads. */
 function countingIndex(rounds: number, most: number) {
-  const battered = batteredTrace(1_000_000)
-  battered.strike({ does: 'append', rounds })
+  const subject = createTraceUnderTest(1_000_000)
+  subject.apply({ does: 'append', rounds })
   let reads = 0
   const read = (words: Uint32Array): number => {
     reads++
     return words.length
   }
-  return { index: createRoundIndex(battered.trace, read, most), reads: () => reads, battered }
+  return { index: createRoundIndex(subject.trace, read, most), reads: () => reads, subject }
 }
 
 describe('an index of rounds', () => {
   test('matches each round in memory after any change to the trace, and is empty for others', () => {
     fc.assert(
-      fc.property(budgets, blows, (budget, all) => {
-        const battered = batteredTrace(budget)
-        const { trace } = battered
+      fc.property(budgets, operations, (budget, all) => {
+        const subject = createTraceUnderTest(budget)
+        const { trace } = subject
         const index = createRoundIndex(trace, (words) => [...words], 40)
-        for (const blow of all) {
-          if (blow.does !== 'ask') battered.strike(blow)
-          else index.of(blow.round)
+        for (const operation of all) {
+          if (operation.does !== 'ask') subject.apply(operation)
+          else index.of(operation.round)
         }
         for (let round = 0; round < trace.rounds + 2; round++) {
-          const words = trace.holds(round) ? battered.truth[round]?.words : []
+          const words = trace.holds(round) ? subject.truth[round]?.words : []
           expect(index.of(round), `round ${round}`).toEqual([...(words ?? [])])
         }
       }),
@@ -63,22 +63,22 @@ describe('an index of rounds', () => {
   })
 
   test('rereads rounds that were unsettled, or evicted and replayed', () => {
-    const battered = batteredTrace(SMALL_BUDGET)
-    battered.strike({ does: 'append', rounds: 3 })
-    const index = createRoundIndex(battered.trace, (words) => words.length)
+    const subject = createTraceUnderTest(SMALL_BUDGET)
+    subject.apply({ does: 'append', rounds: 3 })
+    const index = createRoundIndex(subject.trace, (words) => words.length)
     expect(index.of(3)).toBe(0)
-    battered.strike({ does: 'append', rounds: 80 })
-    expect([index.of(3), battered.trace.holds(3)]).toEqual([0, false])
-    battered.strike({ does: 'restore', from: 3, rounds: 1 })
-    expect(index.of(3)).toBe(battered.truth[3]?.words.length)
+    subject.apply({ does: 'append', rounds: 80 })
+    expect([index.of(3), subject.trace.holds(3)]).toEqual([0, false])
+    subject.apply({ does: 'restore', from: 3, rounds: 1 })
+    expect(index.of(3)).toBe(subject.truth[3]?.words.length)
   })
 
   test('stops listening once closed', () => {
-    const { index, reads, battered } = countingIndex(5, 9)
+    const { index, reads, subject } = countingIndex(5, 9)
     index.of(4)
     index.close()
-    battered.strike({ does: 'cut', round: 2, future: 1 })
-    battered.strike({ does: 'append', rounds: 3 })
+    subject.apply({ does: 'cut', round: 2, future: 1 })
+    subject.apply({ does: 'append', rounds: 3 })
     index.of(4)
     expect(reads()).toBe(1)
   })

@@ -4,9 +4,9 @@ import { digestHex, EMPTY_DIGEST, foldDigest } from '../../../src/sim/core/diges
 import { cloneFrame, emptyFrame, type Frame, foldFrame } from '../../../src/sim/trace/frame.ts'
 import type { Trace } from '../../../src/sim/trace/trace.ts'
 import { CASES } from '../../support/cases.ts'
+import { traceBy, wordsBy } from '../../support/handwritten-trace.ts'
 import { invariant } from '../../support/invariant.ts'
 import { digestOf, endTick, play, scenarioOf, traceOf } from '../../support/play.ts'
-import { traceBy, wordsBy } from '../../support/written.ts'
 
 const killed = scenarioOf({
   nodes: 6,

@@ -8,8 +8,8 @@ import { EVENT_CATEGORIES, matchesFilter } from '../../../src/views/news/event-f
 import { EventLogSection } from '../../../src/views/news/event-log.tsx'
 import { timelineMarks } from '../../../src/views/timeline/marks.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { markupOf, textsOf } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
-import { markupOf, textsOf } from '../../support/saying.tsx'
 
 async function runWithKill(tick: number, protocol = 'timestamps'): Promise<Run> {
   const actions = [{ at: 200, kind: 'kill', node: 3 }]

@@ -8,9 +8,13 @@ import type { ProcessChange } from '../../core/fault.ts'
 import { findProtocol, type Message } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { scheduleOf } from '../../core/schedule.ts'
-import { type ScheduledEvent, scheduledEventsOf } from '../../core/scheduled-events.ts'
+import {
+  createEventQueue,
+  type EventQueue,
+  type ScheduledEvent,
+  scheduledEventsOf,
+} from '../../core/scheduled-events.ts'
 import type { NodeRange } from '../../core/shards.ts'
-import { createEventQueue, type EventQueue } from '../event-queue.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'
 import type { EngineRegistry } from '../registry.ts'
 import type { Checkpoint } from '../traced/checkpoint.ts'

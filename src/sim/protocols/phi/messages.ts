@@ -4,8 +4,7 @@
  */
 import { ABSENT } from '../../core/belief.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
-import { isShared } from './removal.ts'
-import type { PhiEnv, PhiState } from './state.ts'
+import { isShared, type PhiEnv, type PhiState } from './state.ts'
 
 export const LIST = 0
 export const REQUEST = 1

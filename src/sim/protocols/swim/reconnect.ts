@@ -4,9 +4,9 @@
  * keeps its own list and gives up after a day.
  */
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
+import { durationTicks, tickIn } from '../../core/clock.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { pickSome } from '../../core/rng.ts'
-import { durationTicks, tickIn } from '../../core/timer.ts'
 import { at, put } from './by-member.ts'
 import { NO_MESSAGES } from './messages.ts'
 import { pushPullRequest } from './push-pull.ts'

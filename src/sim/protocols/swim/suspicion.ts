@@ -3,10 +3,9 @@
  * (Lifeguard, section IV; memberlist, suspicion.go). If no confirmations are expected, it starts at the
  * minimum.
  */
-import { NEVER } from '../../core/clock.ts'
+import { durationTicks, NEVER, tickIn } from '../../core/clock.ts'
 import { ln } from '../../core/math.ts'
 import type { Env } from '../../core/protocol.ts'
-import { durationTicks, tickIn } from '../../core/timer.ts'
 import type { SuspicionBounds } from './limits.ts'
 
 export interface Suspicion {

@@ -3,9 +3,9 @@
  * 4.3), so that every member is probed within two passes. Suspects remain targets.
  */
 import { DEAD } from '../../core/belief.ts'
+import { durationTicks } from '../../core/clock.ts'
 import type { Env } from '../../core/protocol.ts'
 import { pickSome } from '../../core/rng.ts'
-import { durationTicks } from '../../core/timer.ts'
 import { at, type ProbeOrder } from './by-member.ts'
 import { isAliveOrSuspect, pickRandomMembers, reapKeepingFailed, removeMember } from './member-list.ts'
 import type { SwimSettings } from './settings.ts'

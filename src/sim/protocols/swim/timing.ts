@@ -11,8 +11,8 @@
  * Setting 500 ms shows the real behaviour, with a warning.
  */
 
+import { maxLatencyMs } from '../../core/latency.ts'
 import { err, type InputError } from '../../core/result.ts'
-import { maxLatencyMs } from '../../core/timing-assumption.ts'
 import type { SwimSettings } from './settings.ts'
 
 /** Lifeguard sends a nack after this percentage of the probe timeout. */

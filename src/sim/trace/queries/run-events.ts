@@ -4,8 +4,8 @@ import { type Declaration, detectsFailures } from '../../core/protocol.ts'
 import type { FaultSchedule } from '../../core/schedule.ts'
 import type { Trace } from '../trace.ts'
 import type { ClusterEvent } from './cluster-event.ts'
-import { cutSidesIn } from './cut-then.ts'
 import { clusterEventsOf } from './event-log.ts'
+import { cutSidesIn } from './past-partitions.ts'
 import { sideSizes } from './sides.ts'
 
 /**

@@ -1,7 +1,7 @@
 /** Lists the messages sent in a range of rounds, with their later delays, duplicates and losses. */
 import { MANUAL_COPY } from '../../core/event.ts'
 import { createRoundIndex, perTrace } from '../derived.ts'
-import { stepListener } from '../position.ts'
+import { type Arrival, arrivalsIn, stepListener } from '../position.ts'
 import { messageKey, readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
 import type { InFlightMessage } from './in-flight-message.ts'
@@ -113,4 +113,22 @@ export function sendPosition(trace: Trace, { from, seq, sentTick }: InFlightMess
     },
   })
   return sentIn === 0 ? null : sentTick + sentIn / steps
+}
+
+// Finds the steps in which messages are delivered or lost.
+
+/** Only the rounds around the cursor are queried. */
+const MAX_ARRIVAL_ROUNDS = 8
+
+const arrivals = perTrace((trace) => createRoundIndex(trace, arrivalsIn, MAX_ARRIVAL_ROUNDS))
+
+/** The arrivals of a round, in trace order. */
+export function arrivalsOf(trace: Trace, round: number): readonly Arrival[] {
+  return arrivals(trace).of(round)
+}
+
+/** The arrival that ends exactly at a position, if any. */
+export function arrivalAt(trace: Trace, position: number): Arrival | null {
+  const round = Math.ceil(position / trace.ticksPerRound) - 1
+  return round < 0 ? null : (arrivalsOf(trace, round).find(({ after }) => after === position) ?? null)
 }

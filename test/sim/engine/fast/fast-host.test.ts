@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest'
 import type { Message } from '../../../../src/sim/core/protocol.ts'
 import { scheduleOf } from '../../../../src/sim/core/schedule.ts'
 import { createFastHost } from '../../../../src/sim/engine/fast/fast-host.ts'
-import { act, type Scene, stage } from '../../../support/diary.ts'
+import { act, type Scene, stage } from '../../../support/scripted-nodes.ts'
 
 function open(scene: Scene = {}) {
   const { scenario, registry, protocol, ...rest } = stage(scene)

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { createFastEngine } from '../../../../src/sim/engine/fast/fast-engine.ts'
 import type { FastProcess } from '../../../../src/sim/engine/fast/fast-host.ts'
 import { createQuits } from '../../../../src/sim/engine/fast/fast-roster.ts'
-import { act, at, type Scene, stage } from '../../../support/diary.ts'
+import { act, at, type Scene, stage } from '../../../support/scripted-nodes.ts'
 
 const pause = at(5, 'freeze', { forTicks: 5 })
 const remember = (tick: number) => at(tick, 'restart', { memory: true })

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { createHost } from '../../../../src/sim/engine/node/host.ts'
-import { type Scene, stage } from '../../../support/diary.ts'
+import { type Scene, stage } from '../../../support/scripted-nodes.ts'
 
 function open(scene: Scene = {}, records = true) {
   const staged = stage({ protocol: { names: () => true }, ...scene })

@@ -11,7 +11,7 @@ import {
   NOTE,
 } from '../../../../src/sim/core/event.ts'
 import { createMemberDiff } from '../../../../src/sim/engine/node/node-recorder.ts'
-import { wordsBy } from '../../../support/written.ts'
+import { wordsBy } from '../../../support/handwritten-trace.ts'
 
 function watched(nodes: number) {
   const diff = createMemberDiff(nodes)

@@ -5,9 +5,9 @@ import { LEFT } from '../../../../src/sim/core/event.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
 import { timestamps } from '../../../../src/sim/protocols/timestamps.ts'
-import { act, at, type Scene, stage } from '../../../support/diary.ts'
+import { type Pen, wordsBy } from '../../../support/handwritten-trace.ts'
 import { scenarioOf } from '../../../support/play.ts'
-import { type Pen, wordsBy } from '../../../support/written.ts'
+import { act, at, type Scene, stage } from '../../../support/scripted-nodes.ts'
 
 test('a protocol that keeps waking in the same tick throws instead of looping', () => {
   const restless: typeof timestamps = {

@@ -14,10 +14,10 @@ import type { ReplayedCall } from '../../../../src/sim/script/replay-call.ts'
 import { scriptProtocol } from '../../../../src/sim/script/script-protocol.ts'
 import { type Call, callBefore, nextCall } from '../../../../src/sim/trace/queries/handler-calls.ts'
 import { share } from '../../../support/cases.ts'
-import { at, stage } from '../../../support/diary.ts'
 import { DummyWorker } from '../../../support/dummy-worker.ts'
+import { programOf } from '../../../support/listings.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
-import { programOf } from '../../../support/told.ts'
+import { at, stage } from '../../../support/scripted-nodes.ts'
 
 const scenario = scenarioOf({
   nodes: 5,

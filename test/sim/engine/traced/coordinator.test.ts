@@ -4,8 +4,8 @@ import { headWord, TICK, WAKE } from '../../../../src/sim/core/event.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { packPosting } from '../../../../src/sim/engine/tick-window.ts'
 import { createCoordinator, type WindowReport } from '../../../../src/sim/engine/traced/coordinator.ts'
-import { act } from '../../../support/diary.ts'
 import { hear, scenarioOf } from '../../../support/play.ts'
+import { act } from '../../../support/scripted-nodes.ts'
 
 const { faults } = LOCAL_REGISTRY
 

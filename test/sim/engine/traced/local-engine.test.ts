@@ -2,8 +2,8 @@ import { describe, expect, test, vi } from 'vitest'
 import { packDiagnostic, unpackDiagnostic } from '../../../../src/sim/core/diagnostic.ts'
 import { canReplyIn } from '../../../../src/sim/engine/node/select-protocol.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
-import { act, at, type Scene, stage } from '../../../support/diary.ts'
-import { wordsBy } from '../../../support/written.ts'
+import { wordsBy } from '../../../support/handwritten-trace.ts'
+import { act, at, type Scene, stage } from '../../../support/scripted-nodes.ts'
 
 const diagnostic = { code: 'no-sense', line: 0, column: 0, length: 0, piece: '', values: {} } as const
 const OWN = packDiagnostic({ ...diagnostic, line: 7 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { faultReasonCode, GONE, LINK_COPY } from '../../../../src/sim/core/event.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
-import { act, at, type Scene, stage } from '../../../support/diary.ts'
 import { hear } from '../../../support/play.ts'
+import { act, at, type Scene, stage } from '../../../support/scripted-nodes.ts'
 
 const slow = at(0, 'slow', { every: 10 })
 const kill = (tick: number) => at(tick, 'kill')

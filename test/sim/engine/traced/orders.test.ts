@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../../../src/sim/core/clock.ts'
-import { createNodeOrders } from '../../../../src/sim/engine/traced/orders.ts'
-import { createPauses, initialNodeStatuses } from '../../../../src/sim/engine/traced/roster.ts'
+import {
+  createNodeOrders,
+  createPauses,
+  initialNodeStatuses,
+} from '../../../../src/sim/engine/traced/roster.ts'
 import { createTraceWriter } from '../../../../src/sim/engine/traced/trace-writer.ts'
 import { hear } from '../../../support/play.ts'
 

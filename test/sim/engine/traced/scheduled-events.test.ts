@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { act, at, type Scene } from '../../../support/diary.ts'
+import { act, at, type Scene } from '../../../support/scripted-nodes.ts'
 
 const kill = at(3, 'kill')
 const freeze = at(3, 'freeze')

@@ -8,10 +8,10 @@ import { GOSSIP, messageTo, PUSH_PULL } from '../../../../src/sim/protocols/swim
 import type { SWIM_PARAMETERS } from '../../../../src/sim/protocols/swim/settings.ts'
 import { aliveUpdate, type Update } from '../../../../src/sim/protocols/swim/update.ts'
 import { swim } from '../../../../src/sim/protocols/swim.ts'
-import { expectAlike } from '../../../support/alike.ts'
+import { expectEquivalent } from '../../../support/compact-equivalence.ts'
 import { memberOf } from '../../../support/member.ts'
-import { ordealsOf } from '../../../support/ordeals.ts'
 import { scenarioOf } from '../../../support/play.ts'
+import { stressCasesOf } from '../../../support/stress-cases.ts'
 
 // The invariant tests compare both by fuzzing, but `npm test` runs too few cases to cover this.
 test.each([false, true])(
@@ -47,8 +47,8 @@ test('a node restarted twice in one tick remembers the process before both', () 
   expect(found).toEqual(expected)
 })
 
-for (const { name, scenario } of ordealsOf('swim'))
-  test(`compact SWIM matches plain SWIM: ${name}`, () => expectAlike(scenario()))
+for (const { name, scenario } of stressCasesOf('swim'))
+  test(`compact SWIM matches plain SWIM: ${name}`, () => expectEquivalent(scenario()))
 
 /**
  * Observes a Serf member that learns of others, restarts and loses its name, while an adjacent node runs too.

@@ -5,12 +5,12 @@ import { createLists, createPlainListOps, pagesFor } from '../../../../src/sim/p
 import { createNumbering, regularTimes } from '../../../../src/sim/protocols/compact/timestamp-ranks.ts'
 import { createCompactTimestamps } from '../../../../src/sim/protocols/compact/timestamps.ts'
 import { REQUEST } from '../../../../src/sim/protocols/timestamps.ts'
-import { expectAlike } from '../../../support/alike.ts'
-import { alone } from '../../../support/alone.ts'
-import { ordealsOf } from '../../../support/ordeals.ts'
+import { expectEquivalent } from '../../../support/compact-equivalence.ts'
+import { isolatedNode } from '../../../support/isolated-node.ts'
+import { stressCasesOf } from '../../../support/stress-cases.ts'
 
-for (const { name, scenario } of ordealsOf('timestamps'))
-  test(`compact timestamps match plain timestamps: ${name}`, () => expectAlike(scenario()))
+for (const { name, scenario } of stressCasesOf('timestamps'))
+  test(`compact timestamps match plain timestamps: ${name}`, () => expectEquivalent(scenario()))
 
 function nodeOf(params: Record<string, unknown>) {
   const memory = createListMemory(pagesFor(3))
@@ -18,7 +18,7 @@ function nodeOf(params: Record<string, unknown>) {
   const lists = createLists(3, memory, createPlainListOps(memory), () => held)
   const numbering = createNumbering(3, () => regularTimes((place) => 10 * place), lists.shift)
   const protocol = createCompactTimestamps(lists, numbering, held)
-  const node = alone(protocol, { nodes: 3, params: { exchange: 'pull', ...params } })
+  const node = isolatedNode(protocol, { nodes: 3, params: { exchange: 'pull', ...params } })
   const meet = (member: number, stampMs: number) => node.hear(member, REQUEST, { member, stampMs })
   const summarize = (member: number) => protocol.summarize?.(node.state, member, node.env)
   return { protocol, node, held, meet, summarize }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { heartbeats } from '../../../../src/sim/protocols/heartbeats.ts'
 import { mergeCounter, resumeHeartbeats } from '../../../../src/sim/protocols/parts/counters.ts'
-import { alone } from '../../../support/alone.ts'
+import { isolatedNode } from '../../../support/isolated-node.ts'
 
 test('after a restart with memory, the downtime does not count towards timeouts', () => {
-  const node = alone(heartbeats, { nodes: 3, clockMs: 100 })
+  const node = isolatedNode(heartbeats, { nodes: 3, clockMs: 100 })
   const { state } = node
   state.heardMs.set([100, 70, 40])
   state.deadlineMs = 500
@@ -15,7 +15,7 @@ test('after a restart with memory, the downtime does not count towards timeouts'
 })
 
 test('a counter is accepted if it has grown and is within the skew limit', () => {
-  const { state, env } = alone(heartbeats, { nodes: 2, params: { generation: true, maxFutureMs: 5 } })
+  const { state, env } = isolatedNode(heartbeats, { nodes: 2, params: { generation: true, maxFutureMs: 5 } })
   expect([6, 5, 5].map((count) => mergeCounter(state, 1, count, env.params, env))).toEqual([
     false,
     true,

@@ -9,9 +9,10 @@ import {
   variance,
 } from '../../../../src/sim/protocols/phi/arrivals.ts'
 import { phi } from '../../../../src/sim/protocols/phi.ts'
-import { alone } from '../../../support/alone.ts'
+import { isolatedNode } from '../../../support/isolated-node.ts'
 
-const rulesOf = (form: string) => alone(phi, { nodes: 1, params: { form, estimateMs: 1001 } }).env.params
+const rulesOf = (form: string) =>
+  isolatedNode(phi, { nodes: 1, params: { form, estimateMs: 1001 } }).env.params
 
 test('without any heartbeat, φ is 0 in Pekko and null in the other forms', () => {
   const forms = ['pekko', 'cassandra', 'chitchat']

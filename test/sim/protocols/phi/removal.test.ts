@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { ABSENT, REMOVED, STALE } from '../../../../src/sim/core/belief.ts'
 import { REQUEST } from '../../../../src/sim/protocols/phi/messages.ts'
 import { phi } from '../../../../src/sim/protocols/phi.ts'
-import { alone } from '../../../support/alone.ts'
+import { isolatedNode } from '../../../support/isolated-node.ts'
 import { scenarioOf } from '../../../support/play.ts'
 import { watch } from '../../../support/watch.ts'
 
@@ -13,7 +13,7 @@ describe('a dead member in chitchat', () => {
   /** A node that has known a dead member, and a live one, since 100 s. */
   const observer = () => {
     const params = { form: 'chitchat', roundMs: 1000, graceMs: GRACE_MS }
-    const one = alone(phi, { nodes: 3, clockMs: 100_000, seeds: [2], params })
+    const one = isolatedNode(phi, { nodes: 3, clockMs: 100_000, seeds: [2], params })
     one.hear(2, REQUEST, Float64Array.of(ABSENT, 7, ABSENT))
     return one
   }

@@ -6,8 +6,8 @@ import type { Outgoing } from '../../../../src/sim/core/protocol.ts'
 import { cronTicks } from '../../../../src/sim/protocols/redis/failure-detection.ts'
 import { MEET, PING } from '../../../../src/sim/protocols/redis/messages.ts'
 import { redis } from '../../../../src/sim/protocols/redis.ts'
-import { alone } from '../../../support/alone.ts'
-import { answer, lookAt, masterOf, saying } from '../../../support/master.ts'
+import { isolatedNode } from '../../../support/isolated-node.ts'
+import { answer, lookAt, masterOf, saying } from '../../../support/redis-node.ts'
 
 const TIMEOUT_MS = 2000
 
@@ -81,7 +81,7 @@ describe('an unknown node awaiting a MEET', () => {
   ])(
     'has %s to reply; then its address is forgotten until a member gossips about it',
     (_, timeoutMs, lastMs) => {
-      const one = alone(redis, { nodes: 4, seeds: [1, 2], params: { nodeTimeoutMs: timeoutMs } })
+      const one = isolatedNode(redis, { nodes: 4, seeds: [1, 2], params: { nodeTimeoutMs: timeoutMs } })
       expect(calls(lookAt(one, 0))).toEqual([
         [1, MEET],
         [2, MEET],

@@ -11,8 +11,8 @@ import {
   type RedisBody,
 } from '../../../../src/sim/protocols/redis/messages.ts'
 import { redis } from '../../../../src/sim/protocols/redis.ts'
-import { alone } from '../../../support/alone.ts'
-import { answer, lookAt, type Master, masterOf, saying } from '../../../support/master.ts'
+import { isolatedNode } from '../../../support/isolated-node.ts'
+import { answer, lookAt, type Master, masterOf, saying } from '../../../support/redis-node.ts'
 
 const entriesOf = (one: Master) => (heartbeatMessage(one.state, 1, PING, one.env).body as RedisBody).entries
 
@@ -61,14 +61,14 @@ test('a FAIL message goes to every listed member and names only the failed one',
 })
 
 test('a FAIL message does not add an unknown member', () => {
-  const one = alone(redis, { nodes: 3, seeds: [1] })
+  const one = isolatedNode(redis, { nodes: 3, seeds: [1] })
   answer(one, 1)
   one.hear(1, FAIL, saying(1, 2, true))
   expect(one.state.beliefs[2]).toBe(UNKNOWN)
 })
 
 test('a node sends a MEET to a seed that has called it, but not to one that has answered', () => {
-  const one = alone(redis, { nodes: 3, seeds: [1, 2] })
+  const one = isolatedNode(redis, { nodes: 3, seeds: [1, 2] })
   one.state.roundTick = 99
   one.hear(1, MEET, saying(1, 0, false))
   one.hear(2, PONG, saying(2, 0, false))

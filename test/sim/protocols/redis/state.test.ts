@@ -4,7 +4,7 @@ import { ABSENT, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.
 import { MEET, PING } from '../../../../src/sim/protocols/redis/messages.ts'
 import { CALLED } from '../../../../src/sim/protocols/redis/state.ts'
 import { redis } from '../../../../src/sim/protocols/redis.ts'
-import { answer, lookAt, type Master, masterOf, saying } from '../../../support/master.ts'
+import { answer, lookAt, type Master, masterOf, saying } from '../../../support/redis-node.ts'
 
 const MINUTE_MS = 60_000
 

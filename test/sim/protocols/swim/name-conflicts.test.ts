@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT } from '../../../../src/sim/core/belief.ts'
 import { findProtocol } from '../../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
-import { endsOf } from '../../../support/ends.ts'
+import { exitsOf } from '../../../support/exits.ts'
 import { hear, play, scenarioOf } from '../../../support/play.ts'
 
 const TICKS = 20
@@ -79,11 +79,11 @@ describe('of two processes with one name', () => {
 
   test('Serf shuts down the one with fewer votes, whichever came first', () => {
     const serf = { dialect: 'serf', gossipToDeadMs: 30_000, pushPullMs: 30_000 }
-    expect(endsOf(clusterOf(serf), 70).map(({ node }) => node)).toEqual([SECOND])
+    expect(exitsOf(clusterOf(serf), 70).map(({ node }) => node)).toEqual([SECOND])
     // Four of seven are partitioned from the first process and know only the second.
     const parted = { at: 10 * TICKS, kind: 'partition', members: '3,5', forTicks: 60 * TICKS }
     const reclaimed = clusterOf({ ...serf, deadReclaimMs: 1000 }, [parted], 'name', 2)
-    expect(endsOf(reclaimed, 140).map(({ node }) => node)).toEqual([FIRST])
+    expect(exitsOf(reclaimed, 140).map(({ node }) => node)).toEqual([FIRST])
   })
 })
 
@@ -96,7 +96,7 @@ test('Serf often shuts down a process that returns at a new address before its f
         { at: (BEGIN + periods) * TICKS, kind: 'restart', node: 2 },
       ]
       const params = { dialect: 'serf', freshAddress: true, stagger: true }
-      return endsOf(scenarioOf({ protocol: 'swim', nodes: 5, seed, params, actions }), 50).length > 0
+      return exitsOf(scenarioOf({ protocol: 'swim', nodes: 5, seed, params, actions }), 50).length > 0
     }).length
   // Eight of twelve real ones exited: those that heard of themselves at the old address, but not of the
   // suspicion.

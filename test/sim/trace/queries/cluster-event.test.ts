@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createDeathWatch } from '../../../../src/experiments/failure-watch.ts'
+import { createDeathWatch } from '../../../../src/experiments/run.ts'
 import { BELIEFS, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
 import { NEVER } from '../../../../src/sim/core/clock.ts'
 import { EMPTY_DIGEST } from '../../../../src/sim/core/digest.ts'
@@ -9,8 +9,8 @@ import type { ClusterEvent } from '../../../../src/sim/trace/queries/cluster-eve
 import { isConverged } from '../../../../src/sim/trace/queries/detection.ts'
 import { clusterEventsOf } from '../../../../src/sim/trace/queries/event-log.ts'
 import { createTrace, type Trace } from '../../../../src/sim/trace/trace.ts'
+import { traceBy } from '../../../support/handwritten-trace.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
-import { traceBy } from '../../../support/written.ts'
 
 const scenario = scenarioOf({
   nodes: 8,

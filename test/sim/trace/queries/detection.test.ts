@@ -10,8 +10,8 @@ import {
   isFalsePositive,
 } from '../../../../src/sim/trace/queries/detection.ts'
 import { outagesAt } from '../../../../src/sim/trace/queries/outages.ts'
+import { traceBy } from '../../../support/handwritten-trace.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
-import { traceBy } from '../../../support/written.ts'
 
 /** A frame in which the others hold the given beliefs about the last node, and believe each other alive. */
 function frameOf(...believed: readonly number[]): Frame {

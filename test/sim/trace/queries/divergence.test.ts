@@ -5,9 +5,9 @@ import { withValue } from '../../../../src/sim/core/scenario-variation.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { findTraceDivergence } from '../../../../src/sim/trace/queries/divergence.ts'
 import { share } from '../../../support/cases.ts'
-import { drawScenario } from '../../../support/drawn.ts'
+import { type Pen, traceBy, wordsBy } from '../../../support/handwritten-trace.ts'
+import { drawScenario } from '../../../support/numbered-scenarios.ts'
 import { digestOf, endTick, hear, play, scenarioOf, traceOf } from '../../../support/play.ts'
-import { type Pen, traceBy, wordsBy } from '../../../support/written.ts'
 
 test('diverging runs are equal exactly up to the reported tick', () => {
   let parted = 0

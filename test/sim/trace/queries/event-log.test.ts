@@ -4,8 +4,8 @@ import { NEVER } from '../../../../src/sim/core/clock.ts'
 import { EMPTY_DIGEST } from '../../../../src/sim/core/digest.ts'
 import { clusterEventsOf } from '../../../../src/sim/trace/queries/event-log.ts'
 import type { Trace } from '../../../../src/sim/trace/trace.ts'
+import { type Pen, traceBy, wordsBy } from '../../../support/handwritten-trace.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
-import { type Pen, traceBy, wordsBy } from '../../../support/written.ts'
 
 function comeUp(pen: Pen, node: number): Pen {
   pen.up(node)

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { pathTo } from '../../../../src/sim/trace/queries/gossip-path.ts'
 import { spreadOf } from '../../../../src/sim/trace/queries/infection.ts'
-import { type Pen, traceBy } from '../../../support/written.ts'
+import { type Pen, traceBy } from '../../../support/handwritten-trace.ts'
 
 const begin = (pen: Pen): unknown => pen.tick(0).up(0).learn(0, 5).send(1, 0, 3).up(1).up(2)
 

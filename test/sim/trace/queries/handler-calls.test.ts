@@ -7,8 +7,8 @@ import {
   lastCall,
   nextCall,
 } from '../../../../src/sim/trace/queries/handler-calls.ts'
+import { type Pen, traceBy } from '../../../support/handwritten-trace.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
-import { type Pen, traceBy } from '../../../support/written.ts'
 
 test('a node is called when it starts, wakes, receives or crashes, but not when it is killed', () => {
   const scenario = scenarioOf({

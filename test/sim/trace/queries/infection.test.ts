@@ -3,7 +3,7 @@ import { LIVE, REMOVED } from '../../../../src/sim/core/belief.ts'
 import { NEVER } from '../../../../src/sim/core/clock.ts'
 import type { FoldStart } from '../../../../src/sim/trace/fold.ts'
 import { type InfectionIntervals, infectionFoldRules } from '../../../../src/sim/trace/queries/infection.ts'
-import { type Pen, traceBy } from '../../../support/written.ts'
+import { type Pen, traceBy } from '../../../support/handwritten-trace.ts'
 
 /**
  * n1 sends n2 its stamp; n2 removes it, receives it again, forwards it and ends. Each step takes a round, and

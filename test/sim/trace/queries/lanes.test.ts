@@ -9,7 +9,7 @@ import {
   stepNear,
   stepOf,
 } from '../../../../src/sim/trace/queries/lanes.ts'
-import { traceBy, WRITTEN_BYTES } from '../../../support/written.ts'
+import { traceBy, WRITTEN_BYTES } from '../../../support/handwritten-trace.ts'
 
 const trace = traceBy(
   (pen) => {

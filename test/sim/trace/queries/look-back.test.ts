@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { LINK_COPY } from '../../../../src/sim/core/event.ts'
 import { isOffsetBefore } from '../../../../src/sim/trace/event-offset.ts'
 import { findLearned, findSent, nodeStepsOf } from '../../../../src/sim/trace/queries/look-back.ts'
-import { traceBy } from '../../../support/written.ts'
+import { traceBy } from '../../../support/handwritten-trace.ts'
 
 /** Node 0 sends twice; node 1 reads the first, ends, and restarts. */
 const trace = traceBy(

@@ -5,8 +5,8 @@ import { frameAt } from '../../../../src/sim/trace/derived.ts'
 import { outagesAt } from '../../../../src/sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../../../src/sim/trace/queries/round-stats.ts'
 import type { Trace } from '../../../../src/sim/trace/trace.ts'
+import { type Pen, traceBy, wordsBy } from '../../../support/handwritten-trace.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
-import { type Pen, traceBy, wordsBy } from '../../../support/written.ts'
 
 type Step = (pen: Pen) => unknown
 

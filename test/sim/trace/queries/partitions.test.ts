@@ -6,12 +6,12 @@ import { randomFaults } from '../../../../src/sim/core/random-faults.ts'
 import { scheduleOf } from '../../../../src/sim/core/schedule.ts'
 import { FAULTS } from '../../../../src/sim/faults/registry.ts'
 import { timestampsDeclaration } from '../../../../src/sim/protocols/timestamps.ts'
-import { cutSidesIn } from '../../../../src/sim/trace/queries/cut-then.ts'
 import { createCuts } from '../../../../src/sim/trace/queries/partitions.ts'
+import { cutSidesIn } from '../../../../src/sim/trace/queries/past-partitions.ts'
 import { createRunEventReader } from '../../../../src/sim/trace/queries/run-events.ts'
 import { NO_SIDE } from '../../../../src/sim/trace/queries/sides.ts'
+import { traceBy, wordsBy } from '../../../support/handwritten-trace.ts'
 import { scenarioOf } from '../../../support/play.ts'
-import { traceBy, wordsBy } from '../../../support/written.ts'
 
 const planUnder = (...actions: readonly object[]) => scheduleOf(scenarioOf({ nodes: 3, actions }), FAULTS)
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { INDEXED_ROUNDS } from '../../../../src/sim/trace/derived.ts'
 import { hasSent, sharedDeliveries } from '../../../../src/sim/trace/queries/shared-messages.ts'
-import { type Pen, traceBy } from '../../../support/written.ts'
+import { type Pen, traceBy } from '../../../support/handwritten-trace.ts'
 
 const begin = (pen: Pen): Pen => pen.tick(0).up(0).send(1, 0, 3).up(1).up(2)
 

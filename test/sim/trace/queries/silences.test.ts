@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { silencesOf } from '../../../../src/sim/trace/queries/silences.ts'
-import { traceBy } from '../../../support/written.ts'
+import { traceBy } from '../../../support/handwritten-trace.ts'
 
 /** Node 1 hears of node 0 at 3 and 12, notes something between, and ends at 15; node 2 hears of it at 25. */
 const trace = traceBy(

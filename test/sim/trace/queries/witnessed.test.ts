@@ -16,8 +16,8 @@ import { outagesAt } from '../../../../src/sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../../../src/sim/trace/queries/round-stats.ts'
 import { createRunEventReader } from '../../../../src/sim/trace/queries/run-events.ts'
 import type { Trace } from '../../../../src/sim/trace/trace.ts'
+import { factsOf } from '../../../support/page-text/events.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
-import { factsOf } from '../../../support/said-news.ts'
 import { type Fact, Witness } from '../../../support/witness.ts'
 
 const NODES = 5

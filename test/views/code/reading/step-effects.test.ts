@@ -6,14 +6,17 @@ import { TIMESTAMPS } from '../../../../src/sim/script/listings/timestamps.ts'
 import { type ReplayedCall, replayCall } from '../../../../src/sim/script/replay-call.ts'
 import { scriptProtocol } from '../../../../src/sim/script/script-protocol.ts'
 import { findChangingStep, stepEffects } from '../../../../src/views/code/reading/step-effects.ts'
-import { alone } from '../../../support/alone.ts'
-import { programOf } from '../../../support/told.ts'
+import { isolatedNode } from '../../../support/isolated-node.ts'
+import { programOf } from '../../../support/listings.ts'
 
 const told = findProtocol({ protocol: 'timestamps' }, LOCAL_REGISTRY)
 
 /** The first of three nodes hears from the second for the first time. */
 function firstMessage(): ReplayedCall {
-  const { state, env } = alone(scriptProtocol(programOf(TIMESTAMPS, told), told), { nodes: 3, clockMs: 1000 })
+  const { state, env } = isolatedNode(scriptProtocol(programOf(TIMESTAMPS, told), told), {
+    nodes: 3,
+    clockMs: 1000,
+  })
   const body = Float64Array.of(ABSENT, 900, ABSENT)
   const message = { from: 1, to: 0, kind: 0, body, bytes: 0, seq: 0, sentTick: 0, dueTick: 0 }
   return replayCall(TIMESTAMPS, told, { does: 'message', message }, state, env)

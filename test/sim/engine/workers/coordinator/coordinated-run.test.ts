@@ -4,8 +4,8 @@ import { createLocalEngine } from '../../../../../src/sim/engine/traced/local-en
 import { createLocalRun } from '../../../../../src/sim/engine/traced/local-run.ts'
 import { createCoordinatedRun } from '../../../../../src/sim/engine/workers/coordinator/coordinated-run.ts'
 import { runShard } from '../../../../../src/sim/engine/workers/shard/shard-thread.ts'
-import { at, type Scene, stage } from '../../../../support/diary.ts'
 import { DummyWorker } from '../../../../support/dummy-worker.ts'
+import { at, type Scene, stage } from '../../../../support/scripted-nodes.ts'
 
 /** n0 wakes in the middle of these rounds, which reveals the ones that are recomputed. */
 const wakes = [0, 1, 63, 64, 65, 127, 128, 129].map((round) => 10 * round + 5)

@@ -8,8 +8,8 @@ import {
   unpackReports,
 } from '../../../../../src/sim/engine/workers/shard/packing.ts'
 import { runShard } from '../../../../../src/sim/engine/workers/shard/shard-thread.ts'
-import { type Scene, stage } from '../../../../support/diary.ts'
 import { DummyWorker, turn } from '../../../../support/dummy-worker.ts'
+import { type Scene, stage } from '../../../../support/scripted-nodes.ts'
 
 afterEach(() => {
   vi.unstubAllGlobals()

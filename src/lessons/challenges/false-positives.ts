@@ -1,0 +1,147 @@
+/** Challenges about false positives: cause them, or avoid them. */
+import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
+import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
+import { type Challenge, goalAfterStreak, goalReachedAt, someNode } from '../challenge.ts'
+
+/**
+ * Make all the other nodes give up on a node that is running. One skewed clock or one partition is enough.
+ */
+export const buried: Challenge = {
+  name: 'buried',
+  scenario: { nodes: 12, seed: 7 },
+  viewState: { view: 'graph' },
+  roundsPerSecond: 4,
+  par: 1,
+  goal: (played) =>
+    played.scenario.actions.length > 1
+      ? null
+      : goalAfterStreak(
+          played,
+          1,
+          (frame) =>
+            someNode(frame, (node) => {
+              const opinions = beliefCountsOf(frame, node)
+              return isRunning(frame, node) && opinions[LIVE] === 0 && opinions[UNKNOWN] === 0
+            }),
+          // Before round 20, the nodes have not all discovered each other.
+          20,
+        ),
+}
+
+const MONITOR = 0
+const VICTIM = 5
+
+/** Make the central monitor convince all nodes that n5 is dead while both are running. */
+export const liar: Challenge = {
+  name: 'liar',
+  scenario: { protocol: 'central', nodes: 12, seed: 7, params: { tFailMs: 1000 } },
+  viewState: { view: 'graph' },
+  roundsPerSecond: 2,
+  par: 1,
+  goal: (played) =>
+    goalAfterStreak(
+      played,
+      1,
+      (frame) => {
+        const opinions = beliefCountsOf(frame, VICTIM)
+        const both = isRunning(frame, MONITOR) && isRunning(frame, VICTIM)
+        return both && opinions[LIVE] === 0 && opinions[UNKNOWN] === 0
+      },
+      10,
+    ),
+}
+
+const DISAGREEMENT_ROUNDS = 50
+
+/** Make two running nodes disagree about a third running node for fifty rounds. */
+export const quarrel: Challenge = {
+  name: 'quarrel',
+  scenario: { nodes: 12, seed: 7 },
+  viewState: { view: 'graph' },
+  roundsPerSecond: 8,
+  par: 1,
+  goal: (played) =>
+    goalAfterStreak(
+      played,
+      DISAGREEMENT_ROUNDS,
+      (frame) =>
+        someNode(frame, (subject) => {
+          const someObserver = (matches: (belief: number) => boolean): boolean =>
+            someNode(
+              frame,
+              (observer) =>
+                observer !== subject &&
+                isRunning(frame, observer) &&
+                matches(frame.beliefs[observer * frame.nodes + subject] as number),
+            )
+          return (
+            isRunning(frame, subject) &&
+            someObserver(isSuspectedOrFailed) &&
+            someObserver((belief) => belief === LIVE)
+          )
+        }),
+      20,
+    ),
+}
+
+const MIN_DECLARED_DEAD = 5
+const lifeguardParams = (on: boolean) => ({ awareness: on, dynamicSuspicion: on, buddy: on })
+
+/**
+ * With one slow link, make plain SWIM declare healthy members dead on the word of a node whose acks all
+ * arrive late. With Lifeguard (Dadgar, Phillips and Currey 2018), that node lengthens its own timeouts first.
+ */
+export const lifeguard: Challenge = {
+  name: 'lifeguard',
+  scenario: {
+    protocol: 'swim',
+    nodes: 12,
+    seed: 7,
+    params: { dialect: 'memberlist', ...lifeguardParams(false) },
+  },
+  viewState: { view: 'graph' },
+  roundsPerSecond: 2,
+  par: 1,
+  controlParams: lifeguardParams(true),
+  goal({ scenario, trace }) {
+    if (scenario.actions.length !== 1) return null
+    const declaredDead = new Set<number>()
+    for (const item of clusterEventsOf(trace)) {
+      if (item.kind === 'declared' && item.wrongly) declaredDead.add(item.node)
+      if (declaredDead.size >= MIN_DECLARED_DEAD) return goalReachedAt(item.tick + 1)
+    }
+    return null
+  },
+}
+
+const LOSSY_ROUNDS = 100
+const MIN_LOSS_PERCENT = 20
+const MAX_TIMEOUT_MS = 5000
+
+/** Lose at least a fifth of all messages, with no false positive for a hundred rounds. */
+export const lossy: Challenge = {
+  name: 'lossy',
+  scenario: { nodes: 12, seed: 7, params: { tFailMs: 2500 } },
+  viewState: { view: 'graph' },
+  roundsPerSecond: 8,
+  par: 1,
+  goal(played) {
+    const { actions, params } = played.scenario
+    // The loss must apply to every link, for the whole observation period.
+    const loss = actions.find(
+      ({ kind, percent, from, to, forTicks }) =>
+        kind === 'loss' &&
+        Number(percent) >= MIN_LOSS_PERCENT &&
+        !from &&
+        !to &&
+        (!forTicks || Number(forTicks) >= LOSSY_ROUNDS * params.ticksPerRound),
+    )
+    if (loss === undefined || actions.length > 1 || played.scenario.nodes < 12) return null
+    // An unlimited timeout would avoid false positives trivially.
+    if (Number(params.tFailMs) > MAX_TIMEOUT_MS) return null
+    const from = Math.max(20, Math.ceil(loss.at / params.ticksPerRound))
+    return goalAfterStreak(played, LOSSY_ROUNDS, ({ beliefs }) => !beliefs.some(isSuspectedOrFailed), from)
+  },
+}

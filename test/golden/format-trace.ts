@@ -1,0 +1,38 @@
+/** Formats a trace as text: one line for each thing a node did, followed by its effects. */
+
+import { BELIEFS } from '../../src/sim/core/belief.ts'
+import { REASONS } from '../../src/sim/core/event.ts'
+import { findProtocol } from '../../src/sim/core/protocol.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
+import { digestOf, hear } from '../support/play.ts'
+
+/** Formats a run as text. */
+export function formatTrace(scenario: Scenario, chunks: readonly Chunk[]): string {
+  const { messageKinds } = findProtocol(scenario, LOCAL_REGISTRY)
+  const ticksPerRound = scenario.params.ticksPerRound
+  const lines: string[] = []
+  let last = -1
+  const say = (tick: number, line: string): void => {
+    if (tick !== last) lines.push('', `tick ${tick}, round ${Math.floor(tick / ticksPerRound)}`)
+    last = tick
+    lines.push(`  ${line}`)
+  }
+  hear(chunks, {
+    down: (tick, node, reason) => say(tick, `n${node} is ${REASONS[reason]}`),
+    up: (tick, node) => say(tick, `n${node} starts`),
+    drop: (tick, from, seq, to, reason) =>
+      say(tick, `n${to} misses message ${seq} of n${from}: ${REASONS[reason]}`),
+    deliver: (tick, from, seq, to) => say(tick, `n${to} receives message ${seq} of n${from}`),
+    send: (tick, from, seq, to, dueTick, kind, bytes) =>
+      say(
+        tick,
+        `n${from} sends ${messageKinds[kind]?.name} ${seq} to n${to}, ${bytes} bytes, due at tick ${dueTick}`,
+      ),
+    learn: (tick, observer, subject, ms) => say(tick, `n${observer} learns n${subject} at ${ms} ms`),
+    judge: (tick, observer, subject, from, to) =>
+      say(tick, `n${observer} believes n${subject} ${BELIEFS[to]}, was ${BELIEFS[from]}`),
+  })
+  return [`digest ${digestOf(chunks)}`, ...lines, ''].join('\n')
+}

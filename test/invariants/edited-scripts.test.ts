@@ -1,0 +1,90 @@
+/** Runs of edited scripts, errors included, behave like any other run. */
+import { expect, test } from 'vitest'
+import { rootBranch } from '../../src/session/branches.ts'
+import { parseRunFile, serializeRunFile } from '../../src/session/share/file.ts'
+import { readFragment, writeFragment } from '../../src/session/share/link.ts'
+import { NO_DIFFERENCE, twinOf } from '../../src/session/twin/comparison.ts'
+import { findProtocol } from '../../src/sim/core/protocol.ts'
+import { createRng } from '../../src/sim/core/rng.ts'
+import type { Scenario } from '../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { replayRounds, replayToCheckpoint } from '../../src/sim/engine/traced/replay.ts'
+import { compile } from '../../src/sim/script/program.ts'
+import { findTraceDivergence } from '../../src/sim/trace/queries/divergence.ts'
+import { mistype } from '../sim/script/mutate.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
+import { drawListingCase, PROTOCOL_LISTINGS } from '../support/listings.ts'
+import { digestOf, endTick, play, scenarioOf, traceOf } from '../support/play.ts'
+
+interface Edited {
+  readonly scenario: Scenario
+  readonly rounds: number
+}
+
+/** A fuzzed run in which some or all nodes run a mutated script that still compiles. */
+function drawEdited(number: number): Edited {
+  const told = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
+  if (told === undefined) throw new Error('no text tells a protocol')
+  const { scenario, rounds } = drawListingCase(told, 19, number)
+  const members = number % 3 === 0 ? '0' : ''
+  for (let attempt = 0; ; attempt++) {
+    const text = mistype(told.text, createRng(number, attempt, 0, 'edited'))
+    if (compile(text, findProtocol(told, LOCAL_REGISTRY)).ok)
+      return { scenario: { ...scenario, code: { text, members } }, rounds }
+  }
+}
+
+test(
+  'fuzzing edited scripts: seeking, forking, links and files reproduce the run',
+  () => {
+    let crashes = 0
+    for (let number = 0; number < share(200); number++) {
+      const { scenario, rounds } = drawEdited(number)
+      const said = `storm ${number} of seed 19`
+      const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+      const half = Math.floor(rounds / 2)
+      const played = engine.run(endTick(scenario, half))
+      const checkpoint = engine.checkpoint()
+      played.push(...engine.run(endTick(scenario, rounds)))
+      crashes += engine.crashes.length
+
+      expect(play(scenario, rounds), said).toEqual(played)
+      const replayed = replayRounds(scenario, LOCAL_REGISTRY, checkpoint, half, rounds)
+      expect(replayed, said).toEqual(played.slice(half))
+
+      const loss = { at: endTick(scenario, half) + 1, kind: 'loss', percent: 50 }
+      const later = scenarioOf({ ...scenario, actions: [...scenario.actions, loss] })
+      const from = replayToCheckpoint(scenario, LOCAL_REGISTRY, undefined, half)
+      const forked = createLocalEngine({ scenario: later, registry: LOCAL_REGISTRY, from })
+      expect(forked.run(endTick(scenario, rounds)), said).toEqual(play(later, rounds).slice(half))
+
+      const shared = { scenario, tick: 0, looks: {}, digest: null }
+      const link = readFragment(writeFragment(shared, LOCAL_REGISTRY), LOCAL_REGISTRY)
+      expect(link, said).toMatchObject({ ok: true, value: { scenario } })
+      const file = serializeRunFile({ ...shared, branches: [rootBranch(0, scenario)], branch: 0 })
+      const read = file.ok && parseRunFile(file.value, LOCAL_REGISTRY)
+      expect(read, said).toMatchObject({ ok: true, value: { scenario } })
+    }
+    if (share(200) > 20) expect(crashes).toBeGreaterThan(0)
+  },
+  TIMEOUT_MS,
+)
+
+test(
+  'an identical twin runs the same edited script and never diverges',
+  () => {
+    for (let number = 0; number < share(200); number++) {
+      const { scenario, rounds } = drawEdited(number)
+      const said = `storm ${number} of seed 19`
+      const made = twinOf(scenario, NO_DIFFERENCE, LOCAL_REGISTRY)
+      expect(made, said).toEqual({ ok: true, value: scenario })
+      if (!made.ok) continue
+      const [here, there] = [play(scenario, rounds), play(made.value, rounds)]
+      const end = endTick(scenario, rounds)
+      expect(findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end), said).toBe(null)
+      expect(digestOf(there), said).toBe(digestOf(here))
+    }
+  },
+  TIMEOUT_MS,
+)

@@ -1,0 +1,63 @@
+import { describe, expect, test } from 'vitest'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
+import { drawListingCase, PROTOCOL_LISTINGS, type ProtocolListing } from '../support/listings.ts'
+import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
+
+/** The line limit for a script. Protocols in which members gossip about each other take twice as many. */
+const MAX_LINES: Readonly<Record<string, number>> = { swim: 180, redis: 185 }
+
+describe('a teaching script reproduces its protocol’s runs, event for event', () => {
+  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
+    '%s',
+    (_, told) => {
+      for (let number = 0; number < share(200); number++) {
+        const { scenario, rounds } = drawListingCase(told, 16, number)
+        // In some runs, other nodes use the built-in protocol, which has the same messages.
+        const coded = { ...scenario, code: { text: told.text, members: number % 2 === 0 ? '' : '1-2' } }
+        const digest = digestOf(play(coded, rounds))
+        expect(digest, `storm ${number} of seed 16`).toBe(digestOf(play(scenario, rounds)))
+      }
+    },
+    TIMEOUT_MS * 3,
+  )
+
+  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
+    '%s, in twenty to eighty half-width lines, except for the two longer ones',
+    (protocol, { text }) => {
+      const lines = text.split('\n').filter((line) => line !== '')
+      expect(lines.length).toBeGreaterThanOrEqual(20)
+      expect(lines.length).toBeLessThanOrEqual(MAX_LINES[protocol] ?? 80)
+      expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(72)
+    },
+  )
+
+  test('a node wakes at the tick of an operator’s command, whatever message arrives with it', () => {
+    const told = PROTOCOL_LISTINGS.find(({ protocol }) => protocol === 'rumour') as ProtocolListing
+    const { scenario, rounds } = drawListingCase(told, 18, 14)
+    const coded = { ...scenario, code: { text: told.text, members: '' } }
+    expect(digestOf(play(coded, rounds))).toBe(digestOf(play(scenario, rounds)))
+  })
+
+  measured(
+    'in the largest cluster, too, no call takes more steps than it may: Redis Cluster’s need the most',
+    () => {
+      const { text, without } = PROTOCOL_LISTINGS.find(
+        ({ protocol }) => protocol === 'redis',
+      ) as ProtocolListing
+      const code = { text, members: '0' }
+      const scenario = scenarioOf({ protocol: 'redis', nodes: 256, params: without, code })
+      const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+      engine.run(endTick(scenario, 12))
+      expect(engine.crashes).toEqual([])
+    },
+    TIMEOUT_MS * 3,
+  )
+
+  test('each of the nine protocols has one; a new protocol may add its script later', () => {
+    const told = PROTOCOL_LISTINGS.map(({ protocol }) => protocol)
+    expect(told.length).toBeGreaterThanOrEqual(9)
+    expect(told).toEqual(LOCAL_REGISTRY.protocols.slice(0, told.length).map(({ name }) => name))
+  })
+})

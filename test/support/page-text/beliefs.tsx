@@ -1,0 +1,167 @@
+/** Extracts the text of single beliefs from the member list, the matrix and the legend. */
+
+import type { Messages } from '../../../src/locales/index.ts'
+import type { Run } from '../../../src/session/session.ts'
+import { BELIEFS } from '../../../src/sim/core/belief.ts'
+import { clockAt } from '../../../src/sim/core/clock.ts'
+import { runTimeBase } from '../../../src/views/actual-state.ts'
+import { describeCell } from '../../../src/views/beliefs.ts'
+import { Legend } from '../../../src/views/legend/legend.tsx'
+import { beliefOfStyle, EMPTY_CELL, SELF_CELL } from '../../../src/views/matrix/cell-style.ts'
+import { matrixGeometry } from '../../../src/views/matrix/geometry.ts'
+import { readMatrix } from '../../../src/views/matrix/input.ts'
+import { fillStyles } from '../../../src/views/matrix/scene.ts'
+import { MemberList } from '../../../src/views/panel/member-list.tsx'
+import { endOf, type Witness } from '../witness.ts'
+import { canPass } from '../witness-sides.ts'
+import { plain, type TextCheck, textsOf } from './render.tsx'
+
+/** The observer whose beliefs are checked, which changes every round. */
+const observerIn = ({ frame, trace }: Run): number => (frame.tick / trace.ticksPerRound) % frame.nodes
+
+const beliefIn = ({ beliefs }: Witness, observer: number, member: number) =>
+  BELIEFS[beliefs[observer]?.[member] ?? 0] as (typeof BELIEFS)[number]
+
+/** Returns the age of an observer's timestamp for a member, by the observer's own clocks. */
+function ageMs(
+  { schedule, protocol, frame }: Run,
+  witness: Witness,
+  observer: number,
+  member: number,
+): number {
+  if (protocol.stamp === 'timestamp')
+    return schedule.clockOf(observer).at(frame.tick) - (witness.stamps[observer]?.[member] as number)
+  const clock = schedule.monotonicOf(observer)
+  return clock.at(frame.tick) - clock.at(witness.learned[observer]?.[member] as number)
+}
+
+/** Rumour and Redis rows show notes instead of timestamps. views/graph/numbers.test.ts checks those. */
+const showsStamps = ({ protocol }: Run): boolean =>
+  protocol.stamp !== 'rumour' && protocol.evidence !== 'reports'
+
+const memberList: TextCheck = {
+  name: 'the member list of a node',
+  says: (run, words) =>
+    textsOf(
+      <MemberList run={run} observer={observerIn(run)} />,
+      words,
+      /<th scope="row">(.*?)<\/th><td class="figure">(.*?)<\/td>.*?<td class="belief (\w+)">/g,
+    ).filter(() => showsStamps(run)),
+  should(witness, run, { format }) {
+    const observer = observerIn(run)
+    if (!showsStamps(run)) return []
+    return witness.nodes.map((member) => {
+      const stamp = witness.stamps[observer]?.[member] ?? null
+      const isTime = run.protocol.stamp === 'timestamp'
+      const number = (stamp ?? 0) / (isTime ? 1000 : 1)
+      const short =
+        Math.abs(number) >= 1e7 ? format.brief(number) : isTime ? format.hundredths(number) : number
+      const belief = member === observer ? 'self' : beliefIn(witness, observer, member)
+      return plain(`n${member} = ${stamp === null ? '–' : short} = ${belief}`)
+    })
+  },
+}
+
+const cells: TextCheck = {
+  name: 'the cells of the matrix as they are painted',
+  says(run) {
+    const { nodes } = run.frame
+    const styles = new Uint8Array(nodes * nodes)
+    const names = Array.from({ length: nodes }, (_, node) => `n${node}`)
+    const wish = {
+      sort: 'id',
+      names,
+      active: null,
+      lensCentre: null,
+      focused: false,
+      otherRun: null,
+    } as const
+    const room = { width: 600, height: 600, scale: 1, textScale: 1, coarse: false }
+    fillStyles(readMatrix(run, wish, matrixGeometry(nodes, room)), styles)
+    return [...styles].map((style) => {
+      if (style === SELF_CELL) return 'self'
+      return style === EMPTY_CELL ? 'nothing' : (BELIEFS[beliefOfStyle(style) as number] as string)
+    })
+  },
+  should: (witness) =>
+    witness.nodes.flatMap((observer) =>
+      witness.nodes.map((member) => {
+        if (observer === member) return 'self'
+        return witness.truth[observer] === 'down' ? 'nothing' : beliefIn(witness, observer, member)
+      }),
+    ),
+}
+
+const cellSentences: TextCheck = {
+  name: 'the cells of the matrix in words',
+  says: (run, words) =>
+    [...run.frame.up.keys()].map((subject) =>
+      describeCell(run, { observer: observerIn(run), subject }, words),
+    ),
+  should(witness, run, words) {
+    const observer = observerIn(run)
+    const { cell, believes } = words.views
+    return witness.nodes.map((member) => {
+      if (witness.truth[observer] === 'down') return cell.ended(observer)
+      const stamp = witness.stamps[observer]?.[member] ?? null
+      const counts = run.protocol.stamp
+      const named = stamp === null ? null : words.stamps[counts].of(stamp)
+      if (member === observer) return cell.self(observer, named)
+      const by = named && cell.by(named, words.format.seconds(ageMs(run, witness, observer, member)), counts)
+      const truth = cell.truth(member, truthBy(witness, member, run, words))
+      return cell.sentence(believes[beliefIn(witness, observer, member)](observer, member), by, truth)
+    })
+  },
+}
+
+/** Returns a node's true state and when it began. */
+function truthBy(witness: Witness, node: number, run: Run, { truth, ends }: Messages): string {
+  const since = (tick: number): number =>
+    clockAt(run.frame.tick, runTimeBase(run)) - clockAt(tick, runTimeBase(run))
+  const [sinceTick, frozenTick] = [witness.changedTick(node), witness.frozenTick(node)]
+  switch (witness.truth[node]) {
+    case 'up':
+      return truth.up(clockAt(sinceTick, runTimeBase(run)))
+    case 'frozen':
+      return truth.frozen(since(frozenTick))
+    default:
+      if (witness.reason[node] === 4) return truth.absent
+      return truth.ended(ends[endOf(witness.reason[node])], since(sinceTick))
+  }
+}
+
+const legend: TextCheck = {
+  name: 'what the legend explains',
+  says: (run, words) => textsOf(<Legend run={run} />, words, /<li class="state .*?">(.*?)<\/li>/g),
+  should(witness, run, { legend: { states } }) {
+    const { schedule, frame } = run
+    const inForce = schedule.activeFaults.filter(
+      ({ from, until }) => from <= frame.tick && frame.tick < until,
+    )
+    const isUp = (node: number): boolean => witness.truth[node] !== 'down'
+    const isGone = (reason: number): boolean =>
+      witness.nodes.some((node) => !isUp(node) && witness.reason[node] === reason)
+    const can: Readonly<Record<keyof typeof states, boolean>> = {
+      frozen: witness.truth.includes('frozen'),
+      slow: inForce.some(
+        ({ fault, action }) =>
+          fault.question === 'pace' && isUp(fault.node(action)) && fault.every(action) > 1,
+      ),
+      clock: witness.nodes.some(
+        (node) =>
+          isUp(node) && schedule.clockOf(node).at(frame.tick) !== clockAt(frame.tick, runTimeBase(run)),
+      ),
+      left: isGone(3),
+      absent: isGone(4),
+      cut: witness.nodes.some((a) =>
+        witness.nodes.some((b) => a !== b && !canPass(schedule, a, b, frame.tick)),
+      ),
+      // The legend explains crosses only when the graph is drawn.
+      lost: false,
+    }
+    return Object.entries(states).flatMap(([state, text]) => (can[state as keyof typeof can] ? [text] : []))
+  },
+}
+
+/** All checks of single beliefs against the witness. */
+export const CELLS: readonly TextCheck[] = [memberList, cells, cellSentences, legend]

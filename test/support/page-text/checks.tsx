@@ -1,0 +1,395 @@
+/** Extracts the page's text at a moment, and derives the expected text from the witness. */
+
+import type { Messages } from '../../../src/locales/index.ts'
+import type { Run } from '../../../src/session/session.ts'
+import { clockAt } from '../../../src/sim/core/clock.ts'
+import { detectsFailures } from '../../../src/sim/core/protocol.ts'
+import { withTies } from '../../../src/sim/trace/queries/event-log.ts'
+import { spreadOf } from '../../../src/sim/trace/queries/infection.ts'
+import { outagesAt } from '../../../src/sim/trace/queries/outages.ts'
+import { roundStatsBefore } from '../../../src/sim/trace/queries/round-stats.ts'
+import { clockSkewMs, runTimeBase, slowdownOf } from '../../../src/views/actual-state.ts'
+import { beliefName, beliefsShown } from '../../../src/views/beliefs.ts'
+import { describeSpread } from '../../../src/views/follow/describe-spread.ts'
+import { nodeAccessibleName } from '../../../src/views/graph/graph-view.tsx'
+import { EventLog } from '../../../src/views/news/event-log.tsx'
+import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
+import { LastAcked } from '../../../src/views/panel/last-acked.tsx'
+import { ObserverBanner } from '../../../src/views/panel/observer-banner.tsx'
+import { BelievedSection, TrafficSection } from '../../../src/views/spread/history-sections.tsx'
+import { OutagesSection } from '../../../src/views/spread/outages-section.tsx'
+import { hasMeaningfulAge } from '../../../src/views/stamp.ts'
+import { TableView } from '../../../src/views/table/table-view.tsx'
+import { timelineMarks } from '../../../src/views/timeline/marks.ts'
+import type { Witness } from '../witness.ts'
+import { sidesByWitness } from '../witness-sides.ts'
+import { CELLS } from './beliefs.tsx'
+import { linesByWitness, marksByWitness } from './events.ts'
+import { markupOf, plain, type TextCheck, textsIn, textsOf } from './render.tsx'
+
+const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0)
+const round = (value: number, by: number): number => Math.round(value * by) / by
+
+const panel: TextCheck = {
+  name: 'belief and truth',
+  says(run, words) {
+    const markup = markupOf(<ClusterSummary run={run} />, words)
+    return [
+      ...textsIn(markup, /<p class="condition[^>]*>.*?<span>(.*?)<\/span>/g),
+      ...textsIn(markup, /<dt>(.*?)<\/dt><dd>(.*?)(?:<button.*?)?<\/dd>/g),
+      ...textsIn(markup, /<li class="(?:check|cross|alarm)">(.*?)<\/li>/g),
+    ]
+  },
+  should: (witness, run, words) =>
+    [
+      conditionOf(witness, run, words),
+      ...figuresOf(witness, run, words),
+      ...noticesOf(witness, run, words),
+    ].map(plain),
+}
+
+function figuresOf(witness: Witness, run: Run, words: Messages): readonly string[] {
+  const { truth } = words.views
+  const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
+  const frozen = witness.truth.filter((one) => one === 'frozen').length
+  const slow = up.filter((node) => slowdownOf(run, node) > 1).length
+  const wrong = up.filter((node) => clockSkewMs(run, node) !== 0).length
+  const pairs = witness.pairs().filter(({ subject, belief }) => witness.isRight(subject, belief) !== null)
+  const right = pairs.filter(({ subject, belief }) => witness.isRight(subject, belief)).length
+  const sides = sidesNow(witness, run)
+  const alarms = pairs.filter(
+    ({ subject, belief }) =>
+      belief > 1 && witness.truth[subject] !== 'down' && witness.isRight(subject, belief) === false,
+  )
+  const across = alarms.filter(({ observer, subject }) => sides[observer] !== sides[subject]).length
+  const unnoticed = witness.nodes.filter((node) => {
+    const [, live = 0, ...doubts] = witness.opinionsOf(node)
+    return witness.truth[node] === 'down' && live > 0 && sum(doubts) === 0
+  }).length
+  // A node measures silence with its monotonic clock.
+  const clock = (observer: number) =>
+    run.protocol.stamp === 'timestamp' ? run.schedule.clockOf(observer) : run.schedule.monotonicOf(observer)
+  const now = run.frame.tick
+  const trusted = witness
+    .pairs()
+    .filter(({ observer, subject, belief }) => belief === 1 && witness.stamps[observer]?.[subject] != null)
+    .map(({ observer, subject }) => {
+      const since =
+        run.protocol.stamp === 'timestamp'
+          ? (witness.stamps[observer]?.[subject] as number)
+          : clock(observer).at(witness.learned[observer]?.[subject] as number)
+      return clock(observer).at(now) - since
+    })
+  const oldest = trusted.length === 0 ? truth.noneTrusted : words.format.seconds(Math.max(...trusted))
+  return [
+    `${truth.up(frozen, slow, wrong)} = ${truth.upOf(up.length, witness.nodes.length)}`,
+    `${truth.right} = ${truth.rightOf(right, pairs.length)}`,
+    ...(detectsFailures(run.protocol)
+      ? [`${truth.unnoticed} = ${unnoticed}`, `${truth.falseAlarms} = ${alarms.length - across}`]
+      : []),
+    ...(across > 0 ? [`${truth.acrossCut} = ${across}`] : []),
+    ...(hasMeaningfulAge(run.protocol)
+      ? [`${truth.oldest[run.protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat']} = ${oldest}`]
+      : []),
+  ]
+}
+
+/** Returns the partition sides at the drawn moment. */
+function sidesNow(witness: Witness, { schedule, frame }: Run): readonly number[] {
+  return sidesByWitness(
+    schedule,
+    frame.tick,
+    witness.truth.map((truth) => truth !== 'down'),
+  )
+}
+
+/**
+ * Returns the first few nodes that are down, frozen or falsely suspected, and how many have detected each.
+ */
+function noticesOf(witness: Witness, run: Run, words: Messages): readonly string[] {
+  if (!detectsFailures(run.protocol)) return []
+  const { truth } = words.views
+  const sides = sidesNow(witness, run)
+  const silent = witness.nodes
+    .filter((node) => witness.truth[node] !== 'up' && witness.reason[node] !== 4)
+    .map((node) => {
+      const [unaware = 0, live = 0, stale = 0, removed = 0, suspicious = 0, dead = 0] =
+        witness.opinionsOf(node)
+      const detected = stale + removed + suspicious + dead
+      const observers = detected + live + unaware
+      const isGone = witness.truth[node] === 'down' && witness.reason[node] === 3
+      const truthOf = isGone ? 'left' : (witness.truth[node] as 'frozen')
+      const one = { node, truth: truthOf, declaredDead: removed + dead } as const
+      return truth.noticed({ ...one, observers, detected, suspicious, unaware })
+    })
+  const alarms = witness.nodes.flatMap((node) => {
+    if (witness.truth[node] !== 'up') return []
+    const doubters = witness.pairs().filter(({ subject, belief }) => subject === node && belief > 1)
+    const heard = doubters.filter(({ observer }) => sides[observer] === sides[node])
+    return heard.length > 0 ? [truth.alarm(node, doubters.length)] : []
+  })
+  return [...silent, ...alarms].slice(0, 4)
+}
+
+/** Returns the cluster's status as a sentence. */
+function conditionOf(witness: Witness, run: Run, words: Messages): string {
+  const { truth } = words.views
+  if (!witness.truth.includes('up')) return truth.nobody
+  if (!detectsFailures(run.protocol)) {
+    const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
+    return truth.heard(up.filter((node) => witness.stamps[node]?.[0] != null).length, up.length)
+  }
+  const sides = sidesNow(witness, run)
+  const sizes = [...new Set(sides)]
+    .filter((side) => side >= 0)
+    .map((side) => sides.filter((one) => one === side).length)
+  if (sizes.length > 1) return truth.cut(sizes)
+  if (witness.isConverged()) return truth.converged
+  if (witness.pairs().every(({ subject, belief }) => witness.isRight(subject, belief) !== false))
+    return truth.waiting
+  const groups = splitBy(witness)
+  if (groups.length > 1) return truth.split(groups)
+  const wrong = witness.pairs().filter(({ subject, belief }) => witness.isRight(subject, belief) === false)
+  if (wrong.some(({ subject, belief }) => belief > 1 && witness.truth[subject] !== 'down'))
+    return truth.healing
+  if (wrong.every(({ belief }) => belief === 0)) {
+    const unmet = wrong.filter(({ subject }) => witness.truth[subject] === 'up')
+    const [one] = unmet
+    return one && unmet.length === 1 ? truth.unmet(one.observer, one.subject) : truth.meeting
+  }
+  return truth.overlooked
+}
+
+/** Returns the sizes of the groups of running nodes that have all given up on each other. */
+function splitBy(witness: Witness): number[] {
+  const group = witness.nodes.map((node) => (witness.truth[node] === 'down' ? -1 : node))
+  const doubts = (a: number, b: number): boolean => (witness.beliefs[a]?.[b] as number) > 1
+  for (const _ of witness.nodes)
+    for (const a of witness.nodes)
+      for (const b of witness.nodes) {
+        const [one, other] = [group[a] as number, group[b] as number]
+        if (one < 0 || other < 0 || one === other || (doubts(a, b) && doubts(b, a))) continue
+        group.forEach((each, node) => {
+          if (each === Math.max(one, other)) group[node] = Math.min(one, other)
+        })
+      }
+  const names = [...new Set(group)].filter((name) => name >= 0)
+  return names.map((name) => group.filter((one) => one === name).length)
+}
+
+const acked: TextCheck = {
+  name: 'who has not answered for longest',
+  says: (run, words) =>
+    run.protocol.stamp === 'incarnation'
+      ? textsOf(<LastAcked run={run} />, words, /<dd>(.*?)(?:<button.*?)?<\/dd>/g)
+      : [],
+  should(witness, run, words) {
+    if (run.protocol.stamp !== 'incarnation') return []
+    const kind = run.protocol.messageKinds.findIndex(({ name }) => name === 'ack')
+    const ticks = witness.nodes.flatMap((node) => {
+      const tick = witness.heard.get(kind)?.[node]
+      return tick != null && (witness.opinionsOf(node)[1] as number) > 0 ? [tick] : []
+    })
+    if (ticks.length === 0) return [words.views.truth.noneTrusted]
+    const timeBase = runTimeBase(run)
+    return [
+      plain(words.format.seconds(clockAt(run.frame.tick, timeBase) - clockAt(Math.min(...ticks), timeBase))),
+    ]
+  },
+}
+
+const counts: TextCheck = {
+  name: 'how many believe what, node by node',
+  says: (run, words) =>
+    textsOf(
+      <TableView run={run} />,
+      words,
+      /<tr.*?<th scope="row">(.*?)<\/th>.*?<\/td><td class="deeds">.*?<\/td>(.*?)(?:<td class="figure wide">|<\/tr>)/g,
+    ).map((row) => row.replace(' = ', ' ')),
+  should: (witness, run) =>
+    witness.nodes.map((node) => {
+      const opinions = witness.opinionsOf(node)
+      return `n${node} ${beliefsShown(run.protocol)
+        .map((belief) => opinions[belief])
+        .join('')}`
+    }),
+}
+
+const labels: TextCheck = {
+  name: 'what a node is called to those who do not see it',
+  says: (run, words) =>
+    witnessNodes(run).map((node) => nodeAccessibleName(run, node, words).split('; ')[1] ?? ''),
+  should: (witness, run, words) =>
+    witness.nodes.map((node) => {
+      const opinions = witness.opinionsOf(node)
+      const sentences = beliefsShown(run.protocol).map((belief) =>
+        words.graph.opinions[beliefName(belief)](opinions[belief] as number),
+      )
+      return words.graph.node('', '', sentences).split('; ')[1] ?? ''
+    }),
+}
+
+function witnessNodes({ frame }: Run): readonly number[] {
+  return Array.from({ length: frame.nodes }, (_, node) => node)
+}
+
+const mistakes: TextCheck = {
+  name: 'about how many an observer is mistaken',
+  says: (run, words) =>
+    textsOf(<ObserverBanner run={run} observer={0} />, words, /<\/strong>(.*?)(?:<span|<\/p>)/g),
+  should(witness, _run, words) {
+    if (witness.truth[0] === 'down') return [words.observer.ended]
+    const mistaken = witness.nodes.filter((node) => {
+      const belief = witness.beliefs[0]?.[node] as number
+      if (node === 0 || belief === 0) return false
+      if (belief === 1) return witness.truth[node] !== 'up'
+      return witness.truth[node] !== 'down' && witness.isRight(node, belief) === false
+    })
+    return [words.observer.mistaken(mistaken.length)]
+  },
+}
+
+const outages: TextCheck = {
+  name: 'who noticed when',
+  says(run, words) {
+    const { frame, trace } = run
+    const part = (
+      <OutagesSection
+        outages={outagesAt(trace, frame.tick)}
+        timeBase={runTimeBase(run)}
+        tick={frame.tick}
+        width={600}
+        suspects={run.protocol.beliefs.includes(4)}
+      />
+    )
+    return textsOf(part, words, /<td>(.*?)<\/td>/g)
+  },
+  should: (witness, run, { spread, time }) =>
+    witness.silences
+      .filter(({ tick, endTick }) => tick !== endTick)
+      .slice(-8)
+      .map(({ node, tick, endTick, opinions, noticed, lost }) => {
+        const after = (at: number): string =>
+          time.duration((at - tick) / run.trace.ticksPerRound, runTimeBase(run).roundMs)
+        const delaysOf = (those: typeof noticed) => {
+          const ticks = those.map(([, at]) => at).sort((a, b) => a - b)
+          return {
+            first: after(Math.min(...ticks)),
+            median: after(ticks[Math.ceil(ticks.length / 2) - 1] as number),
+            last: after(Math.max(...ticks)),
+            tied: ticks.filter((at) => at === ticks[0]).length,
+          }
+        }
+        const about = { isOver: endTick !== null, unaware: opinions[0] as number }
+        const observers = sum(opinions)
+        if (noticed.length === 0)
+          return spread.unnoticed(`n${node}`, observers, after(endTick ?? run.frame.tick), about)
+        const said = spread.noticed(`n${node}`, noticed.length, observers, delaysOf(noticed), about)
+        if (lost.length === 0 || !run.protocol.beliefs.includes(4)) return said
+        return `${said} ${spread.declared(lost.length, delaysOf(lost))}`
+      })
+      .map(plain),
+}
+
+const believed: TextCheck = {
+  name: 'how many are believed live, and what a round costs',
+  says(run, words) {
+    const rounds = roundStatsBefore(run.trace, Math.floor(run.frame.tick / run.trace.ticksPerRound)).slice(-3)
+    const parts = (
+      <>
+        <BelievedSection
+          rounds={rounds}
+          roundMs={runTimeBase(run).roundMs}
+          nodes={run.trace.nodes}
+          width={600}
+        />
+        <TrafficSection rounds={rounds} roundMs={runTimeBase(run).roundMs} width={600} />
+      </>
+    )
+    return textsOf(parts, words, /<p>(.*?)<\/p>/g)
+  },
+  should(witness, _run, { spread }) {
+    const up = witness.truth.filter((truth) => truth !== 'down').length
+    const live = witness.nodes
+      .filter((node) => witness.truth[node] === 'up')
+      .map((node) => witness.beliefs[node]?.filter((belief) => belief === 1).length ?? 0)
+    const mean = live.length === 0 ? 0 : round(sum(live) / live.length, 10)
+    const each = (value: number): number => (up === 0 ? 0 : round(value / up, 100))
+    return [
+      spread.believed(mean, Math.min(...(live.length === 0 ? [0] : live)), Math.max(0, ...live), up),
+      spread.rates(each(witness.messages), each(witness.bytes)),
+    ].map(plain)
+  },
+}
+
+const news: TextCheck = {
+  name: 'what happened',
+  says: (run, words) =>
+    textsOf(
+      <EventLog run={run} />,
+      words,
+      /<span class="what">(.*?)<\/span><span class="when">(.*?)<\/span>/g,
+    ),
+  should: (witness, run, words) =>
+    linesByWitness(witness, run, words)
+      .slice(-40)
+      .reverse()
+      .map(({ tick, text }) =>
+        plain(
+          `${text} = round ${Math.floor(tick / run.trace.ticksPerRound)} ${words.format.roughly(clockAt(tick, runTimeBase(run)))}`,
+        ),
+      ),
+}
+
+const marks: TextCheck = {
+  name: 'the marks of the time line',
+  says: (run, words) =>
+    timelineMarks(
+      withTies(run.trace, run.events).filter(({ tick }) => tick < run.frame.tick),
+      words,
+    ).map(({ tick, text }) => `${tick}: ${text}`),
+  should(witness, run, words) {
+    // Marks omit details, so only check that each matches something that happened.
+    const said = marksByWitness(witness, run, words)
+    return marks.says(run, words).filter((mark) => said.has(mark))
+  },
+}
+
+const followed: TextCheck = {
+  name: 'how far a stamp has come',
+  says(run, words) {
+    const stamp = run.viewState.get().followed?.stamp
+    if (stamp === undefined) return []
+    return [withoutTime(describeSpread(run, spreadOf(run.trace, 0, stamp, run.frame.tick), words))]
+  },
+  should(witness, run, words) {
+    const stamp = run.viewState.get().followed?.stamp
+    if (stamp === undefined) return []
+    const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
+    const have = up.filter((node) => (witness.stamps[node]?.[0] ?? Number.NEGATIVE_INFINITY) >= stamp)
+    const { some, all, nobody } = words.followed
+    const text =
+      have.length === 0 ? nobody : have.length < up.length ? some(have.length, up.length) : all(up.length, 1)
+    return [withoutTime(text)]
+  },
+}
+
+/** Keeps how many nodes have a timestamp, and strips the number of rounds. */
+function withoutTime(text: string): string {
+  return text.replace(/( after| within|\.).*/, '')
+}
+
+/** All checks against the witness. */
+export const TEXT_CHECKS: readonly TextCheck[] = [
+  panel,
+  acked,
+  counts,
+  labels,
+  mistakes,
+  outages,
+  believed,
+  news,
+  marks,
+  followed,
+  ...CELLS,
+]

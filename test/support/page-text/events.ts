@@ -1,0 +1,212 @@
+/** The event log that the witness expects: its facts as text, and how they are grouped. */
+
+import type { Messages } from '../../../src/locales/index.ts'
+import { actionLabel } from '../../../src/locales/label.ts'
+import type { Run } from '../../../src/session/session.ts'
+import { faultEventsOf } from '../../../src/sim/trace/queries/event-groups.ts'
+import { beliefName } from '../../../src/views/beliefs.ts'
+import { endOf, type Fact, type Witness } from '../witness.ts'
+import { sidesByWitness } from '../witness-sides.ts'
+
+export interface ExpectedLine {
+  readonly tick: number
+  readonly text: string
+}
+
+/** A fact that can occur in large numbers at once. */
+type Passing = Fact & { readonly node: number; readonly observer: number; readonly to: number }
+
+const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
+
+/** Returns the lines of the event log, ordered by their first items. */
+export function linesByWitness(witness: Witness, run: Run, words: Messages): readonly ExpectedLine[] {
+  const faults = faultEventsOf(run.schedule.activeFaults)
+    .filter(({ tick }) => tick < run.frame.tick)
+    .map(({ kind, tick, activeFault }) => {
+      const what = actionLabel(words.faultWords, activeFault.action, run.store.get().scenario.params)
+      return { tick, what: 'fault', text: kind === 'fault-begun' ? what : words.happened.over(what) }
+    })
+  const isCutOff = cutOffBy(witness, run)
+  return groupsOf(
+    [...faults, ...factsOf(witness, run)].sort((a, b) => a.tick - b.tick),
+    isCutOff,
+  ).map((group) => {
+    const [first] = group as [Fact & { text?: string }]
+    return { tick: first.tick, text: first.text ?? inWords(group, witness, isCutOff, words) }
+  })
+}
+
+/** Whether an observer was cut off from the subject at the end of the tick. */
+function cutOffBy(witness: Witness, { schedule }: Run): (fact: Passing) => boolean {
+  const known = new Map<number, readonly number[]>()
+  return ({ tick, node, observer }) => {
+    const sides = known.get(tick) ?? sidesByWitness(schedule, tick, witness.thereAfter(tick))
+    known.set(tick, sides)
+    const [one = -1, other = -1] = [sides[node], sides[observer]]
+    return one >= 0 && other >= 0 && one !== other
+  }
+}
+
+/**
+ * Returns the facts to report. Convergence during a partition is reported when the partition ends, and never
+ * if no node suspects another.
+ */
+export function factsOf(
+  witness: Witness,
+  { schedule, protocol, frame }: Pick<Run, 'schedule' | 'protocol' | 'frame'>,
+): readonly Fact[] {
+  if (protocol.beliefs.every((belief) => belief < 2))
+    return witness.facts.filter(({ what }) => what !== 'agreed')
+  const isWhole = (tick: number): boolean =>
+    new Set(sidesByWitness(schedule, tick, witness.thereAfter(tick)).filter((side) => side >= 0)).size < 2
+  const ends = [...new Set(schedule.activeFaults.map(({ until }) => until))].filter(
+    (tick) => tick > 0 && tick < frame.tick && isWhole(tick) && !isWhole(tick - 1),
+  )
+  const late = witness.facts.flatMap((fact) => {
+    const { what, tick, untilTick = frame.tick } = fact
+    const isSo = (end: number): boolean => what === 'agreed' && tick < end && end < untilTick
+    return ends.filter(isSo).map((end) => ({ ...fact, tick: end }))
+  })
+  const told = witness.facts.filter(({ what, tick }) => what !== 'agreed' || isWhole(tick))
+  return [...late, ...told].sort((a, b) => a.tick - b.tick)
+}
+
+/** Returns what the timeline may show: one mark per group of events. */
+export function marksByWitness(
+  witness: Witness,
+  run: Run,
+  { ends, happened, transport, views }: Messages,
+): ReadonlySet<string> {
+  return new Set(
+    groupsOf(factsOf(witness, run)).map((group) => {
+      const [{ what, tick, node = -1, observer = -1, to = null, reason }] = group as [Fact]
+      const alarms = new Set(group.flatMap((fact) => (fact.what === 'false-alarm' ? [fact.node] : [])))
+      const [alarmed] = alarms
+      if (alarmed !== undefined)
+        return `${tick}: ${alarms.size === 1 ? transport.falseAlarm(alarmed) : transport.falseAlarms(alarms.size)}`
+      const belief = to === null ? null : beliefName(to)
+      const texts: Readonly<Record<string, () => string>> = {
+        agreed: () => transport.agreed,
+        down: () => transport.ended(node, ends[endOf(reason)]),
+        frozen: () => transport.froze(node),
+        up: () => transport.restarted(node),
+        'goes-on': () => transport.goesOn(node),
+        'all-noticed': () => transport.allNoticed(node, belief),
+        'all-declared': () => transport.allNoticed(node, belief),
+      }
+      const noticed = (): string => {
+        const tied = ['first-noticed', 'declared'].includes(what) ? witness.tiedIn(group[0] as Fact) : 0
+        if (tied > 1) return happened.tieMark(tied, node, belief ?? 'unknown')
+        return belief === 'stale'
+          ? transport.firstNoticed(node, observer)
+          : views.believes[belief ?? 'unknown'](observer, node)
+      }
+      return `${tick}: ${(texts[what] ?? noticed)()}`
+    }),
+  )
+}
+
+/** Groups the facts: all minor ones between two major ones are reported together. */
+function groupsOf(
+  facts: readonly Fact[],
+  isCutOff: (fact: Passing) => boolean = () => false,
+): readonly (readonly Fact[])[] {
+  const groups: (readonly Fact[])[] = []
+  let passing: Passing[] = []
+  const close = (): void => {
+    const all = passing
+    const sortOf = (fact: Passing): number => (fact.what === 'recovered' ? 0 : isCutOff(fact) ? 1 : 2)
+    groups.push(
+      ...[0, 1, 2]
+        .flatMap((sort) => starsOf(all.filter((fact) => sortOf(fact) === sort)))
+        .sort(([a], [b]) => all.indexOf(a as Passing) - all.indexOf(b as Passing)),
+    )
+    passing = []
+  }
+  for (const fact of facts)
+    if (PASSING.includes(fact.what)) passing.push(fact as Passing)
+    else {
+      close()
+      groups.push([fact])
+    }
+  close()
+  return groups
+}
+
+/**
+ * Splits facts into at most two groups, largest first, that each share a subject or an observer. Otherwise
+ * returns a single group.
+ */
+function starsOf(facts: readonly Passing[]): readonly (readonly Passing[])[] {
+  if (facts.length === 0) return []
+  const groups: (readonly Passing[])[] = []
+  let rest = facts
+  for (let i = 0; i < 2 && rest.length > 0; i++) {
+    const [byNode, byObserver] = [mostOften(rest, 'node'), mostOften(rest, 'observer')]
+    const isIn = (one: Passing): boolean =>
+      byNode.count >= byObserver.count ? one.node === byNode.value : one.observer === byObserver.value
+    groups.push(rest.filter(isIn))
+    rest = rest.filter((one) => !isIn(one))
+  }
+  return rest.length === 0 ? groups : [facts]
+}
+
+/** Returns the most common value and its count. The first wins a tie. */
+function mostOften(facts: readonly Passing[], field: 'node' | 'observer') {
+  const counts = new Map<number, number>()
+  for (const fact of facts) counts.set(fact[field], (counts.get(fact[field]) ?? 0) + 1)
+  const count = Math.max(...counts.values())
+  return { count, value: [...counts.keys()].find((value) => counts.get(value) === count) }
+}
+
+function manyInWords(
+  facts: readonly Passing[],
+  isCutOff: (fact: Passing) => boolean,
+  { happened, views }: Messages,
+): string {
+  const { again, doubted, falseAlarm, cutOff } = happened
+  const [first] = facts as readonly [Passing]
+  const judged = new Set(facts.map(({ node }) => node)).size
+  const judges = new Set(facts.map(({ observer }) => observer)).size
+  const isOver = first.what === 'recovered'
+  const many = isOver ? again : doubted
+  const what = (): string => {
+    if (judged > 1) return judges > 1 ? many.all(judged) : many.by(first.observer, judged)
+    if (judges > 1) return many.of(judges, first.node)
+    if (isOver) return again.one(first.observer, first.node)
+    return views.believes[beliefName(first.to)](first.observer, first.node)
+  }
+  if (isOver) return what()
+  return isCutOff(first) ? cutOff(what()) : falseAlarm(what())
+}
+
+/** Formats a group of facts as a sentence. */
+function inWords(
+  facts: readonly Fact[],
+  witness: Witness,
+  isCutOff: (fact: Passing) => boolean,
+  words: Messages,
+): string {
+  const { happened } = words
+  const [{ what, node = -1, observer = -1, to, reason }] = facts as [Fact]
+  if (PASSING.includes(what)) return manyInWords(facts as readonly Passing[], isCutOff, words)
+  switch (what) {
+    case 'agreed':
+      return happened.agreed
+    case 'down':
+      return happened[endOf(reason)](node)
+    case 'frozen':
+      return happened.froze(node)
+    case 'up':
+      return happened.restarted(node)
+    case 'goes-on':
+      return happened.goesOn(node)
+    case 'all-noticed':
+    case 'all-declared':
+      return happened.byAll(node, to == null ? null : beliefName(to))
+    default: {
+      const [tied, belief] = [witness.tiedIn(facts[0] as Fact), beliefName(to as number)]
+      return tied > 1 ? happened.tie(tied, node, belief) : happened.isFirst[belief](observer, node)
+    }
+  }
+}
