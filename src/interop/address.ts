@@ -1,4 +1,5 @@
 /** Parses and formats IP addresses and ports. */
+import { isIPv6 } from 'node:net'
 
 /** An IP address in its usual text form, and a port. */
 export interface Address {
@@ -37,8 +38,16 @@ export function canonicalIp(host: string): string {
   return address.includes(':') ? new URL(`http://[${address}]`).hostname.slice(1, -1) : address
 }
 
-/** Parses `host:port`, or `[host]:port` for IPv6. Returns null if the text is neither. */
-export function parseHostPort(text: string): Address | null {
+/**
+ * Parses `host:port`, or `[host]:port` for IPv6. With a default port, a host alone will do. Returns null for
+ * anything else.
+ */
+export function parseHostPort(text: string, defaultPort?: number): Address | null {
+  if (defaultPort !== undefined) {
+    const bare = text.replace(/^\[(.*)\]$/, '$1')
+    // Digits alone are a port without its host.
+    if (isIPv6(bare) || /^(?!\d+$)[^:[\]\s]+$/.test(text)) return { host: bare, port: defaultPort }
+  }
   const [, six, other, digits] = /^(?:\[([\da-f:.]+)\]|([^:[\]\s]+)):(\d{1,5})$/i.exec(text) ?? []
   const host = six ?? other
   const port = Number(digits)

@@ -14,12 +14,14 @@ export function sanitizeForTerminal(text: string): string {
 
 const DECODE_ERRORS: Readonly<Record<DecodeError, string>> = {
   truncated: 'is cut off',
-  malformed: 'is no message of memberlist',
-  'unknown-type': 'is of a type that memberlist does not have',
-  'bad-checksum': 'has another checksum than it says',
-  'too-much': 'is larger than is read',
+  malformed: 'is not a memberlist message',
+  'unknown-type': 'has an unknown message type',
+  'bad-checksum': 'has a wrong checksum',
+  'too-much': 'exceeds the size limit',
   encrypted: 'is encrypted',
-  labelled: 'is for a cluster with a label',
+  'wrong-key': 'is encrypted with another key',
+  unencrypted: 'is not encrypted',
+  labelled: 'has another label',
 }
 
 /** Describes a decoding error, as the predicate of a sentence about the bytes. */
@@ -28,9 +30,8 @@ export function formatDecodeError(why: DecodeError): string {
 }
 
 const CAPTURES: Readonly<Record<CaptureError, string>> = {
-  'no-capture': 'is no capture: it does not begin as those of tcpdump do.',
-  pcapng: 'is a capture in the newer format: save it as pcap, with "editcap -F pcap" or "tcpdump -w".',
-  'link-type': 'was captured on a kind of link that is not known here: Ethernet, loopback and "any" are.',
+  'no-capture': 'is not a pcap or pcapng capture.',
+  'link-type': 'has an unsupported link type. Capture on Ethernet, loopback or "any".',
 }
 
 /** Describes why a capture cannot be read. */
@@ -38,34 +39,39 @@ export function formatCaptureError(path: string, why: CaptureError): string {
   return `${path} ${CAPTURES[why]}`
 }
 
+/** memberlist closes a connection with another label without saying why. */
+const LABEL_OR_PORT =
+  'If the cluster has a label, give the same one with --label. Otherwise check that this is the gossip port, not the RPC or HTTP port.'
+
 /** Explanations of system error codes. */
 const CODES: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'the connection is refused. Is an agent running there?',
-  ECONNRESET: 'the connection is broken off. Is this the port for members, and not that for clients?',
-  EOF: 'the connection is ended without a word. Is this the port for members, and not that for clients?',
-  ETIMEDOUT: 'nothing comes back in time. Is there a firewall between?',
-  EHOSTUNREACH: 'there is no way to that host.',
-  ENETUNREACH: 'there is no way to that network.',
-  EACCES: 'this user may not use it.',
+  ECONNREFUSED: 'the connection was refused. Is an agent running there?',
+  ECONNRESET: `the connection was reset. ${LABEL_OR_PORT}`,
+  EOF: `the connection was closed without a reply. ${LABEL_OR_PORT}`,
+  ETIMEDOUT: 'the connection timed out. Is a firewall in the way?',
+  EHOSTUNREACH: 'there is no route to that host.',
+  ENETUNREACH: 'there is no route to that network.',
+  EACCES: 'permission denied.',
 }
 
 /** Describes a connection error in a sentence that the user can act on. */
 export function formatConnectionError(error: ConnectionError): string {
   switch (error.what) {
     case 'no-answer':
-      return `Nobody answers at ${error.address}: ${CODES[error.code] ?? `${error.code}.`}`
+      return `No reply from ${error.address}: ${CODES[error.code] ?? `${error.code}.`}`
     case 'not-understood': {
       const hints: Partial<Record<DecodeError, string>> = {
-        encrypted: ' This node has no key, and can join only a cluster that does not encrypt.',
-        labelled: ' This node knows no label.',
+        encrypted: ' Give the gossip key with --encrypt.',
+        'wrong-key': ' Check --encrypt.',
+        unencrypted: ' Leave out --encrypt, or check that this is the gossip port.',
       }
-      const hint = hints[error.why] ?? ' Is this the port for members, and not that for clients?'
-      return `What ${error.address} answers ${formatDecodeError(error.why)}.${hint}`
+      const hint = hints[error.why] ?? ' Check that this is the gossip port, not the RPC or HTTP port.'
+      return `The reply from ${error.address} ${formatDecodeError(error.why)}.${hint}`
     }
     case 'remote-error':
       return `${error.address} refuses: ${sanitizeForTerminal(error.text)}`
     case 'no-host':
-      return `No host is called "${sanitizeForTerminal(error.host)}".`
+      return `Cannot resolve the host "${sanitizeForTerminal(error.host)}".`
     case 'no-members':
       return `${error.address} answers, but no member of its cluster is alive.`
     case 'name-taken':
@@ -80,18 +86,18 @@ export function formatConnectionError(error: ConnectionError): string {
 }
 
 /** Describes an event. */
-export function formatAgentEvent(news: AgentEvent): string {
-  switch (news.event) {
+export function formatAgentEvent(event: AgentEvent): string {
+  switch (event.event) {
     case 'joined':
-      return `${news.name} listens at ${news.address} and joins through ${sanitizeForTerminal(news.through)}`
+      return `${event.name} listens at ${event.address} and joins through ${sanitizeForTerminal(event.through)}`
     case 'belief':
-      return `${sanitizeForTerminal(news.member)} at ${news.address} ${formatBelief(news.was, news.belief, news.incarnation)}`
+      return `${sanitizeForTerminal(event.member)} at ${event.address} ${formatBelief(event.was, event.belief, event.incarnation)}`
     case 'refuted':
-      return `somebody doubted this node, which objects in incarnation ${news.incarnation}`
+      return `this node was suspected and refutes it in incarnation ${event.incarnation}`
     case 'full':
-      return `there is no room for more than ${news.members} members: whoever is new is not heard`
+      return `the limit of ${event.members} member names is reached, so new members are ignored`
     case 'over':
-      return 'the run has lasted as long as a run can, and ends'
+      return 'the time limit of a run is reached'
     case 'left':
       return 'has left'
   }
@@ -99,6 +105,6 @@ export function formatAgentEvent(news: AgentEvent): string {
 
 function formatBelief(was: Belief, belief: Belief, incarnation: number | null): string {
   if (belief === 'removed') return was === 'dead' ? 'is forgotten' : 'has left'
-  const word = belief === 'live' && was === 'suspect' ? 'is live after all' : `is ${belief}`
+  const word = belief === 'live' && was === 'suspect' ? 'is live again' : `is ${belief}`
   return incarnation === null ? word : `${word}, incarnation ${incarnation}`
 }

@@ -8,6 +8,7 @@ import { swimDeclaration } from '../sim/protocols/swim.ts'
 import { type Address, canonicalIp, formatHostPort } from './address.ts'
 import { epochMs } from './clock.ts'
 import { crc32 } from './codec/datagram.ts'
+import { type Envelope, NO_ENVELOPE } from './codec/envelope.ts'
 import type { Profile } from './codec/part.ts'
 import { type Member, writePushPull } from './codec/stream.ts'
 import type { AgentEvent } from './events.ts'
@@ -27,6 +28,8 @@ export interface JoinOptions {
   /** Null means the host name and the port. */
   readonly name: string | null
   readonly profile: (typeof PROFILES)[number]
+  /** The cluster's label and keys, if it has any. */
+  readonly envelope?: Envelope
 }
 
 /** A tick is a thousandth of a period: 1 ms for a period of one second. */
@@ -36,20 +39,21 @@ const WILDCARD_HOSTS = new Set(['0.0.0.0', '::'])
 /** Joins through a member and runs until `leave` is called. */
 export async function join(
   options: JoinOptions,
-  emit: (news: AgentEvent) => void,
+  emit: (event: AgentEvent) => void,
 ): Promise<SocketResult<RealNode>> {
+  const { envelope = NO_ENVELOPE } = options
   const at = await resolve(options.at)
   if (!at.ok) return at
-  const greeting = await fetchClusterInfo(at.value)
+  const greeting = await fetchClusterInfo(at.value, envelope)
   if (!greeting.ok) return greeting
   const { contact, members, localHost, user } = greeting.value
   const bind = await resolve(options.bind ?? { host: localHost, port: 0 })
   if (!bind.ok) return bind
 
   let node: RealNode | null = null
-  const sockets = await openSockets(bind.value, {
+  const sockets = await openSockets(bind.value, envelope, {
     datagram: (bytes, from) => node?.handlers.datagram(bytes, from),
-    stream: (speech, from, reply) => node?.handlers.stream(speech, from, reply) ?? false,
+    stream: (message, from, reply) => node?.handlers.stream(message, from, reply) ?? false,
   })
   if (!sockets.ok) return sockets
   const { port } = sockets.value.address
@@ -125,8 +129,8 @@ const NOTHING = new Uint8Array(0)
  * Sends an empty push/pull, which changes nothing and is answered with the full member list. The reply shows
  * who is there and which protocol versions they use; a member with other versions would be rejected.
  */
-async function fetchClusterInfo(at: Address): Promise<SocketResult<ClusterInfo>> {
-  const reply = await tcpRequest(at, writePushPull({ join: false, members: [], user: NOTHING }))
+async function fetchClusterInfo(at: Address, envelope: Envelope): Promise<SocketResult<ClusterInfo>> {
+  const reply = await tcpRequest(at, writePushPull({ join: false, members: [], user: NOTHING }), envelope)
   if (!reply.ok) return reply
   const address = formatHostPort(at)
   const { message, localHost } = reply.value

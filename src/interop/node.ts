@@ -16,8 +16,8 @@ import { type Part, writePart } from './codec/part.ts'
 import { type PushPull, writePushPull } from './codec/stream.ts'
 import { type AgentEvent, watchMemberList } from './events.ts'
 import { createGuests, type MemberDirectory, NO_MEMBER, SELF } from './member-directory.ts'
-import { isSerf, lamportTimeIn, leaveIntent } from './serf.ts'
-import { type SocketHandlers, type Sockets, tcpRequest } from './sockets.ts'
+import { createSerfMember, isSerf } from './serf.ts'
+import type { SocketHandlers, Sockets } from './sockets.ts'
 import {
   destinationOf,
   type IncomingSwimMessage,
@@ -42,7 +42,7 @@ export interface RealNodeOptions {
   readonly through?: number
   /** The remote application's state from the first push/pull. */
   readonly user: Uint8Array
-  emit(news: AgentEvent): void
+  emit(event: AgentEvent): void
 }
 
 /** The time that Serf gets to receive the leave intent before the node leaves. */
@@ -55,15 +55,27 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
   const { roundMs, ticksPerRound } = scenario.params
   const host = createHost({ scenario, faults: [], protocol: swim, node: SELF, records: false })
   const guests = createGuests()
-  let serfTime = lamportTimeIn(user)
+  const serf = isSerf(directory.profileOf(SELF)) ? createSerfMember(directory.nameOf(SELF)) : null
+  serf?.receive(user)
 
   const send = (to: Address, parts: readonly Part[], checked: boolean): void => {
-    for (const datagram of writeDatagrams(parts.map(writePart), checked)) sockets.send(to, datagram)
+    for (const datagram of writeDatagrams(parts.map(writePart), checked, sockets.overheadBytes))
+      sockets.send(to, datagram)
+  }
+  const broadcast = (part: Part): void =>
+    host.members().beliefs.forEach((belief, member) => {
+      const address = directory.addressOf(member)
+      if (belief === LIVE && member !== SELF && address !== undefined) send(address, [part], false)
+    })
+  const receiveSerf = (bytes: Uint8Array): void => {
+    const reply = serf?.receive(bytes)
+    if (reply?.to) send(reply.to, [reply.message], false)
+    else if (reply) broadcast(reply.message)
   }
   const encodeList = ({ body }: Message, join: boolean): Uint8Array =>
     writePushPull({ join, members: toWireMembers((body as SwimBody).updates, directory), user: NOTHING })
   const receiveList = (from: number, kind: number, { members, user: added }: PushPull): void => {
-    serfTime = Math.max(serfTime, lamportTimeIn(added))
+    serf?.receive(added)
     driver.receive(from, translateList(kind, members, directory))
   }
   /** Member lists go over TCP, as do fallback pings after UDP gets no ack. */
@@ -82,14 +94,14 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
   /** A failed push/pull is not retried here; the protocol schedules the next one. */
   const exchange = async (destination: Address, message: Message): Promise<void> => {
     const isJoin = (message.body as SwimBody).address === ANYWHERE
-    const reply = await tcpRequest(destination, encodeList(message, isJoin))
+    const reply = await sockets.request(destination, encodeList(message, isJoin))
     if (reply.ok && reply.value.message.kind === 'push-pull')
       receiveList(message.to, PUSH_PULL_REPLY, reply.value.message)
   }
 
   const pingByStream = async (destination: Address, message: Message): Promise<void> => {
     const [ping] = toWireParts(message, directory, guests)
-    const reply = ping && (await tcpRequest(destination, writePart(ping)))
+    const reply = ping && (await sockets.request(destination, writePart(ping)))
     if (!reply?.ok || reply.value.message.kind !== 'ack') return
     for (const incoming of translateParts([reply.value.message], directory, guests))
       driver.receive(message.to, { ...incoming, transport: 'stream' })
@@ -100,15 +112,6 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
   const onTicksExhausted = (): void => emit({ event: 'over' })
   const driver = startDriver({ host, clock, through, deliver, afterTick, onTicksExhausted })
 
-  const sendLeaveIntent = async (): Promise<void> => {
-    const intent = leaveIntent(directory.nameOf(SELF), serfTime + 1)
-    host.members().beliefs.forEach((belief, member) => {
-      const address = directory.addressOf(member)
-      if (belief === LIVE && member !== SELF && address !== undefined) send(address, [intent], false)
-    })
-    await new Promise<void>((done) => after(INTENT_MS, done))
-  }
-
   return {
     handlers: {
       datagram(bytes, from) {
@@ -116,23 +119,27 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
         if (!parts.ok) return
         const member = directory.memberAt(from)
         if (member === SELF) return
+        for (const part of parts.value) if (part.kind === 'user') receiveSerf(part.bytes)
         const sender = member === NO_MEMBER ? guests.assign({ name: '', address: from, reply: null }) : member
         for (const incoming of translateParts(parts.value, directory, guests))
           driver.receive(sender, incoming)
       },
-      stream(speech, from, reply) {
-        if (speech.kind === 'push-pull') {
-          receiveList(guests.assign({ name: '', address: from, reply }), PUSH_PULL, speech)
+      stream(message, from, reply) {
+        if (message.kind === 'push-pull') {
+          receiveList(guests.assign({ name: '', address: from, reply }), PUSH_PULL, message)
           return true
         }
         // As in memberlist, a TCP ping is acked directly, without going through the protocol.
-        const isForUs = speech.kind === 'ping' && ['', directory.nameOf(SELF)].includes(speech.node)
-        if (isForUs) reply(writePart({ kind: 'ack', seq: speech.seq }))
+        const isForUs = message.kind === 'ping' && ['', directory.nameOf(SELF)].includes(message.node)
+        if (isForUs) reply(writePart({ kind: 'ack', seq: message.seq }))
         return isForUs
       },
     },
     async leave() {
-      if (isSerf(directory.profileOf(SELF))) await sendLeaveIntent()
+      if (serf) {
+        broadcast(serf.leave())
+        await new Promise<void>((done) => after(INTENT_MS, done))
+      }
       driver.leave()
       await sockets.close()
     },

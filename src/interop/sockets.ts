@@ -1,22 +1,38 @@
-/** A member's UDP and TCP sockets, bound to the same address and port, and its outgoing TCP requests. */
+/**
+ * A member's UDP and TCP sockets, bound to the same address and port, and its outgoing TCP requests. They add
+ * and remove the cluster's label and encryption, and drop what lacks them.
+ */
 import { createSocket, type Socket as Datagrams } from 'node:dgram'
 import { once } from 'node:events'
 import { connect, createServer, type Server, type Socket, type Socket as Stream } from 'node:net'
 import { type Address, canonicalIp, formatHostPort } from './address.ts'
 import { after } from './clock.ts'
+import {
+  type Envelope,
+  openDatagram,
+  openStream,
+  overheadOf,
+  type StreamSide,
+  sealDatagram,
+  sealStream,
+} from './codec/envelope.ts'
 import { type Decoded, type DecodeError, decodeErr } from './codec/result.ts'
-import { createStreamBuffer, MAX_STREAM_BYTES, readStream, type StreamMessage } from './codec/stream.ts'
+import { createStreamBuffer, MAX_STREAM_BYTES, type StreamMessage } from './codec/stream.ts'
 
 /** Handlers for incoming messages. */
 export interface SocketHandlers {
   datagram(bytes: Uint8Array, from: Address): void
   /** Handles a stream's message. Returns false if there will be no reply. Replying ends the stream. */
-  stream(speech: StreamMessage, from: Address, reply: (bytes: Uint8Array) => void): boolean
+  stream(message: StreamMessage, from: Address, reply: (bytes: Uint8Array) => void): boolean
 }
 
 export interface Sockets {
   readonly address: Address
+  /** The bytes that `send` adds to a datagram. */
+  readonly overheadBytes: number
   send(to: Address, bytes: Uint8Array): void
+  /** Opens a TCP connection, sends a request and reads the reply. */
+  request(to: Address, bytes: Uint8Array): Promise<SocketResult<Reply>>
   /** Closes both sockets once pending datagrams have been sent. */
   close(): Promise<void>
 }
@@ -26,19 +42,27 @@ const MAX_STREAMS = 64
 const TRIES = 8
 
 /** Opens both sockets. Port 0 picks a free port. */
-export async function openSockets(at: Address, handlers: SocketHandlers): Promise<SocketResult<Sockets>> {
+export async function openSockets(
+  at: Address,
+  envelope: Envelope,
+  handlers: SocketHandlers,
+): Promise<SocketResult<Sockets>> {
   for (let tries = 1; ; tries++) {
-    const opened = await open(at, handlers)
+    const opened = await open(at, envelope, handlers)
     if (opened.ok || at.port !== 0 || opened.error.what !== 'port-taken' || tries === TRIES) return opened
   }
 }
 
-async function open(at: Address, handlers: SocketHandlers): Promise<SocketResult<Sockets>> {
+async function open(
+  at: Address,
+  envelope: Envelope,
+  handlers: SocketHandlers,
+): Promise<SocketResult<Sockets>> {
   const streams = new Set<Stream>()
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     streams.add(socket)
     socket.once('close', () => streams.delete(socket))
-    void serveConnection(socket, handlers)
+    void serveConnection(socket, envelope, handlers)
   })
   server.maxConnections = MAX_STREAMS
   const datagrams = createSocket(at.host.includes(':') ? 'udp6' : 'udp4')
@@ -58,14 +82,16 @@ async function open(at: Address, handlers: SocketHandlers): Promise<SocketResult
   // A datagram that cannot be sent counts as lost.
   datagrams.on('error', ignore)
   server.on('error', ignore)
-  datagrams.on('message', (bytes, { address: host, port }) =>
-    handlers.datagram(bytes, { host: canonicalIp(host), port }),
-  )
-  return socketOk(socketsOf(address, datagrams, server, streams))
+  datagrams.on('message', (bytes, { address: host, port }) => {
+    const opened = openDatagram(bytes, envelope)
+    if (opened.ok) handlers.datagram(opened.value, { host: canonicalIp(host), port })
+  })
+  return socketOk(socketsOf(address, envelope, datagrams, server, streams))
 }
 
 function socketsOf(
   address: Address,
+  envelope: Envelope,
   datagrams: Datagrams,
   server: Server,
   streams: ReadonlySet<Stream>,
@@ -73,10 +99,14 @@ function socketsOf(
   let pendingSends: Promise<unknown> = Promise.resolve()
   return {
     address,
+    overheadBytes: overheadOf(envelope),
+    request: (to, bytes) => tcpRequest(to, bytes, envelope),
     send({ host, port }, bytes) {
       // Port 0 is unreachable, even if a member advertises it.
       if (port === 0) return
-      const sent = new Promise<void>((done) => datagrams.send(bytes, port, host, () => done()))
+      const sent = new Promise<void>((done) =>
+        datagrams.send(sealDatagram(bytes, envelope), port, host, () => done()),
+      )
       pendingSends = Promise.all([pendingSends, sent])
     },
     async close() {
@@ -89,12 +119,13 @@ function socketsOf(
 }
 
 /** Serves one incoming connection. */
-async function serveConnection(socket: Stream, handlers: SocketHandlers): Promise<void> {
+async function serveConnection(socket: Stream, envelope: Envelope, handlers: SocketHandlers): Promise<void> {
   const host = canonicalIp(socket.remoteAddress ?? '')
   const from = { host, port: socket.remotePort ?? 0 }
-  const result = await receiveMessage(socket)
+  const result = await receiveMessage(socket, envelope, 'request')
+  const reply = (bytes: Uint8Array): void => void socket.end(sealStream(bytes, envelope, 'reply'))
   if (!result.ok) socket.destroy()
-  else if (!handlers.stream(result.value, from, (bytes) => socket.end(bytes))) socket.end()
+  else if (!handlers.stream(result.value, from, reply)) socket.end()
 }
 
 function bindError(code: string, at: Address): ConnectionError {
@@ -123,9 +154,9 @@ const MAX_MS = 10_000
 export type ReceiveResult = Decoded<StreamMessage> | { readonly ok: false; readonly code: string }
 
 /** Reads the single message that a stream carries. Destroys the socket on timeout. */
-function receiveMessage(socket: Socket): Promise<ReceiveResult> {
+function receiveMessage(socket: Socket, envelope: Envelope, side: StreamSide): Promise<ReceiveResult> {
   return new Promise((resolve) => {
-    const tape = createStreamBuffer(MAX_STREAM_BYTES)
+    const buffer = createStreamBuffer(MAX_STREAM_BYTES)
     const cancelTimeout = after(MAX_MS, () => {
       resolve({ ok: false, code: 'ETIMEDOUT' })
       socket.destroy()
@@ -137,11 +168,11 @@ function receiveMessage(socket: Socket): Promise<ReceiveResult> {
       socket.resume()
     }
     socket.on('data', (chunk) => {
-      const decoded = tape.add(chunk) ? readStream(tape.bytes) : decodeErr('too-much')
+      const decoded = buffer.add(chunk) ? openStream(buffer.bytes, envelope, side) : decodeErr('too-much')
       if (decoded.ok || decoded.why !== 'truncated') finish(decoded)
     })
     socket.on('end', () =>
-      finish(tape.bytes.length > 0 ? decodeErr('truncated') : { ok: false, code: 'EOF' }),
+      finish(buffer.bytes.length > 0 ? decodeErr('truncated') : { ok: false, code: 'EOF' }),
     )
     socket.on('error', (error) => finish({ ok: false, code: systemErrorCode(error) }))
     socket.on('close', cancelTimeout)
@@ -155,15 +186,19 @@ export interface Reply {
 }
 
 /** Opens a TCP connection, sends a request and reads the reply. */
-export async function tcpRequest(to: Address, bytes: Uint8Array): Promise<SocketResult<Reply>> {
+export async function tcpRequest(
+  to: Address,
+  bytes: Uint8Array,
+  envelope: Envelope,
+): Promise<SocketResult<Reply>> {
   const address = formatHostPort(to)
   const socket = connect({ host: to.host, port: to.port })
   let localHost = ''
   socket.once('connect', () => {
     localHost = canonicalIp(socket.localAddress ?? '')
-    socket.write(bytes)
+    socket.write(sealStream(bytes, envelope, 'request'))
   })
-  const result = await receiveMessage(socket)
+  const result = await receiveMessage(socket, envelope, 'reply')
   socket.destroy()
   if (result.ok) return socketOk({ message: result.value, localHost })
   if ('code' in result) return socketErr({ what: 'no-answer', address, code: result.code })

@@ -44,6 +44,13 @@ describe('an address', () => {
         expect(parseHostPort(formatHostPort(address))).toEqual(address)
       }),
     )
+    expect(
+      ['db-1', '10.0.0.1', '::1', '[::1]', 'db:1', '7946'].map((text) => parseHostPort(text, 9)),
+    ).toEqual([
+      ...['db-1', '10.0.0.1', '::1', '::1'].map((host) => ({ host, port: 9 })),
+      { host: 'db', port: 1 },
+      null,
+    ])
     expect(parseHostPort('localhost:7946')).toEqual({ host: 'localhost', port: 7946 })
     for (const none of [
       '',

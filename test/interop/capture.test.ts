@@ -1,10 +1,99 @@
-import { describe, expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { formatCapture } from '../../src/interop/capture/format-capture.ts'
 import { readCapture } from '../../src/interop/capture/pcap.ts'
+import { sealDatagram, sealStream } from '../../src/interop/codec/envelope.ts'
 import { sanitizeForTerminal } from '../../src/interop/format.ts'
+import { cli } from '../support/cli.ts'
 import { CAPTURE, packetsOf } from './support/capture.ts'
 
+/** Rewrites the capture as pcapng with nanosecond timestamps, and with a block of another type in between. */
+function asPcapng(little: boolean) {
+  const words = (...values: number[]) => {
+    const view = new DataView(new ArrayBuffer(4 * values.length))
+    for (const [i, value] of values.entries()) view.setUint32(4 * i, value, little)
+    return [...new Uint8Array(view.buffer)]
+  }
+  const halves = (first: number, second: number) =>
+    words(little ? first + second * 65_536 : first * 65_536 + second)
+  const block = (type: number, body: number[]) => {
+    const padded = [...body, ...new Uint8Array(-body.length & 3)]
+    return [...words(type, padded.length + 12), ...padded, ...words(padded.length + 12)]
+  }
+  const source = new DataView(CAPTURE.buffer)
+  const options = [...halves(2, 2), 108, 111, 0, 0, ...halves(9, 1), 9, 0, 0, 0, ...words(0)]
+  const blocks = [
+    block(0x0a0d0d0a, [...words(0x1a2b3c4d), ...halves(1, 0), ...words(0xffffffff, 0xffffffff)]),
+    block(1, [...halves(source.getUint32(20, true), 0), ...words(0), ...options]),
+    block(5, words(0, 0, 0)),
+  ]
+  for (let at = 24; at < CAPTURE.length; ) {
+    const [seconds, micros, length] = [0, 4, 8].map((offset) => source.getUint32(at + offset, true))
+    const nanos = (BigInt(seconds) * 1_000_000n + BigInt(micros)) * 1000n
+    const head = words(0, Number(nanos >> 32n), Number(nanos & 0xffffffffn), length, length)
+    blocks.push(block(6, [...head, ...CAPTURE.subarray(at + 16, at + 16 + length)]))
+    at += 16 + length
+  }
+  return Uint8Array.from(blocks.flat())
+}
+
+describe('a capture of a cluster with a label and a key', () => {
+  const envelope = { label: 'dc1', keys: [new Uint8Array(16).fill(4)] }
+  const sealed = packetsOf().map((packet) => {
+    const { protocol, payload, to } = packet
+    if (protocol === 'udp') return { ...packet, payload: sealDatagram(payload, envelope) }
+    // Members listen on ports below 8000.
+    const side = to.port < 8000 ? 'request' : 'reply'
+    return payload.length === 0 ? packet : { ...packet, payload: sealStream(payload, envelope, side) }
+  })
+  const lines = (options) => [...formatCapture(sealed, options)]
+
+  test('reads like the plain one, given the key', () => {
+    const plain = [...formatCapture(packetsOf())]
+    expect(lines({ keys: envelope.keys })).toEqual(
+      plain.map((line) => line.replace(/(:\d+ {2})/, '$1[dc1] ')),
+    )
+    expect(lines({ keys: envelope.keys, label: 'dc1' })).toHaveLength(plain.length)
+    expect(lines({ keys: envelope.keys, label: 'dc2' })).toEqual([])
+  })
+
+  test('is called encrypted without it', () => {
+    const endings = (options) => new Set(lines(options).map((line) => line.split('[dc1] ')[1]))
+    expect(endings({})).toEqual(new Set(['is encrypted']))
+    expect(endings({ keys: [new Uint8Array(16)] })).toEqual(new Set(['is encrypted with another key']))
+  })
+})
+
 describe('a capture', () => {
+  test.each([true, false])('is read from pcapng (little-endian: %s)', (little) => {
+    const rounded = (bytes) => packetsOf(bytes).map((packet) => ({ ...packet, ms: 0 }))
+    expect(rounded(asPcapng(little))).toEqual(rounded(CAPTURE))
+    expect(packetsOf(asPcapng(little)).at(-1).ms).toBeCloseTo(packetsOf().at(-1).ms, 2)
+  })
+
+  test('in pcapng is read up to a cut or a damaged block', () => {
+    const start = asPcapng(true).slice(0, 600)
+    const counts = Array.from(start, (byte, at) => {
+      const packets = readCapture(start.with(at, byte ^ 0xff))
+      return typeof packets === 'string' ? 0 : packets.length
+    })
+    expect(Math.max(...counts)).toBe(packetsOf(start).length)
+  })
+
+  test('that is empty is reported', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'gossip-capture-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const path = join(folder, 'empty.pcap')
+    writeFileSync(path, CAPTURE.subarray(0, 24))
+    expect(await cli(['decode', path])).toEqual({
+      stdout: '',
+      stderr: `${path} has no UDP or TCP packets.`,
+      code: 0,
+    })
+  })
+
   test('is formatted with one line per message', () => {
     const lines = [...formatCapture(packetsOf())]
     expect(lines).toHaveLength(386 + 4)
@@ -20,7 +109,7 @@ describe('a capture', () => {
       ]
     `)
     expect(lines.filter((line) => line.includes('suspects s5'))).not.toEqual([])
-    expect(lines.filter((line) => line.includes('holds s5 dead'))).not.toEqual([])
+    expect(lines.filter((line) => line.includes('declares s5 dead'))).not.toEqual([])
     expect(lines.filter((line) => line.includes('t1 leaves'))).not.toEqual([])
   })
 
@@ -50,7 +139,7 @@ describe('a capture', () => {
   test('in another format is rejected with the reason', () => {
     expect(readCapture(new Uint8Array(10))).toBe('no-capture')
     expect(readCapture(new TextEncoder().encode('a text that is long enough for one'))).toBe('no-capture')
-    expect(readCapture(Uint8Array.of(0x0a, 0x0d, 0x0d, 0x0a, ...new Uint8Array(40)))).toBe('pcapng')
+    expect(readCapture(Uint8Array.of(0x0a, 0x0d, 0x0d, 0x0a, ...new Uint8Array(40)))).toBe('no-capture')
     expect(readCapture(CAPTURE.slice().fill(105, 20, 21))).toBe('link-type')
   })
 

@@ -4,6 +4,7 @@ import { connect, createServer } from 'node:net'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { Address } from '../../src/interop/address.ts'
 import { readDatagram } from '../../src/interop/codec/datagram.ts'
+import { NO_ENVELOPE } from '../../src/interop/codec/envelope.ts'
 import { type Part, writePart } from '../../src/interop/codec/part.ts'
 import { readStream, writePushPull } from '../../src/interop/codec/stream.ts'
 import type { AgentEvent } from '../../src/interop/events.ts'
@@ -21,9 +22,9 @@ const NOTHING = new Uint8Array()
 const profile = { meta: NOTHING, versions: Uint8Array.of(1, 5, 2, 0, 0, 0) }
 
 /** Starts a node that waits for others to join, and records its beliefs. */
-async function found(name: string) {
+async function found(name: string, envelope = NO_ENVELOPE) {
   let node: RealNode | null = null
-  const sockets = await openSockets(anyPort, {
+  const sockets = await openSockets(anyPort, envelope, {
     datagram: (bytes, from) => node?.handlers.datagram(bytes, from),
     stream: (speech, from, reply) => node?.handlers.stream(speech, from, reply) ?? false,
   })
@@ -47,7 +48,10 @@ async function joined(at: Address, name: string, bind: Address | null = null) {
   return { node: node.value, news }
 }
 
-const sentence = async (at: Address, options: { name?: string; bind?: Address } = {}) => {
+const sentence = async (
+  at: Address,
+  options: { name?: string; bind?: Address; envelope?: typeof NO_ENVELOPE } = {},
+) => {
   const node = await join({ at, name: null, bind: null, profile: 'lan', ...options }, () => {})
   if (node.ok) await node.value.leave()
   return node.ok ? 'joined' : formatConnectionError(node.error)
@@ -190,18 +194,16 @@ describe('a failed join reports the reason', () => {
     const { at, close } = await answering(NOTHING)
     close()
     expect(await sentence(at)).toBe(
-      `Nobody answers at 127.0.0.1:${at.port}: the connection is refused. Is an agent running there?`,
+      `No reply from 127.0.0.1:${at.port}: the connection was refused. Is an agent running there?`,
     )
-    expect(await sentence({ host: 'no-such-host.invalid', port: 7946 })).toContain('No host is called')
+    expect(await sentence({ host: 'no-such-host.invalid', port: 7946 })).toContain('Cannot resolve the host')
   })
 
   test('when the reply is not the expected one', async () => {
-    expect(await against(Buffer.from('HTTP/1.1 400 Bad Request'))).toContain(
-      'is of a type that memberlist does not',
-    )
-    expect(await against(NOTHING)).toContain('ended without a word')
-    expect(await against(Uint8Array.of(10, 0, 0, 0, 1))).toContain('has no key')
-    expect(await against(Uint8Array.of(244, 1, 65))).toContain('knows no label')
+    expect(await against(Buffer.from('HTTP/1.1 400 Bad Request'))).toContain('has an unknown message type')
+    expect(await against(NOTHING)).toContain('give the same one with --label')
+    expect(await against(Uint8Array.of(10, 0, 0, 0, 1))).toContain('Give the gossip key with --encrypt')
+    expect(await against(Uint8Array.of(244, 1, 65))).toContain('has another label')
     expect(await against(writePushPull({ join: false, members: [], user: NOTHING }))).toContain('no member')
     expect(
       await against(Uint8Array.of(13, 0x81, 0xa5, ...Buffer.from('Error'), 0xa2, ...Buffer.from('no'))),
@@ -215,4 +217,19 @@ describe('a failed join reports the reason', () => {
     )
     expect(await sentence(first.address, { name: 'first' })).toContain('choose another with --name')
   })
+})
+
+test('a cluster with a label and a key admits only nodes that have both', async () => {
+  const envelope = { label: 'prod', keys: [new Uint8Array(32).fill(1)] }
+  const host = await found('host', envelope)
+  const guest = await join(
+    { at: host.address, name: 'guest', bind: null, profile: 'lan', envelope },
+    () => {},
+  )
+  await vi.waitFor(() => expect(believed(host.news, 'guest')).toBe('live'), { timeout: 20_000 })
+  expect(await sentence(host.address, { envelope: { ...envelope, label: 'test' } })).toContain('--label')
+  // A leave travels in a datagram.
+  if (guest.ok) await guest.value.leave()
+  await vi.waitFor(() => expect(believed(host.news, 'guest')).not.toBe('live'), { timeout: 20_000 })
+  await host.node.leave()
 })

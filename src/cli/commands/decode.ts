@@ -4,6 +4,7 @@ import { formatCapture } from '../../interop/capture/format-capture.ts'
 import { readCapture } from '../../interop/capture/pcap.ts'
 import { formatCaptureError } from '../../interop/format.ts'
 import type { Context } from '../context.ts'
+import { type EnvelopeOptions, encryptOption, labelOption } from '../envelope-options.ts'
 import { CliError, EXIT_FAILURE } from '../errors.ts'
 import { readInput } from '../input.ts'
 import { examples } from '../output.ts'
@@ -12,11 +13,25 @@ export function decodeCommand(context: Context): Command {
   return new Command('decode')
     .summary('print the messages in a packet capture')
     .description('Print the memberlist messages in a packet capture, one per line.')
-    .argument('<capture>', 'a .pcap file')
+    .argument('<capture>', 'a pcap or pcapng file')
+    .addOption(labelOption('print only the messages with this label'))
+    .addOption(encryptOption())
     .addHelpText('after', examples('decode serf.pcap'))
-    .action((path: string) => {
+    .action((path: string, { label, encrypt: keys = [] }: EnvelopeOptions) => {
       const packets = readCapture(readInput(path, EXIT_FAILURE))
       if (typeof packets === 'string') throw new CliError(formatCaptureError(path, packets), EXIT_FAILURE)
-      for (const line of formatCapture(packets)) context.stdout(`${line}\n`)
+      let lines = 0
+      for (const line of formatCapture(packets, { label, keys })) {
+        context.stdout(`${line}\n`)
+        lines++
+      }
+      if (lines > 0) return
+      const missing =
+        packets.length === 0
+          ? 'UDP or TCP packets'
+          : label === undefined
+            ? 'complete messages'
+            : `messages with the label "${label}"`
+      context.stderr(`${path} has no ${missing}.\n`)
     })
 }

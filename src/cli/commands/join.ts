@@ -7,6 +7,7 @@ import { formatAgentEvent, formatConnectionError } from '../../interop/format.ts
 import { type JoinOptions, join, PROFILES } from '../../interop/join.ts'
 import { choice } from '../../sim/core/parameter.ts'
 import type { Context } from '../context.ts'
+import { type EnvelopeOptions, encryptOption, labelOption } from '../envelope-options.ts'
 import { CliError, EXIT_FAILURE, EXIT_INTERRUPTED } from '../errors.ts'
 import { optionFor } from '../options.ts'
 import { examples } from '../output.ts'
@@ -14,7 +15,10 @@ import { examples } from '../output.ts'
 /** npm forwards the terminal's signal, so one Ctrl-C can arrive twice within this time. */
 const SAME_KEYPRESS_MS = 200
 
-interface Options {
+const DEFAULT_PORT = 7946
+const MAX_NAME_BYTES = 128
+
+interface Options extends EnvelopeOptions {
   readonly name?: string
   readonly bind?: Address
   readonly profile: JoinOptions['profile']
@@ -27,19 +31,23 @@ export function joinCommand(context: Context): Command {
     .description(
       "Join a real cluster with this project's SWIM, and print each change of its member list. Ctrl-C leaves gracefully, and a second Ctrl-C exits at once.",
     )
-    .argument('<host:port>', 'the address of any member', (text) => parseAddress(text, 1))
+    .argument('<host:port>', `the address of any member (default port: ${DEFAULT_PORT})`, (text) =>
+      parseAddress(text, DEFAULT_PORT),
+    )
     .option('--name <name>', "this node's name (default: host name and port)", parseName)
     .option('--bind <host:port>', 'UDP and TCP address to listen on (default: any free port)', (text) =>
       parseAddress(text, 0),
     )
     .addOption(optionFor(choice('profile', PROFILES, { default: 'lan' }), "the cluster's timing profile"))
+    .addOption(labelOption("the cluster's label"))
+    .addOption(encryptOption())
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', examples('join 127.0.0.1:7946 --name ts1'))
     .action((at: Address, options: Options) => runNode(at, options, context))
 }
 
 async function runNode(at: Address, options: Options, context: Context): Promise<void> {
-  const { name = null, bind = null, profile, json } = options
+  const { name = null, bind = null, profile, json, label = '', encrypt: keys = [] } = options
   const elapsedMs = createStopwatch()
   const print = (event: AgentEvent): void => {
     const atMs = Math.round(elapsedMs())
@@ -50,7 +58,7 @@ async function runNode(at: Address, options: Options, context: Context): Promise
   }
   let stop = (): void => context.exit(EXIT_INTERRUPTED)
   context.onInterrupt(() => stop())
-  const node = await join({ at, bind, name, profile }, (event) => {
+  const node = await join({ at, bind, name, profile, envelope: { label, keys } }, (event) => {
     print(event)
     if (event.event === 'over') stop()
   })
@@ -69,14 +77,14 @@ async function runNode(at: Address, options: Options, context: Context): Promise
   context.exit(0)
 }
 
-function parseAddress(text: string, minPort: number): Address {
-  const address = parseHostPort(text)
-  if (address !== null && address.port >= minPort) return address
+/** Port 0 means any free port, so it is valid only where it is the default. */
+function parseAddress(text: string, defaultPort: number): Address {
+  const address = parseHostPort(text, defaultPort)
+  if (address !== null && (address.port > 0 || defaultPort === 0)) return address
   throw new CliError(`"${text}" is not an address such as 127.0.0.1:7946.`)
 }
 
-/** Accepts the names that Serf accepts. */
 function parseName(text: string): string {
-  if (/^[A-Za-z0-9.-]{1,128}$/.test(text)) return text
-  throw new CliError('--name must be 1 to 128 letters, digits, dots and hyphens.')
+  if (/^\P{C}+$/u.test(text) && Buffer.byteLength(text) <= MAX_NAME_BYTES) return text
+  throw new CliError(`--name must be 1 to ${MAX_NAME_BYTES} bytes of printable text.`)
 }

@@ -81,8 +81,8 @@ export function readCompressed(bytes: Uint8Array, maxBytes: number): Decoded<Uin
   return fields.value.isValid && algorithm === 0 ? decompress(packed, maxBytes) : decodeErr('malformed')
 }
 
-/** Packs encoded parts, in order, into as few datagrams as possible. */
-export function writeDatagrams(parts: readonly Uint8Array[], checked: boolean): Uint8Array[] {
+/** Packs encoded parts, in order, into as few datagrams as possible, leaving `spareBytes` free in each. */
+export function writeDatagrams(parts: readonly Uint8Array[], checked: boolean, spareBytes = 0): Uint8Array[] {
   const datagrams: Uint8Array[][] = []
   let free = 0
   for (const part of parts) {
@@ -93,7 +93,7 @@ export function writeDatagrams(parts: readonly Uint8Array[], checked: boolean): 
       free -= size
     } else {
       datagrams.push([part])
-      free = MAX_DATAGRAM_BYTES - 2 - 1 - CHECKSUM_BYTES - size
+      free = MAX_DATAGRAM_BYTES - spareBytes - 2 - 1 - CHECKSUM_BYTES - size
     }
   }
   return datagrams.map(compound).map((bytes) => (checked ? withChecksum(bytes) : bytes))

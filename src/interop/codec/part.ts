@@ -18,11 +18,11 @@ export const PUSH_PULL = 6
 export const COMPOUND = 7
 export const USER = 8
 export const COMPRESSED = 9
-const ENCRYPTED = 10
+export const ENCRYPTED = 10
 const NACK = 11
 export const CHECKED = 12
 export const ERROR = 13
-const LABEL = 244
+export const LABEL = 244
 
 /** Incarnation and sequence numbers are 32-bit. */
 export const MAX_UINT32 = 0xffff_ffff

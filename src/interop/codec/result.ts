@@ -11,8 +11,13 @@ export type DecodeError =
   | 'bad-checksum'
   /** A limit on bytes, parts or nesting is exceeded. */
   | 'too-much'
+  /** The bytes are encrypted and there is no key. */
   | 'encrypted'
-  /** The cluster has a label and only accepts messages that carry it. */
+  /** No key decrypts the bytes. */
+  | 'wrong-key'
+  /** There is a key, but the bytes are not encrypted. */
+  | 'unencrypted'
+  /** The label is not the cluster's. */
   | 'labelled'
 
 export type Decoded<T> =

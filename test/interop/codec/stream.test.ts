@@ -1,4 +1,4 @@
-import { encode } from '@msgpack/msgpack'
+import { decode, encode } from '@msgpack/msgpack'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compress } from '../../../src/interop/codec/lzw.ts'
@@ -11,7 +11,7 @@ import {
   type StreamMessage,
   writePushPull,
 } from '../../../src/interop/codec/stream.ts'
-import { lamportTimeIn } from '../../../src/interop/serf.ts'
+import { createSerfMember } from '../../../src/interop/serf.ts'
 import { createRng } from '../../../src/sim/core/rng.ts'
 import { CASES, share, TIMEOUT_MS } from '../../support/cases.ts'
 import { STREAMS } from '../support/capture.ts'
@@ -50,6 +50,11 @@ describe('the streams of a Serf agent', () => {
   })
 
   test('carry Serf’s Lamport time', () => {
+    const lamportTimeIn = (state: Uint8Array) => {
+      const member = createSerfMember('me')
+      member.receive(state)
+      return (decode(member.leave().bytes.subarray(1)) as { LTime: number }).LTime - 1
+    }
     const said = speech(answer)
     expect(said.kind === 'push-pull' && lamportTimeIn(said.user)).toBeGreaterThan(0)
     expect([

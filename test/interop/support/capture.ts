@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { type Packet, readCapture } from '../../../src/interop/capture/pcap.ts'
+import type { Packet } from '../../../src/interop/capture/packet.ts'
+import { readCapture } from '../../../src/interop/capture/pcap.ts'
 
 const file = new URL('../captures/serf-five-agents.pcap', import.meta.url)
 

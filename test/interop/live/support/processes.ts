@@ -86,9 +86,9 @@ export async function build(): Promise<void> {
 }
 
 /** Starts one of our nodes, which joins through a local port. */
-export function joinThrough(port: number, name: string, at: number): Ours {
+export function joinThrough(port: number, name: string, at: number, flags: readonly string[] = []): Ours {
   const words = ['join', `127.0.0.1:${port}`, '--name', name, '--bind', `127.0.0.1:${at}`, '--json']
-  const talker = talk(name, process.execPath, [LIVE, ...words])
+  const talker = talk(name, process.execPath, [LIVE, ...words, ...flags])
   return {
     ...talker,
     get news() {

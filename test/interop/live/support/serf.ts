@@ -11,6 +11,8 @@ export interface Agent extends Talker {
   readonly port: number
   /** Returns its status for each member. */
   members(): Promise<Readonly<Record<string, string>>>
+  /** Runs a `serf` command against it and returns the output. */
+  command(name: string, ...args: readonly string[]): Promise<string>
   /** Leaves gracefully. */
   leave(): Promise<void>
   /** Returns the log lines that contain the given text. */
@@ -18,7 +20,11 @@ export interface Agent extends Talker {
 }
 
 /** Starts an agent, alone or joining another's cluster. */
-export async function startAgent(name: string, through?: Agent): Promise<Agent> {
+export async function startAgent(
+  name: string,
+  through?: Agent,
+  flags: readonly string[] = [],
+): Promise<Agent> {
   const program = SERF ?? 'serf'
   const [port = 0, rpc = 0] = await freePorts(2)
   const talker = talk(name, program, [
@@ -32,12 +38,14 @@ export async function startAgent(name: string, through?: Agent): Promise<Agent> 
     '-log-level',
     'debug',
     ...(through ? ['-join', `127.0.0.1:${through.port}`] : []),
+    ...flags,
   ])
-  const ask = async (...words: readonly string[]): Promise<string> =>
-    (await promisify(execFile)(program, [...words, '-rpc-addr', `127.0.0.1:${rpc}`])).stdout
+  const ask = async (name: string, ...args: readonly string[]): Promise<string> =>
+    (await promisify(execFile)(program, [name, '-rpc-addr', `127.0.0.1:${rpc}`, ...args])).stdout
   return {
     ...talker,
     port,
+    command: ask,
     async members() {
       const { members } = JSON.parse(await ask('members', '-format', 'json')) as {
         readonly members: readonly { readonly name: string; readonly status: string }[]
