@@ -1,9 +1,11 @@
-/** The page's root component: its layout, the open dialog and the open lesson. */
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
+/** The root component: the header, the page that the address names, and the open dialog. */
+import { Activity, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Run } from '../session/session.ts'
 import { dialogOf } from '../session/share/link.ts'
+import { DialogLoading } from '../ui/dialog.tsx'
 import { lazy } from '../ui/lazy.tsx'
 import { useMessages } from '../ui/messages.ts'
+import { useStore } from '../ui/use-store.ts'
 import { type MenuRequest, OpenMenuContext } from '../views/context-menu.ts'
 import { Legend } from '../views/legend/legend.tsx'
 import { type PartitionDraft, PartitionDraftContext } from '../views/partition-draft.ts'
@@ -14,6 +16,7 @@ import { SidePanel } from './playground/side-panel.tsx'
 import { Stage } from './playground/stage/stage.tsx'
 import { StageHead } from './playground/stage/stage-head.tsx'
 import { ProgressBar, Transport } from './playground/transport/transport.tsx'
+import { navigate, openLesson, route } from './route.ts'
 import './page.css'
 
 interface Props {
@@ -26,18 +29,35 @@ interface Props {
  */
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
+const PAGE_COMPONENTS = {
+  lessons: lazy(async () => (await import('./lessons/lessons-page.tsx')).LessonsPage, DialogLoading),
+  experiments: lazy(
+    async () => (await import('./experiments/experiments-page.tsx')).ExperimentsPage,
+    DialogLoading,
+  ),
+}
 
-/** Lays out the page and tracks which dialog and lesson are open. */
+const openTasks = (): void => navigate({ page: 'lessons', at: 'tasks' })
+
+/** Lays out the current page and tracks which dialog is open. */
 export function App({ run }: Props) {
   const words = useMessages()
-  const [open, setOpen] = useState<OpenDialog | null>(() => dialogOf(location.hash))
-  const [lesson, setLesson] = useState(() => new URLSearchParams(location.search).get('lesson'))
+  const [open, setOpen] = useState<OpenDialog | null>(() =>
+    dialogOf(location.hash) === 'crowd' ? 'crowd' : null,
+  )
+  const page = useStore(route, (state) => state.page)
+  const lesson = useStore(route, (state) => state.lesson)
+  const navigations = useStore(route, (state) => state.navigations)
+  const Page = page === 'playground' ? null : PAGE_COMPONENTS[page]
   const main = useRef<HTMLElement>(null)
+  const content = useRef<HTMLElement>(null)
   const close = (): void => setOpen(null)
-  const openLesson = (name: string | null): void => {
-    setLesson(name)
-    close()
-  }
+  useEffect(() => {
+    if (navigations === 0) return
+    setOpen(null)
+    if (route.get().page === 'playground') main.current?.focus({ preventScroll: true })
+    else run.player.pause()
+  }, [run, navigations])
   const [cut, setCut] = useState<Pick<PartitionDraft, 'sideA'> | null>(null)
   const cutting = useMemo(
     () => cut && { ...cut, setSideA: (sideA: PartitionDraft['sideA']) => setCut({ sideA }) },
@@ -45,7 +65,6 @@ export function App({ run }: Props) {
   )
   const endCut = useCallback(() => setCut(null), [])
   const point = useCallback((pointed: MenuRequest) => setOpen({ breaking: pointed }), [])
-  const openTasks = useCallback(() => setOpen('tasks'), [])
   const openBreaking = useCallback(() => setOpen({ breaking: 'anything' }), [])
   useEffect(() => {
     const openers = { openHelp: () => setOpen('help'), openBreaking }
@@ -60,43 +79,47 @@ export function App({ run }: Props) {
   return (
     <OpenMenuContext value={point}>
       <div className="page">
-        <button type="button" className="skip" onClick={() => main.current?.focus()}>
-          {words.skip}
+        <button type="button" className="skip" onClick={() => (content.current ?? main.current)?.focus()}>
+          {Page ? words.skipToContent : words.skip}
         </button>
         <Header
           run={run}
           openBreaking={openBreaking}
           openSettings={() => setOpen('settings')}
-          openShare={() => setOpen('share')}
           openHelp={() => setOpen('help')}
-          openLessons={() => setOpen('learn')}
-          openMeasure={() => setOpen('measure')}
           openCrowd={() => setOpen('crowd')}
         />
-        <ProgressBar run={run} />
-        <main ref={main} tabIndex={-1}>
-          <StageHead run={run} openBreaking={openBreaking} />
-          <PartitionDraftContext value={cutting}>
-            <TasksContext value={openTasks}>
-              <Stage run={run} />
-            </TasksContext>
-          </PartitionDraftContext>
-          {cut && (
-            <PartitionBar run={run} sideA={cut.sideA} again={() => setCut({ sideA: null })} close={endCut} />
-          )}
-          <div className="stage-foot">
-            <Legend run={run} />
-          </div>
-        </main>
-        <SidePanel run={run} lesson={lesson} learn={openLesson} />
-        <Transport run={run} open={setOpen} />
-        <Overlays
-          run={run}
-          open={open}
-          cut={() => setCut({ sideA: null })}
-          learn={openLesson}
-          close={close}
-        />
+        {Page && (
+          <main key={navigations} ref={content} className="content-page" tabIndex={-1}>
+            <Page run={run} />
+          </main>
+        )}
+        {/* The playground keeps its state while it is hidden, but does no work. */}
+        <Activity mode={Page ? 'hidden' : 'visible'}>
+          <ProgressBar run={run} />
+          <main ref={main} tabIndex={-1}>
+            <StageHead run={run} openBreaking={openBreaking} />
+            <PartitionDraftContext value={cutting}>
+              <TasksContext value={openTasks}>
+                <Stage run={run} />
+              </TasksContext>
+            </PartitionDraftContext>
+            {cut && (
+              <PartitionBar
+                run={run}
+                sideA={cut.sideA}
+                again={() => setCut({ sideA: null })}
+                close={endCut}
+              />
+            )}
+            <div className="stage-foot">
+              <Legend run={run} />
+            </div>
+          </main>
+          <SidePanel run={run} lesson={lesson} learn={openLesson} />
+          <Transport run={run} open={setOpen} />
+        </Activity>
+        <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} close={close} />
       </div>
     </OpenMenuContext>
   )

@@ -1,7 +1,7 @@
-/** Returns the page's public URL for shared links, without the open lesson. */
-export function pageUrl(): URL {
+import { type Route, routeUrl } from './route.ts'
+
+/** Returns a route's public URL, for shared links. The default is the playground. */
+export function pageUrl(target: Partial<Route> = {}): URL {
   // The single-file build may be opened from a private location, so it is given its public URL at build time.
-  const address = new URL(import.meta.env.VITE_ADDRESS ?? location.href)
-  for (const name of ['lesson', 'at']) address.searchParams.delete(name)
-  return address
+  return routeUrl(target, import.meta.env.VITE_ADDRESS ?? location.href)
 }

@@ -18,6 +18,7 @@ import { readTabSnapshot } from './browser/session-snapshot.ts'
 import { openPageLanguage } from './page-language.ts'
 import { openPreferences } from './preferences.ts'
 import { syncHiddenParts } from './presentation.ts'
+import { runFragment, startRouting } from './route.ts'
 import { Shell } from './shell.tsx'
 import { readUrlOptions } from './url-options.ts'
 
@@ -36,7 +37,9 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   // Workers start after the first paint: it needs nothing from them, and a dozen starting threads would delay
   // it.
   const firstPaint = afterFirstPaint(root)
-  const run = openRun(readTabSnapshot()?.fragment ?? location.hash, {
+  startRouting()
+  const snapshot = readTabSnapshot()
+  const run = openRun(snapshot?.fragment ?? runFragment(), {
     ...cluster,
     viewState: { ...viewState, view: DEFAULT_VIEW.name },
     budgetBytes,
@@ -51,7 +54,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
   await firstPaint
   const { setUpBrowser } = await import('./browser/setup.ts')
-  setUpBrowser(run, { trusted, fetchMessages })
+  setUpBrowser(run, { trusted, fetchMessages, snapshot })
   // Prefetch the lazy chunks so that nobody waits for them on first use.
   await import('../session/lazy-commands.ts')
   await prefetchLazyComponents()

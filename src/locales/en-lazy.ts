@@ -9,6 +9,7 @@ import { enCompare } from './en/compare.ts'
 import { enHeartbeats, enMatrix, enNode, enSwim } from './en/details.ts'
 import { enErrors } from './en/errors.ts'
 import { enEvents } from './en/events.ts'
+import { enExperiments } from './en/experiments.ts'
 import { enFaultMenu } from './en/fault-menu.ts'
 import { enFaultFields, enFaults } from './en/faults.ts'
 import { enGlossary, enGuide, enHelp } from './en/help.ts'
@@ -37,6 +38,7 @@ export const enLazy = {
   ...enCompare,
   ...enMeasure(format),
   ...enTimeout(format),
+  experiments: enExperiments(format),
   /** By kind. */
   faultWords,
   faultFields: enFaultFields,

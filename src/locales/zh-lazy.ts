@@ -11,6 +11,7 @@ import { zhCompare } from './zh/compare.ts'
 import { zhHeartbeats, zhMatrix, zhNode, zhSwim } from './zh/details.ts'
 import { zhErrors } from './zh/errors.ts'
 import { zhEvents } from './zh/events.ts'
+import { zhExperiments } from './zh/experiments.ts'
 import { zhFaultMenu } from './zh/fault-menu.ts'
 import { zhFaultFields, zhFaults } from './zh/faults.ts'
 import { zhGlossary, zhGuide, zhHelp } from './zh/help.ts'
@@ -38,6 +39,7 @@ export const zhLazy: Messages = {
   ...zhCompare,
   ...zhMeasure(format),
   ...zhTimeout(format),
+  experiments: zhExperiments(format),
   faultWords,
   faultFields: zhFaultFields,
   faults: faultNames(faultWords),

@@ -21,3 +21,16 @@ export async function switchToChinese(page: Page | Frame) {
   await page.locator('.page-menu-button').click()
   await page.getByRole('button', { name: '中文' }).click()
 }
+
+const PAGES = ['playground', 'lessons', 'experiments'] as const
+
+/** Follows a link of the navigation. */
+export async function showPage(page: Page | Frame, name: (typeof PAGES)[number]) {
+  await page.locator('.navigation a').nth(PAGES.indexOf(name)).click()
+}
+
+/** Opens the form for a custom experiment. */
+export async function openExperimentForm(page: Page) {
+  await showPage(page, 'experiments')
+  await page.locator('.cards a[href*="at=custom"]').click()
+}

@@ -1,33 +1,58 @@
-import { expect, openPage, test } from './fixture.ts'
+import type { Locator } from '@playwright/test'
+import { expect, openPage, type Page, test } from './fixture.ts'
 
-const DIALOGS = [
-  ['Learn', 'Learn'],
-  ['Measure', 'Measure'],
-  ['Scale', 'Large cluster'],
-] as const
-
-test('a dialog has the same size before and after its content has loaded', async ({ page }) => {
-  let letThrough = (): void => {}
+/** Holds back matching requests until the returned function is called. */
+async function holdBack(page: Page, url: RegExp): Promise<() => void> {
+  let release = (): void => {}
   const gate = new Promise<void>((resolve) => {
-    letThrough = resolve
+    release = resolve
   })
-  await page.route(/\/(lesson-list|experiment-panel|crowd-panel)-[^/]*\.js$/, async (route) => {
+  await page.route(url, async (route) => {
     await gate
     await route.continue()
   })
-  await openPage(page)
-  const sizes = async (isThere: boolean): Promise<unknown[]> => {
-    const boxes: unknown[] = []
-    for (const [button, name] of DIALOGS) {
-      await page.getByRole('button', { name: button, exact: true }).click()
-      const dialog = page.getByRole('dialog', { name })
-      await expect(dialog.getByText('Loading …')).toBeVisible({ visible: !isThere })
-      boxes.push(await dialog.boundingBox())
-      await dialog.getByRole('button', { name: 'Close' }).click()
-    }
-    return boxes
-  }
-  const before = await sizes(false)
-  letThrough()
-  expect(await sizes(true)).toEqual(before)
-})
+  return release
+}
+
+const boxesOf = async (locator: Locator) => Promise.all((await locator.all()).map((one) => one.boundingBox()))
+
+for (const viewport of [
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+])
+  test.describe(`${viewport.width} pixels wide`, () => {
+    test.use({ viewport })
+
+    test('a dialog has the same size before and after its content has loaded', async ({ page }) => {
+      const release = await holdBack(page, /\/(settings-form|share-panel|fault-menu)-[^/]*\.js$/)
+      await openPage(page)
+      const sizes = async (isLoaded: boolean): Promise<unknown[]> => {
+        const boxes: unknown[] = []
+        for (const button of ['.chip', '.share', '.break-button']) {
+          await page.locator(button).click()
+          const dialog = page.getByRole('dialog')
+          await expect(dialog).toBeVisible()
+          await expect(dialog.locator('input').first()).toBeAttached({ attached: isLoaded })
+          boxes.push(await dialog.boundingBox())
+          await dialog.getByRole('button', { name: 'Close' }).click()
+        }
+        return boxes
+      }
+      const before = await sizes(false)
+      release()
+      expect(await sizes(true)).toEqual(before)
+    })
+
+    test('the controls of an experiment stay in place while its results arrive', async ({ page }) => {
+      const release = await holdBack(page, /sweep\.worker/)
+      await openPage(page, '/?page=experiments')
+      await page.getByRole('link', { name: /^How many nodes does a rumour miss/ }).click()
+      await expect(page.getByText('0 of 160 runs')).toBeVisible()
+      const controls = page.locator('.measure :is(.measure-progress button, select, summary)')
+      const before = await boxesOf(controls)
+      expect(before).toHaveLength(4)
+      release()
+      await expect(page.getByText('160 runs, done.')).toBeVisible({ timeout: 60_000 })
+      expect(await boxesOf(controls)).toEqual(before)
+    })
+  })

@@ -52,10 +52,10 @@ export const test = base.extend<{ readonly watched: undefined }>({
 /** The URL of the scenario with all defaults, which differs from the opening scenario. */
 const USUAL = `/#run=${btoa('{"scenario":{}}')}`
 
-/** Opens the page, and waits until its workers run. */
+/** Opens the page, and waits until its workers run or, on Lessons and Experiments, until they show. */
 export async function openPage(page: Page, address = USUAL): Promise<void> {
   await page.goto(address)
-  await expect(page.locator('.position b'), 'the cluster has started').toBeVisible()
+  await expect(page.locator('.position b:visible, .content > h2'), 'the page has started').toBeVisible()
 }
 
 /** Calls a command of the page's API. */

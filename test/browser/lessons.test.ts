@@ -5,7 +5,7 @@ import { LESSONS } from '../../src/lessons/registry.ts'
 import { loadAllMessages } from '../../src/locales/index.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { violations } from './axe.ts'
-import { switchToChinese } from './controls.ts'
+import { showPage, switchToChinese } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
 
@@ -339,8 +339,8 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await page.getByRole('button', { name: 'Finish' }).click()
   await page.getByRole('button', { name: 'Next lesson' }).waitFor()
 
-  await page.getByRole('button', { name: 'Learn' }).click()
-  await page.getByRole('button', { name: 'One slow link' }).click()
+  await showPage(page, 'lessons')
+  await page.getByRole('link', { name: 'One slow link' }).click()
   await expect(page.getByRole('heading', { name: 'One slow link' })).toBeVisible()
   await expect(page.locator('.chip'), 'its run has begun').toContainText('SWIM')
   await expect.poll(async () => (await call(page, 'state')).tick).toBe(0)

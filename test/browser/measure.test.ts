@@ -5,12 +5,15 @@ import { asCsv, asJson, sweepTable } from '../../src/experiments/sweep/table.ts'
 import { runSweepBlock } from '../../src/experiments/sweep/task.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { violations } from './axe.ts'
+import { openExperimentForm, showPage } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-/** Returns the text of the file that a button downloads. */
+/** Returns the text of the file that a button of the Share dialog downloads. */
 const saved = async (page: Page, name: string): Promise<string> => {
   const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save or share' }).click()
   await page.getByRole('button', { name }).click()
+  await page.keyboard.press('Escape')
   return readFile(await (await download).path(), 'utf8')
 }
 
@@ -20,7 +23,7 @@ test("many runs are measured alongside the page's run, and the command line give
   await openPage(page)
   await call(page, 'step', 5)
   const digest = await call(page, 'digest')
-  await page.getByRole('button', { name: 'Measure' }).click()
+  await openExperimentForm(page)
   await page.getByLabel('Values').fill('3 3')
   await page.locator('.measure-form .prime').click()
   await expect(page.getByRole('alert')).toContainText('different numbers')
@@ -66,31 +69,24 @@ test("many runs are measured alongside the page's run, and the command line give
 
 test('results survive a reload, and an unfinished measurement resumes', async ({ page }) => {
   await openPage(page)
-  const open = () => page.getByRole('button', { name: 'Measure' }).first().click()
-  await open()
+  await openExperimentForm(page)
   await page.getByLabel('Values').fill('24 32')
   await page.getByLabel('Runs for each point').selectOption('100')
   await page.locator('.measure-form .prime').click()
   await page.getByRole('button', { name: 'Pause' }).click()
   await page.reload()
-  await open()
   await page.getByRole('button', { name: 'Continue' }).click()
   await expect(page.getByText('200 runs, done.')).toBeVisible({ timeout: 60_000 })
   const table = await saved(page, 'Save as CSV')
   await page.reload()
-  await open()
   await expect(page.getByText('200 runs, done.')).toBeVisible()
   expect(await saved(page, 'Save as CSV')).toBe(table)
 })
 
-test('cancelling keeps the results, closing keeps the input, and clearing is a separate action', async ({
+test('cancelling keeps the results, leaving keeps the input, and clearing is a separate action', async ({
   page,
 }) => {
-  await openPage(page)
-  const open = () => page.getByRole('button', { name: 'Measure' }).first().click()
-  await open()
-  await page.getByRole('button', { name: 'Which timeout?' }).click()
-  await page.getByLabel('Consul WAN').uncheck()
+  await openPage(page, '/?page=experiments&at=timeout')
   await page.getByLabel('Nodes', { exact: true }).fill('48')
   await page.getByLabel('Latency, one way').fill('7')
   await page.locator('.measure-form .prime').click()
@@ -100,8 +96,8 @@ test('cancelling keeps the results, closing keeps the input, and clearing is a s
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByText(/^Cancelled after \d+ of 100 runs/)).toBeVisible()
   expect(await saved(page, 'Save as CSV'), 'the partial results').toContain('Consul LAN')
-  await page.getByRole('button', { name: 'Close' }).click()
-  await open()
+  await showPage(page, 'experiments')
+  await page.getByRole('link', { name: 'Your latest experiment' }).click()
   await expect(page.getByLabel('Nodes', { exact: true })).toHaveValue('48')
   await expect(page.getByLabel('Latency, one way')).toHaveValue('7')
   await expect(page.locator('.timeout-chart .setting').first()).toBeVisible()
@@ -123,7 +119,6 @@ test('a measurement that has lost its worker can be resumed or cleared', async (
     },
     `plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`,
   )
-  await page.getByRole('button', { name: 'Measure' }).first().click()
   await expect(page.getByRole('alert').filter({ hasText: 'a worker could not run' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Clear results' })).toBeVisible()
   isLost = false
@@ -178,16 +173,16 @@ test('a link runs its plan with any number of workers, and the exported picture 
   expect(picture).toContain(`<metadata>${text}</metadata>`)
   expect(picture, 'each series is labelled').toMatch(/<text[^>]*>1<\/text>.*<text[^>]*>2<\/text>/s)
   // Afterwards the user continues with the run on the page.
-  await page.getByRole('button', { name: 'Close' }).click()
+  await showPage(page, 'playground')
   await call(page, 'step', 1)
   await expect.poll(() => page.url()).toContain('#run=')
 })
 
 test('a timeout is found, formatted for the real system, and shown in a run', async ({ page }) => {
   await openPage(page)
-  await page.getByRole('button', { name: 'Measure' }).first().click()
-  await page.getByRole('button', { name: 'Which timeout?' }).click()
-  await page.getByLabel('Consul WAN').uncheck()
+  await showPage(page, 'experiments')
+  await page.getByRole('link', { name: 'Which timeout' }).click()
+  await expect(page.getByRole('progressbar'), 'it starts in one click').toBeVisible()
   await page.getByLabel('Nodes', { exact: true }).fill('5')
   await page.getByLabel('Runs for each setting').fill('2')
   await page.locator('.measure-form .prime').click()

@@ -4,7 +4,7 @@ import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { digestOf, play } from '../support/play.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
-import { createMonkey } from './monkey.ts'
+import { createMonkey, returnToPlayground } from './monkey.ts'
 
 /**
  * For a longer or different session: `MONKEY_EVENTS=20000 MONKEY_SEED=7 npm run test:one --
@@ -35,6 +35,7 @@ test.use({ hasTouch: true, actionTimeout: 60_000 })
 /** Closes anything that is open and pauses the run. */
 async function calm(page: Page): Promise<void> {
   for (let i = 0; i < 4; i++) await page.keyboard.press('Escape')
+  await returnToPlayground(page)
   await call(page, 'pause')
 }
 

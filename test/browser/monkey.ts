@@ -1,6 +1,7 @@
 /** A monkey tester: seeded random key presses, clicks, drags, scrolls and touches anywhere on the page. */
 import type { CDPSession, Page } from '@playwright/test'
 import { createRng, type Rng } from '../../src/sim/core/rng.ts'
+import { showPage } from './controls.ts'
 
 export interface Monkey {
   /** Performs the event with this number. The same number always attempts the same event. */
@@ -64,7 +65,7 @@ const STROLL_ROUNDS = 8
 function controlsOf(page: Page): Promise<readonly Point[]> {
   return page.evaluate(() => {
     const all = document.querySelectorAll<HTMLElement>(
-      'button, select, input, summary, label, [tabindex="0"], .grip',
+      'a[href], button, select, input, summary, label, [tabindex="0"], .grip',
     )
     const scope = document.querySelector('dialog[open]') ?? document.body
     return [...all].flatMap((element) => {
@@ -76,6 +77,11 @@ function controlsOf(page: Page): Promise<readonly Point[]> {
       return seen && element.checkVisibility({ visibilityProperty: true }) ? [{ x, y }] : []
     })
   })
+}
+
+/** Returns from the Lessons or Experiments page, if one of them is showing. */
+export async function returnToPlayground(page: Page): Promise<void> {
+  if (await page.locator('.content-page').isVisible()) await showPage(page, 'playground')
 }
 
 /** Creates a seeded monkey for a page. */
@@ -90,6 +96,7 @@ export function createMonkey(page: Page, touch: CDPSession, seed: number): Monke
   /** Injects a fault. The target is selected first, after closing anything that could cover it. */
   const strike = async (rng: Rng): Promise<void> => {
     for (let i = 0; i < 3; i++) await page.keyboard.press('Escape')
+    await returnToPlayground(page)
     // Read them all at once: a cluster that is being replaced may have fewer nodes a moment later.
     const middles = await page.locator('.graph-node').evaluateAll((nodes) =>
       nodes

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { serve } from '../../scripts/serve.mjs'
-import { showView, switchToChinese, VIEW_NAMES } from './controls.ts'
+import { openExperimentForm, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -42,10 +42,7 @@ test('after one visit the whole page works without its server', async ({ page })
     await expect(page.locator('dialog[open] section, dialog[open] form').first()).toBeVisible()
     await page.keyboard.press('Escape')
   }
-  await page
-    .getByRole('button', { name: 'Measure' })
-    .or(page.getByRole('button', { name: '测量' }))
-    .click()
+  await openExperimentForm(page)
   await page.locator('.measure-form .prime').click()
   await expect(page.locator('.measure-chart')).toBeVisible({ timeout: 60_000 })
   await page.goto(`${url}?lesson=pause`)

@@ -4,7 +4,8 @@ import type { Run } from '../../session/session.ts'
 import { serializeRunFile } from '../../session/share/file.ts'
 import { dialogOf, isRunFragment } from '../../session/share/link.ts'
 import { openFile } from '../../session/share/saving.ts'
-import { clearTabSnapshot, readTabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
+import { isSessionEntry, route, storeRunFragment } from '../route.ts'
+import { clearTabSnapshot, type TabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
 
 /** How many replaced URLs still restore the run. */
 const MAX_FORMER_URLS = 4
@@ -18,8 +19,7 @@ export interface SessionRestore {
 }
 
 /** Restores the saved branches, and saves the session whenever the page is left. */
-export function setUpSessionRestore(run: Run): SessionRestore {
-  const snapshot = readTabSnapshot()
+export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): SessionRestore {
   let isBack = false
   let former: readonly string[] = []
   // The file also contains the run that the URL has already opened.
@@ -29,7 +29,7 @@ export function setUpSessionRestore(run: Run): SessionRestore {
   let isOpeningAnotherLink = false
   // Links are read only at start-up, so pasting another into the same tab needs a reload.
   addEventListener('hashchange', () => {
-    if (!isRunFragment(location.hash) && dialogOf(location.hash) === null) return
+    if (isSessionEntry() || (!isRunFragment(location.hash) && dialogOf(location.hash) !== 'crowd')) return
     isOpeningAnotherLink = true
     location.reload()
   })
@@ -44,9 +44,7 @@ export function setUpSessionRestore(run: Run): SessionRestore {
     if (!persisted) return
     // The page came from the back/forward cache, but its workers were stopped when it was left.
     const fragment = run.fragment()
-    // A lesson has its own URL, which may contain the whole lesson.
-    const isLesson = new URLSearchParams(location.search).has('lesson')
-    if (fragment.ok && !isLesson) history.replaceState(null, '', fragment.value)
+    if (fragment.ok && route.get().lesson === null) storeRunFragment(fragment.value)
     location.reload()
   })
   return {

@@ -6,7 +6,8 @@ import { listenToHost } from '../embed/host.ts'
 import { registerServiceWorker } from './offline.ts'
 import { reloadOnMissingChunk } from './reload-on-new-version.ts'
 import { setUpSessionRestore } from './session-restore.ts'
-import { syncUrl } from './url-sync.ts'
+import type { TabSnapshot } from './session-snapshot.ts'
+import { openLinkedRuns, syncUrl } from './url-sync.ts'
 import './printing.css'
 
 export interface BrowserSetup {
@@ -14,15 +15,18 @@ export interface BrowserSetup {
   trusted(url: string): unknown
   /** Loads the messages in the page's current language. */
   fetchMessages(): Promise<Messages>
+  /** The snapshot for the address at which the page was loaded. */
+  readonly snapshot: TabSnapshot | null
 }
 
 /**
  * Starts reloading on new versions, print handling, URL sync, session restore, embedding and offline caching.
  */
-export function setUpBrowser(run: Run, { trusted, fetchMessages }: BrowserSetup): void {
+export function setUpBrowser(run: Run, { trusted, fetchMessages, snapshot }: BrowserSetup): void {
   reloadOnMissingChunk()
   setUpPrinting()
-  syncUrl(run, setUpSessionRestore(run))
+  syncUrl(run, setUpSessionRestore(run, snapshot))
+  openLinkedRuns(run)
   listenToHost(run, window.playground, fetchMessages)
   void registerServiceWorker(trusted)
 }

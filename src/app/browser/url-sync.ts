@@ -1,6 +1,8 @@
 /** Keeps the page's URL in step with the run. */
+import { rootBranch } from '../../session/branches.ts'
 import type { Run } from '../../session/session.ts'
-import { dialogOf } from '../../session/share/link.ts'
+import { dialogOf, isRunFragment, readFragment } from '../../session/share/link.ts'
+import { isSessionEntry, route, runFragment, storeRunFragment } from '../route.ts'
 import type { SessionRestore } from './session-restore.ts'
 
 /** The URL is updated after this much quiet, because browsers reject more than a few changes a second. */
@@ -10,10 +12,10 @@ export const URL_DEBOUNCE_MS = 400
 export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestore): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
-    // A lesson has its own URL, and the run to return to afterwards keeps its fragment.
-    if (new URLSearchParams(location.search).has('lesson')) return
-    // So do an experiment and a large cluster while their dialog is open.
-    if (dialogOf(location.hash)) return
+    // The history entry keeps the run to return to after a lesson.
+    if (route.get().lesson !== null) return
+    // A large cluster has its own URL while its dialog is open.
+    if (dialogOf(location.hash) === 'crowd') return
     // Until the run is restored, only the URL knows its destination.
     if (!isRestored()) {
       schedule()
@@ -21,9 +23,9 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestor
     }
     const fragment = run.fragment()
     // If the run is too long for a link, keep the last URL that a reload can read.
-    if (!fragment.ok || location.hash === fragment.value) return
+    if (!fragment.ok || runFragment() === fragment.value) return
     recordFormerUrl(location.hash)
-    history.replaceState(null, '', fragment.value)
+    storeRunFragment(fragment.value)
   }
   const schedule = (): void => {
     clearTimeout(timer)
@@ -31,8 +33,22 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestor
     if (!run.player.store.get().playing) timer = setTimeout(write, URL_DEBOUNCE_MS)
   }
   const stops = [run.store, run.player.store, run.viewState].map(({ watch }) => watch(schedule))
+  // A pasted link must stay in the address until it has been opened.
+  stops.push(route.watch(() => isSessionEntry() && schedule()))
   return () => {
     clearTimeout(timer)
     for (const stop of stops) stop()
   }
+}
+
+/** Opens the run of a link within the page, such as an experiment's trial. The user's run stays as a branch. */
+export function openLinkedRuns(run: Run): void {
+  route.watch(() => {
+    const { fragment } = route.get()
+    const read = isRunFragment(fragment) ? run.reportError(readFragment(fragment, run.registry)) : null
+    if (!read?.ok) return
+    const { hide, language, present } = run.viewState.get()
+    const looks = { ...read.value.looks, hide, language, present }
+    void run.openSaved({ ...read.value, looks, branches: [rootBranch(0, read.value.scenario)], branch: 0 })
+  })
 }

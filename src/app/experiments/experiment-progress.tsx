@@ -1,49 +1,59 @@
-/** The progress bar and controls of a running experiment. */
+/** The progress bar and controls of an experiment. */
 import { useMessages } from '../../ui/messages.ts'
+import { shareRequest } from '../playground/share/share-request.ts'
+import { updateRoute } from '../route.ts'
+import { formOf } from './form-state.ts'
+import { formRoute } from './links.ts'
 import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
+import { QUESTIONS } from './questions.ts'
 
 interface Props {
   readonly progress: MeasurementProgress
 }
 
-/** Shows the progress and the time left, with buttons to pause, cancel and clear. */
-export function ExperimentProgress({ progress: { plan, done, state, leftMs } }: Props) {
+/** Shows the progress and the time left. Every button keeps its place from the first run to the last. */
+export function ExperimentProgress({ progress: { plan, text, done, state, leftMs } }: Props) {
   const { measure } = useMessages()
   const all = runsOf(plan)
-  const clear = (
-    <button type="button" className="quiet" onClick={measurement.clear}>
-      {measure.clear}
-    </button>
-  )
-  if (state === 'done')
-    return (
-      <div className="measure-progress">
-        <p role="status">{measure.finished(all)}</p>
-        {clear}
-      </div>
-    )
   const isRunning = state === 'running'
+  const count = state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)
+  const clear = (): void => {
+    updateRoute(formRoute(formOf(plan)))
+    measurement.clear()
+  }
   return (
     <div className="measure-progress">
+      <div className="measure-count">
+        <progress value={done} max={all} aria-label={measure.done(done, all)} />
+        <span role="status">{state === 'done' && measure.finished(all)}</span>
+        {state !== 'done' && (leftMs === null ? count : `${count}, ${measure.left(leftMs)}`)}
+      </div>
+      <button
+        type="button"
+        className="measure-pause"
+        disabled={state === 'done'}
+        onClick={isRunning ? measurement.pause : measurement.resume}
+      >
+        {isRunning || state === 'done' ? measure.pause : measure.goOn}
+      </button>
+      {/* A ready-made question takes seconds and has no form to return to. */}
+      {!QUESTIONS.some((question) => question.text === text) && (
+        <>
+          <button type="button" disabled={!isRunning} onClick={measurement.cancel}>
+            {measure.cancel}
+          </button>
+          <button type="button" disabled={isRunning} onClick={clear}>
+            {measure.clear}
+          </button>
+        </>
+      )}
+      <button type="button" aria-haspopup="dialog" onClick={() => shareRequest.set({ subject: 'page' })}>
+        {measure.share}
+      </button>
       {state === 'failed' && (
         <p className="refused" role="alert">
           {measure.failed}
         </p>
-      )}
-      <progress value={done} max={all} aria-label={measure.done(done, all)} />
-      <span>
-        {state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)}
-        {leftMs !== null && `, ${measure.left(leftMs)}`}
-      </span>
-      <button type="button" onClick={isRunning ? measurement.pause : measurement.resume}>
-        {isRunning ? measure.pause : measure.goOn}
-      </button>
-      {isRunning ? (
-        <button type="button" onClick={measurement.cancel}>
-          {measure.cancel}
-        </button>
-      ) : (
-        clear
       )}
     </div>
   )

@@ -1,5 +1,5 @@
 /**
- * The forms' contents. They outlive the dialog, and are filled in from the plan when results come from a link
+ * The forms' contents. They outlive the page, and are filled in from the plan when results come from a link
  * or a reload.
  */
 
@@ -13,6 +13,13 @@ interface FormState {
   /** Null until the user types or something is measured. */
   readonly draft: PlanDraft | null
   readonly question: TimeoutQuestion | null
+}
+
+export type FormName = 'custom' | 'timeout'
+
+/** Returns the form that builds plans like this one. */
+export function formOf({ measure }: SweepPlan): FormName {
+  return measure.name === 'weighing' ? 'timeout' : 'custom'
 }
 
 export const formState = createStore<FormState>({ draft: null, question: null })
@@ -33,11 +40,11 @@ export function planKey(plan: SweepPlan): string {
 /** Whether the visible form no longer matches the measured plan. */
 export function formDiffersFromPlan(
   { draft, question }: FormState,
-  form: 'cluster' | 'timeout',
+  form: FormName,
   plan: SweepPlan,
   cluster: PageCluster,
 ): boolean {
-  if ((form === 'timeout') !== (plan.measure.name === 'weighing')) return true
+  if (form !== formOf(plan)) return true
   const typed = form === 'timeout' ? question : draft
   // An untouched form has not changed.
   if (typed === null) return false

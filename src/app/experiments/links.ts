@@ -9,17 +9,32 @@ import { clockAt } from '../../sim/core/clock.ts'
 import { findProtocol } from '../../sim/core/protocol.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { pageUrl } from '../page-url.ts'
+import { navigate, type Route } from '../route.ts'
+import type { FormName } from './form-state.ts'
 
-/** Returns the URL that runs a plan. */
-export function planUrl(text: string): string {
-  return new URL(PLAN_PREFIX + toBase64Url(text), pageUrl()).href
+/** Returns the route that runs a plan, given as JSON. */
+export function planRoute(text: string): Partial<Route> {
+  return { page: 'experiments', at: null, fragment: PLAN_PREFIX + toBase64Url(text) }
 }
 
-/** Returns the plan's JSON from the page's URL: empty if it is corrupt, null if there is none. */
-export function planInUrl(): string | null {
-  return dialogOf(location.hash) === 'measure'
-    ? (fromBase64Url(location.hash.slice(PLAN_PREFIX.length)) ?? '')
-    : null
+/** Returns the route of a form without results. */
+export function formRoute(form: FormName): Partial<Route> {
+  return { page: 'experiments', at: form, fragment: '' }
+}
+
+/** Returns the plan's JSON in a fragment; null if there is none or it is corrupt. */
+export function planInFragment(fragment: string): string | null {
+  return dialogOf(fragment) === 'measure' ? fromBase64Url(fragment.slice(PLAN_PREFIX.length)) : null
+}
+
+/** Returns the route that opens a trial's link in the playground. */
+export function runRoute(url: string): Partial<Route> {
+  return { fragment: new URL(url).hash }
+}
+
+/** Opens a trial's link in the playground. Back returns to the results. */
+export function openRun(url: string): void {
+  navigate(runRoute(url))
 }
 
 /** Returns the link to one trial, at the tick it measures and following the update it measures. */

@@ -1,6 +1,6 @@
 /**
- * The page's current experiment. It keeps running while its dialog is closed, so that Escape cannot discard
- * minutes of work. Only Clear or a new experiment discards it.
+ * The page's current experiment. It keeps running while another page shows, and the last few are cached,
+ * so that navigating cannot discard minutes of work.
  */
 
 import { type SweepPool, startSweepPool } from '../../experiments/page/sweep-pool.ts'
@@ -14,6 +14,8 @@ import type { BlockResult } from '../../experiments/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { createStore, type Watched } from '../../session/store.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
+import { updateRoute } from '../route.ts'
+import { planRoute } from './links.ts'
 import { readStoredResults, storeResults } from './stored-results.ts'
 import { createTimeLeft, type TimeLeft } from './time-left.ts'
 
@@ -30,6 +32,7 @@ export interface MeasurementProgress {
 }
 
 export interface Measurement extends Watched<{ readonly progress: MeasurementProgress | null }> {
+  /** Runs a plan, continuing from its cached results if it has any. */
   start(text: string, plan: SweepPlan): void
   /** Raises the number of trials per cell, keeping the finished ones. */
   extend(trials: number, registry: Registry): void
@@ -45,6 +48,7 @@ export interface Measurement extends Watched<{ readonly progress: MeasurementPro
 
 /** Results are published a few times a second, since each update aggregates all of them. */
 const THROTTLE_MS = 250
+const MAX_CACHED = 16
 
 /** Returns the total number of runs in a plan. */
 export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): number {
@@ -57,6 +61,7 @@ function createMeasurement(): Measurement {
   let gathered: TrialCollector | null = null
   let timeLeft: TimeLeft = createTimeLeft()
   let isScheduled = false
+  let cached: readonly Pick<MeasurementProgress, 'text' | 'found'>[] = []
 
   const change = (part: Partial<MeasurementProgress>): void => {
     const { progress } = store.get()
@@ -93,6 +98,9 @@ function createMeasurement(): Measurement {
   }
   const open = (text: string, plan: SweepPlan, found: readonly BlockResult[]): void => {
     end()
+    const { progress } = store.get()
+    if (progress && gathered)
+      cached = [{ text: progress.text, found: gathered.found() }, ...cached].slice(0, MAX_CACHED)
     gathered = createTrialCollector(plan, found)
     timeLeft = createTimeLeft()
     const { count: done } = gathered
@@ -114,7 +122,8 @@ function createMeasurement(): Measurement {
     get: store.get,
     watch: store.watch,
     start(text, plan) {
-      open(text, plan, [])
+      const { progress } = store.get()
+      open(text, plan, [progress, ...cached].find((one) => one?.text === text)?.found ?? [])
       resume()
     },
     extend(trials, registry) {
@@ -125,6 +134,7 @@ function createMeasurement(): Measurement {
       if (!plan.ok) return
       open(JSON.stringify(raw), plan.value, gathered.found())
       resume()
+      updateRoute(planRoute(JSON.stringify(raw)))
     },
     restore(registry) {
       const stored = store.get().progress === null ? readStoredResults(registry) : null
@@ -144,6 +154,7 @@ function createMeasurement(): Measurement {
     clear() {
       end()
       gathered = null
+      cached = []
       storeResults(null)
       store.set({ progress: null })
     },

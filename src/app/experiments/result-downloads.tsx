@@ -1,24 +1,23 @@
 /** Downloads an experiment's results as CSV, JSON or a standalone SVG chart. */
-import type { MouseEvent } from 'react'
 import { asCsv, asJson, sweepRows } from '../../experiments/sweep/table.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { CopyLine } from '../playground/share/copy-line.tsx'
 import { download } from '../playground/share/download.ts'
-import { planUrl } from './links.ts'
 import type { MeasurementProgress } from './measurement.ts'
 
 /** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
 export function ResultDownloads({ progress }: { readonly progress: MeasurementProgress }) {
   const { measure, recording } = useMessages()
-  const { plan, found, text } = progress
-  const savePicture = ({ currentTarget }: MouseEvent): void => {
-    const results = currentTarget.closest('.measure-results')
+  const { plan, found, text, state } = progress
+  const savePicture = (): void => {
+    const results = document.querySelector('.measure-results')
     const picture = results && chartToSvg(results, text)
     if (picture) download('measured.svg', [picture], 'image/svg+xml')
   }
   return (
-    <>
-      <div className="measure-files">
+    <section>
+      <h3>{recording.share.file}</h3>
+      <p className="hint">{measure.planHint}</p>
+      <fieldset className="row" disabled={state === 'running'}>
         <button
           type="button"
           onClick={() => download('measured.csv', [asCsv(sweepRows(plan, found), text)], 'text/csv')}
@@ -39,10 +38,8 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
         <button type="button" onClick={() => download('plan.json', [text], 'application/json')}>
           {measure.json}
         </button>
-      </div>
-      <p className="hint">{measure.planHint}</p>
-      <CopyLine label={measure.link} text={planUrl(text)} copy={recording.share.copy} />
-    </>
+      </fieldset>
+    </section>
   )
 }
 

@@ -10,11 +10,11 @@ import type { Registry } from '../../sim/core/scenario.ts'
 import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
+import { RouteLink } from '../route-link.tsx'
 import { axisLabel, axisValueLabel, describeSweepCluster } from './axis-labels.ts'
 import { ExperimentProgress } from './experiment-progress.tsx'
-import { trialUrl } from './links.ts'
+import { runRoute, trialUrl } from './links.ts'
 import type { MeasurementProgress } from './measurement.ts'
-import { ResultDownloads } from './result-downloads.tsx'
 import { isLogarithmic } from './scales.ts'
 import { SweepChart, SweepLegend, type TrialDot } from './sweep-chart.tsx'
 import { LabelledSelect } from './sweep-form.tsx'
@@ -24,18 +24,20 @@ import '../../ui/table.css'
 interface Props {
   readonly progress: MeasurementProgress
   readonly registry: Registry
+  /** The outcome to show first. */
+  readonly first?: string
 }
 
 /** More dots than this overlap and are slow to draw. */
 const MAX_DOTS = 3000
 
 /** Shows the results so far. */
-export function SweepResults({ progress, registry }: Props) {
+export function SweepResults({ progress, registry, first = '' }: Props) {
   const words = useMessages()
   const { measure } = words
-  const { plan, found, state } = progress
+  const { plan, found } = progress
   const outcomes = Object.keys(plan.measure.outcomes)
-  const [selected, setSelected] = useState('')
+  const [selected, setSelected] = useState(first)
   const [showsDots, setShowsDots] = useState(false)
   const [ref, width] = useWidth<HTMLDivElement>()
   const outcome = outcomes.includes(selected) ? selected : defaultOutcome(plan)
@@ -66,11 +68,9 @@ export function SweepResults({ progress, registry }: Props) {
           />
           {measure.dots}
         </label>
-        {worst && (
-          <a href={addressOf(worst)} target="_blank" rel="noreferrer">
-            {measure.worst}
-          </a>
-        )}
+        <span className="measure-worst">
+          {worst && <RouteLink to={runRoute(addressOf(worst))}>{measure.worst}</RouteLink>}
+        </span>
       </div>
       <h3>{heading}</h3>
       <p className="note">{describeSweepCluster(plan, words)}</p>
@@ -103,7 +103,6 @@ export function SweepResults({ progress, registry }: Props) {
         <summary>{measure.table.heading}</summary>
         <SweepTable plan={plan} rows={rows} dots={dots} addressOf={addressOf} />
       </details>
-      {state !== 'running' && found.length > 0 && <ResultDownloads progress={progress} />}
     </section>
   )
 }
@@ -197,15 +196,9 @@ function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
               <td>
                 {links.map(({ dot, word }) =>
                   dot ? (
-                    <a
-                      key={word}
-                      href={addressOf(dot)}
-                      target="_blank"
-                      rel="noreferrer"
-                      title={measure.openRun}
-                    >
+                    <RouteLink key={word} to={runRoute(addressOf(dot))} title={measure.openRun}>
                       {word}
-                    </a>
+                    </RouteLink>
                   ) : null,
                 )}
               </td>

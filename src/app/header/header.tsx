@@ -1,4 +1,4 @@
-/** The page's header: title, scenario summary, size presets, dialog buttons and the page menu. */
+/** The page's header: title, scenario summary, size presets, navigation, Share and the page menu. */
 
 import { useId } from 'react'
 import type { Messages } from '../../locales/index.ts'
@@ -12,9 +12,13 @@ import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { useStore } from '../../ui/use-store.ts'
 import { useRun } from '../../views/use-run.ts'
 import { resize } from '../playground/commands.ts'
+import { shareRequest } from '../playground/share/share-request.ts'
 import { THEMES, usePreferences } from '../preferences.ts'
+import { PAGES, route } from '../route.ts'
+import { RouteLink } from '../route-link.tsx'
 import { RunTools } from './run-tools.tsx'
 import '../../ui/menu.css'
 import './header.css'
@@ -23,52 +27,60 @@ interface Props {
   readonly run: Run
   openBreaking(): void
   openSettings(): void
-  openShare(): void
   openHelp(): void
-  openLessons(): void
-  openMeasure(): void
   openCrowd(): void
 }
 
-/** Shows the title, the scenario summary and the buttons that open dialogs. */
-export function Header({
-  run,
-  openBreaking,
-  openSettings,
-  openShare,
-  openHelp,
-  openLessons,
-  openMeasure,
-  openCrowd,
-}: Props) {
+/** The header of every page. Only the playground has the controls of the run. */
+export function Header({ run, openBreaking, openSettings, openHelp, openCrowd }: Props) {
   const words = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const narrow = useMedia(NARROW)
+  const isPlayground = useStore(route, ({ page }) => page === 'playground')
   return (
     <header>
       <h1>{words.title}</h1>
-      <button type="button" className="chip" title={words.header.change} onClick={openSettings}>
-        <Icon name="tune" />
-        <span>{describeScenario(scenario, words)}</span>
-      </button>
-      <SizePresets run={run} />
-      {narrow && <RunTools run={run} openBreaking={openBreaking} branches />}
+      {isPlayground && (
+        <>
+          <button type="button" className="chip" title={words.header.change} onClick={openSettings}>
+            <Icon name="tune" />
+            <span>{describeScenario(scenario, words)}</span>
+          </button>
+          <SizePresets run={run} />
+          {narrow && <RunTools run={run} openBreaking={openBreaking} branches />}
+          <button type="button" className="quiet crowd-button" onClick={openCrowd}>
+            {words.dialogs.crowdButton}
+          </button>
+        </>
+      )}
       <span className="gap" />
-      <button type="button" className="learn" onClick={openLessons}>
-        {words.dialogs.learn}
-      </button>
-      <button type="button" className="learn" onClick={openMeasure}>
-        {words.dialogs.measure}
-      </button>
-      <button type="button" className="learn" onClick={openCrowd}>
-        {words.dialogs.crowdButton}
-      </button>
-      <button type="button" className="share" title={words.header.shareTitle} onClick={openShare}>
+      <Navigation />
+      <button
+        type="button"
+        className="share"
+        title={isPlayground ? words.header.shareTitle : undefined}
+        onClick={() => shareRequest.set({ subject: isPlayground ? 'run' : 'page' })}
+      >
         <Icon name="share" />
         <span className="word">{words.header.share}</span>
       </button>
       <PageMenu run={run} openHelp={openHelp} />
     </header>
+  )
+}
+
+/** The links to the three pages. A lesson runs in the playground but belongs to Lessons. */
+function Navigation() {
+  const { pages, header } = useMessages()
+  const current = useStore(route, ({ page, lesson }) => (lesson === null ? page : 'lessons'))
+  return (
+    <nav className="navigation" aria-label={header.pages}>
+      {PAGES.map((page) => (
+        <RouteLink key={page} to={{ page }} aria-current={page === current ? 'page' : undefined}>
+          {pages[page]}
+        </RouteLink>
+      ))}
+    </nav>
   )
 }
 

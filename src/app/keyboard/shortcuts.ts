@@ -11,6 +11,7 @@ import {
   toggleFollow,
   toggleObserver,
 } from '../playground/lazy-commands.ts'
+import { route } from '../route.ts'
 import { addKeyListener, isForPage, isLeftToPage } from './key-listener.ts'
 
 /** Callbacks for the shortcuts that open dialogs. */
@@ -62,12 +63,16 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
 /** Keys that do not auto-repeat. */
 const NO_REPEAT: ReadonlySet<string> = new Set([...' .rjklnvebfpx?', 'Delete', 'Backspace'])
 
+/** Keys that also work on the Lessons and Experiments pages. */
+const ON_EVERY_PAGE: ReadonlySet<string> = new Set('p?')
+
 /** Installs the page's shortcuts. Returns a function that removes them. */
 export function installShortcuts(run: Run, listener: KeyboardListener): () => void {
   return addKeyListener({
     takesFirst: isForPage,
     takesUnhandled: isLeftToPage,
     commandOf({ ctrlKey, metaKey, shiftKey, repeat }, key) {
+      if (route.get().page !== 'playground' && !ON_EVERY_PAGE.has(key)) return null
       if (ctrlKey || metaKey) return key === 'z' && !shiftKey ? () => void run.undo() : null
       if (!Object.hasOwn(COMMANDS, key)) return null
       return () => {

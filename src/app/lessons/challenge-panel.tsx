@@ -9,8 +9,8 @@ import type { Run } from '../../session/session.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePlayer, useRun } from '../../views/use-run.ts'
-import { runLink } from '../api/api.ts'
-import { ShareLink } from '../playground/share/share-link.tsx'
+import { shareRequest } from '../playground/share/share-request.ts'
+import { navigate } from '../route.ts'
 import { LessonHeader, SelectedNodePanel } from './panel-parts.tsx'
 import { CHALLENGE_PREFIX, markCompleted } from './progress.ts'
 import { useChallengeRun } from './use-challenge-run.ts'
@@ -26,9 +26,8 @@ interface Props {
 /** Opens the named challenge, or closes the panel if there is none. */
 export function ChallengePanel({ run, name, close }: Props) {
   const challenge = CHALLENGES.find((one) => one.name === name)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an unknown name closes the panel only once.
   useEffect(() => {
-    if (!challenge) close()
+    if (!challenge) navigate({}, { replace: true })
   }, [challenge])
   return challenge ? <OpenChallenge run={run} challenge={challenge} close={close} /> : null
 }
@@ -58,7 +57,6 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
     const round = Math.ceil(reachedTick / run.trace.ticksPerRound)
     return words.won(round, played.scenario.actions.length - (initialActions ?? 0))
   }
-  const link = isWon ? runLink(run) : null
   return (
     <section className="lesson" aria-label={title}>
       <LessonHeader title={words.one} leave={words.leave} close={close} />
@@ -71,7 +69,11 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
         {challenge.figures && text?.soFar && (
           <p>{fillFigures(text.soFar, challenge.figures(played), messages)}</p>
         )}
-        {link?.ok && <ShareLink link={link.value} />}
+        {isWon && (
+          <button type="button" className="prime" onClick={() => shareRequest.set({ subject: 'run' })}>
+            {messages.dialogs.share}
+          </button>
+        )}
         <details>
           <summary>{words.hint}</summary>
           <p>{text?.hint}</p>

@@ -10,6 +10,9 @@ import { LESSONS } from '../../lessons/registry.ts'
 import type { Run } from '../../session/session.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { useStore } from '../../ui/use-store.ts'
+import { useDocumentTitle } from '../content-page.tsx'
+import { navigate, route } from '../route.ts'
 import { CUSTOM_LESSON, readCustomLessonFragment } from './custom/custom-lesson.ts'
 import { LessonCard } from './lesson-card.tsx'
 import { type LessonSession, startLesson } from './lesson-session.ts'
@@ -39,8 +42,19 @@ interface OpenLesson {
 }
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
-export function LessonPanel({ run, name, learn }: Props) {
-  const { lessons, lessonTitles } = useMessages()
+export function LessonPanel(props: Props) {
+  // Two history entries can hold the same name with another position or another custom lesson.
+  const navigations = useStore(route, (state) => state.navigations)
+  return <NamedLesson key={navigations} {...props} />
+}
+
+function NamedLesson({ run, name, learn }: Props) {
+  const { pages, lessons, lessonTitles, challengeWords, taskWords } = useMessages()
+  const heading =
+    lessonTitles[name] ??
+    challengeWords[name.slice(CHALLENGE_PREFIX.length)] ??
+    taskWords[name.slice(TASK_PREFIX.length)]
+  useDocumentTitle(heading?.title ?? pages.lessons)
   const [isDone, setDone] = useState(false)
   const close = (): void => learn(null)
   if (name.startsWith(TASK_PREFIX))
@@ -86,10 +100,10 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
       const found = await findLesson(run, name)
       await waitForRestore(run)
       if (!isMounted) return
-      if (found === null) return close()
+      if (found === null) return navigate({}, { replace: true })
       const heading = messages.lessonTitles[name]?.title ?? found.title
       const branchName = (question: number): string => lessons.branch(heading, question + 1)
-      const at = readLessonPosition(location.search, found.lesson)
+      const at = readLessonPosition(route.get().at, found.lesson)
       session = startLesson(run, found.lesson, { branchName, studentBranchName: lessons.home, at })
       session.watch(() => session && writeLessonPosition(name, session.get()))
       writeLessonPosition(name, session.get())
@@ -99,7 +113,6 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
     return () => {
       isMounted = false
       void session?.leave()
-      writeLessonPosition(null)
     }
   }, [run, name])
   return (
@@ -125,7 +138,7 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
  */
 async function findLesson(run: Run, name: string): Promise<Omit<OpenLesson, 'session'> | null> {
   if (name === CUSTOM_LESSON) {
-    const read = run.reportError(readCustomLessonFragment(location.hash, run.registry))
+    const read = run.reportError(readCustomLessonFragment(route.get().fragment, run.registry))
     return read.ok ? read.value : null
   }
   const entry = LESSONS.find((one) => one.name === name)

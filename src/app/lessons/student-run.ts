@@ -48,9 +48,8 @@ export function saveStudentRun(run: Run, name: string, lessons: readonly Scenari
   if (oldName === null && !isLesson(scenario)) run.rename(branch, name)
   const restore = async (): Promise<void> => {
     // After a reload in the middle of a lesson, only the name identifies the branch.
-    const saved = run.store
-      .get()
-      .branches.findLast((one) => !isLesson(one.scenario) && (one.id === branch || one.name === name))
+    const own = run.store.get().branches.filter((one) => !isLesson(one.scenario))
+    const saved = own.findLast((one) => one.name === name) ?? own.find((one) => one.id === branch)
     run.player.setSpeed(roundsPerSecond)
     if (saved === undefined) {
       await run.load({})

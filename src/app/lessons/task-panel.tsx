@@ -11,8 +11,9 @@ import { EXTRA_WIDE } from '../../ui/use-media.ts'
 import { useRun } from '../../views/use-run.ts'
 import { BackToOwnRun, CannotRun, ScriptResults } from '../playground/script/script-results.tsx'
 import { useScriptTests } from '../playground/script/use-script-tests.ts'
+import { navigate } from '../route.ts'
 import { LessonHeader } from './panel-parts.tsx'
-import { CHALLENGE_PREFIX, completedLessons, markCompleted, TASK_PREFIX } from './progress.ts'
+import { completedLessons, markCompleted, TASK_PREFIX } from './progress.ts'
 import { useChallengeRun } from './use-challenge-run.ts'
 
 interface Props {
@@ -26,9 +27,8 @@ interface Props {
 /** Opens the named task, or closes the panel if there is none. */
 export function TaskPanel({ run, name, learn }: Props) {
   const task = TASKS.find((one) => one.name === name)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an unknown name closes the panel only once.
   useEffect(() => {
-    if (!task) learn(null)
+    if (!task) navigate({}, { replace: true })
   }, [task])
   return task ? <OpenTask run={run} task={task} learn={learn} /> : null
 }
@@ -113,11 +113,10 @@ function NextTask({ after, learn }: { readonly after: Task; readonly learn: Prop
   )
 }
 
-/** Builds the run that a task starts with. Its name is the task's name as a challenge. */
+/** Builds the run that a task starts with. */
 function taskExperiment(task: Task): Parameters<typeof useChallengeRun>[1] {
   const text = plantBug(protocolListingOf(TASK_PROTOCOL)?.text ?? '', task)
   return {
-    name: `${TASK_PREFIX.slice(CHALLENGE_PREFIX.length)}${task.name}`,
     scenario: { protocol: TASK_PROTOCOL, nodes: 8, seed: 7, code: { text } },
     // On a narrow screen, the code and its inline values need the full width.
     viewState: { view: 'code', ...(matchMedia(EXTRA_WIDE).matches && { beside: 'graph' }) },

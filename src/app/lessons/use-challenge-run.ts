@@ -3,8 +3,6 @@ import { useEffect, useState } from 'react'
 import type { LessonSetup } from '../../lessons/lesson.ts'
 import type { Run } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
-import { writeLessonPosition } from './lesson-url.ts'
-import { CHALLENGE_PREFIX } from './progress.ts'
 import { applyLessonView, saveStudentRun, waitForRestore } from './student-run.ts'
 
 /**
@@ -13,7 +11,7 @@ import { applyLessonView, saveStudentRun, waitForRestore } from './student-run.t
  */
 export function useChallengeRun(
   run: Run,
-  challenge: LessonSetup & { readonly name: string },
+  challenge: LessonSetup,
   names: { readonly title: string; readonly home: string },
 ): number | null {
   const [initialActions, setInitialActions] = useState<number | null>(null)
@@ -37,13 +35,11 @@ export function useChallengeRun(
       setInitialActions(run.store.get().scenario.actions.length)
     }
     void begin()
-    writeLessonPosition(CHALLENGE_PREFIX + challenge.name)
     return () => {
       isMounted = false
       run.player.hold(null)
       run.player.pause()
       void restore?.()
-      writeLessonPosition(null)
     }
   }, [run, challenge])
   return initialActions

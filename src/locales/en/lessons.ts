@@ -113,8 +113,9 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
     again: 'Start again',
   },
   make: {
-    heading: 'Create a question about this moment',
-    tooEarly: 'First play to the moment that you want to ask about. Then come back here.',
+    heading: 'Create a question about your run',
+    tooEarly:
+      'First play the playground’s run to the moment that you want to ask about. Then come back here.',
     question: 'Your question',
     kind: 'Type of answer',
     kinds: { choice: 'One of a few answers', number: 'A number', nodes: 'A node' },

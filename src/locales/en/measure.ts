@@ -1,9 +1,8 @@
-/** The Measure dialog and its timeout advisor, in English. */
+/** The forms and results of experiments, and the timeout advisor, in English. */
 import type { Format } from '../format.ts'
 
 export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
   measure: {
-    lead: 'One run is one random sample. Here the same cluster runs many times, each time with a different seed.',
     leftOut: 'Scheduled faults are left out, except for loss that lasts from the start.',
     patient: (ms: number, setMs: number): string =>
       `T_fail is ${duration(ms)} here, not ${duration(setMs)} as in your run. With a shorter timeout, false positives in a large cluster would slow down the updates.`,
@@ -101,7 +100,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     worst: 'Open the worst run',
     dots: 'Show every run',
     someDots: (most: number): string => `Only the first ${number(most)} runs are drawn.`,
-    openRun: 'Open this run in a new tab',
+    openRun: 'Open this run',
     table: {
       heading: 'In numbers',
       median: 'Median',
@@ -119,7 +118,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     results: 'Save as JSON',
     picture: 'Save as SVG',
     json: 'Save the plan',
-    link: 'Link to this measurement',
+    share: 'Save or share …',
     noPlan: 'The link holds no plan that can be measured here. Larger plans can run in a terminal.',
     planHint:
       'The plan is in each of these files and in the link. It gives the same results everywhere, including a terminal: npm run -s lab -- sweep PLAN.json',
@@ -135,8 +134,7 @@ interface Asked {
 
 export const enTimeout = ({ number, duration }: Format) => ({
   timeout: {
-    heading: 'Which timeout?',
-    question: 'Measure the cluster on the page',
+    heading: 'Which timeout should I use?',
     systems: 'Systems',
     fields: {
       nodes: 'Nodes',

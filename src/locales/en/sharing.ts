@@ -26,7 +26,12 @@ export const enSharing = (format: Format) => ({
   share: {
     link: 'Link',
     linkHelp: 'The link contains the whole run. It opens the same run at this moment.',
-    onlyHere: 'This link works on this computer only. For others, save the run as a file below.',
+    headings: { page: 'Share this page', lesson: 'Share your question' },
+    pageHelp: 'The link opens this page.',
+    experimentHelp: 'The link contains the plan. It runs the experiment again, with the same results.',
+    lessonHelp: 'The link contains the whole question and its run. Nothing is uploaded.',
+    lessonFileHelp: 'You can edit the file to add questions. To open it, drop it on the page.',
+    onlyHere: 'This link works on this computer only. For others, save a file.',
     options: {
       caption: 'With a caption',
       fromStart: 'From the start',

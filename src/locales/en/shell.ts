@@ -7,6 +7,8 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
   return {
     title: 'Gossip Playground',
     skip: 'Skip to the cluster',
+    skipToContent: 'Skip to the content',
+    pages: { playground: 'Playground', lessons: 'Lessons', experiments: 'Experiments' },
     nodes,
     beliefs: {
       live: 'alive',
@@ -30,6 +32,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       summary: (count: number, protocol: string, gossipMode: readonly string[], seed: number): string =>
         `${nodes(count)} · ${[protocol, ...gossipMode].join(', ')} · seed ${seed}`,
       change: 'Change settings',
+      pages: 'Pages',
       share: 'Share',
       shareTitle: 'Copy a link to this run',
       language: 'Language',
@@ -119,9 +122,6 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       anythingTitle: 'All faults of nodes, links, messages and the whole cluster (X)',
     },
     dialogs: {
-      learn: 'Learn',
-      tasks: 'Find the bug in the code',
-      measure: 'Measure',
       crowd: 'Large cluster',
       /** The header has room for one short word. */
       crowdButton: 'Scale',

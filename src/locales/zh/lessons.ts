@@ -89,8 +89,8 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     again: '重新开始',
   },
   make: {
-    heading: '把这一刻变成一道题',
-    tooEarly: '请先播放到你想提问的那一刻，再回到这里。',
+    heading: '根据你的运行出一道题',
+    tooEarly: '请先在演练场播放到你想提问的那一刻，再回到这里。',
     question: '你的问题',
     kind: '回答方式',
     kinds: { choice: '从几个答案中选一个', number: '一个数', nodes: '一个节点' },

@@ -1,11 +1,10 @@
-/** The Measure dialog and its timeout advisor, in Chinese. */
+/** The forms and results of experiments, and the timeout advisor, in Chinese. */
 
 import type { enMeasure, enTimeout } from '../en/measure.ts'
 import type { Format } from '../format.ts'
 
 export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<typeof enMeasure> => ({
   measure: {
-    lead: '一次运行只是一个随机样本。这里让同一个集群运行很多次，每次使用不同的随机种子。',
     leftOut: '计划的故障不计入，只保留从头到尾的丢包。',
     patient: (ms, setMs) =>
       `这里的 T_fail 为 ${duration(ms)}，而不是当前运行的 ${duration(setMs)}：测量中没有节点失效，但 T_fail 太短时，大规模集群会出现误报，使更新传播变慢。`,
@@ -96,7 +95,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     worst: '打开最差的一次运行',
     dots: '显示每次运行',
     someDots: (most) => `只画出前 ${number(most)} 次运行。`,
-    openRun: '在新标签页打开这次运行',
+    openRun: '打开这次运行',
     table: {
       heading: '数值',
       median: '中位数',
@@ -113,17 +112,16 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     results: '保存为 JSON',
     picture: '保存为 SVG',
     json: '保存测量计划',
-    link: '这次测量的链接',
+    share: '保存或分享…',
     noPlan: '链接中没有可在此测量的计划。更大的计划可在终端运行。',
     planHint:
-      '以上每个文件和链接都带有测量计划。任何人用它都会得到相同的数值，在终端也一样：npm run -s lab -- sweep PLAN.json',
+      '每个文件和链接都带有测量计划。任何人用它都会得到相同的数值，在终端也一样：npm run -s lab -- sweep PLAN.json',
   },
 })
 
 export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTimeout> => ({
   timeout: {
     heading: '该用多长的超时？',
-    question: '测量页面上的集群',
     systems: '系统',
     fields: {
       nodes: '节点数',

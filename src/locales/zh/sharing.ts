@@ -25,7 +25,12 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
   share: {
     link: '链接',
     linkHelp: '链接包含整个运行，打开后会重现同样的运行并停在当前时刻。',
-    onlyHere: '此链接只能在本机打开。要发给别人，请在下方把运行保存为文件。',
+    headings: { page: '分享本页', lesson: '分享你的题目' },
+    pageHelp: '链接会打开本页。',
+    experimentHelp: '链接包含实验计划，打开后会重新运行实验并得到相同的结果。',
+    lessonHelp: '链接包含整道题目及其运行，不会上传任何内容。',
+    lessonFileHelp: '可以编辑此文件来添加题目。将文件拖放到页面即可打开。',
+    onlyHere: '此链接只能在本机打开。要发给别人，请保存为文件。',
     options: {
       caption: '附上说明',
       fromStart: '从头开始',

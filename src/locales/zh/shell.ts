@@ -7,6 +7,8 @@ import { nodeName } from '../node-name.ts'
 export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof enShell> => ({
   title: 'Gossip Playground',
   skip: '跳转到集群',
+  skipToContent: '跳到正文',
+  pages: { playground: '演练场', lessons: '课程', experiments: '实验' },
   nodes: (count) => `${number(count)} 个节点`,
   beliefs: {
     live: '存活',
@@ -29,6 +31,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     summary: (count, protocol, gossipMode, seed) =>
       `${number(count)} 个节点 · ${[protocol, ...gossipMode].join('，')} · 随机种子 ${seed}`,
     change: '更改设置',
+    pages: '页面',
     share: '分享',
     shareTitle: '复制本次运行的链接',
     language: '语言',
@@ -110,9 +113,6 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     anythingTitle: '节点、链路、消息和整个集群的全部故障（X）',
   },
   dialogs: {
-    learn: '学习',
-    tasks: '找出代码中的错误',
-    measure: '测量',
     crowd: '大规模集群',
     crowdButton: '大集群',
     settings: '设置',

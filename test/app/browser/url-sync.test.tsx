@@ -64,7 +64,7 @@ describe('the URL', () => {
           <MessagesContext value={words}>
             <SharePanel
               run={openLocalRun(scenarioOf({ actions: actions(count) }))}
-              learn={() => undefined}
+              subject="run"
               close={() => undefined}
             />
           </MessagesContext>,

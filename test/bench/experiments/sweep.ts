@@ -26,8 +26,6 @@ export interface SweepFigures {
   readonly page: number
   /** While the page runs the sweep. */
   readonly frameP95Ms: number
-  /** While it also plays its cluster, so that three threads compete for two cores. */
-  readonly playingP95Ms: number
 }
 
 /** Measures each variant on the built page at `url`, prints the comparison and returns it. */
@@ -40,8 +38,7 @@ export async function benchSweep(url: string): Promise<SweepFigures> {
   const twoProcesses = oneThreadMs / Math.max(...(await Promise.all(apart)))
   const threads = Math.max(1, availableParallelism() - 1)
   const page = oneThreadMs / (await timePage(url, text)) / threads
-  const frameP95Ms = await framesMeanwhile(url, text, false)
-  const playingP95Ms = await framesMeanwhile(url, text, true)
+  const frameP95Ms = await framesMeanwhile(url, text)
   console.log(
     `\nThe plan of docs/plans/suspicion.json with ${TRIALS} trials, against one thread of a terminal\n`,
   )
@@ -67,9 +64,9 @@ export async function benchSweep(url: string): Promise<SweepFigures> {
   )
   console.log(
     `\nFrames p95 while the page measures: ${frameP95Ms.toFixed(1)} ms (at most ${BARS.frameP95Ms})`,
-    `${verdict(frameP95Ms <= BARS.frameP95Ms)}; while it plays as well: ${playingP95Ms.toFixed(1)} ms`,
+    verdict(frameP95Ms <= BARS.frameP95Ms),
   )
-  return { oneThreadMs, twoThreads, twoProcesses, page, frameP95Ms, playingP95Ms }
+  return { oneThreadMs, twoThreads, twoProcesses, page, frameP95Ms }
 }
 
 async function timeTerminal(plan: string, options: readonly string[]): Promise<number> {
@@ -94,10 +91,9 @@ function timePage(url: string, plan: string): Promise<number> {
 }
 
 /** Measures the frames between the sweep's first and last results. */
-function framesMeanwhile(url: string, plan: string, plays: boolean): Promise<number> {
+function framesMeanwhile(url: string, plan: string): Promise<number> {
   return inPage(url, plan, async (page) => {
     await page.locator('svg.chart').first().waitFor({ timeout: 600_000 })
-    if (plays) await page.evaluate(() => window.playground.play())
     const { p95Ms } = await measureFrames(page)
     if (await page.getByText(/runs, done/).isVisible()) throw new Error('the page had measured all before')
     return p95Ms

@@ -81,7 +81,7 @@ for (const { name, program, start, documents } of ENGINES) {
     let pages = 0
     /** Opens the page as a new document and waits for its API. */
     const openPage = async (fragment = '') => {
-      await browser.open(`${site.url}?page=${++pages}${fragment}`)
+      await browser.open(`${site.url}?load=${++pages}${fragment}`)
       await arrive()
     }
     /**
@@ -91,8 +91,9 @@ for (const { name, program, start, documents } of ENGINES) {
       soon(async () =>
         expect(
           await browser.run(
-            (page) => location.search === page && document.querySelector('.position b') !== null,
-            `?page=${pages}`,
+            (page) =>
+              location.search === page && document.querySelector('.position b, .content > h2') !== null,
+            `?load=${pages}`,
           ),
         ).toBe(true),
       )
@@ -200,6 +201,7 @@ for (const { name, program, start, documents } of ENGINES) {
       const { stdout } = await cli(['sweep', file])
       await openPage(`#plan=${Buffer.from(JSON.stringify(PLAN)).toString('base64url')}`)
       await keepSaved()
+      await browser.click('.share')
       expect(await savedBy('Save as JSON')).toBe(stdout)
     })
 

@@ -6,7 +6,7 @@ import { useStore } from '../../../ui/use-store.ts'
 import { formState } from '../form-state.ts'
 import type { PageCluster } from '../plan-draft.ts'
 import { SYSTEMS } from './systems.ts'
-import { type TimeoutQuestion, timeoutPlanOf } from './timeout-plan.ts'
+import { DEFAULT_TIMEOUT_QUESTION, type TimeoutQuestion, timeoutPlanOf } from './timeout-plan.ts'
 
 interface Props {
   readonly cluster: PageCluster
@@ -23,20 +23,11 @@ const MAXIMA: Readonly<Record<keyof Numbers, number>> = {
   pauseMs: 60_000,
   trials: 1000,
 }
-const DEFAULTS: TimeoutQuestion = {
-  nodes: 32,
-  loss: 2,
-  latencyMs: 1,
-  regionMs: 0,
-  pauseMs: 5000,
-  trials: 20,
-  systems: ['Consul LAN', 'Consul WAN'],
-}
 
 /** Asks for the cluster's size, loss, latency and longest process pause. */
 export function TimeoutForm({ cluster, start }: Props) {
   const { measure, timeout } = useMessages()
-  const question = useStore(formState, (typed) => typed.question) ?? DEFAULTS
+  const question = useStore(formState, (typed) => typed.question) ?? DEFAULT_TIMEOUT_QUESTION
   const [isInvalid, setInvalid] = useState(false)
   const change = (part: Partial<TimeoutQuestion>): void => {
     setInvalid(false)

@@ -17,6 +17,17 @@ export interface TimeoutQuestion {
   readonly trials: number
 }
 
+/** Small enough to be answered in seconds. */
+export const DEFAULT_TIMEOUT_QUESTION: TimeoutQuestion = {
+  nodes: 16,
+  loss: 2,
+  latencyMs: 1,
+  regionMs: 0,
+  pauseMs: 5000,
+  trials: 20,
+  systems: ['Consul LAN'],
+}
+
 /** One system with one value of its parameter: a cell of the plan. */
 export interface TimeoutSetting {
   readonly system: System

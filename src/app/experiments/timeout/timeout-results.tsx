@@ -3,12 +3,12 @@ import { useMemo, useRef, useState } from 'react'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
+import { RouteLink } from '../../route-link.tsx'
 import { axisLabel } from '../axis-labels.ts'
 import { ExperimentProgress } from '../experiment-progress.tsx'
 import { planKey, timeoutQuestionOf } from '../form-state.ts'
-import { trialUrl } from '../links.ts'
+import { runRoute, trialUrl } from '../links.ts'
 import { type MeasurementProgress, measurement } from '../measurement.ts'
-import { ResultDownloads } from '../result-downloads.tsx'
 import {
   DEFAULT_TIMEOUT_RUNS,
   hasPause,
@@ -86,15 +86,12 @@ export function TimeoutResults({ progress, registry }: Props) {
         <section className="timeout-setting" aria-label={timeout.write} ref={configuration} tabIndex={-1}>
           <h3>{selected.system.name}</h3>
           <pre>{selected.system.write(selected.value)}</pre>
-          <a href={trialUrl(plan, selected.cell, 0, registry)} target="_blank" rel="noreferrer">
-            {timeout.openRun}
-          </a>
+          <RouteLink to={runRoute(trialUrl(plan, selected.cell, 0, registry))}>{timeout.openRun}</RouteLink>
         </section>
       )}
       {settings.length > 0 && (
         <TimeoutTable settings={settings} chosen={selected?.cell ?? -1} choose={choose} />
       )}
-      {state !== 'running' && found.length > 0 && <ResultDownloads progress={progress} />}
     </section>
   )
 }

@@ -3,9 +3,9 @@ import { useId, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { download } from '../../playground/share/download.ts'
-import { ShareLink } from '../../playground/share/share-link.tsx'
-import { customLessonLink, readCustomLesson } from './custom-lesson.ts'
+import { usePlayer } from '../../../views/use-run.ts'
+import { shareRequest } from '../../playground/share/share-request.ts'
+import { readCustomLesson } from './custom-lesson.ts'
 import { ANSWER_KINDS, type DraftQuestion, draftToLesson, NEW_QUESTION } from './draft-question.ts'
 import './question-editor.css'
 
@@ -13,83 +13,68 @@ interface Props {
   readonly run: Run
 }
 
-/** Edits a question that is answered at the cursor, and produces a link and a file to share. */
+/** Edits a question that is answered at the cursor, and opens the Share dialog for it. */
 export function QuestionEditor({ run }: Props) {
   const { make } = useMessages().lessons
   const id = useId()
   const [draft, setDraft] = useState(NEW_QUESTION)
-  const [link, setLink] = useState<string | null>(null)
-  const tick = Math.floor(run.player.store.get().cursorTick)
+  const tick = usePlayer(run, ({ cursorTick }) => Math.floor(cursorTick))
   if (tick === 0) return <p className="hint">{make.tooEarly}</p>
 
   const change = (part: Partial<DraftQuestion>): void => setDraft({ ...draft, ...part })
   const lesson = draftToLesson(draft, run, tick)
   return (
-    <>
-      <form
-        className="question-maker"
-        onSubmit={(event) => {
-          event.preventDefault()
-          setLink(customLessonLink(lesson))
-        }}
-        onChange={() => setLink(null)}
+    <form
+      className="question-maker"
+      onSubmit={(event) => {
+        event.preventDefault()
+        shareRequest.set({ subject: lesson })
+      }}
+    >
+      <label htmlFor={`${id}-question`}>{make.question}</label>
+      <input
+        id={`${id}-question`}
+        type="text"
+        maxLength={200}
+        value={draft.question}
+        onChange={(event) => change({ question: event.target.value })}
+      />
+      <label htmlFor={`${id}-kind`}>{make.kind}</label>
+      <select
+        id={`${id}-kind`}
+        value={draft.kind}
+        onChange={({ target }) =>
+          change({ kind: ANSWER_KINDS.find((one) => one === target.value) ?? 'choice', right: 0 })
+        }
       >
-        <label htmlFor={`${id}-question`}>{make.question}</label>
-        <input
-          id={`${id}-question`}
-          type="text"
-          maxLength={200}
-          value={draft.question}
-          onChange={(event) => change({ question: event.target.value })}
-        />
-        <label htmlFor={`${id}-kind`}>{make.kind}</label>
-        <select
-          id={`${id}-kind`}
-          value={draft.kind}
-          onChange={({ target }) =>
-            change({ kind: ANSWER_KINDS.find((one) => one === target.value) ?? 'choice', right: 0 })
-          }
-        >
-          {ANSWER_KINDS.map((one) => (
-            <option key={one} value={one}>
-              {make.kinds[one]}
-            </option>
-          ))}
-        </select>
-        <CorrectAnswerFields id={id} draft={draft} nodes={run.store.get().scenario.nodes} change={change} />
-        <label htmlFor={`${id}-before`}>{make.before}</label>
-        <input
-          id={`${id}-before`}
-          type="number"
-          min={1}
-          max={1000}
-          value={draft.before}
-          onChange={(event) => change({ before: Math.max(1, Math.round(Number(event.target.value))) })}
-        />
-        <label htmlFor={`${id}-why`}>{make.why}</label>
-        <input
-          id={`${id}-why`}
-          type="text"
-          maxLength={1000}
-          value={draft.why}
-          onChange={(event) => change({ why: event.target.value })}
-        />
-        <button type="submit" className="prime" disabled={!readCustomLesson(lesson, run.registry).ok}>
-          {make.finish}
-        </button>
-      </form>
-      {link && (
-        <>
-          <ShareLink link={link} />
-          <button
-            type="button"
-            onClick={() => download('lesson.json', [JSON.stringify(lesson, null, 2)], 'application/json')}
-          >
-            {make.save}
-          </button>
-        </>
-      )}
-    </>
+        {ANSWER_KINDS.map((one) => (
+          <option key={one} value={one}>
+            {make.kinds[one]}
+          </option>
+        ))}
+      </select>
+      <CorrectAnswerFields id={id} draft={draft} nodes={run.store.get().scenario.nodes} change={change} />
+      <label htmlFor={`${id}-before`}>{make.before}</label>
+      <input
+        id={`${id}-before`}
+        type="number"
+        min={1}
+        max={1000}
+        value={draft.before}
+        onChange={(event) => change({ before: Math.max(1, Math.round(Number(event.target.value))) })}
+      />
+      <label htmlFor={`${id}-why`}>{make.why}</label>
+      <input
+        id={`${id}-why`}
+        type="text"
+        maxLength={1000}
+        value={draft.why}
+        onChange={(event) => change({ why: event.target.value })}
+      />
+      <button type="submit" className="prime" disabled={!readCustomLesson(lesson, run.registry).ok}>
+        {make.finish}
+      </button>
+    </form>
   )
 }
 

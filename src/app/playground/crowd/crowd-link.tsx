@@ -37,7 +37,10 @@ export function useCrowdUrl(state: CrowdState, now: RoundSample): string {
   const isAtRest = !state.playing && state.awaited === null
   useEffect(() => {
     if (!isAtRest) return
-    const timer = setTimeout(() => history.replaceState(null, '', new URL(address).hash), URL_DEBOUNCE_MS)
+    const timer = setTimeout(
+      () => history.replaceState(history.state, '', new URL(address).hash),
+      URL_DEBOUNCE_MS,
+    )
     return () => clearTimeout(timer)
   }, [address, isAtRest])
   return address

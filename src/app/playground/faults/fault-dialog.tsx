@@ -36,7 +36,7 @@ export function FaultDialog({ run, breaking, cut, close }: Props) {
     <Dialog
       heading={headingOf(last, words)}
       open={breaking !== null}
-      className="break"
+      className={last !== 'anything' && last.target.kind === 'action' ? 'break' : 'break menu-sized'}
       at={pointed}
       close={close}
     >

@@ -16,12 +16,10 @@ declare global {
 
 interface Props {
   readonly run: Run
-  /** Opens a lesson; null closes the current one. */
-  learn(lesson: string | null): void
 }
 
 /** Accepts a saved run or a lesson dropped anywhere on the page. */
-export function FileDrop({ run, learn }: Props) {
+export function FileDrop({ run }: Props) {
   const { dropHere } = useMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<File | null>(window.droppedEarly ?? null)
@@ -53,7 +51,7 @@ export function FileDrop({ run, learn }: Props) {
   return (
     <>
       {over && <div className="drop-hint">{dropHere}</div>}
-      {dropped && <FileOpener run={run} file={dropped} learn={learn} />}
+      {dropped && <FileOpener run={run} file={dropped} />}
     </>
   )
 }

@@ -13,13 +13,11 @@ import { paintPicture, pictureSvg } from './picture-export.ts'
 
 interface Props {
   readonly run: Run
-  /** Opens a lesson; null closes the current one. */
-  learn(lesson: string | null): void
   close(): void
 }
 
 /** Saves and opens run files, and exports the trace for other tools. */
-export function ShareFiles({ run, learn, close }: Props) {
+export function ShareFiles({ run, close }: Props) {
   const words = useMessages()
   const { share } = words.recording
   const input = useRef<HTMLInputElement>(null)
@@ -31,7 +29,7 @@ export function ShareFiles({ run, learn, close }: Props) {
   const open = async (file: File | undefined): Promise<void> => {
     if (!file) return
     close()
-    await openAnyFile(run, await file.text(), learn)
+    await openAnyFile(run, await file.text())
   }
   const save = (): void => {
     const text = saveFile(run)

@@ -24,6 +24,8 @@ export function NoLink({ problem }: NoLinkProps) {
 
 interface Props {
   readonly link: string
+  /** What the link opens. */
+  readonly help: string
   /** The link's options. */
   readonly options?: ReactNode
 }
@@ -31,13 +33,13 @@ interface Props {
 /** URLs that do not work from another computer. */
 const LOCAL_URL = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
 
-/** Shows the link to the current moment, as text and as a QR code. */
-export function ShareLink({ link, options }: Props) {
+/** Shows a link as text and as a QR code. */
+export function ShareLink({ link, help, options }: Props) {
   const { share } = useMessages().recording
   return (
     <section>
       <h3>{share.link}</h3>
-      <p className="hint">{share.linkHelp}</p>
+      <p className="hint">{help}</p>
       {LOCAL_URL.test(link) && <p className="note">{share.onlyHere}</p>}
       <CopyLine label={share.link} text={link} copy={share.copy} />
       {options}

@@ -1,25 +1,76 @@
-/** The share dialog: the link with its options, the embed code, and files. */
+/** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
 import { useId, useState } from 'react'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
 import type { Run } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { useStore } from '../../../ui/use-store.ts'
 import { runLink } from '../../api/api.ts'
 import { embedHeightFor } from '../../embed/height.ts'
+import { planInFragment } from '../../experiments/links.ts'
+import { measurement } from '../../experiments/measurement.ts'
+import { ResultDownloads } from '../../experiments/result-downloads.tsx'
+import { customLessonLink, type LessonJson } from '../../lessons/custom/custom-lesson.ts'
+import { pageUrl } from '../../page-url.ts'
+import { route } from '../../route.ts'
 import { CopyLine } from './copy-line.tsx'
+import { download } from './download.ts'
 import { ShareFiles } from './share-files.tsx'
 import { NoLink, ShareLink } from './share-link.tsx'
+import type { ShareSubject } from './share-request.ts'
 import './share-panel.css'
 
 interface Props {
   readonly run: Run
-  /** Opens a lesson; null closes the current one. */
-  learn(lesson: string | null): void
+  readonly subject: ShareSubject
   close(): void
 }
 
-/** The share dialog: link, embed code, files and exports. */
-export function SharePanel({ run, learn, close }: Props) {
-  const { language } = useMessages()
+export function SharePanel({ run, subject, close }: Props) {
+  return (
+    <div className="share-dialog">
+      {subject === 'run' && <ShareRun run={run} close={close} />}
+      {subject === 'page' && <SharePage />}
+      {typeof subject === 'object' && <ShareLesson lesson={subject} />}
+    </div>
+  )
+}
+
+/** The page that is showing. An experiment's link holds its plan, and its results can be saved. */
+function SharePage() {
+  const { share } = useMessages().recording
+  const progress = useStore(measurement, (state) => state.progress)
+  const isExperiment = progress !== null && planInFragment(route.get().fragment) !== null
+  const link = pageUrl(route.get()).href
+  return (
+    <>
+      {isExperiment && <ResultDownloads progress={progress} />}
+      <ShareLink link={link} help={isExperiment ? share.experimentHelp : share.pageHelp} />
+      <ShareEmbed link={link} />
+    </>
+  )
+}
+
+function ShareLesson({ lesson }: { readonly lesson: LessonJson }) {
+  const { recording, lessons } = useMessages()
+  const link = customLessonLink(lesson)
+  const save = (): void => download('lesson.json', [JSON.stringify(lesson, null, 2)], 'application/json')
+  return (
+    <>
+      <ShareLink link={link} help={recording.share.lessonHelp} />
+      <ShareEmbed link={link} />
+      <section>
+        <h3>{recording.share.file}</h3>
+        <p className="hint">{recording.share.lessonFileHelp}</p>
+        <button type="button" onClick={save}>
+          {lessons.make.save}
+        </button>
+      </section>
+    </>
+  )
+}
+
+function ShareRun({ run, close }: Omit<Props, 'subject'>) {
+  const { language, recording } = useMessages()
   const [options, setOptions] = useState(DEFAULT_LINK_OPTIONS)
   const viewState = run.viewState.get()
   const link = runLink(run, {
@@ -32,15 +83,19 @@ export function SharePanel({ run, learn, close }: Props) {
     },
   })
   return (
-    <div className="share-dialog">
+    <>
       {link.ok ? (
-        <ShareLink link={link.value} options={<ShareOptions value={options} change={setOptions} />} />
+        <ShareLink
+          link={link.value}
+          help={recording.share.linkHelp}
+          options={<ShareOptions value={options} change={setOptions} />}
+        />
       ) : (
         <NoLink problem={link.problem} />
       )}
-      {link.ok && <ShareEmbed link={link.value} />}
-      <ShareFiles run={run} learn={learn} close={close} />
-    </div>
+      {link.ok && <ShareEmbed link={link.value} isRun />}
+      <ShareFiles run={run} close={close} />
+    </>
   )
 }
 
@@ -100,6 +155,8 @@ function ShareOptions({ value, change }: ShareOptionsProps) {
 
 interface ShareEmbedProps {
   readonly link: string
+  /** Only a run can do without the panel. */
+  readonly isRun?: boolean
 }
 
 const DEFAULT_WIDTH = 800
@@ -107,15 +164,16 @@ const LIMITS = { min: 280, max: 2000, step: 20 }
 /** The scale of the size preview. */
 const SCALE = 1 / 8
 
-/** Shows the iframe code that embeds this run, with a preview of its size. */
-function ShareEmbed({ link }: ShareEmbedProps) {
+/** Shows the iframe code that embeds a link, with a preview of its size. */
+function ShareEmbed({ link, isRun = false }: ShareEmbedProps) {
   const { embed, title } = useMessages()
   const [width, setWidth] = useState(DEFAULT_WIDTH)
   const [height, setHeight] = useState(embedHeightFor(DEFAULT_WIDTH))
   const [panel, setPanel] = useState(false)
   const id = useId()
   const url = new URL(link)
-  url.search = panel ? '?embed=1' : '?embed=1&hide=panel'
+  if (isRun) url.search = panel ? '?embed=1' : '?embed=1&hide=panel'
+  else url.searchParams.set('embed', '1')
   const src = url.href.replaceAll('&', '&amp;')
   const line = `<iframe src="${src}" width="${width}" height="${height}" style="border:0;max-width:100%" allow="clipboard-write; fullscreen" title="${title}"></iframe>`
   return (
@@ -145,9 +203,12 @@ function ShareEmbed({ link }: ShareEmbedProps) {
               onChange={(event) => setHeight(event.target.valueAsNumber || embedHeightFor(width))}
             />
           </label>
-          <label htmlFor={id}>
-            <input id={id} type="checkbox" checked={panel} onChange={() => setPanel(!panel)} /> {embed.panel}
-          </label>
+          {isRun && (
+            <label htmlFor={id}>
+              <input id={id} type="checkbox" checked={panel} onChange={() => setPanel(!panel)} />{' '}
+              {embed.panel}
+            </label>
+          )}
         </div>
         <div
           className="embed-preview"

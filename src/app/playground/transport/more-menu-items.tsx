@@ -13,7 +13,7 @@ import { clearSchedule } from '../lazy-commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 
 /** The dialogs that move to this menu when the header has no room for their buttons. */
-export type OverflowDialog = 'measure' | 'crowd'
+export type OverflowDialog = 'crowd'
 
 interface Props {
   readonly run: Run
@@ -21,7 +21,7 @@ interface Props {
   onRecording(recording: boolean): void
 }
 
-const SPARED: readonly OverflowDialog[] = ['measure', 'crowd']
+const SPARED: readonly OverflowDialog[] = ['crowd']
 const EVENT_FILTERS: readonly EventFilter[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
 
 /** The menu's entries: play backward, step by message, run until an event, present, and record a video. */

@@ -1,0 +1,159 @@
+/** The Experiments page: a list of questions, and for each the experiment that answers it. */
+import { useEffect, useMemo } from 'react'
+import { blocksInCell } from '../../experiments/sweep/block.ts'
+import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { sweepRows } from '../../experiments/sweep/table.ts'
+import type { Run } from '../../session/session.ts'
+import { parseJson } from '../../session/share/link.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { useStore } from '../../ui/use-store.ts'
+import { useRun } from '../../views/use-run.ts'
+import { ContentPage, LinkCard } from '../content-page.tsx'
+import { route, updateRoute } from '../route.ts'
+import { type FormName, fillFormsFromPlan, formDiffersFromPlan, formOf, formState } from './form-state.ts'
+import { formRoute, planInFragment, planRoute } from './links.ts'
+import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
+import { answerOf, QUESTIONS, type Question } from './questions.ts'
+import { SweepForm } from './sweep-form.tsx'
+import { SweepResults } from './sweep-results.tsx'
+import { TimeoutForm } from './timeout/timeout-form.tsx'
+import { DEFAULT_TIMEOUT_QUESTION, timeoutPlanOf } from './timeout/timeout-plan.ts'
+import { TimeoutResults } from './timeout/timeout-results.tsx'
+import './experiments-page.css'
+
+interface Props {
+  readonly run: Run
+}
+
+/** Shows what the address names, and runs the plan in it. */
+export function ExperimentsPage({ run }: Props) {
+  const { registry } = run
+  const at = useStore(route, (state) => state.at)
+  const fragment = useStore(route, (state) => state.fragment)
+  const linked = useMemo(() => readLinkedPlan(fragment, registry), [fragment, registry])
+  const latest = useStore(measurement, (state) => state.progress)
+  const progress = linked && latest?.text === linked.text ? latest : null
+  const question = QUESTIONS.find(({ text }) => text === linked?.text)
+  useEffect(() => {
+    measurement.restore(registry)
+    if (linked === null) return
+    if (linked.text !== measurement.get().progress?.text) measurement.start(linked.text, linked.plan)
+    if (!question) fillFormsFromPlan(linked.plan)
+  }, [registry, linked, question])
+  if (question) return <AnsweredQuestion run={run} question={question} progress={progress} />
+  const form = linked ? formOf(linked.plan) : at
+  if (form === 'custom' || form === 'timeout') return <Experiment run={run} form={form} progress={progress} />
+  return <QuestionList latest={latest} isInvalidLink={fragment !== ''} />
+}
+
+interface QuestionListProps {
+  readonly latest: MeasurementProgress | null
+  readonly isInvalidLink: boolean
+}
+
+const TIMEOUT_PLAN = JSON.stringify(timeoutPlanOf(DEFAULT_TIMEOUT_QUESTION))
+
+function QuestionList({ latest, isInvalidLink }: QuestionListProps) {
+  const { pages, experiments, measure, timeout } = useMessages()
+  const isListed = latest?.text === TIMEOUT_PLAN || QUESTIONS.some(({ text }) => text === latest?.text)
+  return (
+    <ContentPage heading={pages.experiments}>
+      <p className="hint">{experiments.lead}</p>
+      {isInvalidLink && (
+        <p className="refused" role="alert">
+          {measure.noPlan}
+        </p>
+      )}
+      <ul className="cards">
+        {QUESTIONS.map(({ name, text }) => {
+          const { title, about } = experiments.questions[name]
+          return <LinkCard key={name} to={planRoute(text)} title={title} about={about} />
+        })}
+      </ul>
+      <h3>{experiments.own}</h3>
+      <ul className="cards">
+        <LinkCard to={planRoute(TIMEOUT_PLAN)} title={timeout.heading} about={experiments.timeoutAbout} />
+        <LinkCard to={formRoute('custom')} title={experiments.custom} about={experiments.customAbout} />
+        {latest && !isListed && (
+          <LinkCard
+            to={planRoute(latest.text)}
+            title={experiments.latest}
+            about={measure.done(latest.done, runsOf(latest.plan))}
+          />
+        )}
+      </ul>
+    </ContentPage>
+  )
+}
+
+interface ResultsProps extends Props {
+  /** Null until the experiment has started. */
+  readonly progress: MeasurementProgress | null
+}
+
+/** A ready-made question, with its answer above the chart. */
+function AnsweredQuestion({ run, question, progress }: ResultsProps & { readonly question: Question }) {
+  const words = useMessages()
+  const { title, about } = words.experiments.questions[question.name]
+  const rows = progress?.state === 'done' && sweepRows(progress.plan, progress.found, [question.outcome])
+  return (
+    <ContentPage heading={title} parent="experiments">
+      <div className="measure">
+        <p className="hint">{about}</p>
+        <p className="measure-answer" role="status">
+          {rows ? answerOf(question, rows, words) : <span className="hint">{words.experiments.pending}</span>}
+        </p>
+        {progress && <SweepResults progress={progress} registry={run.registry} first={question.outcome} />}
+      </div>
+    </ContentPage>
+  )
+}
+
+/** One of the two forms, with its results below it. */
+function Experiment({ run, form, progress }: ResultsProps & { readonly form: FormName }) {
+  const { experiments, measure, timeout } = useMessages()
+  const scenario = useRun(run, (state) => state.scenario)
+  const cluster = useMemo(() => {
+    const { registry } = run
+    // The playground can hold more nodes than an experiment.
+    return { scenario: { ...scenario, nodes: Math.min(scenario.nodes, registry.maximumNodes) }, registry }
+  }, [scenario, run])
+  const typed = useStore(formState, (state) => state)
+  const measured = progress?.plan ?? null
+  // Memoised, because this parses a plan and progress arrives several times a second.
+  const isOutdated = useMemo(
+    () => measured !== null && formDiffersFromPlan(typed, form, measured, cluster),
+    [typed, form, measured, cluster],
+  )
+  const [Form, Results] = form === 'timeout' ? [TimeoutForm, TimeoutResults] : [SweepForm, SweepResults]
+  const start = (text: string, plan: SweepPlan): void => {
+    measurement.start(text, plan)
+    updateRoute(planRoute(text))
+  }
+  return (
+    <ContentPage heading={form === 'timeout' ? timeout.heading : experiments.custom} parent="experiments">
+      <div className="measure">
+        <p className="hint">{form === 'timeout' ? experiments.timeoutAbout : experiments.customAbout}</p>
+        <Form cluster={cluster} start={start} />
+        {isOutdated && (
+          <p className="measure-old" role="status">
+            {measure.old}
+          </p>
+        )}
+        {progress && <Results progress={progress} registry={run.registry} />}
+      </div>
+    </ContentPage>
+  )
+}
+
+/** An untrusted plan may be too large for the page. The command can still run it. */
+const MAX_BLOCKS = 20_000
+
+/** Reads the plan in a fragment; null if there is none, or if it is invalid or too large. */
+function readLinkedPlan(fragment: string, registry: Registry): { text: string; plan: SweepPlan } | null {
+  const raw = parseJson(planInFragment(fragment))
+  const plan = readPlan(raw, registry)
+  if (!plan.ok || plan.value.cells.length * blocksInCell(plan.value) > MAX_BLOCKS) return null
+  return { text: JSON.stringify(raw), plan: plan.value }
+}

@@ -1,0 +1,68 @@
+/** The ready-made questions of the Experiments page. Each is a plan that is small enough to run in seconds. */
+import type { Row } from '../../experiments/sweep/table.ts'
+import type { Messages } from '../../locales/index.ts'
+
+export interface Question {
+  readonly name: keyof Messages['experiments']['questions']
+  /** The plan's JSON. */
+  readonly text: string
+  /** The outcome that answers the question. */
+  readonly outcome: string
+}
+
+function question(name: Question['name'], outcome: string, plan: object): Question {
+  return { name, outcome, text: JSON.stringify({ version: 1, trials: 20, seed: 1, ...plan }) }
+}
+
+/** Long enough that no false positive slows down an update. */
+const LONG_TIMEOUTS = { tFailMs: 20_000, tCleanupMs: 40_000 }
+
+export const QUESTIONS: readonly Question[] = [
+  question('spread', 'allKnow', {
+    measure: 'spreading',
+    scenario: { params: LONG_TIMEOUTS },
+    across: { name: 'nodes', values: [8, 16, 32, 64, 128] },
+  }),
+  question('fanout', 'allKnow', {
+    measure: 'spreading',
+    scenario: { nodes: 32, params: LONG_TIMEOUTS },
+    across: { name: 'fanout', values: [1, 2, 3, 4, 6] },
+  }),
+  question('detection', 'firstSuspicion', {
+    measure: 'noticing',
+    scenario: { protocol: 'swim' },
+    across: { name: 'nodes', values: [8, 16, 32, 64] },
+    trials: 40,
+  }),
+  question('loss', 'falseAlarms', {
+    measure: 'calm',
+    scenario: { nodes: 16, params: { tFailMs: 3000 } },
+    across: { name: 'loss', values: [0, 10, 20, 30, 40] },
+  }),
+  question('cost', 'bytes', {
+    measure: 'calm',
+    across: { name: 'nodes', values: [8, 16, 32, 64] },
+    lines: { name: 'protocol', values: ['timestamps', 'swim'] },
+    trials: 5,
+  }),
+  question('rumour', 'residue', {
+    measure: 'telling',
+    scenario: { protocol: 'rumour', nodes: 128 },
+    across: { name: 'k', values: [1, 2, 3, 4] },
+    trials: 40,
+  }),
+]
+
+/** States a question's answer, from the rows of its outcome. */
+export function answerOf({ name }: Question, rows: readonly Row[], words: Messages): string {
+  const lines = [...new Set(rows.map(({ line }) => line))].map((line) => {
+    // The same values as the chart: the median of a time and the mean of anything else.
+    const points = rows
+      .filter((row) => row.line === line)
+      .map(({ across, unit, mean, p50 }) => ({ x: Number(across), y: (unit === 'ms' ? p50 : mean) ?? 0 }))
+    const [first = { x: 0, y: 0 }] = points
+    return { first, last: points.at(-1) ?? first }
+  })
+  const [line] = lines
+  return line ? words.experiments.questions[name].answer(line, lines[1] ?? line) : ''
+}

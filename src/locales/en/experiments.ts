@@ -1,0 +1,67 @@
+/** The Experiments page and its ready-made questions, in English. */
+import type { Format } from '../format.ts'
+
+/** The two ends of a line in a question's chart. */
+interface Line {
+  readonly first: { readonly x: number; readonly y: number }
+  readonly last: { readonly x: number; readonly y: number }
+}
+
+interface QuestionText {
+  readonly title: string
+  readonly about: string
+  /** `other` is the chart's second line. */
+  answer(line: Line, other: Line): string
+}
+
+const question = (text: QuestionText): QuestionText => text
+
+export const enExperiments = ({ number, tenths, roughly }: Format) => ({
+  lead: 'One run is one random sample. Pick a question, and the page answers it from many runs in a few seconds.',
+  pending: 'The answer appears here when all runs are done.',
+  own: 'For your own cluster',
+  timeoutAbout:
+    'Weighs fast detection against false positives for real systems, and writes the configuration.',
+  custom: 'Design your own experiment',
+  customAbout: 'Runs the playground’s cluster many times, and varies the settings that you choose.',
+  latest: 'Your latest experiment',
+  questions: {
+    spread: question({
+      title: 'How does spread time grow with cluster size?',
+      about: 'One node issues an update. Each round, every node pushes its list to one random peer.',
+      answer: ({ first, last }) =>
+        `Slowly, with log n. The update reaches all ${first.x} nodes in ${tenths(first.y)} rounds on average. ${last.x / first.x} times as many nodes need only ${tenths(last.y)} rounds.`,
+    }),
+    fanout: question({
+      title: 'How much does gossiping to more peers help?',
+      about: 'The fanout is the number of peers that a node pushes its list to in each round.',
+      answer: ({ first, last }) =>
+        `Less and less. With a fanout of ${first.x} the update needs ${tenths(first.y)} rounds on average. Sending ${last.x / first.x} times as many messages per round shortens that to ${tenths(last.y)}.`,
+    }),
+    detection: question({
+      title: 'How long does it take to detect a failure?',
+      about: 'In a SWIM cluster, a random node is killed at a random moment.',
+      answer: ({ first, last }) =>
+        `About equally long at every size. The first node suspects the failure after a median of ${roughly(first.y)} among ${first.x} nodes, and ${roughly(last.y)} among ${last.x}.`,
+    }),
+    loss: question({
+      title: 'Does message loss cause false positives?',
+      about:
+        'No node fails, but messages are lost. A member is marked stale after 3 s without a newer timestamp.',
+      answer: ({ first, last }) =>
+        `Yes, and steeply. Without loss, a node marks a healthy member stale ${number(Math.round(first.y))} times an hour. With ${last.x} % loss, it does so ${number(Math.round(last.y))} times.`,
+    }),
+    cost: question({
+      title: 'How much traffic does failure detection cost?',
+      about: 'Timestamp gossip sends the whole member list. SWIM sends small pings.',
+      answer: ({ first, last }, swim) =>
+        `From ${first.x} to ${last.x} nodes, whole lists grow from ${number(Math.round(first.y))} to ${number(Math.round(last.y))} bytes per node and second. SWIM goes from ${number(Math.round(swim.first.y))} to ${number(Math.round(swim.last.y))}.`,
+    }),
+    rumour: question({
+      title: 'How many nodes does a rumour miss?',
+      about: 'A node stops spreading a rumour once it has told k peers that already knew it.',
+      answer: ({ first, last }) =>
+        `With k = ${first.x}, ${tenths(first.y)} % of the nodes never hear it. With k = ${last.x}, only ${tenths(last.y)} %.`,
+    }),
+  },
+})

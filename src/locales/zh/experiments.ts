@@ -1,0 +1,51 @@
+/** The Experiments page and its ready-made questions, in Chinese. */
+import type { enExperiments } from '../en/experiments.ts'
+import type { Format } from '../format.ts'
+
+export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<typeof enExperiments> => ({
+  lead: '一次运行只是一个随机样本。选择一个问题，页面会在几秒内通过多次运行给出答案。',
+  pending: '全部运行完成后，答案将显示在这里。',
+  own: '针对你自己的集群',
+  timeoutAbout: '针对真实系统权衡检测速度与误报，并生成配置。',
+  custom: '自己设计实验',
+  customAbout: '多次运行演练场中的集群，并改变你选择的设置。',
+  latest: '你最近的实验',
+  questions: {
+    spread: {
+      title: '传播时间如何随集群规模增长？',
+      about: '一个节点产生一条更新。每一轮，每个节点把成员列表推给一个随机节点。',
+      answer: ({ first, last }) =>
+        `增长很慢，与 log n 同阶。更新传遍 ${first.x} 个节点平均需要 ${tenths(first.y)} 轮；节点数增至 ${last.x / first.x} 倍，也只需要 ${tenths(last.y)} 轮。`,
+    },
+    fanout: {
+      title: '每轮多联系几个节点能快多少？',
+      about: '扇出是一个节点每轮推送成员列表的目标节点数。',
+      answer: ({ first, last }) =>
+        `收益递减。扇出为 ${first.x} 时，更新平均需要 ${tenths(first.y)} 轮；每轮的消息增至 ${last.x / first.x} 倍，可缩短到 ${tenths(last.y)} 轮。`,
+    },
+    detection: {
+      title: '检测到故障需要多长时间？',
+      about: '在 SWIM 集群中，于随机时刻终止一个随机节点。',
+      answer: ({ first, last }) =>
+        `与集群规模基本无关。首次怀疑所需时间的中位数，${first.x} 个节点时为 ${roughly(first.y)}，${last.x} 个节点时为 ${roughly(last.y)}。`,
+    },
+    loss: {
+      title: '丢包会导致误报吗？',
+      about: '没有节点失效，但消息会丢失。成员的时间戳 3 秒未更新，就被标记为过期。',
+      answer: ({ first, last }) =>
+        `会，而且增长很快。不丢包时，每个节点每小时把健康成员标记为过期 ${number(Math.round(first.y))} 次；丢包率为 ${last.x}% 时达到 ${number(Math.round(last.y))} 次。`,
+    },
+    cost: {
+      title: '故障检测需要多少流量？',
+      about: '时间戳 Gossip 发送整个成员列表，SWIM 只发送很小的 ping。',
+      answer: ({ first, last }, swim) =>
+        `节点数从 ${first.x} 增至 ${last.x}，发送整个列表的流量从每节点每秒 ${number(Math.round(first.y))} 字节增至 ${number(Math.round(last.y))} 字节；SWIM 分别为 ${number(Math.round(swim.first.y))} 和 ${number(Math.round(swim.last.y))} 字节。`,
+    },
+    rumour: {
+      title: '谣言会漏掉多少节点？',
+      about: '节点向 k 个已经知情的节点发送过谣言后，就停止传播。',
+      answer: ({ first, last }) =>
+        `k = ${first.x} 时，${tenths(first.y)}% 的节点始终没有收到；k = ${last.x} 时只有 ${tenths(last.y)}%。`,
+    },
+  },
+})
