@@ -11,7 +11,7 @@ import { loadAllMessages } from '../locales/index.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
 import { prefetchLazyComponents } from '../ui/lazy.tsx'
 import { paintAll } from '../ui/painters.ts'
-import { REDUCED_MOTION } from '../ui/use-media.ts'
+import { NARROW, REDUCED_MOTION } from '../ui/use-media.ts'
 import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createLazyApi } from './api/lazy-api.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
@@ -33,7 +33,7 @@ export interface Runtime extends Pick<RunOptions, 'registry' | 'startEngine'> {
  * page.
  */
 export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
-  const { theme, viewState, budgetBytes } = readUrlOptions(location.search)
+  const { theme, viewState, budgetBytes, workers } = readUrlOptions(location.search)
   // Workers start after the first paint: it needs nothing from them, and a dozen starting threads would delay
   // it.
   const firstPaint = afterFirstPaint(root)
@@ -43,6 +43,8 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
     ...cluster,
     viewState: { ...viewState, view: DEFAULT_VIEW.name },
     budgetBytes,
+    device: { cores: navigator.hardwareConcurrency, isPhone: matchMedia(NARROW).matches, workers },
+    isConfirmed: snapshot !== null,
     after: firstPaint,
   })
   syncHiddenParts(run)

@@ -26,6 +26,7 @@ const METHODS: Record<keyof Playground, true> = {
   act: true,
   edit: true,
   undo: true,
+  redo: true,
   follow: true,
   select: true,
   state: true,

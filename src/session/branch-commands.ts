@@ -23,14 +23,14 @@ export interface BranchCommands {
 
 /** Creates the commands. Loading and switching cancel any long seek in progress. */
 export function createBranchCommands(parts: CommandContext): BranchCommands {
-  const { registry, store, recorder, switcher, reportError } = parts
+  const { loadRegistry, store, recorder, switcher, reportError } = parts
   const enqueue = <T>(work: () => Promise<T>): Promise<T> => {
     recorder.cursor.cancelSeek()
     return parts.enqueue(work)
   }
   return {
     load(raw) {
-      const read = reportError(readScenario(raw, registry))
+      const read = reportError(readScenario(raw, loadRegistry))
       if (!read.ok) return Promise.resolve(read)
       return enqueue(async () => reportError(await switcher.openScenario(read.value)))
     },
@@ -54,7 +54,7 @@ export function createBranchCommands(parts: CommandContext): BranchCommands {
     forget(count, steps) {
       const { branches, history } = store.get()
       const kept = history.slice(0, steps).filter(({ branch }) => branch < count)
-      store.set({ branches: branches.slice(0, count), history: kept, previous: null })
+      store.set({ branches: branches.slice(0, count), history: kept, undone: [], previous: null })
     },
     rename: (branch, name) => store.set({ branches: updateBranch(store.get().branches, branch, { name }) }),
   }

@@ -1,8 +1,7 @@
 /** Switches which branch is on the page. A branch that is left remembers its position. */
 import { NEVER } from '../sim/core/clock.ts'
-import type { Fault } from '../sim/core/fault.ts'
 import { ok, type Result } from '../sim/core/result.ts'
-import type { Scenario } from '../sim/core/scenario.ts'
+import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import {
   type Branch,
   checkBranchLimit,
@@ -14,6 +13,7 @@ import {
   updateBranch,
 } from './branches.ts'
 import type { Recorder } from './recorder.ts'
+import { recordingKindOf } from './recording.ts'
 import type { RunState } from './state.ts'
 import type { Store } from './store.ts'
 import type { ViewStateStore } from './view-state.ts'
@@ -22,7 +22,7 @@ export interface BranchSwitcherOptions {
   readonly store: Store<RunState>
   readonly viewState: ViewStateStore
   readonly recorder: Recorder
-  readonly faults: readonly Fault[]
+  readonly registry: Registry
 }
 
 export interface BranchSwitcher {
@@ -45,7 +45,7 @@ export function createBranchSwitcher({
   store,
   viewState,
   recorder,
-  faults,
+  registry,
 }: BranchSwitcherOptions): BranchSwitcher {
   const { cursor } = recorder
 
@@ -56,8 +56,9 @@ export function createBranchSwitcher({
     previous: number | null,
   ): void => {
     viewState.leave()
+    if (recordingKindOf(scenario, registry) !== 'trace') viewState.set({ twin: null })
     const opened = { branches, branch: id, previous, scenario }
-    store.set({ ...opened, status: 'starting', crashes: [], problem: null })
+    store.set({ ...opened, status: 'starting', failure: null, crashes: [], problem: null })
     recorder.begin(scenario, seenTick)
   }
   const savedBranches = (): readonly Branch[] => {
@@ -72,11 +73,12 @@ export function createBranchSwitcher({
   }
   const pushUndo = (change: ScheduleChange | null): void => {
     const now = { ...store.get(), ...cursor.store.get(), ...viewState.get() }
-    store.set({ history: pushUndoStep(now, change) })
+    store.set({ history: pushUndoStep(now.history, now, change), undone: [] })
   }
   /** Opens a branch alongside the kept ones and records which one it replaced. */
   const openBeside = (kept: readonly Branch[], branch: Branch, branches: readonly Branch[]): void => {
     if (kept.length > 0) pushUndo(null)
+    else store.set({ undone: [] })
     open(branch, branches, kept.length > 0 ? store.get().branch : null)
   }
 
@@ -89,7 +91,7 @@ export function createBranchSwitcher({
       const selected = branches[id]
       if (selected === undefined) return
       const { scenario, seenTick, cursorTick } = selected
-      const tick = divergence(store.get().scenario, scenario, faults)
+      const tick = divergence(store.get().scenario, scenario, registry.faults)
       if (tick === -1) open(selected, branches, null)
       else {
         cursor.store.set({ playing: false })
@@ -105,7 +107,7 @@ export function createBranchSwitcher({
       if (!capacity.ok) return capacity
       const branch = rootBranch(kept.length, scenario)
       openBeside(kept, branch, [...kept, branch])
-      await cursor.recording.settle(1)
+      await cursor.recording.start()
       return ok(scenario)
     },
     openBranches(saved, shown, instead = false) {

@@ -64,7 +64,7 @@ export function renumberBranches(branches: readonly Branch[], offset: number): r
   }))
 }
 
-/** The state to which one undo returns. */
+/** The state to which one undo or redo returns. */
 export interface UndoStep {
   readonly branch: number
   readonly scenario: Scenario
@@ -84,12 +84,12 @@ export interface ScheduleChange {
 /** Older steps are dropped; their branches stay. */
 const MAX_UNDO_STEPS = 200
 
-/** Returns the history with a step appended that leads back to the current state. */
+/** Returns an undo or redo stack with a step appended that leads back to the current state. */
 export function pushUndoStep(
-  run: Omit<UndoStep, 'change'> & { readonly history: readonly UndoStep[] },
+  history: readonly UndoStep[],
+  { branch, scenario, cursorTick, twin }: Omit<UndoStep, 'change'>,
   change: ScheduleChange | null,
 ): readonly UndoStep[] {
-  const { branch, scenario, cursorTick, twin, history } = run
   return [...history, { branch, scenario, cursorTick, twin, change }].slice(-MAX_UNDO_STEPS)
 }
 

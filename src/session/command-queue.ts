@@ -10,6 +10,7 @@ import type { ViewStateStore } from './view-state.ts'
 /** The parts of a session that its commands use. */
 export interface CommandContext {
   readonly registry: Registry
+  readonly loadRegistry: Registry
   readonly store: Store<RunState>
   readonly viewState: ViewStateStore
   readonly recorder: Recorder

@@ -1,17 +1,25 @@
 /** Manages the current recording: starts a new one, or rewrites it from where the scenario changed. */
+import type { InputError } from '../sim/core/result.ts'
 import { type Registry, type Scenario, withAction } from '../sim/core/scenario.ts'
 import type { Crash } from '../sim/engine/engine.ts'
 import { type Cursor, createCursor } from './player/cursor.ts'
-import { createRecording, type Recording, type StartEngine } from './recording.ts'
+import type { PlayerState } from './player/player-state.ts'
+import { createTraceRecording, type Recording, recordingKindOf, type StartEngine } from './recording.ts'
+import { type Device, workersOn } from './samples/limits.ts'
+import type { StartWorkers } from './samples/runner.ts'
+import { createSampleRecording } from './samples/sample-recording.ts'
+import type { SampleView } from './samples/sampler.ts'
 import type { RunState } from './state.ts'
 import type { Store } from './store.ts'
-import type { ViewStateStore } from './view-state.ts'
+import type { ViewState, ViewStateStore } from './view-state.ts'
 
 export interface RecorderOptions {
   readonly store: Store<RunState>
   readonly viewState: ViewStateStore
   readonly registry: Registry
   readonly startEngine: StartEngine
+  readonly startWorkers: StartWorkers | undefined
+  readonly device: Device
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes: number | undefined
 }
@@ -25,7 +33,14 @@ export interface Recorder {
 }
 
 /** Starts recording the store's scenario. */
-export function createRecorder({ store, viewState, ...options }: RecorderOptions): Recorder {
+export function createRecorder({
+  store,
+  viewState,
+  device,
+  startWorkers,
+  ...options
+}: RecorderOptions): Recorder {
+  const onError = (problem: InputError): void => store.set({ problem })
   const recordCrash = (crash: Crash): void => {
     let { scenario, crashes } = store.get()
     if (!crash.recurs)
@@ -35,26 +50,47 @@ export function createRecorder({ store, viewState, ...options }: RecorderOptions
   /** Starts a recording. Crashes before it becomes the current one are collected in `early`. */
   const start = (scenario: Scenario, early: Crash[] = []): Recording => {
     const isShown = (): boolean => cursor.recording === recording
-    const recording = createRecording({
-      ...options,
-      scenario,
-      listener: {
-        crashed: (crash) => (isShown() ? recordCrash(crash) : early.push(crash)),
-        failed() {
-          if (!isShown()) return
-          cursor.store.set({ playing: false })
-          store.set({ status: 'failed' })
-        },
-      },
-      onChange() {
-        if (!isShown()) return
-        cursor.store.set({ settledRounds: recording.trace.rounds })
-        store.set({ status: 'ready' })
-      },
-    })
+    const onFailure = (failure: InputError | null): void => {
+      if (!isShown()) return
+      cursor.store.set({ playing: false })
+      store.set({ status: 'failed', failure })
+    }
+    const onChange = (): void => {
+      if (!isShown()) return
+      cursor.store.set({ settledRounds: recording.trace.rounds })
+      store.set({ status: 'ready', failure: null })
+    }
+    const recording: Recording =
+      recordingKindOf(scenario, options.registry) === 'samples'
+        ? createSampleRecording({
+            scenario,
+            workers: workersOn(device, scenario),
+            startWorkers,
+            view: () => sampleViewOf(scenario, cursor.store.get(), viewState.get()),
+            onChange,
+            onFailure,
+            onError,
+            onLoadError: () => onFailure(null),
+          })
+        : createTraceRecording({
+            ...options,
+            scenario,
+            listener: {
+              crashed: (crash) => (isShown() ? recordCrash(crash) : early.push(crash)),
+              failed: () => onFailure(null),
+            },
+            onChange,
+          })
     return recording
   }
-  const cursor = createCursor(start(store.get().scenario), (problem) => store.set({ problem }))
+  const cursor = createCursor(start(store.get().scenario), onError)
+  store.set({ kind: cursor.recording.kind })
+  cursor.store.watch(() => cursor.recording.refresh())
+  viewState.watch(() => {
+    // A comparison needs both traces.
+    if (cursor.recording.kind !== 'trace') viewState.set({ twin: null })
+    cursor.recording.refresh()
+  })
 
   /** A new node count needs a new recording, which replaces the old one once it has caught up. */
   const grow = async (scenario: Scenario, round: number, seenTick: number): Promise<void> => {
@@ -73,6 +109,7 @@ export function createRecorder({ store, viewState, ...options }: RecorderOptions
     begin(scenario, seenTick) {
       cursor.recording.dispose()
       cursor.open(start(scenario), seenTick)
+      store.set({ kind: cursor.recording.kind })
     },
     async rewrite(scenario, tick, seenTick) {
       const { recording, shownTick } = cursor
@@ -84,5 +121,25 @@ export function createRecorder({ store, viewState, ...options }: RecorderOptions
       await recording.fork(scenario, tick, round)
       cursor.rewind(tick, seenTick)
     },
+  }
+}
+
+/** Returns what a large cluster has to be sampled for. */
+function sampleViewOf(
+  { nodes, protocol, params }: Scenario,
+  { cursorTick, shownTick, destinationTick, playing }: PlayerState,
+  { focus, selected, followed }: ViewState,
+): SampleView {
+  const roundAt = (tick: number): number => Math.floor(tick / params.ticksPerRound)
+  // The default is away from the drawing's edge and from the line between two halves.
+  const member = focus ?? selected ?? followed?.member ?? Math.floor((7 * nodes) / 12)
+  return {
+    round: roundAt(cursorTick),
+    shownRound: roundAt(shownTick),
+    destination: destinationTick === null ? null : roundAt(destinationTick),
+    playing,
+    // Only node 0 starts a rumour.
+    member: protocol === 'rumour' || member >= nodes ? 0 : member,
+    node: selected,
   }
 }

@@ -1,6 +1,7 @@
 /**
- * A recording connects a trace to the engine that writes it. It settles rounds on demand, replays evicted
- * ones, and rewrites the trace when the scenario changes.
+ * A recording connects what is known of a run to the engine that computes it. It settles rounds on demand,
+ * replays evicted ones, and is rewritten when the scenario changes. This file has the interface and the full
+ * trace; `samples/sample-recording.ts` has the round samples.
  */
 import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
@@ -14,6 +15,11 @@ import type { RoundSamples } from './samples/round-samples.ts'
 /** A full trace has every message and change of belief. Round samples have the beliefs about one member. */
 export type RecordingKind = 'trace' | 'samples'
 
+/** The traced engine runs as many nodes as its registry allows, and the fast engine runs more. */
+export function recordingKindOf({ nodes }: Pick<Scenario, 'nodes'>, traced: Registry): RecordingKind {
+  return nodes > traced.maximumNodes ? 'samples' : 'trace'
+}
+
 export interface Recording {
   readonly kind: RecordingKind
   readonly samples: RoundSamples | null
@@ -22,6 +28,8 @@ export interface Recording {
   readonly details: Details
   /** The events so far. */
   readonly events: readonly ClusterEvent[]
+  /** Starts the nodes, so that the first position can be drawn. */
+  start(): Promise<void>
   /**
    * Settles the rounds before `round` in batches, notifying after each. Stops early if `wanted` returns
    * false.
@@ -34,8 +42,16 @@ export interface Recording {
    * replayed digests match.
    */
   ensureInMemory(round: number, wanted?: () => boolean, last?: number): Promise<boolean>
-  /** Switches to a scenario that differs from `tick` on, and recomputes the rounds before `round`. */
+  /** Switches to a scenario that differs from `tick` on. It may recompute the rounds before `round` at once. */
   fork(scenario: Scenario, tick: number, round: number): Promise<void>
+  /** The first position from `tick` on at which the cursor can rest. */
+  restingTick(tick: number): number
+  /** Where playback that is drawn at `tick` can stop or take an action without recomputing much. */
+  presentTick(tick: number): number
+  /** The round that forward playback needs settled, at a position given in rounds. */
+  roundToPrefetch(position: number, roundsPerSecond: number): number
+  /** Called when the cursor or the view state has changed. */
+  refresh(): void
   dispose(): void
 }
 
@@ -43,6 +59,11 @@ export type StartEngine = (scenario: Scenario, listener: EngineListener) => Engi
 
 /** Rounds per request, so that a long seek shows progress and can be cancelled. */
 const BATCH_ROUNDS = 32
+
+/** How many rounds playback needs in reserve so that it does not stall. */
+export function prefetchRounds(roundsPerSecond: number): number {
+  return Math.min(2 + Math.ceil(roundsPerSecond / 4), 16)
+}
 
 export interface RecordingOptions {
   readonly scenario: Scenario
@@ -56,7 +77,7 @@ export interface RecordingOptions {
 }
 
 /** Starts an engine with an empty trace. */
-export function createRecording(options: RecordingOptions): Recording {
+export function createTraceRecording(options: RecordingOptions): Recording {
   const { scenario, registry, listener, onChange } = options
   const protocol = scenarioDeclaration(scenario, registry)
   let schedule = scheduleOf(scenario, registry.faults)
@@ -130,6 +151,7 @@ export function createRecording(options: RecordingOptions): Recording {
     get events() {
       return readEvents()
     },
+    start: () => settle(1),
     settle: (round, wanted) => settle(round, wanted),
     settleInBackground: (round) => settle(round, undefined, true),
     // A message on screen may have been sent this many rounds earlier.
@@ -147,6 +169,10 @@ export function createRecording(options: RecordingOptions): Recording {
       details.cut(from)
       append(chunks)
     },
+    restingTick: (tick) => tick,
+    presentTick: (tick) => tick,
+    roundToPrefetch: (position, roundsPerSecond) => Math.floor(position) + prefetchRounds(roundsPerSecond),
+    refresh: () => undefined,
     dispose() {
       disposed = true
       engine.dispose()

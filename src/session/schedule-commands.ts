@@ -8,7 +8,7 @@ import type { ScheduleEditor } from './schedule-editor.ts'
 export interface ScheduleCommands {
   /** Schedules an action, at the current tick unless it has its own. */
   act(raw: unknown): Promise<Result<Action>>
-  /** Injects a fault now. A paused run advances by one tick so that the effect is visible. */
+  /** Injects a fault now. A paused run advances as little as it can, so that the effect is visible. */
   inject(raw: unknown): Promise<Result<Action>>
   /**
    * Replaces a scheduled action, or removes it with null. The old future, if already shown, is kept as a
@@ -23,6 +23,8 @@ export interface ScheduleCommands {
   compare(twin: object | null): Promise<void>
   /** Undoes the last action, comparison or branch switch. */
   undo(): Promise<void>
+  /** Reverses the last undo, unless the run was changed since. */
+  redo(): Promise<void>
 }
 
 /** Stands in for an index that matches no action. */
@@ -61,6 +63,10 @@ export function createScheduleCommands(parts: CommandContext): ScheduleCommands 
     undo() {
       cursor.cancelSeek()
       return enqueue(async () => (await loadEditor()).undo())
+    },
+    redo() {
+      cursor.cancelSeek()
+      return enqueue(async () => (await loadEditor()).redo())
     },
   }
 }

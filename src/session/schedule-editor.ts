@@ -1,10 +1,17 @@
 /**
- * Applies edits and undo to a run's schedule. Every edit changes the scenario, and the recording is
+ * Applies edits, undo and redo to a run's schedule. Every edit changes the scenario, and the recording is
  * recomputed from the first tick that differs.
  */
-import { ok, type Result } from '../sim/core/result.ts'
+import { err, ok, type Result } from '../sim/core/result.ts'
 import type { Action, Scenario } from '../sim/core/scenario.ts'
-import { type Branch, checkBranchLimit, popUndoStep, rootBranch, type ScheduleChange } from './branches.ts'
+import {
+  type Branch,
+  checkBranchLimit,
+  popUndoStep,
+  pushUndoStep,
+  rootBranch,
+  type ScheduleChange,
+} from './branches.ts'
 import type { CommandContext } from './command-queue.ts'
 import { firstDifference } from './divergence.ts'
 import { type ActionEdit, withEdits } from './edit-actions.ts'
@@ -18,6 +25,8 @@ export interface ScheduleEditor {
   compare(twin: object | null): void
   /** Undoes the last step. */
   undo(): Promise<void>
+  /** Reverses the last undo. */
+  redo(): Promise<void>
 }
 
 export function createScheduleEditor({
@@ -58,6 +67,37 @@ export function createScheduleEditor({
   const comparisonIn = (twin: object | null): Comparison | null =>
     readComparison(twin, store.get().scenario, registry)
 
+  const restoreComparison = (twin: object | null): void => {
+    const then = comparisonIn(twin)
+    viewState.set({ twin: then && comparisonOf(then, comparisonIn(viewState.get().twin) ?? then) })
+  }
+
+  /** Returns to the last step of one stack, and records the way back on the other. */
+  const travel = async (from: 'history' | 'undone', to: 'history' | 'undone'): Promise<void> => {
+    const before = store.get()
+    const { branch, branches, scenario } = before
+    const step = before[from].at(-1)
+    if (step === undefined) return
+    const change = step.branch === branch && step.scenario !== scenario ? step.change : null
+    if (change && !reportError(checkBranchLimit(branches)).ok) return
+    const back = pushUndoStep(
+      before[to],
+      { ...before, ...cursor.store.get(), ...viewState.get() },
+      step.change,
+    )
+    restoreComparison(step.twin)
+    if (change) {
+      const undoing = change.kind === 'act' ? 'removal' : 'edit'
+      await switchScenario(step.scenario, { ...change, kind: from === 'history' ? undoing : change.kind })
+    } else if (step.branch !== branch || step.scenario !== scenario) {
+      await switcher.switchTo(step.branch)
+      // The run that was left could not hold the comparison.
+      if (before.kind !== 'trace') restoreComparison(step.twin)
+    }
+    store.set({ [from]: popUndoStep(before[from], branch, change ? store.get().branch : branch), [to]: back })
+    if (change) await cursor.moveTo(step.cursorTick)
+  }
+
   return {
     async perform(edits) {
       const { scenario, branches } = store.get()
@@ -76,34 +116,17 @@ export function createScheduleEditor({
           })
         await switchScenario(after, change)
         if (change.kind === 'act') focusOn(change.action)
+        await cursor.catchUp()
       }
       return ok(added)
     },
     compare(twin) {
+      if (twin !== null && store.get().kind !== 'trace') return void reportError(err('needs-trace'))
       switcher.pushUndo(null)
       viewState.set({ twin })
     },
-    async undo() {
-      const { history, branch, branches, scenario } = store.get()
-      const step = history.at(-1)
-      if (step === undefined) return
-      const earlier = comparisonIn(step.twin)
-      viewState.set({ twin: earlier && comparisonOf(earlier, comparisonIn(viewState.get().twin) ?? earlier) })
-      if (step.branch === branch && step.scenario === scenario) {
-        store.set({ history: history.slice(0, -1) })
-        return
-      }
-      if (step.branch !== branch || step.change === null) {
-        await switcher.switchTo(step.branch)
-        store.set({ history: popUndoStep(history, branch, branch) })
-        return
-      }
-      if (!reportError(checkBranchLimit(branches)).ok) return
-      const { kind, action } = step.change
-      await switchScenario(step.scenario, { action, kind: kind === 'act' ? 'removal' : 'edit' })
-      store.set({ history: popUndoStep(history, branch, store.get().branch) })
-      await cursor.moveTo(step.cursorTick)
-    },
+    undo: () => travel('history', 'undone'),
+    redo: () => travel('undone', 'history'),
   }
 }
 

@@ -18,7 +18,9 @@ import type { Details } from './details.ts'
 import { createPlayer, type Player } from './player/player.ts'
 import { createRecorder } from './recorder.ts'
 import type { RecordingKind, StartEngine } from './recording.ts'
+import { type Device, megabytesToConfirm, withLargeClusters } from './samples/limits.ts'
 import type { RoundSamples } from './samples/round-samples.ts'
+import type { StartWorkers } from './samples/runner.ts'
 import { createScheduleCommands, type ScheduleCommands } from './schedule-commands.ts'
 import { isRunFragment, readFragment, type SharedRun } from './share/link.ts'
 import { createShareCommands, type ShareCommands } from './share/share-commands.ts'
@@ -27,11 +29,14 @@ import { createStore, type Watched } from './store.ts'
 import { createViewState, type ViewState, type ViewStateStore } from './view-state.ts'
 
 export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
-  /** The protocols and faults that a scenario may use. */
+  /** The protocols, faults and node count of a run with a full trace, as in a lesson or a comparison. */
   readonly registry: Registry
+  /** What `load`, links and files accept: large clusters too. */
+  readonly loadRegistry: Registry
+  readonly device: Device
   readonly store: Watched<RunState>
   /** Resolves when the cursor has reached the position in the link. */
-  readonly opened: Promise<void>
+  readonly opened: Promise<unknown>
   /** Moves the cursor. */
   readonly player: Player
   /** The selection, the current view and other display state. */
@@ -58,16 +63,19 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   reportError<T>(result: Result<T>): Result<T>
   /** Clears the error being shown. */
   dismiss(): void
-  /** The digest of the trace from the start to the cursor. */
-  digest(): string
+  /** The digest of the trace from the start to the cursor; null without a full trace. */
+  digest(): string | null
   /** Returns a copy of the frame at the cursor. */
   frameAtCursor(): Frame
 }
 
 export interface RunOptions {
-  /** The protocols and faults that a scenario may use. */
+  /** The protocols, faults and node count of the traced engine. A larger cluster runs on the fast engine. */
   readonly registry: Registry
   readonly startEngine: StartEngine
+  /** Starts the fast engine. Defaults to Web Workers. */
+  readonly startWorkers?: StartWorkers
+  readonly device?: Device
   /** A validated scenario. */
   readonly scenario: Scenario
   /** The initial view state. */
@@ -82,9 +90,12 @@ export interface RunOptions {
   readonly after?: Promise<unknown>
 }
 
+const DEFAULT_DEVICE: Device = { cores: 1, isPhone: false }
+
 /** Creates a session and starts its engine. */
 export function createRun({ registry, startEngine, scenario, ...options }: RunOptions): Run {
-  const { shared, problem = null, budgetBytes, after } = options
+  const { shared, problem = null, budgetBytes, after, startWorkers, device = DEFAULT_DEVICE } = options
+  const loadRegistry = withLargeClusters(registry, device)
   const store = createStore<RunState>({ ...initialRunState(scenario), problem })
   const viewState = createViewState(options.viewState)
   const enqueue = createCommandQueue()
@@ -93,22 +104,35 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     if (!result.ok) showError(result.problem)
     return result
   }
-  const recorder = createRecorder({ store, viewState, registry, startEngine, budgetBytes })
+  const recorder = createRecorder({
+    store,
+    viewState,
+    registry,
+    startEngine,
+    startWorkers,
+    device,
+    budgetBytes,
+  })
   const { cursor } = recorder
-  const switcher = createBranchSwitcher({ store, viewState, recorder, faults: registry.faults })
-  const parts = { registry, store, viewState, recorder, switcher, enqueue, reportError }
-  const { openShared, ...sharing } = createShareCommands(parts)
+  const switcher = createBranchSwitcher({ store, viewState, recorder, registry })
+  const parts = { registry, loadRegistry, store, viewState, recorder, switcher, enqueue, reportError }
+  const { openShared, ...sharing } = createShareCommands(parts, device)
   void enqueue(async () => {
     await after
-    return cursor.recording.settle(1)
+    return cursor.recording.start()
   })
-  const opened = shared ? openShared(shared) : Promise.resolve()
+  // A link that was not confirmed waits, while `scenario` runs in its place.
+  const opened = Promise.resolve(
+    shared && (shared.scenario === scenario ? openShared : sharing.openLink)(shared),
+  )
 
   return {
     ...createBranchCommands(parts),
     ...createScheduleCommands(parts),
     ...sharing,
     registry,
+    loadRegistry,
+    device,
     store,
     viewState,
     opened,
@@ -147,12 +171,24 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   }
 }
 
-/** Opens the run in a URL fragment, or the default scenario if the fragment is missing or invalid. */
-export function openRun(fragment: string, options: Omit<RunOptions, 'scenario' | 'shared' | 'problem'>): Run {
-  const { registry } = options
-  const read = isRunFragment(fragment) ? readFragment(fragment, registry) : null
-  if (read?.ok) return createRun({ ...options, scenario: read.value.scenario, shared: read.value })
-  return createRun({ ...options, scenario: defaultScenario(registry), problem: read?.problem ?? null })
+/**
+ * Opens the run in a URL fragment, or the default scenario if the fragment is missing or invalid. A cluster
+ * that needs much memory starts only when the user agrees, unless it `isConfirmed` already.
+ */
+export function openRun(
+  fragment: string,
+  {
+    isConfirmed,
+    ...options
+  }: Omit<RunOptions, 'scenario' | 'shared' | 'problem'> & { readonly isConfirmed?: boolean },
+): Run {
+  const { registry, device = DEFAULT_DEVICE } = options
+  const read = isRunFragment(fragment) ? readFragment(fragment, withLargeClusters(registry, device)) : null
+  if (!read?.ok)
+    return createRun({ ...options, scenario: defaultScenario(registry), problem: read?.problem ?? null })
+  const shared = read.value
+  const asks = !isConfirmed && megabytesToConfirm(shared.scenario, registry, device) !== null
+  return createRun({ ...options, scenario: asks ? defaultScenario(registry) : shared.scenario, shared })
 }
 
 /**

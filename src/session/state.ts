@@ -3,10 +3,21 @@ import type { InputError } from '../sim/core/result.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import type { Crash } from '../sim/engine/engine.ts'
 import { type Branch, rootBranch, type UndoStep } from './branches.ts'
+import type { RecordingKind } from './recording.ts'
 
-/** Immutable plain data. */
+/** A link or file that waits for the user's consent, because its cluster needs much memory. */
+export interface MemoryQuestion {
+  readonly nodes: number
+  readonly megabytes: number
+  answer(opens: boolean): void
+}
+
+/** Immutable. */
 export interface RunState {
   readonly status: 'starting' | 'ready' | 'failed'
+  /** Why the cluster has failed, if that is known. */
+  readonly failure: InputError | null
+  readonly kind: RecordingKind
   readonly scenario: Scenario
   /** All branches, including the current one. The others hold the position where they were left. */
   readonly branches: readonly Branch[]
@@ -16,6 +27,9 @@ export interface RunState {
   readonly previous: number | null
   /** The undo stack, latest last. */
   readonly history: readonly UndoStep[]
+  /** The redo stack, latest last. Any other change clears it. */
+  readonly undone: readonly UndoStep[]
+  readonly question: MemoryQuestion | null
   readonly crashes: readonly Crash[]
   /** The last error, until a command succeeds. */
   readonly problem: InputError | null
@@ -24,11 +38,15 @@ export interface RunState {
 export function initialRunState(scenario: Scenario): RunState {
   return {
     status: 'starting',
+    failure: null,
+    kind: 'trace',
     scenario,
     branches: [rootBranch(0, scenario)],
     branch: 0,
     previous: null,
     history: [],
+    undone: [],
+    question: null,
     crashes: [],
     problem: null,
   }

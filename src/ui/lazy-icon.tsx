@@ -5,6 +5,7 @@ import { Icon, type IconName, IconSvg } from './icon.tsx'
 const PATHS = {
   dice: 'M4.5 6.5a2 2 0 0 1 2-2h11a2 2 0 0 1 2 2v11a2 2 0 0 1-2 2h-11a2 2 0 0 1-2-2zM9 8.9v.2M15 14.9v.2M12 11.9v.2',
   list: 'M9 6.5h11M9 12h11M9 17.5h11M4.5 6.5h.2M4.5 12h.2M4.5 17.5h.2',
+  redo: 'M19.5 9.5H10a5 5 0 0 0 0 10h4M15.5 5.5l4 4-4 4',
   undo: 'M4.5 9.5h9.5a5 5 0 0 1 0 10h-4M8.5 5.5l-4 4 4 4',
   trash: 'M4.5 7h15M9.5 7V4.5h5V7M6.5 7l1 12.5h9l1-12.5',
   storm:

@@ -18,7 +18,11 @@ const refusal = (page: Page, command: string, ...args: unknown[]): Promise<strin
 
 const scenarios = [
   { what: 'what is no scenario', given: 'twelve nodes', says: 'This is not a scenario.' },
-  { what: 'a billion nodes', given: { nodes: 1e9 }, says: 'The number of nodes must be between 1 and 256' },
+  {
+    what: 'a billion nodes',
+    given: { nodes: 1e9 },
+    says: 'The number of nodes must be between 1 and 10,000',
+  },
   { what: 'a fanout of −1', given: { params: { fanout: -1 } }, says: 'Fanout must be between 1 and 64' },
   { what: 'a parameter of the prototype', given: '__proto__', says: 'no parameter called “__proto__”' },
   { what: 'a version to come', given: { version: 2 }, says: 'has version “2”' },

@@ -88,9 +88,9 @@ test('in the default run, all detect a killed node within ten seconds, with no f
 })
 
 test('the page opens the default run for an invalid link, and shows the error', () => {
-  const wrong = `#run=${btoa(JSON.stringify({ scenario: { nodes: 500 } }))}`
+  const wrong = `#run=${btoa(JSON.stringify({ scenario: { nodes: 50_000 } }))}`
   expect(stateOf(open(wrong))).toMatchObject({
     scenario: opening,
-    problem: { code: 'out-of-range', values: { name: 'nodes', value: 500 } },
+    problem: { code: 'out-of-range', values: { name: 'nodes', value: 50_000 } },
   })
 })

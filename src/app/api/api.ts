@@ -6,7 +6,7 @@ import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
 import { readInteger } from '../../sim/core/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { pageUrl } from '../page-url.ts'
-import { plainFrameOf, playgroundStateOf, readFollowedStamp } from './state.ts'
+import { playgroundStateOf, readFollowedStamp, readFrame } from './state.ts'
 import type { Playground } from './types.ts'
 
 declare global {
@@ -27,7 +27,8 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
   /** Rejects a call that needs the cluster if the cluster has failed. */
   const requireCluster = async <T>(done: Promise<T>): Promise<T> => {
     const answer = await done
-    if (run.store.get().status === 'failed') await unwrap(err('no-cluster'))
+    const { status, failure } = run.store.get()
+    if (status === 'failed') await unwrap(failure ? { ok: false, problem: failure } : err('no-cluster'))
     return answer
   }
   const readNode = (name: string, node: unknown): Promise<number> =>
@@ -44,20 +45,25 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
       )
     },
     play: async () => requireCluster(Promise.resolve(run.player.play())),
-    pause: async () => run.player.pause(),
+    async pause() {
+      run.player.pause()
+      // Wait for a large cluster to finish its round.
+      if (run.kind === 'samples') await run.player.step(0)
+    },
     seek: async (tick) =>
       requireCluster(run.player.seek(await unwrap(readInteger('tick', tick, 0, FURTHEST_TICK)))),
     act: async (action) => unwrap(await requireCluster(run.act(action))),
     edit: async (index, action) => unwrap(await requireCluster(run.edit(index, action))),
     undo: async () => run.undo(),
+    redo: async () => run.redo(),
     follow: async (member, stamp) =>
       run.viewState.set({ followed: await unwrap(readFollowedStamp(run, member, stamp)) }),
     select: async (node) =>
       run.viewState.set({ selected: node === null ? null : await readNode('node', node) }),
     state: async () => playgroundStateOf(run),
-    frame: async () => plainFrameOf(run),
+    frame: (async (part?: unknown) => unwrap(await readFrame(run, part))) as Playground['frame'],
     twin: async (scenario) => unwrap(await (await import('./twin.ts')).setTwin(run, scenario)),
-    digest: async () => run.digest(),
+    digest: async () => run.digest() ?? unwrap<string>(err('needs-trace')),
     link: async () => unwrap(runLink(run)),
   }
 }

@@ -2,15 +2,17 @@
 
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
+import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { readInteger } from '../../sim/core/parameter.ts'
-import { ok, type Result } from '../../sim/core/result.ts'
+import { err, ok, type Result } from '../../sim/core/result.ts'
+import { isRecord } from '../../sim/core/scenario.ts'
 import { type Truth, truthAfter } from '../../sim/core/truth.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
 import { type PlainFrame, toPlainFrame } from '../../sim/trace/plain-frame.ts'
 import { runTimeBase } from '../../views/actual-state.ts'
-import { nextStampOf } from '../../views/follow/followed.ts'
-import type { PlaygroundState } from './types.ts'
+import { nextUpdateOf } from '../playground/lazy-commands.ts'
+import type { FrameSlice, PlaygroundState } from './types.ts'
 
 /** Returns the cursor position and each node's actual state. */
 export function playgroundStateOf(run: Run): PlaygroundState {
@@ -44,6 +46,44 @@ export function plainFrameOf(run: Run): PlainFrame {
   return toPlainFrame(run.frameAtCursor())
 }
 
+/** Returns the frame at the cursor, or the row or column that an untrusted `part` names. */
+export async function readFrame(run: Run, part: unknown): Promise<Result<PlainFrame | FrameSlice>> {
+  const { samples } = run
+  const { nodes, params } = run.store.get().scenario
+  if (part === undefined)
+    return samples ? err('frame-too-large', { pairs: nodes * nodes }) : ok(plainFrameOf(run))
+  const [[name, index] = [], ...others] = isRecord(part) ? Object.entries(part) : []
+  if ((name !== 'observer' && name !== 'subject') || others.length > 0)
+    return err('not-a-choice', { name: 'frame', choices: '{ observer: 0 }, { subject: 0 }' })
+  const read = readInteger('node', index, 0, nodes - 1)
+  if (!read.ok) return read
+  const node = read.value
+  const isRow = name === 'observer'
+  const slice = (
+    tick: number,
+    entryOf: (other: number) => readonly (number | undefined)[],
+  ): Result<FrameSlice> => {
+    const entries = Array.from({ length: nodes }, (_, other) => entryOf(other))
+    return ok({
+      tick,
+      beliefs: entries.map(([belief = UNKNOWN]) => BELIEFS[belief] as Belief),
+      timestamps: entries.map(([, stamp = ABSENT]) => (stamp === ABSENT ? null : stamp)),
+    })
+  }
+  if (samples === null) {
+    const { tick, beliefs, stamps } = run.frameAtCursor()
+    const cell = (other: number): number => (isRow ? node * nodes + other : other * nodes + node)
+    return slice(tick, (other) => [beliefs[cell(other)], stamps[cell(other)]])
+  }
+  const round = Math.floor(run.player.store.get().cursorTick / params.ticksPerRound)
+  const sample = await (isRow ? samples.read(round, samples.member, node) : samples.read(round, node, null))
+  if (!sample.ok) return sample
+  const { list, listStamps, beliefs, stamps, has } = sample.value
+  return slice(round * params.ticksPerRound, (other) =>
+    isRow ? [list?.[other], listStamps?.[other]] : [beliefs[other], stamps[has[other] as number]],
+  )
+}
+
 /**
  * Validates the stamp to follow. It defaults to the member's next stamp, or null while the member is down.
  */
@@ -51,7 +91,7 @@ export function readFollowedStamp(run: Run, member: unknown, stamp: unknown): Re
   if (member === null) return ok(null)
   const node = readInteger('node', member, 0, run.store.get().scenario.nodes - 1)
   if (!node.ok) return node
-  if (stamp === undefined) return ok(nextStampOf(run.frameAtCursor(), node.value))
+  if (stamp === undefined) return ok(nextUpdateOf(run, run.frameAtCursor(), node.value))
   const { MIN_SAFE_INTEGER, MAX_SAFE_INTEGER } = Number
   const read = readInteger('stamp', stamp, MIN_SAFE_INTEGER, MAX_SAFE_INTEGER)
   return read.ok ? ok({ member: node.value, stamp: read.value }) : read

@@ -1,7 +1,7 @@
 /** Implements `playground.twin`, which sets the comparison run and returns its state. */
 
 import type { Run } from '../../session/session.ts'
-import { ok, type Result } from '../../sim/core/result.ts'
+import { err, ok, type Result } from '../../sim/core/result.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
 import { compareWithScenario } from '../../views/compare/commands.ts'
 import { areInSync, currentDivergence } from '../../views/compare/divergence.ts'
@@ -11,6 +11,7 @@ import type { PlaygroundTwin } from './types.ts'
 
 /** Compares the run with a scenario. Null ends the comparison, and undefined keeps the current one. */
 export async function setTwin(run: Run, scenario: unknown): Promise<Result<PlaygroundTwin | null>> {
+  if (run.kind !== 'trace') return scenario === null ? ok(null) : err('needs-trace')
   if (scenario === null) await run.compare(null)
   else if (scenario !== undefined) {
     const read = readScenario(scenario, run.registry)
@@ -35,7 +36,12 @@ async function awaitTwin(run: Run, now: () => TwinState): Promise<Result<Playgro
     if (problem) return { ok: false, problem }
     if (twin === null || !isCaughtUp(run, twin)) continue
     const partedAt = currentDivergence(run, twin)?.tick ?? null
-    return ok({ scenario: twin.store.get().scenario, digest: twin.digest(), partedAt, ...plainFrameOf(twin) })
+    return ok({
+      scenario: twin.store.get().scenario,
+      digest: twin.digest() ?? '',
+      partedAt,
+      ...plainFrameOf(twin),
+    })
   }
 }
 

@@ -19,14 +19,26 @@ export interface Playground {
   edit(index: number, action: unknown): Promise<Scenario>
   /** Undoes the last change. */
   undo(): Promise<void>
+  /** Reverses the last undo. */
+  redo(): Promise<void>
   follow(member: number | null, stamp?: number): Promise<void>
   select(node: number | null): Promise<void>
   state(): Promise<PlaygroundState>
+  /** One node's member list, or what every node believes about one member. It works at any size. */
+  frame(part: { readonly observer: number } | { readonly subject: number }): Promise<FrameSlice>
+  /** All beliefs. Rejects above 256 nodes. */
   frame(): Promise<PlainFrame>
   /** Sets the comparison run: null removes it, and no argument keeps it. Returns its state. */
   twin(scenario?: unknown): Promise<PlaygroundTwin | null>
   digest(): Promise<string>
   link(): Promise<string>
+}
+
+/** A row of a frame, indexed by member, or a column, indexed by observer. */
+export interface FrameSlice {
+  readonly tick: number
+  readonly beliefs: PlainFrame['beliefs'][number]
+  readonly timestamps: PlainFrame['timestamps'][number]
 }
 
 export interface PlaygroundState {

@@ -1,5 +1,4 @@
 /** Keeps the page's URL in step with the run. */
-import { rootBranch } from '../../session/branches.ts'
 import type { Run } from '../../session/session.ts'
 import { dialogOf, isRunFragment, readFragment } from '../../session/share/link.ts'
 import { isSessionEntry, route, runFragment, storeRunFragment } from '../route.ts'
@@ -45,10 +44,10 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestor
 export function openLinkedRuns(run: Run): void {
   route.watch(() => {
     const { fragment } = route.get()
-    const read = isRunFragment(fragment) ? run.reportError(readFragment(fragment, run.registry)) : null
+    const read = isRunFragment(fragment) ? run.reportError(readFragment(fragment, run.loadRegistry)) : null
     if (!read?.ok) return
     const { hide, language, present } = run.viewState.get()
     const looks = { ...read.value.looks, hide, language, present }
-    void run.openSaved({ ...read.value, looks, branches: [rootBranch(0, read.value.scenario)], branch: 0 })
+    void run.openLink({ ...read.value, looks })
   })
 }

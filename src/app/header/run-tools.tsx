@@ -7,7 +7,7 @@ import { useRun } from '../../views/use-run.ts'
 import './fault-button.css'
 import './run-tools.css'
 
-const UndoButton = lazy(async () => (await import('../playground/transport/undo-button.tsx')).UndoButton)
+const UndoButtons = lazy(async () => (await import('../playground/transport/undo-button.tsx')).UndoButtons)
 const BranchesButton = lazy(
   async () => (await import('../playground/transport/branches-button.tsx')).BranchesButton,
 )
@@ -25,11 +25,11 @@ interface ToolsProps extends Props {
 /** The buttons that change the run: inject a fault, undo, and switch branch. */
 export function RunTools({ run, branches, openBreaking }: ToolsProps) {
   // Undo appears after the first change.
-  const acted = useRun(run, (state) => state.history.length > 0)
+  const acted = useRun(run, (state) => state.history.length + state.undone.length > 0)
   return (
     <div className="run-tools">
       <FaultButton open={openBreaking} />
-      {acted && <UndoButton run={run} />}
+      {acted && <UndoButtons run={run} />}
       {branches && <OtherBranches run={run} />}
     </div>
   )

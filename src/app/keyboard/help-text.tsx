@@ -28,6 +28,7 @@ function keysOf({ keyNames }: Messages['help']): readonly (readonly [readonly st
     [['X', keyNames.menu], 'breaking'],
     [[keyNames.escape], 'clear'],
     [[keyNames.undo], 'restore'],
+    [[keyNames.redo], 'redo'],
     [['P'], 'present'],
     [['?'], 'help'],
   ]

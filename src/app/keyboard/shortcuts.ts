@@ -73,7 +73,7 @@ export function installShortcuts(run: Run, listener: KeyboardListener): () => vo
     takesUnhandled: isLeftToPage,
     commandOf({ ctrlKey, metaKey, shiftKey, repeat }, key) {
       if (route.get().page !== 'playground' && !ON_EVERY_PAGE.has(key)) return null
-      if (ctrlKey || metaKey) return key === 'z' && !shiftKey ? () => void run.undo() : null
+      if (ctrlKey || metaKey) return key === 'z' ? () => void (shiftKey ? run.redo() : run.undo()) : null
       if (!Object.hasOwn(COMMANDS, key)) return null
       return () => {
         if (!repeat || !NO_REPEAT.has(key)) COMMANDS[key]?.(run, listener)

@@ -1,4 +1,6 @@
-/** The notice for an input error. */
+/** The notices for an input error, a large cluster that has stopped, and one that needs much memory. */
+import type { Run } from '../../session/session.ts'
+import type { MemoryQuestion } from '../../session/state.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
@@ -12,4 +14,31 @@ interface Props {
 export function ErrorNotice({ problem, dismiss }: Props) {
   const words = useMessages()
   return <Notice text={words.problems[problem.code](problem.values)} label={words.dismiss} act={dismiss} />
+}
+
+/** Says why a large cluster has stopped. Trying again replays it and runs the next round. */
+export function FailureNotice({ run, failure }: { readonly run: Run; readonly failure: InputError }) {
+  const words = useMessages()
+  const retry = (): void => void run.player.seek((run.trace.rounds + 1) * run.trace.ticksPerRound)
+  return <Notice text={words.problems[failure.code](failure.values)} label={words.later.again} act={retry} />
+}
+
+/** States the memory that a link or file needs, before any of it is allocated. */
+export function MemoryNotice({
+  question: { nodes, megabytes, answer },
+}: {
+  readonly question: MemoryQuestion
+}) {
+  const { settings } = useMessages()
+  return (
+    <Notice
+      text={settings.needsMemory(nodes, megabytes)}
+      label={settings.openAnyway}
+      act={() => answer(true)}
+    >
+      <button type="button" className="quiet" onClick={() => answer(false)}>
+        {settings.cancel}
+      </button>
+    </Notice>
+  )
 }

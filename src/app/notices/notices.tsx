@@ -10,6 +10,8 @@ import { useRun, useViewState } from '../../views/use-run.ts'
 import './notices.css'
 
 const ErrorNotice = lazy(async () => (await import('./error-notice.tsx')).ErrorNotice)
+const MemoryNotice = lazy(async () => (await import('./error-notice.tsx')).MemoryNotice)
+const FailureNotice = lazy(async () => (await import('./error-notice.tsx')).FailureNotice)
 
 interface Props {
   readonly run: Run
@@ -20,6 +22,8 @@ export function Notices({ run }: Props) {
   const words = useMessages()
   const problem = useRun(run, (state) => state.problem)
   const failed = useRun(run, (state) => state.status === 'failed')
+  const failure = useRun(run, (state) => state.failure)
+  const question = useRun(run, (state) => state.question)
   const crashes = useRun(run, (state) => state.crashes)
   const [read, setRead] = useState<typeof crashes>([])
   const crash = read === crashes ? undefined : crashes.at(-1)
@@ -27,7 +31,11 @@ export function Notices({ run }: Props) {
   return (
     <div className="notices-stack">
       <CustomScriptNotice run={run} />
-      {failed && <Notice text={words.news.failed} label={words.later.again} act={() => location.reload()} />}
+      {question && <MemoryNotice question={question} />}
+      {failure && <FailureNotice run={run} failure={failure} />}
+      {failed && !failure && (
+        <Notice text={words.news.failed} label={words.later.again} act={() => location.reload()} />
+      )}
       {crash && (
         <Notice
           text={

@@ -1,6 +1,7 @@
 /** The commands behind the opening page's buttons. The scripting API acts on the same run. */
 
 import { TOP_SPEED } from '../../session/player/player-state.ts'
+import { scaleUp } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
 import { showSecondaryView } from '../../session/view-state.ts'
 import { DEFAULT_VIEW, secondaryViewOf, viewAfter, viewByName } from '../../views/registry.ts'
@@ -19,9 +20,10 @@ export function killOrRestart(run: Run, node: number): void {
   void run.inject({ kind: run.frame.up[node] === 1 ? 'kill' : 'restart', node })
 }
 
-/** Restarts the scenario with a new node count and no faults. */
+/** Restarts the scenario with a new node count and no faults. A large cluster gets settings that suit it. */
 export function resize(run: Run, nodes: number): void {
-  void run.load({ ...run.store.get().scenario, nodes, actions: [] })
+  const resized = { ...run.store.get().scenario, nodes, actions: [] }
+  void run.load(nodes > run.registry.maximumNodes ? scaleUp(resized) : resized)
 }
 
 /** Toggles presentation mode: only the view, in large type. */

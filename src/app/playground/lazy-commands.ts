@@ -1,15 +1,23 @@
 /** Commands that only the keyboard and lazily loaded components need. */
 
 import type { Run } from '../../session/session.ts'
-import { showView } from '../../session/view-state.ts'
+import { type Followed, showView } from '../../session/view-state.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
 import { nextStampOf } from '../../views/follow/followed.ts'
 import { viewAfter } from '../../views/registry.ts'
 import { SPEEDS } from './commands.ts'
 
+/** Returns the update that a member creates next after a frame, or null while it is down. */
+export function nextUpdateOf(run: Run, frame: Frame, member: number): Followed | null {
+  if (run.kind === 'trace') return nextStampOf(frame, member)
+  const round = Math.floor(frame.tick / run.trace.ticksPerRound)
+  return frame.up[member] === 1 ? { member, stamp: 0, next: true, round } : null
+}
+
 /** Follows a member's next stamp, or stops following that member. */
 export function toggleFollow(run: Run, member: number): void {
   const followed = run.viewState.get().followed?.member === member
-  run.viewState.set({ followed: followed ? null : nextStampOf(run.frame, member) })
+  run.viewState.set({ followed: followed ? null : nextUpdateOf(run, run.frame, member) })
 }
 
 /** Removes all scheduled actions as one undo step. */

@@ -85,6 +85,22 @@ export const enErrors = (
       `The page keeps at most ${figure(maximum)} branches. Save the run as a file, then reload the page to start again.`,
     'no-news': ({ rounds }) =>
       `No such event for ${rounds} rounds. Kill a node, or wait for another kind of event.`,
+    'needs-trace': () =>
+      'This needs a record of every message, which the page keeps for up to 256 nodes. Choose fewer nodes in the settings.',
+    'frame-too-large': ({ pairs }) =>
+      `A whole frame of this cluster has ${figure(pairs)} entries. Ask for one row or column: frame({ observer: 0 }) or frame({ subject: 0 }).`,
+    'too-large-for-protocol': ({ maximum }) =>
+      `This protocol runs with at most ${figure(maximum)} nodes. Choose fewer, or choose timestamps, SWIM or rumours, which run with 10,000.`,
+    'too-large-for-script': ({ maximum }) =>
+      `Your own code runs with at most ${figure(maximum)} nodes. Choose fewer, or a built-in protocol.`,
+    'too-large-for-broadcast': ({ maximum }) =>
+      `Broadcast runs with at most ${figure(maximum)} nodes: a thousand would send a million messages a round. Choose gossip.`,
+    'too-large-for-device': ({ maximum }) =>
+      `A phone has memory for at most ${figure(maximum)} nodes. Choose fewer, or use a larger screen.`,
+    'out-of-memory': ({ maximum }) =>
+      `There is not enough memory for this many nodes. ${figure(maximum)} would fit.`,
+    'worker-lost': ({ worker, workers, names }) =>
+      `${workers === 1 ? 'The worker' : `Worker ${figure(worker)} of ${figure(workers)}`}, which ran ${names}, failed and may be out of memory. The rounds so far are kept. Try fewer nodes.`,
     'no-cluster': () => 'The cluster is not running, so nothing was done. Reload the page: the run is kept.',
   }
 }

@@ -86,6 +86,8 @@ export const enFaultMenu = ({ number }: Format) => {
       cancel: 'Cancel',
     },
     undo: (what: string): string => `Undo: ${what}`,
+    redo: (what: string | null): string => (what === null ? 'Redo' : `Redo: ${what}`),
+    nothingToUndo: 'No earlier change',
     undoBranch: 'Undo: back to the previous run',
     undoEdit: (what: string): string => `Undo the change to: ${what}`,
     undoRemoval: (what: string): string => `Undo: restore ${what}`,

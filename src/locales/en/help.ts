@@ -19,6 +19,7 @@ export const enHelp = {
     delete: 'Delete',
     escape: 'Esc',
     undo: 'Ctrl Z',
+    redo: 'Ctrl Shift Z',
     page: 'Page ↑ ↓',
     menu: 'Shift F10',
   },
@@ -42,6 +43,7 @@ export const enHelp = {
     clear: 'deselect the node, or end the presentation',
     breaking: 'break something; on a node: all its faults',
     restore: 'undo',
+    redo: 'redo',
     help: 'this help',
   },
 }

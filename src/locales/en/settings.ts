@@ -25,6 +25,17 @@ export const enSettings = ({ number, plural }: Format) => ({
     /** `each` is how many nodes a worker has on average. */
     workers: (workers: number, each: number): string =>
       `${number(workers)} workers, ${each === 1 ? 'one node each' : `${number(Math.floor(each))}${Number.isInteger(each) ? '' : ` or ${number(Math.ceil(each))}`} nodes each`}`,
+    memory: (megabytes: number): string => `Needs about ${number(megabytes)} MB of memory.`,
+    large: 'Above 256 nodes the page records what all nodes believe about one member, once a round.',
+    raiseTimeout: (rounds: number, now: number): string =>
+      `Raise T_fail from ${number(now)} to ${number(rounds)} rounds. With this many nodes, a shorter timeout causes false positives.`,
+    startAcquainted:
+      'Start with all nodes knowing each other. Otherwise thousands join at once, which can exhaust the memory.',
+    swimMemory: 'Faults can take five times the memory, and far more when thousands fail at once.',
+    /** Asks before a link or file is opened. */
+    needsMemory: (nodes: number, megabytes: number): string =>
+      `This run has ${number(nodes)} nodes and needs about ${number(megabytes)} MB of memory.`,
+    openAnyway: 'Open it',
     /** Lists the scheduled faults that the new settings would drop. */
     goes: (actions: readonly string[], more: number): string =>
       `Scheduled faults stay, except: ${actions.join(', ')}${more > 0 ? ` and ${number(more)} more` : ''}.`,
@@ -51,7 +62,7 @@ export const enSettings = ({ number, plural }: Format) => ({
 
 /** By parameter name. */
 export const enParameters: ByName<ParameterText> = {
-  nodes: { label: 'Nodes', hint: 'Up to 64 have a Web Worker each; more of them share four.' },
+  nodes: { label: 'Nodes', hint: 'Up to 10,000. Up to 64 have a Web Worker each; more of them share a few.' },
   loss: { label: 'Loss', hint: 'The percentage of messages lost throughout the run.' },
   seed: { label: 'Random seed', hint: 'The same seed gives the same run.' },
   roundMs: { label: 'Round', hint: 'How often a node gossips, in the cluster’s time.' },

@@ -72,6 +72,21 @@ export const zhErrors = (
     'too-many-branches': ({ maximum }) =>
       `页面最多保留 ${figure(maximum)} 个分支。请将运行保存为文件，然后刷新页面重新开始。`,
     'no-news': ({ rounds }) => `${rounds} 轮内没有发生此类事件。请终止一个节点，或选择其他事件。`,
+    'needs-trace': () =>
+      '此功能需要每条消息的记录，而页面只为不超过 256 个节点的集群保留这种记录。请在设置中减少节点数。',
+    'frame-too-large': ({ pairs }) =>
+      `此集群的完整帧有 ${figure(pairs)} 项。请只取一行或一列：frame({ observer: 0 }) 或 frame({ subject: 0 })。`,
+    'too-large-for-protocol': ({ maximum }) =>
+      `此协议最多运行 ${figure(maximum)} 个节点。请减少节点数，或选择可运行 10,000 个节点的时间戳、SWIM 或谣言协议。`,
+    'too-large-for-script': ({ maximum }) =>
+      `自定义代码最多运行 ${figure(maximum)} 个节点。请减少节点数，或选择内置协议。`,
+    'too-large-for-broadcast': ({ maximum }) =>
+      `广播最多运行 ${figure(maximum)} 个节点：一千个节点每轮就要发送一百万条消息。请选择 gossip。`,
+    'too-large-for-device': ({ maximum }) =>
+      `手机的内存最多运行 ${figure(maximum)} 个节点。请减少节点数，或换用屏幕更大的设备。`,
+    'out-of-memory': ({ maximum }) => `内存不足以运行这么多节点。${figure(maximum)} 个节点可以运行。`,
+    'worker-lost': ({ worker, workers, names }) =>
+      `运行 ${names} 的 Worker${workers === 1 ? ' ' : `（第 ${figure(worker)} 个，共 ${figure(workers)} 个）`}已退出，可能是内存不足。已运行的轮次会保留。请减少节点数。`,
     'no-cluster': () => '集群未在运行，未执行任何操作。请重新加载页面，当前运行会保留。',
   }
 }

@@ -86,6 +86,8 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       cancel: '取消',
     },
     undo: (what) => `撤销：${what}`,
+    redo: (what) => (what === null ? '重做' : `重做：${what}`),
+    nothingToUndo: '没有更早的修改',
     undoBranch: '撤销：回到之前的运行',
     undoEdit: (what) => `撤销修改：${what}`,
     undoRemoval: (what) => `撤销删除：${what}`,

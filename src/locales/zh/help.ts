@@ -20,6 +20,7 @@ export const zhHelp: typeof enHelp = {
     delete: 'Delete',
     escape: 'Esc',
     undo: 'Ctrl Z',
+    redo: 'Ctrl Shift Z',
     page: 'Page ↑ ↓',
     menu: 'Shift F10',
   },
@@ -43,6 +44,7 @@ export const zhHelp: typeof enHelp = {
     clear: '取消选择；或退出演示',
     breaking: '制造故障；在节点上：它的全部故障',
     restore: '撤销上一步',
+    redo: '重做',
     help: '打开本帮助',
   },
 }

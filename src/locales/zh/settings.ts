@@ -22,6 +22,15 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     anotherSeed: '更换随机种子',
     workers: (workers, each) =>
       `${number(workers)} 个 Worker，每个 ${number(Math.floor(each))}${Number.isInteger(each) ? '' : ` 或 ${number(Math.ceil(each))}`} 个节点`,
+    memory: (megabytes) => `约需 ${number(megabytes)} MB 内存。`,
+    large: '超过 256 个节点时，页面每轮只记录所有节点对一个成员的判断。',
+    raiseTimeout: (rounds, now) =>
+      `将 T_fail 从 ${number(now)} 轮提高到 ${number(rounds)} 轮。节点这么多时，更短的超时会导致误报。`,
+    startAcquainted: '启动时所有节点已互相认识。否则数千个节点会同时加入，可能耗尽内存。',
+    swimMemory: '发生故障时内存可达五倍；数千个节点同时失效时还会多得多。',
+    needsMemory: (nodes, megabytes) =>
+      `此运行有 ${number(nodes)} 个节点，约需 ${number(megabytes)} MB 内存。`,
+    openAnyway: '打开',
     goes: (actions, more) =>
       `计划的故障会保留，以下除外：${actions.join('、')}${more > 0 ? `，另有 ${number(more)} 项` : ''}。`,
     apply: '开始新的运行',
@@ -45,7 +54,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
 })
 
 export const zhParameters: ByName<ParameterText> = {
-  nodes: { label: '节点数', hint: '64 个以内，每个节点有自己的 Worker；更多时共用四个。' },
+  nodes: { label: '节点数', hint: '最多 10,000 个。64 个以内，每个节点有自己的 Worker；更多时共用几个。' },
   loss: { label: '丢包率', hint: '整个运行期间消息丢失的百分比。' },
   seed: { label: '随机种子', hint: '种子相同，运行过程就相同。' },
   roundMs: { label: '每轮时长', hint: '节点发起 Gossip 的间隔（集群时间）。' },

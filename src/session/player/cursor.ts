@@ -25,8 +25,10 @@ export interface Cursor {
   readonly busy: BusyTracker
   /** Returns a copy of the frame at the cursor, or the drawn frame if that round was evicted. */
   frameAtCursor(): Frame
-  /** The digest of the trace from the start to the cursor. */
-  digest(): string
+  /** The digest of the trace from the start to the cursor; null without a full trace. */
+  digest(): string | null
+  /** Settles the rounds up to the cursor, which a fork may have discarded. */
+  catchUp(): Promise<void>
   /**
    * Moves the cursor, settling rounds as needed; if cancelled, the cursor stays. Without `isWanted`, playback
    * stops. With it, the seek can be cancelled while queued, and playback that started meanwhile continues
@@ -119,8 +121,9 @@ export function createCursor(first: Recording, onError: (problem: InputError) =>
       return seen
     },
     get nowTick() {
-      const { playing, cursorTick } = store.get()
-      return Math.ceil(playing ? shown : cursorTick)
+      const { playing, backward, cursorTick } = store.get()
+      const tick = Math.ceil(playing ? shown : cursorTick)
+      return playing && !backward ? recording.presentTick(tick) : recording.restingTick(tick)
     },
     frameAtCursor() {
       const { cursorTick } = store.get()
@@ -130,9 +133,12 @@ export function createCursor(first: Recording, onError: (problem: InputError) =>
       recording.trace.seek(copy, cursorTick)
       return copy
     },
-    digest: () => digestHex(recording.trace.digestAt(store.get().cursorTick)),
-    moveTo: (tick, isWanted, lastMove = 'other') =>
+    digest: () =>
+      recording.kind === 'trace' ? digestHex(recording.trace.digestAt(store.get().cursorTick)) : null,
+    catchUp: () => busy.during(() => recording.settle(roundAt(store.get().cursorTick), wanted())),
+    moveTo: (target, isWanted, lastMove = 'other') =>
       busy.during(async () => {
+        const tick = recording.restingTick(target)
         store.set({ destinationTick: tick, ...(isWanted ? {} : { playing: false }) })
         try {
           await moveTo(tick, isWanted ?? wanted(), lastMove)

@@ -6,7 +6,7 @@ import { createRoundIndex, perTrace } from '../../sim/trace/derived.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
 import type { Enqueue } from '../command-queue.ts'
-import type { Recording } from '../recording.ts'
+import { prefetchRounds, type Recording } from '../recording.ts'
 import type { Cursor } from './cursor.ts'
 import { movePlayback } from './playback.ts'
 
@@ -24,12 +24,16 @@ const TOP_BACKWARD_SPEED = 64
 /** Up to this speed, coming rounds are settled at background priority. */
 const BACKGROUND_ROUNDS_PER_SECOND = 4
 
+/** Playback that waits longer for a round shows the busy indicator. */
+const SLOW_PREFETCH_MS = 1000
+
 /** Creates the loop. It holds still while `isSeeking`, which includes queued seeks. */
 export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, isSeeking: () => boolean): PlaybackLoop {
   const { store, busy } = cursor
   const meter = createSpeedMeter()
   let isPrefetching = false
   let waitedMs = 0
+  let stalledMs = 0
 
   const roundShown = (): number => Math.floor(cursor.shownTick / cursor.recording.trace.ticksPerRound)
 
@@ -37,8 +41,12 @@ export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, isSeeking: 
   const upcoming = (): { readonly now: number; readonly round: number } => {
     const { roundsPerSecond, backward } = store.get()
     const now = roundShown()
-    const ahead = Math.min(2 + Math.ceil(roundsPerSecond / 4), 16)
-    return { now, round: backward ? Math.max(0, now - ahead) : now + ahead }
+    if (backward) return { now, round: Math.max(0, now - prefetchRounds(roundsPerSecond)) }
+    const { recording, shownTick } = cursor
+    return {
+      now,
+      round: recording.roundToPrefetch(shownTick / recording.trace.ticksPerRound, roundsPerSecond),
+    }
   }
 
   /** Prefetches a few rounds so that playback does not stall. */
@@ -94,7 +102,11 @@ export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, isSeeking: 
       else meter.reset()
       cursor.put(moved)
       if (moved.playing) prefetch()
-      store.set({ computing: busy.isSlow, reachedPerSecond: meter.reachedPerSecond })
+      stalledMs = playing && isPrefetching && moved.shownTick === shownTick ? stalledMs + elapsed : 0
+      store.set({
+        computing: busy.isSlow || stalledMs > SLOW_PREFETCH_MS,
+        reachedPerSecond: meter.reachedPerSecond,
+      })
     },
   }
 }

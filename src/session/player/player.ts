@@ -84,17 +84,24 @@ export function createPlayer(
       const round = (rounds < 0 ? Math.ceil(at) : Math.floor(at)) + rounds
       return cursor.moveTo(Math.max(0, round * ticksPerRound), isWanted, lastMove)
     })
+  /** Whether the recording has single messages and events to move to. If not, says so. */
+  const requireTrace = (): boolean => {
+    if (cursor.recording.kind !== 'trace') onError({ code: 'needs-trace', values: {} })
+    return cursor.recording.kind === 'trace'
+  }
   return {
     store,
     step: (rounds) => step(rounds),
-    nextRound: () => step(1, 'slow-round'),
-    stepMessage: (messages) =>
-      startSeek(async (isWanted) => {
+    nextRound: () => step(1, cursor.recording.kind === 'trace' ? 'slow-round' : 'other'),
+    async stepMessage(messages) {
+      if (!requireTrace()) return
+      await startSeek(async (isWanted) => {
         cursor.stopSlowRound()
         const { nextMessage } = await import('../lazy-commands.ts')
         for (let left = Math.abs(messages); left > 0 && isWanted(); left--)
           await cursor.moveTo(await nextMessage(cursor, Math.sign(messages)), isWanted, 'message')
-      }),
+      })
+    },
     seek: (tick) => startSeek((isWanted) => cursor.moveTo(Math.max(0, tick), isWanted)),
     setEventFilter: (eventFilter) => store.set({ eventFilter }),
     runToEvent() {
@@ -103,13 +110,14 @@ export function createPlayer(
       const isWanted = cursor.wanted()
       const before = plays
       return request(async (isLast) => {
+        if (!requireTrace()) return null
         const { goToNextEvent } = await import('../lazy-commands.ts')
         return goToNextEvent(cursor, () => isWanted() && isLast() && before === plays, onError)
       })
     },
     backToEvent: () =>
       startSeek(async (isWanted) =>
-        (await import('../lazy-commands.ts')).goToPreviousEvent(cursor, isWanted),
+        requireTrace() ? (await import('../lazy-commands.ts')).goToPreviousEvent(cursor, isWanted) : null,
       ),
     play: (backward = false) => start(backward),
     async playAfter(work) {
@@ -121,7 +129,14 @@ export function createPlayer(
       requests++
       cursor.cancelSeek()
       cursor.stopSlowRound()
+      const { playing, backward } = store.get()
       store.set({ playing: false })
+      // Round samples have nothing to show in the middle of a round, so playback finishes it.
+      if (playing && cursor.recording.kind === 'samples')
+        void startSeek((isWanted) => {
+          const { recording, shownTick } = cursor
+          return cursor.moveTo(backward ? shownTick : recording.presentTick(shownTick), isWanted)
+        })
     },
     setSpeed: (roundsPerSecond) => store.set({ roundsPerSecond }),
     hold: (lastTick) => store.set({ lastTick: lastTick ?? NEVER }),

@@ -12,6 +12,6 @@ export function saveFile(run: Run): Result<string> {
  * Validates and opens a file, or shows an error. With `instead`, it replaces a run that has no undo history.
  */
 export async function openFile(run: Run, text: string, instead = false): Promise<Result<SavedRun>> {
-  const read = run.reportError(parseRunFile(text, run.registry))
+  const read = run.reportError(parseRunFile(text, run.loadRegistry))
   return read.ok ? run.openSaved(read.value, instead) : read
 }

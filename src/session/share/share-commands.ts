@@ -4,8 +4,10 @@ import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { scheduleOf } from '../../sim/core/schedule.ts'
+import { rootBranch } from '../branches.ts'
 import type { CommandContext } from '../command-queue.ts'
 import type { ExportFormat } from '../exports/export.ts'
+import { type Device, megabytesToConfirm } from '../samples/limits.ts'
 import type { SavedRun } from './file.ts'
 import { checkSharedDigest, MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
 
@@ -18,15 +20,21 @@ export interface ShareCommands {
   /** Returns the contents for a file, with all branches. */
   saved(): SavedRun
   /**
-   * Opens a parsed file and adds its branches. With `instead`, they replace a run that has no undo history.
+   * Opens a parsed file and adds its branches, if the user agrees to the memory that it needs. With `instead`,
+   * it restores the tab's own session: nobody is asked, and it replaces a run that has no undo history.
    */
   openSaved(saved: SavedRun, instead?: boolean): Promise<Result<SavedRun>>
-  /** Exports the trace up to the cursor, in parts. */
+  /** Opens a parsed link beside the current run. */
+  openLink(shared: SharedRun): Promise<Result<SavedRun>>
+  /** Exports the trace up to the cursor, in parts. Without a full trace it shows an error and returns none. */
   export(to: ExportFormat): Promise<string[]>
 }
 
 /** Creates the commands, and `openShared`, which applies a link once its scenario is loaded. */
-export function createShareCommands(parts: CommandContext): ShareCommands & {
+export function createShareCommands(
+  parts: CommandContext,
+  device: Device,
+): ShareCommands & {
   openShared(shared: SharedRun): Promise<void>
 } {
   const { registry, store, viewState, recorder, switcher, enqueue, reportError } = parts
@@ -49,6 +57,35 @@ export function createShareCommands(parts: CommandContext): ShareCommands & {
     await cursor.moveTo(shared.tick, cursor.wanted())
     reportError(checkSharedDigest(share(), shared))
   }
+  /** Resolves to false if the user declines, or changes the run instead of answering. */
+  const askForMemory = (nodes: number, megabytes: number): Promise<boolean> =>
+    new Promise((resolve) => {
+      const { scenario, question: earlier } = store.get()
+      earlier?.answer(false)
+      const answer = (opens: boolean): void => {
+        unwatch()
+        store.set({ question: null })
+        resolve(opens)
+      }
+      const unwatch = store.watch(() => store.get().scenario !== scenario && answer(false))
+      store.set({ question: { nodes, megabytes, answer } })
+    })
+  const openSaved: ShareCommands['openSaved'] = async (saved, instead) => {
+    const { scenario } = saved.branches[saved.branch] ?? saved
+    const megabytes = instead ? null : megabytesToConfirm(scenario, registry, device)
+    if (megabytes !== null && !(await askForMemory(scenario.nodes, megabytes))) return err('no-cluster')
+    cursor.cancelSeek()
+    cursor.store.set({ playing: false })
+    return enqueue(async () => {
+      const opened = reportError(switcher.openBranches(saved.branches, saved.branch, instead))
+      if (!opened.ok) return opened
+      // What is sampled on the way depends on the focus member.
+      if (cursor.recording.kind === 'samples') viewState.open(saved.looks)
+      await goTo({ ...saved, scenario: opened.value.scenario })
+      viewState.open(saved.looks)
+      return ok(saved)
+    })
+  }
   return {
     openShared(shared) {
       viewState.open(shared.looks)
@@ -59,19 +96,14 @@ export function createShareCommands(parts: CommandContext): ShareCommands & {
       return fragment.length > MAXIMUM_CHARACTERS ? err('too-long-for-link') : ok(fragment)
     },
     saved: () => ({ ...share(), branches: switcher.savedBranches(), branch: store.get().branch }),
-    openSaved(saved, instead) {
-      cursor.cancelSeek()
-      cursor.store.set({ playing: false })
-      return enqueue(async () => {
-        const opened = reportError(switcher.openBranches(saved.branches, saved.branch, instead))
-        if (!opened.ok) return opened
-        await goTo({ ...saved, scenario: opened.value.scenario })
-        viewState.open(saved.looks)
-        return ok(saved)
-      })
-    },
+    openSaved,
+    openLink: (shared) => openSaved({ ...shared, branches: [rootBranch(0, shared.scenario)], branch: 0 }),
     export: (to) =>
       enqueue(async () => {
+        if (cursor.recording.kind !== 'trace') {
+          reportError(err('needs-trace'))
+          return []
+        }
         const { writeExport } = await import('../lazy-commands.ts')
         const { scenario } = store.get()
         const protocol = scenarioDeclaration(scenario, registry)

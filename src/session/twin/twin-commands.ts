@@ -77,6 +77,7 @@ export function withTwinCommands(first: Run, twin: Run): Run {
     reviseBy: (editsOf) => revised(editsOf(twin.store.get().scenario)),
     compare: first.compare,
     undo: first.undo,
+    redo: first.redo,
   }
   // The main run owns the only cursor.
   const { runToEvent, backToEvent } = first.player

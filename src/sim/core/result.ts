@@ -43,6 +43,14 @@ export type InputErrorCode =
   | 'too-many-branches'
   | 'no-news'
   | 'no-cluster'
+  | 'needs-trace'
+  | 'frame-too-large'
+  | 'too-large-for-protocol'
+  | 'too-large-for-script'
+  | 'too-large-for-broadcast'
+  | 'too-large-for-device'
+  | 'out-of-memory'
+  | 'worker-lost'
 
 /** A value or a validation error. */
 export type Result<T> =

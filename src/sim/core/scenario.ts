@@ -29,6 +29,8 @@ export interface Registry {
   readonly protocols: readonly Declaration[]
   readonly faults: readonly Fault[]
   readonly maximumNodes: number
+  /** Refuses a valid scenario that cannot run here. */
+  check?(scenario: Scenario): Result<Scenario>
 }
 
 export const DEFAULT_NODES = 12
@@ -63,7 +65,7 @@ export function readScenario(raw: unknown, registry: Registry, isFirst = false):
   if (!checked.ok) return checked
   const actions = readActions(own(raw, 'actions', []), registry.faults, nodes.value)
   if (!actions.ok) return actions
-  return ok({
+  const scenario: Scenario = {
     version: 1,
     protocol: protocol.name,
     nodes: nodes.value,
@@ -71,7 +73,8 @@ export function readScenario(raw: unknown, registry: Registry, isFirst = false):
     params: params.value,
     actions: actions.value,
     ...(code && { code: code.value }),
-  })
+  }
+  return registry.check?.(scenario) ?? ok(scenario)
 }
 
 /** What an action is validated against. */

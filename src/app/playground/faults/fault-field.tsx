@@ -97,7 +97,7 @@ interface MembersFieldProps {
 }
 
 /** Above this many nodes, members are typed by number instead of listed. */
-const MAX_LISTED = 256
+export const MAX_LISTED = 256
 
 /**
  * Checkboxes for a set of members. A letter or a check mark shows the selection, so colour is not the only

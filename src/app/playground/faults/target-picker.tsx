@@ -1,15 +1,18 @@
 /** Picks a fault's target with form controls, for users without a pointer. */
 import '../../../ui/form.css'
 import './target-picker.css'
-import { useId } from 'react'
+import { useId, useState } from 'react'
 import { kindName } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
+import { readNode } from '../../../session/view-state.ts'
 import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { messagesInFlight } from '../../../views/panel/in-flight.ts'
 import { useRefresh } from '../../../views/use-refresh.ts'
+import { parseDraftNumber } from '../settings/settings-draft.ts'
 import type { FaultContext, InjectionTarget } from './fault-choices.ts'
+import { MAX_LISTED } from './fault-field.tsx'
 
 interface Props {
   readonly run: Run
@@ -28,7 +31,8 @@ export function TargetPicker({ run, moment, target, choose }: Props) {
   const { pick } = words.acting
   const id = useId()
   const { kind } = target
-  const messages = kind === 'message' ? messagesInFlight(run) : []
+  const hasMessages = run.kind === 'trace'
+  const messages = kind === 'message' && hasMessages ? messagesInFlight(run) : []
   const timeLeft = (dueTick: number): string | null => {
     const { ticksPerRound, roundMs } = moment.timeBase
     const ticks = dueTick - Math.floor(run.shownTick)
@@ -36,27 +40,30 @@ export function TargetPicker({ run, moment, target, choose }: Props) {
   }
   const chooseKind = (next: InjectionTarget['kind']): void => {
     const node = Math.min(run.viewState.get().selected ?? 0, moment.nodes - 1)
-    const [first] = messagesInFlight(run)
+    const [first] = hasMessages ? messagesInFlight(run) : []
     if (next === 'node') choose({ kind: 'node', node })
     else if (next === 'link') choose({ kind: 'link', from: node, to: node === 0 ? 1 : 0 })
     else if (next === 'cluster') choose({ kind: 'cluster' })
     else choose(first ? messageOf(first) : { kind: 'message', from: -1, seq: -1, to: -1 })
   }
-  const nodeSelect = (label: string, value: number, change: (node: number) => void, except = -1) => (
-    <label>
-      {label}
-      <select value={value} onChange={(event) => change(Number(event.target.value))}>
-        {moment.truths.map((truth, node) =>
-          node === except ? null : (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
-            <option key={node} value={node}>
-              {truth === 'up' ? nodeName(node) : `${nodeName(node)} · ${pick.truths[truth]}`}
-            </option>
-          ),
-        )}
-      </select>
-    </label>
-  )
+  const nodeSelect = (label: string, value: number, change: (node: number) => void, except = -1) =>
+    moment.nodes > MAX_LISTED ? (
+      <NodeNumber label={label} nodes={moment.nodes} value={value} except={except} change={change} />
+    ) : (
+      <label>
+        {label}
+        <select value={value} onChange={(event) => change(Number(event.target.value))}>
+          {moment.truths.map((truth, node) =>
+            node === except ? null : (
+              // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
+              <option key={node} value={node}>
+                {truth === 'up' ? nodeName(node) : `${nodeName(node)} · ${pick.truths[truth]}`}
+              </option>
+            ),
+          )}
+        </select>
+      </label>
+    )
   return (
     <div className="target-picker">
       <div className="choices" role="radiogroup" aria-label={pick.label}>
@@ -78,7 +85,7 @@ export function TargetPicker({ run, moment, target, choose }: Props) {
       )}
       {kind === 'message' &&
         (messages.length === 0 ? (
-          <p className="hint">{pick.noMessage}</p>
+          <p className="hint">{hasMessages ? pick.noMessage : words.problems['needs-trace']({})}</p>
         ) : (
           <label>
             {pick.message}
@@ -103,6 +110,38 @@ export function TargetPicker({ run, moment, target, choose }: Props) {
           </label>
         ))}
     </div>
+  )
+}
+
+interface NodeNumberProps {
+  readonly label: string
+  readonly nodes: number
+  readonly value: number
+  readonly except: number
+  change(node: number): void
+}
+
+/** Takes a node by its number. Text that names no node leaves the target as it is. */
+function NodeNumber({ label, nodes, value, except, change }: NodeNumberProps) {
+  const [typed, setTyped] = useState<string | null>(null)
+  const nodeIn = (text: string): number | undefined =>
+    parseDraftNumber(text) === except ? undefined : readNode(parseDraftNumber(text), nodes)
+  return (
+    <label>
+      {label}
+      <input
+        inputMode="numeric"
+        size={6}
+        value={typed ?? value}
+        aria-invalid={typed !== null && nodeIn(typed) === undefined}
+        onBlur={() => setTyped(null)}
+        onChange={({ target }) => {
+          const node = nodeIn(target.value)
+          setTyped(target.value)
+          if (node !== undefined) change(node)
+        }}
+      />
+    </label>
   )
 }
 

@@ -1,5 +1,6 @@
 /** The settings form's fields: cluster, protocol and network. */
 
+import type { ReactNode } from 'react'
 import { lookUpLabel, protocolName } from '../../../locales/label.ts'
 import type { ProtocolText } from '../../../locales/types.ts'
 import {
@@ -37,6 +38,8 @@ interface Props {
   readonly draft: SettingsDraft
   readonly maximumNodes: number
   change(part: Partial<SettingsDraft>): void
+  /** Shown below the node count. */
+  readonly children?: ReactNode
 }
 
 /** The network parameters that are always shown. */
@@ -44,7 +47,7 @@ const NETWORK: readonly string[] = [LATENCY_MIN_TICKS.name, LATENCY_MAX_TICKS.na
 const SHARED = new Set<string>(CLUSTER_PARAMETERS.map(({ name }) => name))
 
 /** The draft's fields. Advanced network and clock settings are collapsed. */
-export function SettingsFields({ draft, maximumNodes, change }: Props) {
+export function SettingsFields({ draft, maximumNodes, change, children }: Props) {
   const words = useMessages()
   const values = draftParams(draft)
   const nodes = nodeCountParameter(maximumNodes)
@@ -75,11 +78,12 @@ export function SettingsFields({ draft, maximumNodes, change }: Props) {
         <ParameterField
           parameter={nodes}
           value={draft.nodes}
-          aside={workerCountHint(draft, maximumNodes, words)}
+          aside={children ? undefined : workerCountHint(draft, maximumNodes, words)}
           problem={validateDraftValue(nodes, draft.nodes)}
           change={(typed) => change({ nodes: String(typed) })}
         />
         <SeedField seed={draft.seed} change={(seed) => change({ seed })} />
+        {children}
       </fieldset>
       <fieldset>
         <legend>{words.settings.protocol}</legend>

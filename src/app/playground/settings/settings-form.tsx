@@ -2,6 +2,7 @@
 import { type FormEvent, useState } from 'react'
 import { actionLabel } from '../../../locales/label.ts'
 import { sameScenario } from '../../../session/equality.ts'
+import { scaleUp } from '../../../session/samples/scale-up.ts'
 import type { Run } from '../../../session/session.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
@@ -9,7 +10,14 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { compareWithScenario } from '../../../views/compare/commands.ts'
 import { useRun } from '../../../views/use-run.ts'
-import { adaptActions, draftToScenario, type SettingsDraft, settingsDraftOf } from './settings-draft.ts'
+import { type LargeClusterDraft, LargeClusterFields } from './large-cluster-fields.tsx'
+import {
+  adaptActions,
+  draftToScenario,
+  parseDraftNumber,
+  type SettingsDraft,
+  settingsDraftOf,
+} from './settings-draft.ts'
 import { SettingsFields } from './settings-fields.tsx'
 import './settings-form.css'
 
@@ -24,7 +32,7 @@ const MAX_NAMED = 6
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
 export function SettingsForm({ run, close }: Props) {
   const words = useMessages()
-  const { draft, scenario, isOther, refused, isStarting, change, apply, compare } = useSettingsDraft(
+  const { draft, scenario, large, isOther, refused, isStarting, change, apply, compare } = useSettingsDraft(
     run,
     close,
   )
@@ -35,7 +43,9 @@ export function SettingsForm({ run, close }: Props) {
   }
   return (
     <form className="settings" onSubmit={submit} noValidate>
-      <SettingsFields draft={draft} maximumNodes={run.registry.maximumNodes} change={change} />
+      <SettingsFields draft={draft} maximumNodes={run.loadRegistry.maximumNodes} change={change}>
+        {large && <LargeClusterFields {...large} device={run.device} />}
+      </SettingsFields>
       {dropped.length > 0 && (
         <p className="warning" role="status">
           <Icon name="warning" />{' '}
@@ -73,7 +83,9 @@ export interface SettingsFormState {
   readonly draft: SettingsDraft
   /** The scenario on the page. */
   readonly scenario: Scenario
-  /** Whether the draft is valid and differs from the page's scenario. */
+  /** Null unless the draft is a large cluster. */
+  readonly large: LargeClusterDraft | null
+  /** Whether the draft can be compared with the page's scenario. */
   readonly isOther: boolean
   /** Why the draft failed to load; reset to null by the next change. */
   readonly refused: InputError | null
@@ -92,12 +104,19 @@ function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
   const [refused, setRefused] = useState<InputError | null>(null)
   const [isStarting, setStarting] = useState(false)
   const wanted = readScenario(draftToScenario(draft, scenario), run.registry)
+  const loadable = readScenario(draftToScenario(draft, scenario), run.loadRegistry)
+  const nodes = parseDraftNumber(draft.nodes)
+  const isLarge = nodes > run.registry.maximumNodes && nodes <= run.loadRegistry.maximumNodes
+  const [choice, setScalesUp] = useState<boolean | null>(null)
+  // Settings that the user has already run at this size were meant.
+  const scalesUp = choice ?? (nodes > scenario.nodes || draft.protocol !== scenario.protocol)
   return {
     draft,
     scenario,
+    large: isLarge ? { scenario: loadable, scalesUp, setScalesUp } : null,
     refused,
     isStarting,
-    isOther: wanted.ok && !sameScenario(wanted.value, scenario),
+    isOther: wanted.ok && run.kind === 'trace' && !sameScenario(wanted.value, scenario),
     change(part) {
       setRefused(null)
       setDraft({ ...draft, ...part })
@@ -105,7 +124,8 @@ function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
     async apply() {
       if (isStarting) return
       setStarting(true)
-      const result = await run.load(draftToScenario(draft, scenario))
+      const isScaled = isLarge && scalesUp && loadable.ok
+      const result = await run.load(isScaled ? scaleUp(loadable.value) : draftToScenario(draft, scenario))
       if (result.ok) return close()
       setStarting(false)
       // Show the error in the form, next to the fields, instead of behind the dialog.

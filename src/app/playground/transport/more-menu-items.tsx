@@ -33,6 +33,8 @@ export function MoreMenuItems({ run, open, onRecording }: Props) {
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   const clicker = useViewState(run, (viewState) => viewState.clicker)
   const planned = useRun(run, (state) => state.scenario.actions.length > 0)
+  // These stay clickable, and then say why they do not work at this size.
+  const needsTrace = useRun(run, (state) => state.kind !== 'trace') || undefined
   const wanted = usePlayer(run, (state) => state.eventFilter)
   return (
     <>
@@ -46,7 +48,12 @@ export function MoreMenuItems({ run, open, onRecording }: Props) {
         {more.playBackward}
         <kbd>J</kbd>
       </button>
-      <button type="button" className="bare" onClick={() => void run.player.stepMessage(-1)}>
+      <button
+        type="button"
+        className="bare"
+        aria-disabled={needsTrace}
+        onClick={() => void run.player.stepMessage(-1)}
+      >
         {more.messageBack}
         <kbd>[</kbd>
       </button>
@@ -64,7 +71,12 @@ export function MoreMenuItems({ run, open, onRecording }: Props) {
             ))}
           </select>
         </label>
-        <button type="button" className="bare" onClick={() => void run.player.runToEvent()}>
+        <button
+          type="button"
+          className="bare"
+          aria-disabled={needsTrace}
+          onClick={() => void run.player.runToEvent()}
+        >
           {more.go}
           <kbd>N</kbd>
         </button>

@@ -29,6 +29,7 @@ export function Transport({ run, open }: Props) {
   const playing = usePlayer(run, (state) => state.playing)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
   const byMessage = usePlayer(run, () => isSteppingMessages(run))
+  const hasMessages = useRun(run, (state) => state.kind === 'trace')
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   return (
     <footer>
@@ -76,6 +77,8 @@ export function Transport({ run, open }: Props) {
             type="button"
             className="step"
             title={transport.nextMessageTitle}
+            // It stays clickable, and then says why it does not work at this size.
+            aria-disabled={!hasMessages || undefined}
             disabled={isHeld}
             onClick={() => void run.player.stepMessage(1)}
           >
@@ -122,15 +125,21 @@ function Position({ run }: PositionProps) {
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const timeBase = runTimeBase(run)
   const { tick } = run.frame
+  const replay = run.samples?.progress
+  // A large cluster takes a while for each round, so say how far it is.
+  const reached = run.samples && destination !== null ? run.trace.rounds : null
+  const detail = (): string => {
+    if (replay) return transport.replaying(replay.round, replay.until)
+    if (destination === null) return transport.time(clockAt(tick, timeBase))
+    const round = roundOf(destination, timeBase)
+    return reached !== null && reached < round - 1
+      ? transport.replaying(reached, round)
+      : transport.onTheWay(round)
+  }
   if (starting) return <output className="position">{transport.starting(nodes)}</output>
   return (
     <output className="position" aria-live={playing ? 'off' : 'polite'}>
-      <b>{transport.round(roundOf(tick, timeBase))}</b>{' '}
-      <span>
-        {destination === null
-          ? transport.time(clockAt(tick, timeBase))
-          : transport.onTheWay(roundOf(destination, timeBase))}
-      </span>
+      <b>{transport.round(roundOf(tick, timeBase))}</b> <span>{detail()}</span>
     </output>
   )
 }

@@ -1,4 +1,4 @@
-/** The undo button, labelled with the step that it would undo. */
+/** The undo and redo buttons, each labelled with its step. */
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
 import type { UndoStep } from '../../../session/branches.ts'
@@ -13,22 +13,31 @@ interface Props {
   readonly run: Run
 }
 
-/** Renders nothing while there is nothing to undo. */
-export function UndoButton({ run }: Props) {
+/** Redo appears after an undo. Undo then stays in its place, even if there is nothing more to undo. */
+export function UndoButtons({ run }: Props) {
   const words = useMessages()
   const last = useRun(run, (state) => state.history.at(-1))
-  if (last === undefined) return null
-  const name = undoInWords(last, runTimeBase(run), words)
-  return (
+  const next = useRun(run, (state) => state.undone.at(-1))
+  const timeBase = runTimeBase(run)
+  const button = (command: 'undo' | 'redo', name: string, disabled: boolean) => (
     <button
       type="button"
       className="quiet round"
       aria-label={name}
       title={name}
-      onClick={() => void run.undo()}
+      disabled={disabled}
+      onClick={() => void run[command]()}
     >
-      <LazyIcon name="undo" />
+      <LazyIcon name={command} />
     </button>
+  )
+  const redone =
+    next?.change?.kind === 'act' ? actionLabel(words.faultWords, next.change.action, timeBase) : null
+  return (
+    <>
+      {button('undo', last ? undoInWords(last, timeBase, words) : words.acting.nothingToUndo, !last)}
+      {next && button('redo', words.acting.redo(redone), false)}
+    </>
   )
 }
 

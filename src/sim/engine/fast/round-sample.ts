@@ -75,7 +75,7 @@ export function readRoundSample(
     stamps,
     ...bySender(sends, nodes),
     close,
-    list: listOf(hosts[close ?? -1]),
+    ...listOf(hosts[close ?? -1]),
     live: live / (nodes * nodes),
   }
 }
@@ -103,8 +103,10 @@ function bySender(sends: RoundSends, nodes: number): Pick<RoundSample, 'calls' |
   return { calls, lost }
 }
 
-function listOf(host: FastEngine['hosts'][number] | undefined): Uint8Array<ArrayBuffer> | null {
-  return host ? Uint8Array.from(host.members().beliefs) : null
+function listOf(host: FastEngine['hosts'][number] | undefined): Pick<RoundSample, 'list' | 'listStamps'> {
+  if (!host) return { list: null }
+  const { beliefs, stamps } = host.members()
+  return { list: Uint8Array.from(beliefs), listStamps: Float64Array.from(stamps) }
 }
 
 /**
@@ -134,11 +136,12 @@ export function joinRoundSamples(parts: readonly RoundSample[]): RoundSample {
     lost.set(part.lost, called)
     called += part.lost.length
   }
-  const list = parts.find((part) => part.list !== null)?.list ?? null
+  // Only the shard that runs the selected node has its list.
+  const owner = parts.find((part) => part.list !== null) ?? head
   // Sum integers: a sum of fractions would depend on how the nodes are split.
   const pairs = nodes * nodes
   const live = parts.reduce((sum, part) => sum + Math.round(part.live * pairs), 0) / pairs
-  const whole = { ...head, up, beliefs, has, stamps, calls, lost, list, live }
+  const whole = { ...owner, up, beliefs, has, stamps, calls, lost, live }
   const blocks = parts.flatMap((part) => part.blocks ?? [])
   return blocks.length === 0 ? whole : { ...whole, blocks: blocks.reduce(joinBlocks) }
 }

@@ -53,7 +53,7 @@ export type CrowdResponse = RoundSample | SpreadTheory | OutOfMemory | { readonl
 export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
   let engine: FastEngine | CrowdShard | null = null
   let neighbours: Neighbours | null = null
-  let actionCount = 0
+  let followed = ''
   let reached = 0
   let sends: RoundSends = { calls: [], lost: [] }
   const begin = (scenario: Scenario): FastEngine | CrowdShard => {
@@ -72,8 +72,9 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
   }
   const run = async ({ scenario, rounds, member, close, block }: CrowdRequest): Promise<RoundSample> => {
     engine ??= begin(scenario)
-    if (scenario.actions.length > actionCount) engine.follow(scenario)
-    actionCount = scenario.actions.length
+    const actions = JSON.stringify(scenario.actions)
+    if (followed !== '' && actions !== followed) engine.follow(scenario)
+    followed = actions
     const { ticksPerRound } = scenario.params
     if (rounds > reached) {
       // Only the last round's messages are reported.
@@ -105,8 +106,8 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
   }
 }
 
-function buffersOf({ up, beliefs, has, calls, lost, list, blocks }: RoundSample): ArrayBuffer[] {
-  return [up, beliefs, has, calls, lost, list, blocks?.counts, blocks?.pairs].flatMap(
+function buffersOf({ up, beliefs, has, calls, lost, list, listStamps, blocks }: RoundSample): ArrayBuffer[] {
+  return [up, beliefs, has, calls, lost, list, listStamps, blocks?.counts, blocks?.pairs].flatMap(
     (row) => row?.buffer ?? [],
   )
 }

@@ -1,0 +1,50 @@
+/** What the settings form adds for a large cluster: its memory, and settings that suit its size. */
+import { type Device, estimateMegabytes, workersOn } from '../../../session/samples/limits.ts'
+import { safeTimeoutRounds, scaleUp, timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
+import type { Result } from '../../../sim/core/result.ts'
+import type { Scenario } from '../../../sim/core/scenario.ts'
+import { Icon } from '../../../ui/icon.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+
+export interface LargeClusterDraft {
+  /** The draft as a scenario, or why it cannot run. */
+  readonly scenario: Result<Scenario>
+  /** Whether to apply `scaleUp` before starting. */
+  readonly scalesUp: boolean
+  setScalesUp(scalesUp: boolean): void
+}
+
+export function LargeClusterFields({
+  scenario: read,
+  scalesUp,
+  setScalesUp,
+  device,
+}: LargeClusterDraft & { readonly device: Device }) {
+  const { settings, problems } = useMessages()
+  if (!read.ok)
+    // Any other error is shown at its own field.
+    return read.problem.code.startsWith('too-large-for') ? (
+      <p className="warning" role="status">
+        <Icon name="warning" /> {problems[read.problem.code](read.problem.values)}
+      </p>
+    ) : null
+  const scenario = read.value
+  const megabytes = estimateMegabytes(scenario.nodes, scenario, workersOn(device, scenario))
+  const timeout = timeoutRoundsOf(scenario)
+  return (
+    <div className="large-cluster">
+      <p role="status">
+        <b>{settings.memory(megabytes)}</b> {scenario.protocol === 'swim' && settings.swimMemory}{' '}
+        {settings.large}
+      </p>
+      {scaleUp(scenario) !== scenario && (
+        <label className="toggle">
+          <input type="checkbox" checked={scalesUp} onChange={({ target }) => setScalesUp(target.checked)} />
+          {timeout === null
+            ? settings.startAcquainted
+            : settings.raiseTimeout(safeTimeoutRounds(scenario), timeout)}
+        </label>
+      )}
+    </div>
+  )
+}

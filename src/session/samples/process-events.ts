@@ -1,0 +1,75 @@
+/** The actual state of a large cluster's nodes. A sample says only who is up; the schedule says since when. */
+import { actionEndTick } from '../../sim/core/active-fault.ts'
+import { NEVER } from '../../sim/core/clock.ts'
+import { CRASHED, KILLED, LEFT, NOT_YET, QUIT } from '../../sim/core/event.ts'
+import type { ProcessChange } from '../../sim/core/fault.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { type Truth, truthAfter } from '../../sim/core/truth.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
+import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
+import type { SampleStore } from './sample-store.ts'
+
+const REASONS: Readonly<Record<string, number>> = { crash: CRASHED, leave: LEFT }
+
+/** Returns the starts, ends and pauses of processes that a schedule causes, in tick order. */
+export function processEventsOf({ activeFaults, absent }: FaultSchedule): readonly ClusterEvent[] {
+  const pauseEnds: [number, ProcessChange][] = []
+  const injected: [number, ProcessChange][] = []
+  for (const { fault, action, from, until } of activeFaults) {
+    if (fault.question !== 'life') continue
+    const change = fault.change(action)
+    injected.push([from, change])
+    if (change.does === 'freeze' && until < NEVER && until === actionEndTick(action, fault))
+      pauseEnds.push([until, { does: 'thaw', node: change.node }])
+  }
+  const truths = new Map<number, Truth>([...absent].map((node) => [node, 'down']))
+  const events: ClusterEvent[] = []
+  // As in the engines, a pause ends before the actions of the same tick.
+  for (const [tick, change] of [...pauseEnds, ...injected].sort(([a], [b]) => a - b)) {
+    const { node, does } = change
+    const before = truths.get(node) ?? 'up'
+    const after = truthAfter(before, change)
+    const isReplaced = does === 'restart' || does === 'pose'
+    truths.set(node, after)
+    if (before !== 'down' && (after === 'down' || isReplaced))
+      events.push({ kind: 'down', tick, node, reason: REASONS[does] ?? KILLED, stages: 0 })
+    if (after === 'up' && (before === 'down' || isReplaced)) events.push({ kind: 'up', tick, node })
+    else if (after === 'up' && before === 'frozen') events.push({ kind: 'goes-on', tick, node })
+    else if (after === 'frozen' && before === 'up') events.push({ kind: 'froze', tick, node, stages: 0 })
+  }
+  return events
+}
+
+/** Fills in a frame's per-node state as of the last whole round at its position. */
+export function readNodeStates(
+  frame: Frame,
+  store: SampleStore,
+  { absent, timeBase }: FaultSchedule,
+  events: readonly ClusterEvent[],
+): void {
+  const round = Math.floor(frame.tick / timeBase.ticksPerRound)
+  const sample = store.at(round)
+  if (sample === null) return
+  const { up, sinceTick, reason, frozen, frozenTick } = frame
+  up.set(sample.up)
+  for (const values of [sinceTick, frozen, frozenTick]) values.fill(0)
+  // A node that is down without a scheduled cause has quit by itself.
+  reason.fill(QUIT)
+  for (const node of absent) reason[node] = NOT_YET
+  for (const event of events) {
+    if (event.tick >= round * timeBase.ticksPerRound || event.kind === 'agreed') break
+    const { kind, node, tick } = event
+    frozen[node] = Number(kind === 'froze' && up[node] === 1)
+    if (kind === 'froze') frozenTick[node] = tick
+    else if (kind !== 'goes-on') {
+      sinceTick[node] = tick
+      reason[node] = event.kind === 'down' ? event.reason : QUIT
+    }
+  }
+  for (let node = up.indexOf(0); node >= 0; node = up.indexOf(0, node + 1)) {
+    if (reason[node] !== QUIT) continue
+    let first = round
+    while (store.at(first - 1)?.up[node] === 0) first--
+    sinceTick[node] = first * timeBase.ticksPerRound
+  }
+}

@@ -1,0 +1,97 @@
+/** One copy of a large cluster in its workers. It has no checkpoints, so it can only run forward. */
+import type { InputError } from '../../sim/core/result.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { scheduleOf } from '../../sim/core/schedule.ts'
+import { shardName } from '../../sim/core/shards.ts'
+import { isFastEngineFault, supportsFastEngine } from '../../sim/engine/fast/fast-engine.ts'
+import type { CrowdRequest } from '../../sim/engine/workers/crowd/crowd-thread.ts'
+import type { CrowdWorkers } from '../../sim/engine/workers/crowd/crowd-workers.ts'
+import { FAULTS } from '../../sim/faults/registry.ts'
+import { recordKey } from '../equality.ts'
+import type { RoundSample } from './round-samples.ts'
+
+export type StartWorkers = (shards: number) => CrowdWorkers
+
+export interface Runner {
+  /** The round that it has reached or is running to; −1 before the first request. */
+  readonly round: number
+  /** Resolves when the pending request has been handled; null if there is none. */
+  readonly pending: Promise<void> | null
+  /** Sends a request while none is pending. After `dispose`, it resolves without calling `onResponse`. */
+  run(request: CrowdRequest, onResponse: (response: RoundSample | InputError) => void): Promise<void>
+  /** Whether it can go on with another scenario, instead of starting again. */
+  canFollow(from: Scenario, to: Scenario): boolean
+  dispose(): void
+}
+
+/** Starts at most `workers` workers for a scenario. */
+export function startRunner(start: StartWorkers, scenario: Scenario, workers: number): Runner {
+  const cluster = start(shardsFor(scenario, workers))
+  let round = -1
+  let pending: Promise<void> | null = null
+  let abandon = (): void => undefined
+  let isDisposed = false
+  return {
+    get round() {
+      return round
+    },
+    get pending() {
+      return pending
+    },
+    run(request, onResponse) {
+      round = request.rounds
+      pending = new Promise((resolve, reject) => {
+        // A terminated worker never responds.
+        abandon = resolve
+        const handle = (response: Awaited<ReturnType<CrowdWorkers['run']>>): void => {
+          pending = null
+          if (!isDisposed) onResponse('round' in response ? response : errorOf(response, scenario.nodes))
+        }
+        cluster.run(request).then(handle).then(resolve, reject)
+      })
+      return pending
+    },
+    canFollow(from, to) {
+      // Even the duration of a fault that has begun is already part of the nodes' state.
+      const begun = ({ actions, params }: Scenario): string =>
+        actions
+          .flatMap((action) => (action.at < round * params.ticksPerRound ? recordKey(action) : []))
+          .join()
+      const setup = (one: Scenario): string =>
+        [
+          shardsFor(one, workers),
+          supportsFastEngine(one, { faults: FAULTS }),
+          ...scheduleOf(one, FAULTS).absent,
+        ].join()
+      return begun(from) === begun(to) && setup(from) === setup(to)
+    },
+    dispose() {
+      isDisposed = true
+      pending = null
+      cluster.dispose()
+      abandon()
+    },
+  }
+}
+
+/**
+ * Returns how many of the workers a scenario can use. A fault that the fast engine does not support needs a
+ * single one, and so does a corrupted timestamp, which renumbers its member's stamps in all lists at once.
+ */
+export function shardsFor(scenario: Scenario, workers: number): number {
+  const isNumbered = scenario.protocol === 'timestamps'
+  const needsOne = scheduleOf(scenario, FAULTS).activeFaults.some(
+    (active) => !isFastEngineFault(active) || (isNumbered && active.fault.question === 'content'),
+  )
+  return needsOne ? 1 : Math.min(workers, scenario.nodes)
+}
+
+function errorOf(
+  failure: Exclude<Awaited<ReturnType<CrowdWorkers['run']>>, RoundSample>,
+  nodes: number,
+): InputError {
+  if ('fits' in failure) return { code: 'out-of-memory', values: { maximum: failure.fits } }
+  const { shard, shards, thrown = '' } = failure
+  const values = { worker: shard + 1, workers: shards, names: shardName(shard, nodes, shards), thrown }
+  return { code: 'worker-lost', values }
+}
