@@ -113,7 +113,7 @@ test('the opening screen has one prompt, at most 24 controls, and a legend of wh
     .locator('button:not(.graph-node), a[href], select, input, summary, dfn')
     .filter({ visible: true })
   expect(await controls.count()).toBeLessThanOrEqual(24)
-  await expect(page.locator('.first-lesson, .news-filter')).toHaveCount(0)
+  await expect(page.locator('.first-lesson, .event-filter')).toHaveCount(0)
   await expect(page.locator('.stage-foot .legend li')).toHaveText([
     /centre/,
     /ring/,
@@ -148,12 +148,12 @@ test('after a kill, every node and the panel show what the survivors hold @smoke
   await button(page, 'Kill n3').click()
   await expect(page.locator('.panel .truth')).toHaveText(/^killed/)
   await call(page, 'seek', 130)
-  const rows = page.locator('.holders tbody tr')
+  const rows = page.locator('.member-entries tbody tr')
   await expect(rows).toHaveText(Array(11).fill(/^n\d+1\.75alive 0\.50\ss$/))
   await expect(page.locator('.graph-text text', { hasText: /^n3: (.* → )?1\.75$/ })).toHaveCount(11)
   await call(page, 'step', 3)
   await expect(rows).toHaveText(Array(11).fill(/stale$/))
-  await expect(page.locator('.news-list')).not.toContainText('first')
+  await expect(page.locator('.event-log')).not.toContainText('first')
 })
 
 test('a SWIM ack shows the updates that it piggybacks', async ({ page }) => {

@@ -22,7 +22,7 @@ test('clicking only the highlighted elements kills a node and shows its detectio
     expect(await killed(), 'a node is dead').toBeGreaterThanOrEqual(0)
   }).toPass({ intervals: [400], timeout: 30_000 })
   const node = await killed()
-  await expect(page.locator('.holders .time-left').first(), 'the waiting time is shown').toBeVisible()
+  await expect(page.locator('.member-entries .time-left').first(), 'the waiting time is shown').toBeVisible()
   await expect
     .poll(async () => new Set(await beliefsOf(page, node)), { timeout: 30_000 })
     .toEqual(new Set(['stale']))
@@ -45,13 +45,13 @@ test('selecting a node keeps the metrics and the latest events visible', async (
   await page.locator('.graph-node').nth(2).click()
   await expect(page.getByRole('heading', { name: 'n2', exact: true })).toBeVisible()
   await expect(page.getByText('11 of 12')).toBeInViewport()
-  await expect(page.locator('.news-list').getByText('n4 was killed')).toBeInViewport()
+  await expect(page.locator('.event-log').getByText('n4 was killed')).toBeInViewport()
 })
 
 test('a technical term shows its explanation on hover and by keyboard', async ({ page }) => {
   await openPage(page)
   await call(page, 'select', 2)
-  const word = page.locator('.holders dfn').last()
+  const word = page.locator('.member-entries dfn').last()
   const meaning = page.locator(`[id="${await word.getAttribute('aria-describedby')}"]`)
   await expect(meaning).toBeHidden()
   await word.hover()
@@ -84,7 +84,7 @@ test('clicking a message shows its contents first', async ({ page }) => {
   const { timestamps } = await call(page, 'frame')
   const heading = await page.getByRole('heading', { name: /^Message n\d+ → n\d+/ }).textContent()
   const [, from, to] = /n(\d+) → n(\d+)/.exec(heading ?? '') ?? []
-  const news = content.locator('.news').filter({ has: page.getByText(`n${from}`, { exact: true }) })
+  const news = content.locator('.new').filter({ has: page.getByText(`n${from}`, { exact: true }) })
   await expect(news, "a sender's own entry is always new").toHaveCount(1)
   const told = Number(/([\d.]+)/.exec((await news.locator('td').first().textContent()) ?? '')?.[1]) * 1000
   expect(told).toBeGreaterThan(timestamps[Number(to)]?.[Number(from)] ?? -1)

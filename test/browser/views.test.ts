@@ -210,7 +210,7 @@ test('events are filtered by kind and by node, and link to their moment', async 
   await call(page, 'step', 30)
   await call(page, 'act', { kind: 'kill', node: 4 })
   await call(page, 'step', 30)
-  const news = page.locator('.news-list')
+  const news = page.locator('.event-log')
   const items = news.locator('ol button')
   await expect(items.first(), 'the newest comes first').toContainText('converged')
   await expect(
@@ -236,7 +236,7 @@ test('the event log shows and announces the start, end and nodes of a link fault
   await call(page, 'step', 2)
   await call(page, 'act', { kind: 'partition', members: '0-2', forTicks: 20 })
   await call(page, 'act', { kind: 'slow', node: 5, every: 10 })
-  const news = page.locator('.news-list')
+  const news = page.locator('.event-log')
   const items = news.locator('ol .fault-begun, ol .fault-over')
   await expect(items, 'nothing has begun at the cursor').toHaveCount(0)
   await call(page, 'step', 1)

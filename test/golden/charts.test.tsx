@@ -99,17 +99,17 @@ const palette = Object.assign(
 /** Plays a run up to the round that the case shows, and collects its events. */
 function playSight({ scenario, rounds }: Sight) {
   const trace = traceOf(scenario, play(scenario, rounds))
-  return { trace, news: clusterEventsOf(trace) }
+  return { trace, events: clusterEventsOf(trace) }
 }
 
 function spaceTimeOf(sight: Sight): string {
   const { scenario, cursorTick, rounds } = sight
-  const { trace, news } = playSight(sight)
+  const { trace, events } = playSight(sight)
   const size = { width: 900, height: 320 }
   const spanTicks = rounds * trace.ticksPerRound
   const plane = diagramLayout({ fromTick: 0, spanTicks, scroll: 0, allLanes: false }, scenario.nodes, size, 1)
   const { flightRounds } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
-  const content = diagramContent({ trace, news, fromTick: 0, toTick: spanTicks, flightRounds })
+  const content = diagramContent({ trace, events, fromTick: 0, toTick: spanTicks, flightRounds })
   const names = Array.from({ length: scenario.nodes }, (_, node) => `n${node}`)
   const round = Math.floor(rounds / 2)
   const chosen = { round, order: lanesOf(trace, round).steps.length >> 1 }
@@ -144,7 +144,7 @@ function inEnglish(part: ReactNode): string {
 
 function spreadOf(sight: Sight): string {
   const { scenario, cursorTick, member, stamp } = sight
-  const { trace, news } = playSight(sight)
+  const { trace, events } = playSight(sight)
   const curve = spreadCurve(trace, { member, stamp }, cursorTick)
   const parts: string[] = []
   if (curve) {
@@ -153,7 +153,7 @@ function spreadOf(sight: Sight): string {
       scenario,
       activeFaults,
       trace,
-      news,
+      events,
       madeTick: curve.first.tick,
       tick: cursorTick,
     })

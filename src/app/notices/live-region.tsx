@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../session/session.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useEventFeed } from '../../views/news/event-feed.ts'
+import { useEventFeed } from '../../views/events/event-feed.ts'
 
 interface Props {
   readonly run: Run
@@ -33,11 +33,11 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
 /** Announces events to screen readers, a few at a time. */
 export function LiveRegion({ run }: Props) {
   const words = useMessages()
-  const { items: news, lines, describe } = useEventFeed(run)
+  const { items: events, lines, describe } = useEventFeed(run)
   const [text, setText] = useState('')
   const items = useRef(0)
   const announcedAtMs = useRef(0)
-  const count = news.length
+  const count = events.length
   // biome-ignore lint/correctness/useExhaustiveDependencies: events are only appended, so the count is enough.
   useEffect(() => {
     if (count <= items.current) {
@@ -45,13 +45,13 @@ export function LiveRegion({ run }: Props) {
       return
     }
     const announce = (): void => {
-      const fresh = [...lines(news.slice(items.current, count))].sort(
+      const fresh = [...lines(events.slice(items.current, count))].sort(
         ([a], [b]) => RANKS[a.kind] - RANKS[b.kind],
       )
       items.current = count
       announcedAtMs.current = performance.now()
       const sentences = fresh.slice(0, MAX_SENTENCES).map(describe)
-      if (fresh.length > MAX_SENTENCES) sentences.push(words.news.more(fresh.length - MAX_SENTENCES))
+      if (fresh.length > MAX_SENTENCES) sentences.push(words.eventLog.more(fresh.length - MAX_SENTENCES))
       setText(words.happened.joined(sentences))
     }
     const timer = setTimeout(announce, Math.max(0, announcedAtMs.current + PAUSE_MS - performance.now()))

@@ -10,7 +10,6 @@ import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Legend } from '../../views/legend/legend.tsx'
 import { focusMember } from '../../views/lists/focus.ts'
-import { LazyEventLog } from '../../views/news/lazy-event-log.tsx'
 import { ClusterSummary } from '../../views/panel/cluster-summary.tsx'
 import { Intro } from '../../views/panel/intro.tsx'
 import { useRefresh } from '../../views/use-refresh.ts'
@@ -19,7 +18,8 @@ import { completedLessons } from '../lessons/progress.ts'
 
 const Guide = lazy(async () => (await import('./guide/guide.tsx')).Guide)
 const NodePanel = lazy(async () => (await import('./node/node-panel.tsx')).NodePanel)
-const Holders = lazy(async () => (await import('../../views/panel/holders.tsx')).Holders)
+const MemberEntries = lazy(async () => (await import('../../views/panel/member-entries.tsx')).MemberEntries)
+const EventLog = lazy(async () => (await import('../../views/events/event-log.tsx')).EventLogSection)
 const NextSteps = lazy(async () => (await import('../lessons/next-steps.tsx')).NextSteps)
 const TextPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
 const LessonPanel = lazy(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel)
@@ -74,7 +74,7 @@ export function SidePanel({ run, lesson, learn }: Props) {
             <FailedFocus run={run} />
             <div className="brief">
               <ClusterSummary run={run} />
-              <LazyEventLog run={run} />
+              <EventLog run={run} />
             </div>
           </>
         ) : (
@@ -86,7 +86,7 @@ export function SidePanel({ run, lesson, learn }: Props) {
             )}
             <FailedFocus run={run} />
             <ClusterSummary run={run} />
-            <LazyEventLog run={run} />
+            <EventLog run={run} />
             <Legend run={run} />
           </>
         )}
@@ -102,5 +102,5 @@ function FailedFocus({ run }: Pick<Props, 'run'>) {
   useRefresh(run)
   const focus = focusMember(run)
   const isShown = !isRunning(run.frame, focus) && focus !== run.viewState.get().selected
-  return isShown ? <Holders run={run} member={focus} /> : null
+  return isShown ? <MemberEntries run={run} member={focus} /> : null
 }

@@ -21,7 +21,7 @@ export const enNode = ({ number, plural }: Format) => ({
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',
     close: 'Close the member list',
-    holders: {
+    entries: {
       heading: (node: number): string => `What the others hold for ${nodeName(node)}`,
       rule: {
         timestamp: (timeout: string): string =>

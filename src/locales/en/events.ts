@@ -89,6 +89,7 @@ export const enEvents = ({ number, plural }: Format) => ({
     ahead: (count: number): string => `${number(count)} later`,
     aheadTitle: 'Go to the next one',
     older: (count: number): string => `${number(count)} earlier`,
+    more: (count: number): string => `and ${number(count)} more ${plural(count, 'event', 'events')}`,
     filter: 'Filter events',
     kinds: {
       deaths: 'Failures',

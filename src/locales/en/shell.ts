@@ -145,7 +145,6 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       lesson: 'How fast gossip spreads',
     },
     news: {
-      more: (count: number): string => `and ${number(count)} more ${plural(count, 'event', 'events')}`,
       failed: 'The cluster is not running. Close other tabs with clusters, then try again. Your run is kept.',
     },
     dismiss: 'Dismiss',

@@ -166,7 +166,7 @@ export const enSpread = ({ number, plural }: Format) => {
       allLanes: 'Show all lanes',
       asTable: 'As a table',
       legend: {
-        news: 'solid: carries updates',
+        update: 'solid: carries updates',
         old: 'hollow: nothing new',
         lost: 'lost',
         up: 'restarted',

@@ -20,7 +20,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     actions: (node) => `对 ${nodeName(node)} 的操作`,
     more: '更多',
     close: '关闭成员列表',
-    holders: {
+    entries: {
       heading: (node) => `其他节点中 ${nodeName(node)} 的条目`,
       rule: {
         timestamp: (timeout) => `时间戳超过 ${timeout}（T_fail）未更新，条目即过期。`,

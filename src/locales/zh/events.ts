@@ -79,6 +79,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
     ahead: (count) => `之后还有 ${number(count)} 条`,
     aheadTitle: '转到下一条',
     older: (count) => `更早的 ${number(count)} 条`,
+    more: (count) => `另有 ${number(count)} 个事件`,
     filter: '筛选事件',
     kinds: { deaths: '失效', noticed: '检测', alarms: '怀疑', agreed: '收敛', faults: '故障' },
     node: '节点',

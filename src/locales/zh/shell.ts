@@ -130,7 +130,6 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     lesson: 'Gossip 的传播速度',
   },
   news: {
-    more: (count) => `另有 ${number(count)} 个事件`,
     failed: '集群未在运行。请关闭其他运行集群的标签页后重试，当前运行会保留。',
   },
   dismiss: '关闭',

@@ -134,7 +134,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       allLanes: '显示全部泳道',
       asTable: '以表格显示',
       legend: {
-        news: '实心：带有更新',
+        update: '实心：带有更新',
         old: '空心：没有更新',
         lost: '丢失',
         up: '重启',

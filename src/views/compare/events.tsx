@@ -4,8 +4,8 @@ import type { Run } from '../../session/session.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { useSharedExtent } from '../linked-views.ts'
-import { EventLog } from '../news/event-log.tsx'
-import { furthestTickShown } from '../news/seen-events.ts'
+import { EventLog } from '../events/event-log.tsx'
+import { furthestTickShown } from '../events/seen-events.ts'
 import { timelineSpan } from '../timeline/time-scale.ts'
 import { TimelineAxis } from '../timeline/timeline-axis.tsx'
 import { TimelineMarks } from '../timeline/timeline-marks.tsx'
@@ -31,7 +31,7 @@ export function ComparedEvents({ run }: Props) {
           <TimelineAxis spanRounds={spanRounds} roundMs={runTimeBase(run).roundMs} width={width} />
         </div>
       </div>
-      <div className="news-list">
+      <div className="event-log">
         <EventLog run={run} />
       </div>
     </div>

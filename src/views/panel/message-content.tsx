@@ -57,7 +57,7 @@ export function MessageContent({ run, from, seq }: Props) {
             </thead>
             <tbody>
               {rows.map(({ member, text, isNew }) => (
-                <tr key={`${member} ${text}`} className={isNew ? 'news' : undefined}>
+                <tr key={`${member} ${text}`} className={isNew ? 'new' : undefined}>
                   <th scope="row">{nodeName(member)}</th>
                   <td>
                     {text} {isNew && <small>{message.isNew}</small>}

@@ -71,7 +71,7 @@ function addGroup(shapes: Shape[], arrows: readonly Arrow[], plane: DiagramLayou
     if (isStream) addRails(lines, x1, y1, x2, y2, stroke.width + RAIL_PX)
     else lines.push(x1, y1, x2, y2)
     if (end === 'lost') addCross(crosses, x2, y2, Math.max(2.5, head))
-    else if (head > 0 && end !== 'under-way') addHead(end === 'news' ? full : hollow, x1, y1, x2, y2, head)
+    else if (head > 0 && end !== 'under-way') addHead(end === 'update' ? full : hollow, x1, y1, x2, y2, head)
   }
   shapes.push({ shape: 'strokes', points: lines, ...stroke })
   if (full.length > 0)

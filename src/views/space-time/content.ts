@@ -13,7 +13,7 @@ export interface Arrow {
   readonly endTick: number
   readonly isStream: boolean
   /** The message's fate. One that is not delivered within the settled rounds is still in flight. */
-  readonly end: 'news' | 'old' | 'lost' | 'under-way'
+  readonly end: 'update' | 'old' | 'lost' | 'under-way'
 }
 
 /** The ticks during which a process existed. */
@@ -38,7 +38,7 @@ export interface DiagramContent {
 
 export interface ContentOptions {
   readonly trace: Trace
-  readonly news: readonly ClusterEvent[]
+  readonly events: readonly ClusterEvent[]
   readonly fromTick: number
   readonly toTick: number
   /** The longest time that a message can be in flight, in rounds. */
@@ -48,7 +48,7 @@ export interface ContentOptions {
 /** Collects everything visible between two ticks. */
 export function diagramContent({
   trace,
-  news,
+  events,
   fromTick,
   toTick,
   flightRounds,
@@ -75,7 +75,7 @@ export function diagramContent({
         ends.set(`${step.from} ${step.seq}`, {
           ...step,
           to: step.node,
-          end: step.learned > 0 ? 'news' : 'old',
+          end: step.learned > 0 ? 'update' : 'old',
         })
     }
     for (const { from, seq, to, dueTick } of lanes.diversions)
@@ -104,14 +104,14 @@ export function diagramContent({
   }
   const { up } = trace.firstFrame()
   const endTick = rounds * ticksPerRound
-  return { arrows, steps, lives: livesOf(news, up, endTick), pauses: pausesOf(news, nodes, endTick) }
+  return { arrows, steps, lives: livesOf(events, up, endTick), pauses: pausesOf(events, nodes, endTick) }
 }
 
 /** Derives each node's lifetimes from the events. */
-function livesOf(news: readonly ClusterEvent[], up: Uint8Array, endTick: number): Lifetime[][] {
+function livesOf(events: readonly ClusterEvent[], up: Uint8Array, endTick: number): Lifetime[][] {
   const lives: Lifetime[][] = Array.from(up, () => [])
   const since: (number | null)[] = Array.from(up, (one) => (one === 1 ? 0 : null))
-  for (const item of news) {
+  for (const item of events) {
     if (item.kind === 'up') since[item.node] = item.tick
     if (item.kind !== 'down') continue
     const fromTick = since[item.node]
@@ -125,7 +125,7 @@ function livesOf(news: readonly ClusterEvent[], up: Uint8Array, endTick: number)
 }
 
 /** Derives the frozen intervals from the events. Going down ends a freeze. */
-function pausesOf(news: readonly ClusterEvent[], nodes: number, endTick: number): FrozenSpan[] {
+function pausesOf(events: readonly ClusterEvent[], nodes: number, endTick: number): FrozenSpan[] {
   const pauses: FrozenSpan[] = []
   const since: (number | null)[] = new Array<number | null>(nodes).fill(null)
   const end = (node: number, toTick: number): void => {
@@ -133,7 +133,7 @@ function pausesOf(news: readonly ClusterEvent[], nodes: number, endTick: number)
     if (fromTick != null) pauses.push({ node, fromTick, toTick })
     since[node] = null
   }
-  for (const item of news) {
+  for (const item of events) {
     if (item.kind === 'goes-on' || item.kind === 'down') end(item.node, item.tick)
     if (item.kind === 'froze') since[item.node] ??= item.tick
   }

@@ -13,7 +13,7 @@ import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import type { CanvasRenderer } from '../../ui/draw/use-canvas-host.ts'
 import type { ComparedRun } from '../compared-run.ts'
-import { furthestTickShown } from '../news/seen-events.ts'
+import { furthestTickShown } from '../events/seen-events.ts'
 import type { DiagramContent } from './content.ts'
 import {
   convertViewport,

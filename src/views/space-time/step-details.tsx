@@ -11,7 +11,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { exitReasonKey, runTimeBase } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'
-import { furthestTickShown } from '../news/seen-events.ts'
+import { furthestTickShown } from '../events/seen-events.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
 import { diagramContent } from './content.ts'
@@ -60,7 +60,7 @@ function SymbolLegend({ run }: { readonly run: Run }) {
   const { params } = run.store.get().scenario
   const beliefs = run.protocol.beliefs.filter((belief) => belief !== UNKNOWN)
   const symbols = [
-    ['▲', legend.news],
+    ['▲', legend.update],
     ['△', legend.old],
     ...(run.protocol.streams?.(params) ? ([['═', words.legend.stream]] as const) : []),
     ['✕', legend.lost],
@@ -105,7 +105,7 @@ export function StepTable({ run, stepChoices, picture }: StepTableProps) {
   if (!pane) return null
   const { trace, events } = run
   const toTick = Math.min(pane.fromTick + pane.spanTicks, furthestTickShown(run))
-  const { steps } = diagramContent({ trace, news: events, fromTick: pane.fromTick, toTick, flightRounds: 0 })
+  const { steps } = diagramContent({ trace, events, fromTick: pane.fromTick, toTick, flightRounds: 0 })
   const all = steps.filter(({ step }) => step.tick < toTick && (selected === null || step.node === selected))
   const rows = all.slice(-MAX_ROWS)
   const { chosen } = stepChoices.options

@@ -4,8 +4,8 @@ import { type CausalCone, causalConeOf } from '../../sim/trace/queries/causality
 import { type InfectionInterval, infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
 import type { StepId } from '../../sim/trace/queries/lanes.ts'
 import type { ComparedRun } from '../compared-run.ts'
-import { createPartitionCheck } from '../news/partition-check.ts'
-import { furthestTickShown } from '../news/seen-events.ts'
+import { createPartitionCheck } from '../events/partition-check.ts'
+import { furthestTickShown } from '../events/seen-events.ts'
 import { type DiagramContent, diagramContent } from './content.ts'
 import type { DiagramViewport } from './layout.ts'
 import { type EventMark, laneMarks } from './marks.ts'
@@ -35,7 +35,7 @@ export function createTraceReader(run: Run, beside: ComparedRun | null): TraceRe
     const toTick = pane.fromTick + pane.spanTicks
     const content = diagramContent({
       trace,
-      news: events,
+      events,
       fromTick: pane.fromTick,
       toTick,
       flightRounds: schedule.flightRounds,

@@ -4,7 +4,7 @@ import type { Run } from '../../session/session.ts'
 import { adjacentStep, type StepId, stepNear, stepOf } from '../../sim/trace/queries/lanes.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { usePrimaryRun, useViewOptionsStore } from '../linked-views.ts'
-import { furthestTickShown } from '../news/seen-events.ts'
+import { furthestTickShown } from '../events/seen-events.ts'
 import {
   convertViewport,
   type DiagramViewport,

@@ -29,7 +29,7 @@ export interface ApplicabilityOptions {
   readonly scenario: Scenario
   readonly activeFaults: readonly ActiveFault[]
   readonly trace: Trace
-  readonly news: readonly ClusterEvent[]
+  readonly events: readonly ClusterEvent[]
   /** The tick at which the stamp was created. */
   readonly madeTick: number
   /** The end of the observed interval. */
@@ -82,9 +82,9 @@ function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | nu
 }
 
 /** Whether a fault was active or a member was suspected during the spread. */
-function isDisturbed({ activeFaults, news, madeTick, tick }: ApplicabilityOptions): boolean {
+function isDisturbed({ activeFaults, events, madeTick, tick }: ApplicabilityOptions): boolean {
   const hasFault = activeFaults.some(
     ({ from, until }) => from < tick && (from >= madeTick || until > madeTick),
   )
-  return hasFault || news.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
+  return hasFault || events.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
 }

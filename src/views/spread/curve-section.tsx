@@ -77,7 +77,7 @@ export function CurveSection({ run, width }: Props) {
     scenario,
     activeFaults: run.schedule.activeFaults,
     trace,
-    news: events,
+    events,
     madeTick,
     tick,
   })

@@ -26,8 +26,8 @@ export interface TimelineMark {
 const FALSE_POSITIVE_RANK = 4
 
 /** Returns a mark per log line. Retracted false positives get none. */
-export function timelineMarks(news: readonly ClusterEvent[], words: Messages): TimelineMark[] {
-  return groupEvents(news).flatMap(([first, ...more], i) => {
+export function timelineMarks(events: readonly ClusterEvent[], words: Messages): TimelineMark[] {
+  return groupEvents(events).flatMap(([first, ...more], i) => {
     const content = more.length === 0 ? eventMark(first, words) : falsePositivesMark([first, ...more], words)
     return content === null ? [] : [{ ...content, key: `${i} ${first.kind}`, tick: first.tick }]
   })

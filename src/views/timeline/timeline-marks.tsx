@@ -10,7 +10,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { runTimeBase } from '../actual-state.ts'
-import { useSeenEvents } from '../news/seen-events.ts'
+import { useSeenEvents } from '../events/seen-events.ts'
 import { usePlan, useViewState } from '../use-run.ts'
 import { extraMarks, layoutMarks, type PlacedMark, timelineMarks } from './marks.ts'
 import './timeline-marks.css'
@@ -41,10 +41,10 @@ export function TimelineMarks({ run, spanRounds, width }: Props) {
   const words = useMessages()
   const { scenario } = usePlan(run)
   const hasLanes = !useMedia(NO_LANES)
-  const { news } = useSeenEvents(run)
+  const { events } = useSeenEvents(run)
   const { ticksPerRound } = run.trace
   const lanes = width >= TWO_LANES_PX ? 2 : 1
-  const eventCount = news.length
+  const eventCount = events.length
   const others = useStore(extraMarks, ({ marks }) => marks)
   // biome-ignore lint/correctness/useExhaustiveDependencies: events are only appended, so their count tracks changes.
   const marks = useMemo(
@@ -54,7 +54,7 @@ export function TimelineMarks({ run, spanRounds, width }: Props) {
         : layoutMarks(
             [
               ...others,
-              ...timelineMarks(hasLanes ? news.filter(isUnplanned(scenario.actions)) : news, words),
+              ...timelineMarks(hasLanes ? events.filter(isUnplanned(scenario.actions)) : events, words),
             ],
             {
               width,
@@ -67,7 +67,7 @@ export function TimelineMarks({ run, spanRounds, width }: Props) {
           ),
     [
       eventCount,
-      news.at(-1)?.tick,
+      events.at(-1)?.tick,
       spanRounds,
       ticksPerRound,
       width,
@@ -93,12 +93,12 @@ interface PlacedProps {
 
 /** Clicking a mark moves the cursor to just after its event. */
 const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
-  const { news, transport } = useMessages()
+  const { eventLog, transport } = useMessages()
   const timeBase = runTimeBase(run)
   return (
     <div className="marks">
       {marks.map(({ key, tick, x, lane, look, icon, label, hidden, text, more = [] }) => {
-        const others = [...more, ...(hidden > 0 ? [news.more(hidden)] : [])]
+        const others = [...more, ...(hidden > 0 ? [eventLog.more(hidden)] : [])]
         return (
           <button
             key={key}

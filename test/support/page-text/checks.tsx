@@ -12,7 +12,7 @@ import { clockSkewMs, runTimeBase, slowdownOf } from '../../../src/views/actual-
 import { beliefName, beliefsShown } from '../../../src/views/beliefs.ts'
 import { describeSpread } from '../../../src/views/follow/describe-spread.ts'
 import { nodeAccessibleName } from '../../../src/views/graph/graph-view.tsx'
-import { EventLog } from '../../../src/views/news/event-log.tsx'
+import { EventLog } from '../../../src/views/events/event-log.tsx'
 import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
 import { LastAcked } from '../../../src/views/panel/last-acked.tsx'
 import { ObserverBanner } from '../../../src/views/panel/observer-banner.tsx'

@@ -4,7 +4,7 @@ import { openRun } from '../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { graphCaption } from '../../../src/views/graph/caption.tsx'
-import { messagesInFlight } from '../../../src/views/panel/in-flight.ts'
+import { messagesInFlight } from '../../../src/views/messages-in-flight.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
 import { drawAt } from '../../support/open-run.ts'
 

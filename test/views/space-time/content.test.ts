@@ -24,7 +24,7 @@ test('a window of a run shows every message in flight in it, however long a faul
   })
   const { flightRounds } = scheduleOf(scenario, FAULTS)
   const span = { fromTick: FROM, toTick: TO, flightRounds }
-  const { arrows } = diagramContent({ trace: traceOf(scenario, chunks), news: [], ...span })
+  const { arrows } = diagramContent({ trace: traceOf(scenario, chunks), events: [], ...span })
   const shown = arrows.map(({ from, seq, sentTick, endTick }) => `${from} ${seq}: ${sentTick} to ${endTick}`)
   expect(shown.sort()).toEqual([...some(expected)].sort())
   expect(arrows.filter(({ end }) => end === 'under-way')).toEqual([])
@@ -46,7 +46,7 @@ test('a delayed message and its duplicate are drawn to their new arrival times',
       ],
     })
     const trace = traceOf(scenario, play(scenario, 3))
-    const { arrows } = diagramContent({ trace, news: [], fromTick: 0, toTick: 30, flightRounds: 20 })
+    const { arrows } = diagramContent({ trace, events: [], fromTick: 0, toTick: 30, flightRounds: 20 })
     return arrows.filter((one) => one.from === from && originalSeq(one.seq) === seq)
   }
   const delayed = { end: 'under-way', endTick: dueTick + 100 }

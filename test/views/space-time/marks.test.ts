@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { clusterEventsOf } from '../../../src/sim/trace/queries/event-log.ts'
-import { createPartitionCheck } from '../../../src/views/news/partition-check.ts'
+import { createPartitionCheck } from '../../../src/views/events/partition-check.ts'
 import { diagramContent } from '../../../src/views/space-time/content.ts'
 import { laneMarks } from '../../../src/views/space-time/marks.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
@@ -14,11 +14,11 @@ test('suspecting a node across a partition is not a false positive', () => {
     actions: [{ at: 50, kind: 'partition', members: '0-1' }],
   })
   const trace = traceOf(scenario, play(scenario, 30))
-  const news = clusterEventsOf(trace)
-  const content = diagramContent({ trace, news, fromTick: 0, toTick: 300, flightRounds: 2 })
+  const events = clusterEventsOf(trace)
+  const content = diagramContent({ trace, events, fromTick: 0, toTick: 300, flightRounds: 2 })
   const alarms = (marks: ReturnType<typeof laneMarks>) => marks.filter(({ isFalseAlarm }) => isFalseAlarm)
   expect(alarms(laneMarks(content)).length).toBeGreaterThanOrEqual(8)
-  const isCutOff = createPartitionCheck({ schedule: scheduleOf(scenario, FAULTS), events: news })
+  const isCutOff = createPartitionCheck({ schedule: scheduleOf(scenario, FAULTS), events })
   for (const { node, subject } of alarms(laneMarks(content, isCutOff)))
     expect(Math.floor(node / 2), 'within a side').toBe(Math.floor((subject as number) / 2))
 })

@@ -21,12 +21,12 @@ interface Wish {
 function premiseFor({ raw, madeRound = MADE_ROUND, budgetBytes }: Wish): TheoryApplicability {
   const scenario = scenarioOf({ nodes: 6, seed: 7, ...raw })
   const chunks = play(scenario, ROUNDS)
-  const news = clusterEventsOf(traceOf(scenario, chunks))
+  const events = clusterEventsOf(traceOf(scenario, chunks))
   const trace = traceOf(scenario, chunks, budgetBytes)
   const { ticksPerRound } = trace
   const activeFaults = activeFaultsOf(scenario.actions, LOCAL_REGISTRY.faults)
   const [madeTick, tick] = [madeRound * ticksPerRound, ROUNDS * ticksPerRound]
-  return theoryForSpread({ scenario, activeFaults, trace, news, madeTick, tick })
+  return theoryForSpread({ scenario, activeFaults, trace, events, madeTick, tick })
 }
 
 const lackOf = (params: object, more: object = {}): string | null =>

@@ -12,7 +12,7 @@ import { RoundButton } from '../../../ui/round-button.tsx'
 import { describeNodeState } from '../../../views/actual-state.ts'
 import { elementCentre, useOpenMenu } from '../../../views/context-menu.ts'
 import { HealthLine } from '../../../views/panel/health-line.tsx'
-import { Holders } from '../../../views/panel/holders.tsx'
+import { MemberEntries } from '../../../views/panel/member-entries.tsx'
 import { MemberList } from '../../../views/panel/member-list.tsx'
 import { PairDetails } from '../../../views/panel/pair-details.tsx'
 import { protocolPanel } from '../../../views/panel/registry.ts'
@@ -37,7 +37,7 @@ export function NodePanel({ run, node }: Props) {
   const { frame } = run
   const up = frame.up[node] === 1
   // A node that is down has no view of the cluster and produces no stamp to follow.
-  const isLookedAt =
+  const hasViewActions =
     useViewState(run, (viewState) => viewState.observer === node || viewState.followed?.member === node) || up
   const Panel = protocolPanel(run.protocol.panel)
   const section = useRef<HTMLElement>(null)
@@ -60,8 +60,8 @@ export function NodePanel({ run, node }: Props) {
       </p>
       <HealthLine run={run} node={node} />
       <NodeActions run={run} node={node} />
-      {isLookedAt && (
-        <div className="looks">
+      {hasViewActions && (
+        <div className="view-actions">
           <FollowNext run={run} node={node} up={up} />
           <ObserverButton run={run} node={node} />
         </div>
@@ -74,7 +74,7 @@ export function NodePanel({ run, node }: Props) {
           <MemberList run={run} observer={node} />
         </>
       )}
-      <Holders run={run} member={node} />
+      <MemberEntries run={run} member={node} />
     </section>
   )
 }

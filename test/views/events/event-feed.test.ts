@@ -3,7 +3,7 @@ import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { zhLazy } from '../../../src/locales/zh-lazy.ts'
 import { BELIEFS } from '../../../src/sim/core/belief.ts'
 import type { MinorEvent } from '../../../src/sim/trace/queries/event-groups.ts'
-import { describeTransientEvents } from '../../../src/views/news/event-feed.ts'
+import { describeTransientEvents } from '../../../src/views/events/event-feed.ts'
 
 test('many successive suspicions do not read as if no node were believed alive now', () => {
   const doubt = (tick: number, node: number, observer: number): MinorEvent => ({

@@ -6,7 +6,7 @@ import { markShown } from '../../sim/trace/queries/furthest-shown.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 export interface SeenEvents {
-  readonly news: readonly ClusterEvent[]
+  readonly events: readonly ClusterEvent[]
   /** The furthest tick shown so far. Events simulated beyond it stay hidden. */
   readonly horizonTick: number
 }
@@ -15,7 +15,7 @@ export interface SeenEvents {
 export function useSeenEvents(run: Run): SeenEvents {
   useRefresh(run)
   const horizonTick = furthestTickShown(run)
-  return { news: withTies(run.trace, eventsBefore(run.events, horizonTick)), horizonTick }
+  return { events: withTies(run.trace, eventsBefore(run.events, horizonTick)), horizonTick }
 }
 
 /** Returns the furthest tick that the cursor has reached. */
@@ -24,8 +24,8 @@ export function furthestTickShown({ trace, frame }: Run): number {
 }
 
 /** Searches from the end, because events are in tick order and few lie ahead. */
-function eventsBefore(news: readonly ClusterEvent[], tick: number): readonly ClusterEvent[] {
-  let end = news.length
-  while (end > 0 && (news[end - 1] as ClusterEvent).tick >= tick) end--
-  return end === news.length ? news : news.slice(0, end)
+function eventsBefore(events: readonly ClusterEvent[], tick: number): readonly ClusterEvent[] {
+  let end = events.length
+  while (end > 0 && (events[end - 1] as ClusterEvent).tick >= tick) end--
+  return end === events.length ? events : events.slice(0, end)
 }

@@ -33,7 +33,7 @@ export function EventLogSection({ run }: Props) {
   const feed = useEventFeed(run)
   if (!hasEvents(feed, run)) return null
   return (
-    <section className="news-list">
+    <section className="event-log">
       <h2>{events.heading}</h2>
       <EventList run={run} feed={feed} />
     </section>
@@ -73,7 +73,7 @@ function EventList({ run, feed: { items, lines, describe } }: Props & { readonly
       {latest.length + ahead === 0 && <p className="note">{eventLog.noneSuch}</p>}
       <ol>
         {latest.map((line) => (
-          <EventRow key={eventKey(line[0])} run={run} line={line} say={describe} goTo={goTo} />
+          <EventRow key={eventKey(line[0])} run={run} line={line} describe={describe} goTo={goTo} />
         ))}
       </ol>
       {older > 0 && (
@@ -101,7 +101,7 @@ function EventFilterBar({ nodes, filter, change }: EventFilterBarProps) {
   }
   return (
     // biome-ignore lint/a11y/useSemanticElements: the filter is not a form.
-    <div className="news-filter" role="group" aria-label={eventLog.filter}>
+    <div className="event-filter" role="group" aria-label={eventLog.filter}>
       {EVENT_CATEGORIES.map((group) => (
         <button
           key={group}
@@ -135,7 +135,7 @@ function EventFilterBar({ nodes, filter, change }: EventFilterBarProps) {
 interface EventRowProps {
   readonly run: Run
   readonly line: EventGroup
-  say(line: EventGroup): string
+  describe(line: EventGroup): string
   goTo(item: LogEvent): void
 }
 
@@ -143,8 +143,8 @@ interface EventRowProps {
 const MAX_ITEMS = 100
 
 /** One log line. A click seeks to its event or, if the line groups several, expands it. */
-function EventRow({ run, line, say, goTo }: EventRowProps) {
-  const { format, eventLog, news, transport } = useMessages()
+function EventRow({ run, line, describe, goTo }: EventRowProps) {
+  const { format, eventLog, transport } = useMessages()
   const [open, setOpen] = useState(false)
   const [item] = line
   const timeBase = runTimeBase(run)
@@ -161,7 +161,7 @@ function EventRow({ run, line, say, goTo }: EventRowProps) {
         onClick={() => (several ? setOpen(!open) : goTo(item))}
       >
         <LazyIcon name={several && open ? 'up' : eventIcon(item)} />
-        <span className="what">{say(line)}</span>
+        <span className="what">{describe(line)}</span>
         <span className="when">
           {round} <small>{seconds}</small>
         </span>
@@ -169,9 +169,9 @@ function EventRow({ run, line, say, goTo }: EventRowProps) {
       {several && open && (
         <ol>
           {line.slice(0, MAX_ITEMS).map((one) => (
-            <EventRow key={eventKey(one)} run={run} line={[one]} say={say} goTo={goTo} />
+            <EventRow key={eventKey(one)} run={run} line={[one]} describe={describe} goTo={goTo} />
           ))}
-          {line.length > MAX_ITEMS && <li className="note">{news.more(line.length - MAX_ITEMS)}</li>}
+          {line.length > MAX_ITEMS && <li className="note">{eventLog.more(line.length - MAX_ITEMS)}</li>}
         </ol>
       )}
     </li>

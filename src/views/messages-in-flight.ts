@@ -1,7 +1,7 @@
 /** Lists the in-flight messages, which the fault dialog offers as targets. */
-import type { Run } from '../../session/session.ts'
-import { dueAt, type InFlightMessage, isInFlight } from '../../sim/trace/queries/in-flight-message.ts'
-import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
+import type { Run } from '../session/session.ts'
+import { dueAt, type InFlightMessage, isInFlight } from '../sim/trace/queries/in-flight-message.ts'
+import { messagesSentBetween } from '../sim/trace/queries/sent-messages.ts'
 
 /** Returns the messages in flight at the cursor, in order of arrival. */
 export function messagesInFlight(run: Run): readonly InFlightMessage[] {

@@ -11,9 +11,9 @@ import {
   eventCategory,
   eventIcon,
   eventPage,
-} from '../../../src/views/news/event-filter.ts'
+} from '../../../src/views/events/event-filter.ts'
 
-const news: readonly ClusterEvent[] = [
+const events: readonly ClusterEvent[] = [
   { kind: 'agreed', tick: 5, untilTick: 9 },
   { kind: 'down', tick: 10, node: 3, reason: 0, stages: 0 },
   { kind: 'first-noticed', tick: 20, node: 3, observer: 1, to: STALE, stages: 1 },
@@ -28,24 +28,24 @@ const ticks = (lines: readonly EventGroup[]) =>
 
 describe('an excerpt of the event log', () => {
   test('lists the events before the cursor, newest first, and counts those ahead', () => {
-    const { latest, older, ahead, next } = eventPage(news, 23, all, 3)
+    const { latest, older, ahead, next } = eventPage(events, 23, all, 3)
     expect(ticks(latest)).toEqual([22, 20, 10])
     expect([older, ahead, next?.tick]).toEqual([1, 3, 23])
-    expect(eventPage(news, 99, all, 99)).toMatchObject({ ahead: 0, next: null, older: 0 })
+    expect(eventPage(events, 99, all, 99)).toMatchObject({ ahead: 0, next: null, older: 0 })
   })
 
   test('holds only the selected groups and node', () => {
-    const alarms = eventPage(news, 99, { groups: new Set(['alarms'] as const), node: null }, 99)
+    const alarms = eventPage(events, 99, { groups: new Set(['alarms'] as const), node: null }, 99)
     expect(alarms.latest.map((line) => line.map(({ tick }) => tick))).toEqual([[24], [22, 23]])
-    const ofTwo = eventPage(news, 99, { ...all, node: 2 }, 99)
+    const ofTwo = eventPage(events, 99, { ...all, node: 2 }, 99)
     expect(ticks(ofTwo.latest), 'what concerns all concerns n2 too').toEqual([24, 22, 23, 5])
-    const ofOne = eventPage(news, 99, { ...all, node: 1 }, 99)
+    const ofOne = eventPage(events, 99, { ...all, node: 1 }, 99)
     expect(ticks(ofOne.latest), 'as an observer').toEqual([20, 5])
-    expect(ticks(eventPage(news, 99, { groups: new Set(), node: null }, 99).latest)).toEqual([])
+    expect(ticks(eventPage(events, 99, { groups: new Set(), node: null }, 99).latest)).toEqual([])
   })
 
   test('counts a wrong declaration of death as a false positive', () => {
-    expect(news.map(eventCategory)).toEqual([
+    expect(events.map(eventCategory)).toEqual([
       'agreed',
       'deaths',
       'noticed',

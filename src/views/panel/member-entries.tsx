@@ -18,10 +18,10 @@ interface Props {
 }
 
 /** What each of the other nodes holds for a member, and how long is left until that times out. */
-export function Holders({ run, member }: Props) {
+export function MemberEntries({ run, member }: Props) {
   useRefresh(run)
   const words = useMessages()
-  const { holders } = words.node
+  const { entries } = words.node
   const { frame, protocol, schedule } = run
   const lists = readMemberLists(run, words)
   const rows = [...frame.up.keys()]
@@ -31,8 +31,8 @@ export function Holders({ run, member }: Props) {
   const isAwaited = !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
   if (!lists.members.includes(member) || rows.length === 0) return null
   return (
-    <section className="holders">
-      <h3>{holders.heading(member)}</h3>
+    <section className="member-entries">
+      <h3>{entries.heading(member)}</h3>
       <table className="member-list">
         <EntryHeadings first={words.twin.node} headings={lists.headings} />
         <tbody>
@@ -47,7 +47,7 @@ export function Holders({ run, member }: Props) {
       {protocol.bySilence && typeof tFailMs === 'number' && (
         <p className="note">
           <Explained>
-            {holders.rule[protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat'](
+            {entries.rule[protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat'](
               words.format.duration(tFailMs),
             )}
           </Explained>
@@ -55,7 +55,7 @@ export function Holders({ run, member }: Props) {
       )}
       {isAwaited && (
         <button type="button" className="run-on" onClick={() => void run.player.runToEvent()}>
-          <Icon name="step" /> {holders.runOn} <kbd>N</kbd>
+          <Icon name="step" /> {entries.runOn} <kbd>N</kbd>
         </button>
       )}
     </section>

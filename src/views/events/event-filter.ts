@@ -86,16 +86,16 @@ export interface EventPage {
 
 /** Returns up to `limit` matching lines before `tick`, with counts of the rest. */
 export function eventPage(
-  news: readonly LogEvent[],
+  events: readonly LogEvent[],
   tick: number,
   filter: EventLogFilter,
   limit: number,
   toLines: (items: readonly LogEvent[]) => readonly EventGroup[] = groupEvents,
 ): EventPage {
-  const firstAhead = news.findIndex((item) => item.tick >= tick)
-  const now = firstAhead < 0 ? news.length : firstAhead
-  const ahead = news.slice(now).filter((item) => matchesFilter(item, filter))
-  const lines = toLines(news.slice(0, now)).flatMap((line): readonly EventGroup[] => {
+  const firstAhead = events.findIndex((item) => item.tick >= tick)
+  const now = firstAhead < 0 ? events.length : firstAhead
+  const ahead = events.slice(now).filter((item) => matchesFilter(item, filter))
+  const lines = toLines(events.slice(0, now)).flatMap((line): readonly EventGroup[] => {
     const [first, ...more] = line.filter((item) => matchesFilter(item, filter))
     return first === undefined ? [] : [[first, ...more]]
   })

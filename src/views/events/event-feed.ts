@@ -35,7 +35,7 @@ export interface EventFeed {
  */
 export function useEventFeed(run: Run): EventFeed {
   const words = useMessages()
-  const { news, horizonTick } = useSeenEvents(run)
+  const { events, horizonTick } = useSeenEvents(run)
   const { activeFaults } = usePlan(run)
   const faults = useMemo(() => faultEventsOf(activeFaults), [activeFaults])
   const begun = faults.filter(({ tick }) => tick < horizonTick)
@@ -48,7 +48,7 @@ export function useEventFeed(run: Run): EventFeed {
     const what = actionLabel(words.faultWords, item.activeFault.action, runTimeBase(run))
     return item.kind === 'fault-begun' ? what : words.happened.over(what)
   }
-  return { items: mergeFaultEvents(begun, news), lines: (items) => groupEvents(items, isCutOff), describe }
+  return { items: mergeFaultEvents(begun, events), lines: (items) => groupEvents(items, isCutOff), describe }
 }
 
 function isSome<Item>(items: readonly Item[]): items is readonly [Item, ...Item[]] {
