@@ -22,17 +22,13 @@ export const INK_VARIABLES: Readonly<Record<Ink, string>> = {
   stale: '--stale',
   staleText: '--stale-text',
   removed: '--removed',
-  suspect: '--suspect',
+  suspect: '--stale',
   dead: '--dead',
   alarm: '--alarm',
   alarmText: '--alarm-text',
   follow: '--follow',
   followSoft: '--follow-soft',
   ok: '--ok',
-  frozen: '--frozen',
-  frozenSoft: '--frozen-soft',
-  sideA: '--side-a',
-  sideB: '--side-b',
 }
 
 /** The inks as `var()` references, for inline SVG. */

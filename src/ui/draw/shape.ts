@@ -21,10 +21,6 @@ export type Ink =
   | 'follow'
   | 'followSoft'
   | 'ok'
-  | 'frozen'
-  | 'frozenSoft'
-  | 'sideA'
-  | 'sideB'
 
 export interface Line {
   readonly shape: 'line'

@@ -93,7 +93,7 @@ function addRunning(shapes: Shape[], input: GraphSceneInput, node: number): void
 /** A frozen process shows the pause symbol. */
 function addFrozen(shapes: Shape[], { places, radius }: GraphSceneInput, node: number): void {
   const { x, y } = places[node] as { x: number; y: number }
-  shapes.push({ shape: 'circle', x, y, r: radius, fill: 'frozenSoft', ink: 'frozen', width: 2.5, dash: [] })
+  shapes.push({ shape: 'circle', x, y, r: radius, fill: 'mute', ink: 'soft', width: 2.5, dash: [] })
   addPauseSymbol(shapes, x, y, radius)
 }
 
@@ -130,7 +130,7 @@ function addSide(
   const size = Math.max(8, radius * 0.5)
   const x = place.x - radius * 1.2
   const y = place.y - radius * 1.2
-  const ink = isA ? 'sideA' : 'sideB'
+  const ink = isA ? 'ink' : 'soft'
   if (isA)
     shapes.push({
       shape: 'rect',

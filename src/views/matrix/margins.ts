@@ -142,7 +142,7 @@ function addStateSymbol(
       y: y - height / 2,
       width,
       height,
-      fill: frozen ? 'frozen' : 'alarm',
+      fill: frozen ? 'soft' : 'alarm',
       opacity: 1,
       ink: null,
       line: 0,

@@ -3,8 +3,8 @@ import { type KeyboardEvent, type RefObject, useRef, useState } from 'react'
 import type { Run } from '../../session/session.ts'
 import { adjacentStep, type StepId, stepNear, stepOf } from '../../sim/trace/queries/lanes.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { usePrimaryRun, useViewOptionsStore } from '../linked-views.ts'
 import { furthestTickShown } from '../events/seen-events.ts'
+import { usePrimaryRun, useViewOptionsStore } from '../linked-views.ts'
 import {
   convertViewport,
   type DiagramViewport,

@@ -86,5 +86,7 @@ function isDisturbed({ activeFaults, events, madeTick, tick }: ApplicabilityOpti
   const hasFault = activeFaults.some(
     ({ from, until }) => from < tick && (from >= madeTick || until > madeTick),
   )
-  return hasFault || events.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
+  return (
+    hasFault || events.some((item) => item.tick >= madeTick && item.tick < tick && item.kind !== 'agreed')
+  )
 }

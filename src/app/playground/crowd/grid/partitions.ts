@@ -30,7 +30,7 @@ export function groupName(group: number): string {
 
 /** The approximate dash length of an outline, in CSS pixels. */
 const DASH = 12
-const INKS: readonly Ink[] = ['sideA', 'sideB']
+const INKS: readonly Ink[] = ['ink', 'soft']
 /** Groups that interleave like a chessboard have no readable outline. */
 const MAX_EDGES = 3000
 
