@@ -3,6 +3,7 @@
  */
 import { Option } from 'commander'
 import { MAXIMUM_MEMBERS } from '../sim/core/event.ts'
+import { parseNumber } from '../sim/core/number-text.ts'
 import { type NumberParameter, number, type Parameter, readValue } from '../sim/core/parameter.ts'
 import { unwrap } from './errors.ts'
 
@@ -63,5 +64,8 @@ export function parseValue(parameter: Parameter, text: string): unknown {
   if (parameter.kind === 'switch') return text === 'true' ? true : text === 'false' ? false : text
   // A percentage may also be written as a fraction: 10 or 0.1.
   if (parameter.unit === 'percent' && /^0?\.\d+$/.test(text)) return Math.round(Number(text) * 100)
-  return /^-?\d+(\.\d+)?(e\d+)?$/i.test(text) ? Number(text) : text
+  // Scripts print numbers with a decimal point, so 6.000 is 6 here.
+  if (/^-?\d+(\.\d+)?(e\d+)?$/i.test(text)) return Number(text)
+  const reading = parseNumber(text, parameter)
+  return reading.kind === 'value' ? reading.value : text
 }

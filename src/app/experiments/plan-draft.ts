@@ -5,6 +5,7 @@ import { MEASURES } from '../../experiments/sweep/measures.ts'
 import { readPlan } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/edit-actions.ts'
 import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/cluster-parameters.ts'
+import { parseNumberList } from '../../sim/core/number-list.ts'
 import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../sim/core/parameter.ts'
 import { type Declaration, detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
@@ -88,7 +89,8 @@ export function nodesAround(nodes: number): string {
 export function parseAxisValues(parameter: Parameter, typed: string): readonly ParameterValue[] | null {
   if (parameter.kind === 'choice') return parameter.choices
   if (parameter.kind === 'switch') return [false, true]
-  const values = parseNumberList(typed)
+  const reading = parameter.kind === 'number' ? parseNumberList(typed, parameter) : null
+  const values = reading?.kind === 'value' ? reading.value : []
   const isValid = values.every((value) => readValue(parameter, value).ok)
   const isFew = values.length > 0 && values.length <= MAX_VALUES
   return isValid && isFew && new Set(values).size === values.length ? [...values].sort((a, b) => a - b) : null
@@ -167,38 +169,4 @@ function axisOf(
   const parameter = sweepAxesOf(cluster).find((one) => one.name === name)
   const values = parameter ? parseAxisValues(parameter, typed) : null
   return values && { name, values }
-}
-
-const ELLIPSIS = '…'
-/** The longest sequence that an ellipsis expands to. */
-const MAX_SEQUENCE_LENGTH = 1000
-
-/**
- * Parses the list; invalid entries become NaN. Two numbers continue arithmetically, and three geometrically
- * if they fit.
- */
-export function parseNumberList(typed: string): readonly number[] {
-  const tokens = typed
-    .replace(/\.{2,}|…+/g, ` ${ELLIPSIS} `)
-    .split(/[\s,;，、]+/)
-    .filter(Boolean)
-  const numbers: number[] = []
-  tokens.forEach((token, at) => {
-    if (token !== ELLIPSIS) numbers.push(Number(token))
-    else numbers.push(...continueSequence(numbers, Number(tokens[at + 1])))
-  })
-  return numbers
-}
-
-/** Returns the terms between the numbers so far and `last`. */
-function continueSequence(numbers: readonly number[], last: number): readonly number[] {
-  const [first = Number.NaN, second = Number.NaN, third] = numbers.slice(-3)
-  const [before, now] = third === undefined ? [first, second] : [second, third]
-  const isGeometric =
-    third !== undefined && first * third === second * second && third - second !== second - first
-  const next = (value: number): number => (isGeometric ? value * (now / before) : value + (now - before))
-  const sequence: number[] = []
-  for (let value = next(now); value < last && sequence.length < MAX_SEQUENCE_LENGTH; value = next(value))
-    sequence.push(value)
-  return now > before && last > now ? sequence : [Number.NaN]
 }
