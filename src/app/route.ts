@@ -2,7 +2,7 @@
  * The page's address: which page shows, and how Back and Forward move between pages. Only the query and the
  * fragment change, so it works on any static host and from a single file.
  */
-import { dialogOf, isRunFragment } from '../session/share/link.ts'
+import { isRunFragment, linkKindOf } from '../session/share/link.ts'
 import { createStore, type Watched } from '../session/store.ts'
 
 export const PAGES = ['playground', 'lessons', 'experiments'] as const
@@ -44,9 +44,11 @@ export function startRouting(): void {
 
 /** Parses an address. An unknown page is the playground. */
 export function readRoute({ search, hash }: Pick<URL, 'search' | 'hash'>): Route {
-  if (dialogOf(hash) === 'measure') return { ...PLAYGROUND, page: 'experiments', fragment: hash }
+  const kind = linkKindOf(hash)
+  if (kind === 'plan') return { ...PLAYGROUND, page: 'experiments', fragment: hash }
   const query = new URLSearchParams(search)
-  const [lesson, at] = [query.get('lesson'), query.get('at')]
+  // A custom lesson's link may have lost its query on the way.
+  const [lesson, at] = [kind === 'ask' ? 'own' : query.get('lesson'), query.get('at')]
   if (lesson !== null) return { ...PLAYGROUND, lesson, at, fragment: isRunFragment(hash) ? '' : hash }
   return { ...PLAYGROUND, page: PAGES.find((page) => page === query.get('page')) ?? 'playground', at }
 }

@@ -14,6 +14,7 @@ import { paintAll } from '../ui/painters.ts'
 import { NARROW, REDUCED_MOTION } from '../ui/use-media.ts'
 import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createLazyApi } from './api/lazy-api.ts'
+import { repairPageUrl } from './browser/forwarded-url.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
 import { openPageLanguage } from './page-language.ts'
 import { openPreferences } from './preferences.ts'
@@ -33,6 +34,7 @@ export interface Runtime extends Pick<RunOptions, 'registry' | 'startEngine'> {
  * page.
  */
 export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
+  repairPageUrl()
   const { theme, viewState, budgetBytes, workers } = readUrlOptions(location.search)
   // Workers start after the first paint: it needs nothing from them, and a dozen starting threads would delay
   // it.

@@ -1,6 +1,6 @@
 /** `<gossip-playground>`: the page in a frame, with the calls of `window.playground` as methods. */
 import type { Playground } from '../app/api/types.ts'
-import { toBase64Url } from '../session/share/link.ts'
+import { writeLink } from '../session/share/link.ts'
 import { type Connection, connect } from './connection.ts'
 
 export interface GossipPlaygroundElement extends HTMLElement, Playground {}
@@ -115,7 +115,7 @@ class PlaygroundElement extends BaseElement {
     }
     const scenario = this.getAttribute('scenario')
     // With the scenario in the URL, the page never shows its default one first.
-    if (scenario !== null) url.hash = `run=${toBase64Url(`{"scenario":${scenario}}`)}`
+    if (scenario !== null) url.hash = writeLink('run', `{"scenario":${scenario}}`)
 
     const frame = document.createElement('iframe')
     Object.assign(frame, {

@@ -93,13 +93,13 @@ test("the API rejects invalid input in the page's language", async ({ page }) =>
   expect(await refusal(page, 'step', 1.5)).toContain('必须是整数')
 })
 
-for (const { what, fragment } of [
-  { what: 'a link that was cut off', fragment: '#run=eyJzY2VuYXJpbyI6ey' },
-  { what: 'a link that is no run', fragment: '#run=%%%' },
+for (const { what, fragment, message } of [
+  { what: 'a link that was cut off', fragment: '#run=eyJzY2VuYXJpbyI6ey', message: 'This link was cut short' },
+  { what: 'a link that is no run', fragment: '#run=hello', message: 'cannot be read' },
 ])
   test(`${what} is reported, and the page still opens`, async ({ page }) => {
     await openPage(page, `/${fragment}`)
-    await expect(page.getByRole('alert')).toContainText('No run could be read here')
+    await expect(page.getByRole('alert')).toContainText(message)
     await expect(page.locator('.graph-node')).toHaveCount(12)
   })
 

@@ -9,7 +9,6 @@ import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vit
 import { inProject } from '../../scripts/project.mjs'
 import { createLazyApi } from '../../src/app/api/lazy-api.ts'
 import { readTabSnapshot } from '../../src/app/browser/session-snapshot.ts'
-import { planInUrl } from '../../src/app/experiments/links.ts'
 import { readStoredResults } from '../../src/app/experiments/stored-results.ts'
 import { readCustomLesson, readCustomLessonFragment } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { completedLessons } from '../../src/app/lessons/progress.ts'
@@ -18,7 +17,7 @@ import { simulate } from '../../src/index.ts'
 import { readCrowd } from '../../src/session/crowd/link.ts'
 import { readDraft, readOwnCode } from '../../src/session/drafts.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
-import { readFragment } from '../../src/session/share/link.ts'
+import { readFragment, readLink } from '../../src/session/share/link.ts'
 import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { measured } from '../support/cases.ts'
@@ -48,8 +47,7 @@ describe('links and files', () => {
   })
 
   test('#plan= opens', () => {
-    vi.stubGlobal('location', { hash: release.planLink })
-    expect(JSON.parse(planInUrl() ?? '')).toEqual(release.plan)
+    expect(readLink(release.planLink)).toEqual({ ok: true, value: release.plan })
   })
 
   test.each([

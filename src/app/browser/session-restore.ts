@@ -2,9 +2,9 @@
 
 import type { Run } from '../../session/session.ts'
 import { serializeRunFile } from '../../session/share/file.ts'
-import { dialogOf, isRunFragment } from '../../session/share/link.ts'
 import { openFile } from '../../session/share/saving.ts'
-import { isSessionEntry, route, storeRunFragment } from '../route.ts'
+import { route, storeRunFragment } from '../route.ts'
+import { openPastedLinks } from './pasted-link.ts'
 import { clearTabSnapshot, type TabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
 
 /** How many replaced URLs still restore the run. */
@@ -28,8 +28,7 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
   })
   let isOpeningAnotherLink = false
   // Links are read only at start-up, so pasting another into the same tab needs a reload.
-  addEventListener('hashchange', () => {
-    if (isSessionEntry() || (!isRunFragment(location.hash) && dialogOf(location.hash) !== 'crowd')) return
+  openPastedLinks(run, () => {
     isOpeningAnotherLink = true
     location.reload()
   })

@@ -4,7 +4,8 @@ import { blocksInCell } from '../../experiments/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { sweepRows } from '../../experiments/sweep/table.ts'
 import type { Run } from '../../session/session.ts'
-import { parseJson } from '../../session/share/link.ts'
+import { readLink } from '../../session/share/link.ts'
+import type { InputError } from '../../sim/core/result.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -12,7 +13,7 @@ import { useRun } from '../../views/use-run.ts'
 import { ContentPage, LinkCard } from '../content-page.tsx'
 import { route, updateRoute } from '../route.ts'
 import { type FormName, fillFormsFromPlan, formDiffersFromPlan, formOf, formState } from './form-state.ts'
-import { formRoute, planInFragment, planRoute } from './links.ts'
+import { formRoute, planRoute } from './links.ts'
 import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
 import { answerOf, QUESTIONS, type Question } from './questions.ts'
 import { SweepForm } from './sweep-form.tsx'
@@ -31,38 +32,38 @@ export function ExperimentsPage({ run }: Props) {
   const { registry } = run
   const at = useStore(route, (state) => state.at)
   const fragment = useStore(route, (state) => state.fragment)
-  const linked = useMemo(() => readLinkedPlan(fragment, registry), [fragment, registry])
+  const { linked, error } = useMemo(() => readLinkedPlan(fragment, registry), [fragment, registry])
   const latest = useStore(measurement, (state) => state.progress)
   const progress = linked && latest?.text === linked.text ? latest : null
   const question = QUESTIONS.find(({ text }) => text === linked?.text)
   useEffect(() => {
     measurement.restore(registry)
-    if (linked === null) return
+    if (!linked) return
     if (linked.text !== measurement.get().progress?.text) measurement.start(linked.text, linked.plan)
     if (!question) fillFormsFromPlan(linked.plan)
   }, [registry, linked, question])
   if (question) return <AnsweredQuestion run={run} question={question} progress={progress} />
   const form = linked ? formOf(linked.plan) : at
   if (form === 'custom' || form === 'timeout') return <Experiment run={run} form={form} progress={progress} />
-  return <QuestionList latest={latest} isInvalidLink={fragment !== ''} />
+  return <QuestionList latest={latest} error={error} />
 }
 
 interface QuestionListProps {
   readonly latest: MeasurementProgress | null
-  readonly isInvalidLink: boolean
+  readonly error: LinkedPlan['error']
 }
 
 const TIMEOUT_PLAN = JSON.stringify(timeoutPlanOf(DEFAULT_TIMEOUT_QUESTION))
 
-function QuestionList({ latest, isInvalidLink }: QuestionListProps) {
-  const { pages, experiments, measure, timeout } = useMessages()
+function QuestionList({ latest, error }: QuestionListProps) {
+  const { pages, experiments, measure, timeout, problems } = useMessages()
   const isListed = latest?.text === TIMEOUT_PLAN || QUESTIONS.some(({ text }) => text === latest?.text)
   return (
     <ContentPage heading={pages.experiments}>
       <p className="hint">{experiments.lead}</p>
-      {isInvalidLink && (
+      {error && (
         <p className="refused" role="alert">
-          {measure.noPlan}
+          {error === 'too-large' ? measure.planTooLarge : problems[error.code](error.values)}
         </p>
       )}
       <ul className="cards">
@@ -150,10 +151,18 @@ function Experiment({ run, form, progress }: ResultsProps & { readonly form: For
 /** An untrusted plan may be too large for the page. The command can still run it. */
 const MAX_BLOCKS = 20_000
 
-/** Reads the plan in a fragment; null if there is none, or if it is invalid or too large. */
-function readLinkedPlan(fragment: string, registry: Registry): { text: string; plan: SweepPlan } | null {
-  const raw = parseJson(planInFragment(fragment))
-  const plan = readPlan(raw, registry)
-  if (!plan.ok || plan.value.cells.length * blocksInCell(plan.value) > MAX_BLOCKS) return null
-  return { text: JSON.stringify(raw), plan: plan.value }
+/** A link's plan, or why it cannot run. Empty if there is no link. */
+interface LinkedPlan {
+  readonly linked?: { readonly text: string; readonly plan: SweepPlan }
+  readonly error?: InputError | 'too-large' | undefined
+}
+
+function readLinkedPlan(fragment: string, registry: Registry): LinkedPlan {
+  if (fragment === '') return {}
+  const link = readLink(fragment)
+  if (!link.ok) return { error: link.problem }
+  const plan = readPlan(link.value, registry)
+  if (!plan.ok) return { error: plan.problem }
+  if (plan.value.cells.length * blocksInCell(plan.value) > MAX_BLOCKS) return { error: 'too-large' }
+  return { linked: { text: JSON.stringify(link.value), plan: plan.value } }
 }

@@ -3,7 +3,7 @@
 import { prepareTrial } from '../../experiments/sweep/block.ts'
 import { SETTLED_ROUNDS, type SweepTrial } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import { dialogOf, fromBase64Url, PLAN_PREFIX, toBase64Url, writeFragment } from '../../session/share/link.ts'
+import { writeFragment, writeLink } from '../../session/share/link.ts'
 import type { Followed } from '../../session/view-state.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { findProtocol } from '../../sim/core/protocol.ts'
@@ -14,17 +14,12 @@ import type { FormName } from './form-state.ts'
 
 /** Returns the route that runs a plan, given as JSON. */
 export function planRoute(text: string): Partial<Route> {
-  return { page: 'experiments', at: null, fragment: PLAN_PREFIX + toBase64Url(text) }
+  return { page: 'experiments', at: null, fragment: writeLink('plan', text) }
 }
 
 /** Returns the route of a form without results. */
 export function formRoute(form: FormName): Partial<Route> {
   return { page: 'experiments', at: form, fragment: '' }
-}
-
-/** Returns the plan's JSON in a fragment; null if there is none or it is corrupt. */
-export function planInFragment(fragment: string): string | null {
-  return dialogOf(fragment) === 'measure' ? fromBase64Url(fragment.slice(PLAN_PREFIX.length)) : null
 }
 
 /** Returns the route that opens a trial's link in the playground. */

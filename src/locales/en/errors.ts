@@ -69,6 +69,10 @@ export const enErrors = (
     'too-long-for-file': ({ maximum }) =>
       `With all its branches this run is too long for a file: the limit is ${figure(maximum)} characters. Share the current branch as a link instead.`,
     'too-long-for-link': () => 'This run is too long for a link. Save it as a file instead.',
+    'link-cut-short': () =>
+      'This link was cut short: part of it is missing. Copy all of it, or ask the sender for a file instead.',
+    'link-damaged': () =>
+      'This link was changed on its way and cannot be read. Ask the sender for it again, or for a file.',
     'other-digest': () =>
       'This run differs from the original: the digests do not match. It may come from another version of the page.',
     'other-rules': () =>

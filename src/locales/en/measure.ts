@@ -119,7 +119,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     picture: 'Save as SVG',
     json: 'Save the plan',
     share: 'Save or share …',
-    noPlan: 'The link holds no plan that can be measured here. Larger plans can run in a terminal.',
+    planTooLarge: 'The plan in this link is too large for the page. It can run in a terminal.',
     planHint:
       'The plan is in each of these files and in the link. It gives the same results everywhere, including a terminal: npm run -s lab -- sweep PLAN.json',
   },

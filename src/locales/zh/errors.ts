@@ -59,6 +59,8 @@ export const zhErrors = (
     'too-long-for-file': ({ maximum }) =>
       `包含所有分支的运行过长，无法保存为文件：最多 ${figure(maximum)} 个字符。请用链接分享当前分支。`,
     'too-long-for-link': () => '运行过长，无法生成链接。请保存为文件。',
+    'link-cut-short': () => '链接被截断，内容不完整。请复制完整的链接，或请发送者改发文件。',
+    'link-damaged': () => '链接在传递中被改动，无法读取。请发送者重新发送链接，或改发文件。',
     'other-digest': () => '本次运行与原运行不一致：摘要不匹配。它可能来自其他版本的页面。',
     'other-rules': () => '本次运行与分享时不同：之后修正了其协议或某种故障的规则。',
     'silence-too-short': ({ name, neededMs }) =>

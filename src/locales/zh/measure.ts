@@ -113,7 +113,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     picture: '保存为 SVG',
     json: '保存测量计划',
     share: '保存或分享…',
-    noPlan: '链接中没有可在此测量的计划。更大的计划可在终端运行。',
+    planTooLarge: '链接中的计划太大，无法在页面中运行。可在终端运行。',
     planHint:
       '每个文件和链接都带有测量计划。任何人用它都会得到相同的数值，在终端也一样：npm run -s lab -- sweep PLAN.json',
   },

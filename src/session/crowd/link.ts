@@ -1,7 +1,7 @@
 /** Encodes a large cluster as a URL fragment that opens at the same round and focus member. */
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import { isRecord, type Registry, readScenario, withoutDefaults } from '../../sim/core/scenario.ts'
-import { CROWD_PREFIX, fromBase64Url, MAXIMUM_CHARACTERS, parseJson, toBase64Url } from '../share/link.ts'
+import { type Registry, readScenario, withoutDefaults } from '../../sim/core/scenario.ts'
+import { readLink, writeLink } from '../share/link.ts'
 import type { CrowdView } from './state.ts'
 
 /** The contents of a large cluster's link. */
@@ -25,14 +25,14 @@ export function writeCrowd({ view, round }: SharedCrowd, registry: Registry): st
     round,
     marks: marks.slice(-MAX_MARKS),
   }
-  return CROWD_PREFIX + toBase64Url(JSON.stringify(close === null ? compact : { ...compact, close }))
+  return writeLink('crowd', JSON.stringify(close === null ? compact : { ...compact, close }))
 }
 
 /** Parses a fragment. Never throws. */
 export function readCrowd(fragment: string, registry: Registry): Result<SharedCrowd> {
-  if (fragment.length > MAXIMUM_CHARACTERS) return err('too-long', { maximum: MAXIMUM_CHARACTERS })
-  const raw = parseJson(fromBase64Url(fragment.slice(CROWD_PREFIX.length)))
-  if (!isRecord(raw)) return err('not-json')
+  const link = readLink(fragment)
+  if (!link.ok) return link
+  const raw = link.value
   const scenario = readScenario(raw.scenario, registry)
   if (!scenario.ok) return scenario
   // Scripted nodes keep full member lists, which do not fit in memory for thousands.

@@ -1,6 +1,7 @@
 /**
- * Encodes a run as a URL fragment. The link holds the whole scenario, so that the reader computes the same
- * run, and the digest, so that a mismatch is detected. Links are untrusted input.
+ * Links. Every kind has the same envelope, `#KIND=` and a JSON object in URL-safe base64. A run's link holds
+ * the whole scenario, so that the reader computes the same run, and the digest, so that a mismatch is
+ * detected. Links are untrusted input.
  */
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
@@ -24,13 +25,100 @@ export interface SharedRun {
 
 /** Longer fragments are rejected before decoding, and are never written. */
 export const MAXIMUM_CHARACTERS = 200_000
-const PREFIX = '#run='
-/** The prefix of an experiment plan's fragment. */
-export const PLAN_PREFIX = '#plan='
-/** The prefix of a large cluster's fragment. */
-export const CROWD_PREFIX = '#crowd='
+/** Escapes and line breaks make a link longer on its way, so this much is read. */
+const MAX_FORWARDED_CHARACTERS = 10 * MAXIMUM_CHARACTERS
 
-/** Returns the fragment, including its #. Defaults are omitted to keep the QR code small. */
+/** A run, an experiment's plan, a custom lesson or a large cluster. */
+export type LinkKind = 'run' | 'plan' | 'ask' | 'crowd'
+
+const LINK = /#(?:[^#]*?[&?/!])?(run|plan|ask|crowd)=(?:3D)?|#(run|plan|ask|crowd)\W*$/i
+
+/** Returns the fragment, including its #, that holds a JSON text. */
+export function writeLink(kind: LinkKind, json: string): string {
+  let binary = ''
+  for (const byte of new TextEncoder().encode(json)) binary += String.fromCharCode(byte)
+  return `#${kind}=${btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`
+}
+
+/** Returns the kind of the link in a fragment, a URL or a message, even if it is damaged; null if none. */
+export function linkKindOf(text: string): LinkKind | null {
+  return findLink(text)?.kind ?? null
+}
+
+/**
+ * Returns the object in a link of any kind. Never throws. JSON marks its own end, so whatever was appended
+ * to the link can be ignored, and a link without that end was cut short.
+ */
+export function readLink(text: string): Result<Record<string, unknown>> {
+  const tooLong = err('too-long', { maximum: MAXIMUM_CHARACTERS })
+  if (text.length > MAX_FORWARDED_CHARACTERS) return tooLong
+  const { kind, rest } = findLink(text) ?? { kind: '', rest: '' }
+  const [body = ''] = rest.split(/[&?#]/, 1)
+  const digits = body.replace(/[^\w+/-]/g, '')
+  if (`#${kind}=`.length + digits.length > MAXIMUM_CHARACTERS) return tooLong
+  // A plus is an encoded space, or a digit if the link was made by hand with ordinary base64.
+  const read = decodeObject(digits.replace(/[+/]/g, ''))
+  const byHand = read.ok ? read : decodeObject(digits)
+  return byHand.ok ? byHand : read
+}
+
+function findLink(text: string): { readonly kind: LinkKind; readonly rest: string } | null {
+  const plain = undoForwarding(text.slice(0, MAX_FORWARDED_CHARACTERS))
+  const match = LINK.exec(plain)
+  if (match === null) return null
+  const kind = String(match[1] ?? match[2]).toLowerCase() as LinkKind
+  return { kind, rest: plain.slice(match.index + match[0].length) }
+}
+
+/** Each program on the way may have escaped the escapes of the one before. */
+const MAX_ESCAPE_DEPTH = 6
+
+/** Undoes percent-encoding and HTML escapes, and removes line breaks, spaces, quoting and non-ASCII. */
+export function undoForwarding(text: string): string {
+  const character = (code: string, radix: number): string => String.fromCharCode(Number.parseInt(code, radix))
+  let plain = text
+  for (let depth = 0, before = ''; depth < MAX_ESCAPE_DEPTH && plain !== before; depth++) {
+    before = plain
+    plain = plain
+      .replace(/<w?br ?\/?>|&(?:gt|nbsp|shy);|[^!-=?-~]/gi, '')
+      .replace(/&(?:amp;)+/gi, '&')
+      .replace(/&#(x?)([\da-f]{1,5});/gi, (_, hex: string, code: string) => character(code, hex ? 16 : 10))
+      .replace(/%([\da-f]{2})/gi, (_, code: string) => character(code, 16))
+  }
+  return plain
+}
+
+/** Decodes the JSON object that the base64 digits start with. */
+function decodeObject(digits: string): Result<Record<string, unknown>> {
+  // One digit left over holds less than a byte.
+  const whole = digits.length % 4 === 1 ? digits.slice(0, -1) : digits
+  const binary = atob(whole.replaceAll('-', '+').replaceAll('_', '/'))
+  if (!/^\s*(\{|$)/.test(binary)) return err('link-damaged')
+  const end = endOfObject(binary)
+  if (end === null) return err('link-cut-short')
+  try {
+    const bytes = Uint8Array.from(binary.slice(0, end), (byte) => byte.charCodeAt(0))
+    return ok(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)))
+  } catch {
+    return err('link-damaged')
+  }
+}
+
+/** Returns the position after the brace that closes the first one; null if there is none. */
+function endOfObject(json: string): number | null {
+  let depth = 0
+  let isInString = false
+  for (let at = 0; at < json.length; at++) {
+    const character = json[at]
+    if (character === '"') isInString = !isInString
+    else if (isInString) at += character === '\\' ? 1 : 0
+    else if (character === '{') depth++
+    else if (character === '}' && --depth === 0) return at + 1
+  }
+  return null
+}
+
+/** Returns a run's fragment. Defaults are omitted to keep the QR code small. */
 export function writeFragment(
   { scenario, tick, speed, looks, digest, rules }: SharedRun,
   registry: Registry,
@@ -46,25 +134,24 @@ export function writeFragment(
     ([, value]) => value !== null,
   )
   const compact = Object.fromEntries(entries)
-  return PREFIX + toBase64Url(JSON.stringify(compact))
+  return writeLink('run', JSON.stringify(compact))
 }
 
 /** Whether a fragment has a run's prefix. */
 export function isRunFragment(fragment: string): boolean {
-  return fragment.startsWith(PREFIX)
+  return linkKindOf(fragment) === 'run'
 }
 
 /** Returns the dialog that a fragment's prefix selects, or null. */
 export function dialogOf(fragment: string): 'measure' | 'crowd' | null {
-  if (fragment.startsWith(PLAN_PREFIX)) return 'measure'
-  return fragment.startsWith(CROWD_PREFIX) ? 'crowd' : null
+  const kind = linkKindOf(fragment)
+  return kind === 'plan' ? 'measure' : kind === 'crowd' ? kind : null
 }
 
-/** Parses a fragment. Never throws. */
+/** Parses a run's fragment. Never throws. */
 export function readFragment(fragment: string, registry: Registry): Result<SharedRun> {
-  if (fragment.length > MAXIMUM_CHARACTERS) return err('too-long', { maximum: MAXIMUM_CHARACTERS })
-  const raw = parseJson(fromBase64Url(fragment.slice(PREFIX.length)))
-  return typeof raw === 'object' && raw !== null ? readShared(raw, registry) : err('not-json')
+  const raw = readLink(fragment)
+  return raw.ok ? readShared(raw.value, registry) : raw
 }
 
 /** Reads the fields common to links and files. */
@@ -104,24 +191,6 @@ export function readPosition(value: unknown, fallback: number): number {
 export function parseJson(text: string | null): unknown {
   try {
     return text === null ? null : JSON.parse(text)
-  } catch {
-    return null
-  }
-}
-
-/** Encodes text as URL-safe base64. */
-export function toBase64Url(text: string): string {
-  const bytes = new TextEncoder().encode(text)
-  let binary = ''
-  for (const byte of bytes) binary += String.fromCharCode(byte)
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
-}
-
-/** Decodes URL-safe base64. Returns null if it is invalid. */
-export function fromBase64Url(text: string): string | null {
-  try {
-    const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'))
-    return new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.from(binary, (c) => c.charCodeAt(0)))
   } catch {
     return null
   }

@@ -34,6 +34,8 @@ export type InputErrorCode =
   | 'too-long'
   | 'too-long-for-file'
   | 'too-long-for-link'
+  | 'link-cut-short'
+  | 'link-damaged'
   | 'other-digest'
   | 'other-rules'
   | 'silence-too-short'

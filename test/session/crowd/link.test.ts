@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readCrowd, writeCrowd } from '../../../src/session/crowd/link.ts'
-import { CROWD_PREFIX, toBase64Url } from '../../../src/session/share/link.ts'
+import { writeLink } from '../../../src/session/share/link.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -18,8 +18,8 @@ test('a large cluster’s link opens the same cluster, member and round', () => 
 })
 
 test('a large cluster’s link is validated', () => {
-  const read = (raw: unknown) => readCrowd(CROWD_PREFIX + toBase64Url(JSON.stringify(raw)), REGISTRY)
-  expect(read(7)).toMatchObject({ ok: false, problem: { code: 'not-json' } })
+  const read = (raw: unknown) => readCrowd(writeLink('crowd', JSON.stringify(raw)), REGISTRY)
+  expect(read(7)).toMatchObject({ ok: false, problem: { code: 'link-damaged' } })
   expect(read({ scenario: { nodes: 10_001 } }).ok).toBe(false)
   expect(read({ scenario: { code: { text: 'let a = 1' } } })).toMatchObject({
     problem: { code: 'unknown-parameter' },

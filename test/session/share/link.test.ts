@@ -95,7 +95,7 @@ describe('a link', () => {
   })
 
   test('is distinguished from the page’s other fragments', () => {
-    for (const fragment of ['', '#', '#help', '#run', 'run=x']) expect(isRunFragment(fragment)).toBe(false)
+    for (const fragment of ['', '#', '#help', '#running', 'run=x']) expect(isRunFragment(fragment)).toBe(false)
   })
 })
 
@@ -121,19 +121,19 @@ describe('a hostile link', () => {
   })
 
   test('is rejected with the right reason', () => {
-    expect(codeOf('#run=%%%')).toBe('not-json')
-    expect(codeOf(encode('{'))).toBe('not-json')
-    expect(codeOf(encode('3'))).toBe('not-json')
-    expect(codeOf(`#run=${Buffer.from([0xff, 0xfe]).toString('base64url')}`)).toBe('not-json')
+    expect(codeOf('#run=%%%')).toBe('link-cut-short')
+    expect(codeOf(encode('{'))).toBe('link-cut-short')
+    expect(codeOf(encode('3'))).toBe('link-damaged')
+    expect(codeOf(`#run=${Buffer.from([0xff, 0xfe]).toString('base64url')}`)).toBe('link-damaged')
     expect(codeOf(`#run=${Buffer.from('{"scenario":{"\xff":1}}', 'latin1').toString('base64url')}`)).toBe(
-      'not-json',
+      'link-damaged',
     )
     expect(codeOf(encode('{}'))).toBe('not-a-scenario')
     expect(codeOf(encode('{"scenario":{"nodes":1000000000}}'))).toBe('out-of-range')
     expect(codeOf(encode('{"scenario":{"params":{"__proto__":1}}}'))).toBe('unknown-parameter')
-    expect(codeOf('#run='.padEnd(200_000, 'A'))).toBe('not-json')
+    expect(codeOf('#run='.padEnd(200_000, 'A'))).toBe('link-damaged')
     expect(codeOf('#run='.padEnd(200_001, 'A'))).toBe('too-long')
-    expect(codeOf(encode('['.repeat(60_000)))).toBe('not-json')
+    expect(codeOf(encode('['.repeat(60_000)))).toBe('link-damaged')
   })
 
   test('cannot affect anything outside the scenario', () => {

@@ -7,13 +7,7 @@
 import type { Answer, AnswerForm, Lesson, Question, ScenarioTrace } from '../../../lessons/lesson.ts'
 import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
 import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
-import {
-  FURTHEST_TICK,
-  fromBase64Url,
-  MAXIMUM_CHARACTERS,
-  parseJson,
-  toBase64Url,
-} from '../../../session/share/link.ts'
+import { FURTHEST_TICK, readLink, writeLink } from '../../../session/share/link.ts'
 import { abbreviateValue, err, ok, type Result } from '../../../sim/core/result.ts'
 import { isRecord, type Registry, readScenario, type Scenario } from '../../../sim/core/scenario.ts'
 import type { ClusterEvent } from '../../../sim/trace/queries/cluster-event.ts'
@@ -205,7 +199,6 @@ function isIntegerIn(value: unknown, min: number, max: number): value is number 
 
 /** The value of `?lesson=` for a lesson that is in the link itself. */
 export const CUSTOM_LESSON = 'own'
-const FRAGMENT_PREFIX = '#ask='
 
 /** Returns the public URL that opens the lesson. */
 export function customLessonLink(lesson: LessonJson): string {
@@ -217,12 +210,11 @@ export function customLessonLink(lesson: LessonJson): string {
 
 /** Encodes a lesson as a URL fragment. The whole lesson is in the link, so nothing is sent to a server. */
 export function customLessonFragment(lesson: object): string {
-  return FRAGMENT_PREFIX + toBase64Url(JSON.stringify(lesson))
+  return writeLink('ask', JSON.stringify(lesson))
 }
 
 /** Parses a lesson from a URL fragment. Never throws. */
 export function readCustomLessonFragment(fragment: string, registry: Registry): Result<CustomLesson> {
-  if (fragment.length > MAXIMUM_CHARACTERS) return err('too-long', { maximum: MAXIMUM_CHARACTERS })
-  if (!fragment.startsWith(FRAGMENT_PREFIX)) return err('not-a-lesson', { name: 'lesson' })
-  return readCustomLesson(parseJson(fromBase64Url(fragment.slice(FRAGMENT_PREFIX.length))), registry)
+  const raw = readLink(fragment)
+  return raw.ok ? readCustomLesson(raw.value, registry) : raw
 }

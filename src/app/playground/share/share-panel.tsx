@@ -6,7 +6,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { runLink } from '../../api/api.ts'
 import { embedHeightFor } from '../../embed/height.ts'
-import { planInFragment } from '../../experiments/links.ts'
+import { linkKindOf } from '../../../session/share/link.ts'
 import { measurement } from '../../experiments/measurement.ts'
 import { ResultDownloads } from '../../experiments/result-downloads.tsx'
 import { customLessonLink, type LessonJson } from '../../lessons/custom/custom-lesson.ts'
@@ -39,7 +39,7 @@ export function SharePanel({ run, subject, close }: Props) {
 function SharePage() {
   const { share } = useMessages().recording
   const progress = useStore(measurement, (state) => state.progress)
-  const isExperiment = progress !== null && planInFragment(route.get().fragment) !== null
+  const isExperiment = progress !== null && linkKindOf(route.get().fragment) === 'plan'
   const link = pageUrl(route.get()).href
   return (
     <>
