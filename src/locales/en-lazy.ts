@@ -22,6 +22,7 @@ import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enSpread } from './en/spread.ts'
 import { en } from './en.ts'
 import { faultNames } from './label.ts'
+import { enNumbers } from './en/numbers.ts'
 
 const { format } = en
 const faultWords = enFaults(format)
@@ -54,6 +55,7 @@ export const enLazy = {
   guide: enGuide,
   glossary: enGlossary,
   parameters: enParameters,
+  numbers: enNumbers,
   problems: enErrors(format, { ...enFaultFields, ...enParameters }),
   protocols: enProtocols,
   swim: enSwim(format),

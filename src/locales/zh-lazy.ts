@@ -23,6 +23,7 @@ import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhSpread } from './zh/spread.ts'
 import { zh } from './zh.ts'
+import { zhNumbers } from './zh/numbers.ts'
 
 const { format } = zh
 const faultWords = zhFaults(format)
@@ -54,6 +55,7 @@ export const zhLazy: Messages = {
   guide: zhGuide,
   glossary: zhGlossary,
   parameters: zhParameters,
+  numbers: zhNumbers,
   problems: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
   protocols: zhProtocols,
   swim: zhSwim(format),

@@ -347,7 +347,7 @@ test.describe('on a phone', () => {
     await expect(menu(page).getByRole('heading', { name: 'n4', exact: true })).toBeVisible()
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
     await expect(menu(page)).toBeVisible()
-    const touched = page.locator('dialog[open] :is(button, select, input[type=number]), .lanes button')
+    const touched = page.locator('dialog[open] :is(button, select, [role=spinbutton]), .lanes button')
     const small = async () => {
       expect(await touched.count()).toBeGreaterThan(2)
       return touched.evaluateAll((elements) =>

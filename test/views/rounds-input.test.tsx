@@ -6,19 +6,19 @@ import { SettingsFields } from '../../src/app/playground/settings/settings-field
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
-import { formatRounds, parseRounds } from '../../src/views/rounds-input.ts'
 import { markupOf, plain } from '../support/page-text/render.tsx'
+import { formatRounds, nearestTick } from '../../src/views/rounds-input.ts'
 import { scenarioOf } from '../support/play.ts'
 
 test('typed rounds become the nearest tick, and only 0 becomes 0', () => {
-  const ticks = ['2', '0.25', '0.001', '0', '-1', '', 'x'].map((text) => parseRounds(text, 10))
-  expect(ticks).toEqual([20, 3, 1, 0, -10, Number.NaN, Number.NaN])
+  const ticks = [2, 0.25, 0.001, 0, -1, Number.NaN].map((rounds) => nearestTick(rounds, 10))
+  expect(ticks).toEqual([20, 3, 1, 0, -10, Number.NaN])
 })
 
 test('ticks survive being shown as rounds at any resolution', () => {
   for (const perRound of [2, 3, 7, 10, 999, 1000])
     for (const ticks of [0, 1, 2, 499, 10_000])
-      expect(parseRounds(formatRounds(ticks, perRound), perRound)).toBe(ticks)
+      expect(nearestTick(Number(formatRounds(ticks / perRound)), perRound)).toBe(ticks)
 })
 
 test('a range error is restated in rounds', () => {
@@ -43,7 +43,7 @@ test.each([enLazy, zhLazy])('no field of a fault mentions ticks ($language)', (w
 test('the settings show latency in rounds and seconds, and ticks only under "More"', () => {
   const form = <SettingsFields draft={settingsDraftOf(scenarioOf({}))} maximumNodes={256} change={() => {}} />
   const [basic = '', advanced = ''] = markupOf(form, enLazy).split('<summary>More: rounds')
-  expect(basic).toMatch(/value="0.3"[^>]*><span>rounds<\/span><small>0.075\ss/)
+  expect(basic).toMatch(/value="0.3"[^>]*><span[^>]*><\/span><\/span><span>rounds<\/span><small>0.075\ss/)
   expect(plain(basic)).not.toMatch(/\bticks?\b/i)
   expect(plain(advanced)).toContain('Ticks per round')
 })

@@ -17,6 +17,8 @@ import {
   suggestAxisValues,
   sweepAxesOf,
 } from './plan-draft.ts'
+import { NumberListField } from '../../views/number-field.tsx'
+import type { NumberSpec } from '../../sim/core/number-text.ts'
 
 interface Props {
   readonly cluster: PageCluster
@@ -43,6 +45,10 @@ export function SweepForm({ cluster, start }: Props) {
     return parameter ? suggestAxisValues(parameter, cluster) : ''
   }
   const isNumeric = (name: string): boolean => axes.find((one) => one.name === name)?.kind === 'number'
+  const specOf = (name: string): NumberSpec => {
+    const parameter = axes.find((one) => one.name === name)
+    return parameter?.kind === 'number' ? { ...parameter, timeBase: cluster.scenario.params } : {}
+  }
   const nameOf = (name: string): string => axisLabel(name, words)
   const [set, raised] = [cluster.scenario, measuredScenario(draft, cluster)].map(
     ({ params }) => params.tFailMs,
@@ -78,7 +84,7 @@ export function SweepForm({ cluster, start }: Props) {
             </option>
           ))}
       </LabelledSelect>
-      <Values typed={draft.acrossValues} change={(acrossValues) => change({ acrossValues })} />
+      <Values spec={specOf(draft.across)} typed={draft.acrossValues} change={(acrossValues) => change({ acrossValues })} />
       <LabelledSelect
         label={measure.lines}
         value={draft.lines}
@@ -94,7 +100,7 @@ export function SweepForm({ cluster, start }: Props) {
           ))}
       </LabelledSelect>
       {isNumeric(draft.lines) && (
-        <Values typed={draft.lineValues} change={(lineValues) => change({ lineValues })} />
+        <Values spec={specOf(draft.lines)} typed={draft.lineValues} change={(lineValues) => change({ lineValues })} />
       )}
       <LabelledSelect
         label={measure.trials}
@@ -143,19 +149,19 @@ export function LabelledSelect({ label, value, children, change }: ChoiceProps) 
   )
 }
 
-function Values({ typed, change }: { readonly typed: string; change(typed: string): void }) {
+interface ValuesProps {
+  readonly spec: NumberSpec
+  readonly typed: string
+  change(typed: string): void
+}
+
+function Values({ spec, typed, change }: ValuesProps) {
   const { measure } = useMessages()
   const id = useId()
   return (
     <div>
       <label htmlFor={id}>{measure.values}</label>
-      <input
-        id={id}
-        type="text"
-        inputMode="numeric"
-        value={typed}
-        onChange={(event) => change(event.target.value)}
-      />
+      <NumberListField id={id} spec={spec} value={typed} change={change} />
     </div>
   )
 }

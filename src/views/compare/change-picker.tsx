@@ -8,7 +8,7 @@ import { number, type Parameter, type ParameterValue, valueIn } from '../../sim/
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { formatRounds, isTickDuration, parseRounds } from '../rounds-input.ts'
+import { isTickDuration, nearestTick, roundsSpec } from '../rounds-input.ts'
 import { useRun } from '../use-run.ts'
 import { compareWith } from './commands.ts'
 import {
@@ -20,6 +20,7 @@ import {
   unitOf,
 } from './describe-change.ts'
 import { MAX_COMPARED_NODES } from './twin-manager.ts'
+import { NumberField } from '../number-field.tsx'
 
 interface Props {
   readonly run: Run
@@ -104,8 +105,8 @@ function ChangeForm({ run, close }: ChangeFormProps) {
   const suggested = suggestedValue(name, parameter, run)
   const { ticksPerRound, roundMs } = scenario.params
   const inRounds = isTickDuration(parameter)
-  const value = input ?? (inRounds ? formatRounds(Number(suggested), ticksPerRound) : String(suggested ?? ''))
-  const ticks = inRounds ? parseRounds(value, ticksPerRound) : null
+  const value = input ?? String(inRounds ? Number(suggested) / ticksPerRound : (suggested ?? ''))
+  const ticks = inRounds ? nearestTick(Number(value), ticksPerRound) : null
   const choices = choicesOf(name, parameter, run)
   const id = useId()
   return (
@@ -141,12 +142,12 @@ function ChangeForm({ run, close }: ChangeFormProps) {
           ))}
         </select>
       ) : (
-        <input
-          type="number"
-          step={inRounds ? 'any' : undefined}
+        parameter?.kind === 'number' && <NumberField
+          key={name}
           aria-label={compare.value}
-          value={value}
-          onChange={(event) => setInput(event.target.value)}
+          spec={isTickDuration(parameter) ? roundsSpec(parameter, scenario.params) : { ...parameter, timeBase: scenario.params }}
+          value={Number(value)}
+          change={(next) => setInput(String(next))}
         />
       )}
       <span>
@@ -184,6 +185,6 @@ function choicesOf(name: string, parameter: Parameter | undefined, run: Run): re
 
 /** Parses the input as the same type as the suggested value. */
 function parseInput(input: string, suggested: ParameterValue | null): ParameterValue {
-  if (typeof suggested === 'number') return input.trim() === '' ? Number.NaN : Number(input)
+  if (typeof suggested === 'number') return Number(input)
   return input === 'true' ? true : input === 'false' ? false : input
 }

@@ -7,6 +7,8 @@ import { formState } from '../form-state.ts'
 import type { PageCluster } from '../plan-draft.ts'
 import { SYSTEMS } from './systems.ts'
 import { DEFAULT_TIMEOUT_QUESTION, type TimeoutQuestion, timeoutPlanOf } from './timeout-plan.ts'
+import { NumberField } from '../../../views/number-field.tsx'
+import type { NumberSpec } from '../../../sim/core/number-text.ts'
 
 interface Props {
   readonly cluster: PageCluster
@@ -15,13 +17,13 @@ interface Props {
 
 type Numbers = Omit<TimeoutQuestion, 'systems'>
 
-const MAXIMA: Readonly<Record<keyof Numbers, number>> = {
-  nodes: 512,
-  loss: 90,
-  latencyMs: 10_000,
-  regionMs: 10_000,
-  pauseMs: 60_000,
-  trials: 1000,
+const SPECS: Readonly<Record<keyof Numbers, NumberSpec>> = {
+  nodes: { minimum: 4, maximum: 512 },
+  loss: { unit: 'percent', minimum: 0, maximum: 90 },
+  latencyMs: { unit: 'ms', minimum: 0, maximum: 10_000 },
+  regionMs: { unit: 'ms', minimum: 0, maximum: 10_000 },
+  pauseMs: { unit: 'ms', minimum: 0, maximum: 60_000 },
+  trials: { minimum: 1, maximum: 1000 },
 }
 
 /** Asks for the cluster's size, loss, latency and longest process pause. */
@@ -57,13 +59,12 @@ export function TimeoutForm({ cluster, start }: Props) {
           </label>
         ))}
       </fieldset>
-      {(Object.keys(MAXIMA) as (keyof Numbers)[]).map((name) => (
-        <NumberField
+      {(Object.keys(SPECS) as (keyof Numbers)[]).map((name) => (
+        <LabelledNumber
           key={name}
           label={timeout.fields[name]}
           value={question[name]}
-          minimum={name === 'nodes' ? 4 : name === 'trials' ? 1 : 0}
-          maximum={MAXIMA[name]}
+          spec={SPECS[name]}
           change={(value) => change({ [name]: value })}
         />
       ))}
@@ -80,29 +81,20 @@ export function TimeoutForm({ cluster, start }: Props) {
   )
 }
 
-interface NumberFieldProps {
+interface LabelledNumberProps {
   readonly label: string
   readonly value: number
-  readonly minimum: number
-  readonly maximum: number
+  readonly spec: NumberSpec
   change(value: number): void
 }
 
-/** A labelled integer input, validated by the browser. */
-export function NumberField({ label, value, minimum, maximum, change }: NumberFieldProps) {
+/** A number field under its label. */
+export function LabelledNumber({ label, value, spec, change }: LabelledNumberProps) {
   const id = useId()
   return (
     <div>
       <label htmlFor={id}>{label}</label>
-      <input
-        id={id}
-        type="number"
-        required
-        min={minimum}
-        max={maximum}
-        value={Number.isNaN(value) ? '' : value}
-        onChange={(event) => change(event.target.valueAsNumber)}
-      />
+      <NumberField id={id} spec={spec} value={value} change={change} />
     </div>
   )
 }

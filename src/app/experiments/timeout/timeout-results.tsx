@@ -19,7 +19,7 @@ import {
 } from './advice.ts'
 import { SYSTEMS } from './systems.ts'
 import { TimeoutChart } from './timeout-chart.tsx'
-import { NumberField } from './timeout-form.tsx'
+import { LabelledNumber } from './timeout-form.tsx'
 import type { TimeoutQuestion } from './timeout-plan.ts'
 import '../../../ui/table.css'
 import './timeout.css'
@@ -37,7 +37,7 @@ export function TimeoutResults({ progress, registry }: Props) {
   const [pick, setPick] = useState<{ readonly cell: number; readonly asked: string } | null>(null)
   const configuration = useRef<HTMLElement>(null)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const settings = useMemo(() => summariseSettings(plan, found, pauses || 0), [plan, found, pauses])
+  const settings = useMemo(() => summariseSettings(plan, found, pauses), [plan, found, pauses])
   const recommendation = recommendTimeout(settings, plan.trials)
   const asked = planKey(plan)
   const choose = (cell: number): void => setPick({ cell, asked })
@@ -51,12 +51,11 @@ export function TimeoutResults({ progress, registry }: Props) {
       <ExperimentProgress progress={progress} />
       {hasPause(plan, 0) && (
         <div className="measure-choices">
-          <NumberField
+          <LabelledNumber
             label={timeout.pauses}
             value={pauses}
-            minimum={0}
-            maximum={10_000}
-            change={setPauses}
+            spec={{ fractional: true, minimum: 0, maximum: 10_000 }}
+            change={(next) => Number.isNaN(next) || setPauses(next)}
           />
         </div>
       )}

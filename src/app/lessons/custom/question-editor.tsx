@@ -7,6 +7,7 @@ import { usePlayer } from '../../../views/use-run.ts'
 import { shareRequest } from '../../playground/share/share-request.ts'
 import { readCustomLesson } from './custom-lesson.ts'
 import { ANSWER_KINDS, type DraftQuestion, draftToLesson, NEW_QUESTION } from './draft-question.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import './question-editor.css'
 
 interface Props {
@@ -55,13 +56,11 @@ export function QuestionEditor({ run }: Props) {
       </select>
       <CorrectAnswerFields id={id} draft={draft} nodes={run.store.get().scenario.nodes} change={change} />
       <label htmlFor={`${id}-before`}>{make.before}</label>
-      <input
+      <NumberField
         id={`${id}-before`}
-        type="number"
-        min={1}
-        max={1000}
+        spec={{ unit: 'rounds', minimum: 1, maximum: 1000, timeBase: run.store.get().scenario.params }}
         value={draft.before}
-        onChange={(event) => change({ before: Math.max(1, Math.round(Number(event.target.value))) })}
+        change={(before) => change({ before })}
       />
       <label htmlFor={`${id}-why`}>{make.why}</label>
       <input
@@ -95,13 +94,11 @@ function CorrectAnswerFields({ id, draft, nodes, change }: CorrectAnswerProps) {
     return (
       <>
         <label htmlFor={`${id}-number`}>{make.rightNumber}</label>
-        <input
+        <NumberField
           id={`${id}-number`}
-          type="number"
-          min={0}
-          max={100_000}
+          spec={{ minimum: 0, maximum: 100_000 }}
           value={right}
-          onChange={(event) => change({ right: Math.max(0, Math.round(Number(event.target.value))) })}
+          change={(next) => change({ right: next })}
         />
       </>
     )

@@ -9,7 +9,8 @@ import type { InputError } from '../../../sim/core/result.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { isTickDuration } from '../../../views/rounds-input.ts'
 import { ParameterField, RoundsField } from '../settings/parameter-field.tsx'
-import type { DraftValue } from '../settings/settings-draft.ts'
+import { type DraftValue, parseDraftNumber } from '../settings/settings-draft.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import './fault-form.css'
 
 interface Props {
@@ -48,14 +49,13 @@ export function FaultField({ field, value, nodes, newcomer, timeBase, problem, c
       <div className="field member">
         <label htmlFor={id}>{label}</label>
         {nodes > MAX_LISTED ? (
-          <input
+          <NumberField
             id={id}
             {...described}
-            type="number"
-            min={0}
-            max={nodes - 1}
-            value={String(value)}
-            onChange={(event) => change(event.target.value)}
+            spec={{ unit: 'member', minimum: 0, maximum: newcomer ? nodes : nodes - 1 }}
+            checkedByForm
+            value={parseDraftNumber(value)}
+            change={(node) => change(String(node))}
           />
         ) : (
           <select
@@ -81,7 +81,7 @@ export function FaultField({ field, value, nodes, newcomer, timeBase, problem, c
   if (isTickDuration(field)) return <RoundsField parameter={field} timeBase={timeBase} {...common} />
   // Any other field declared in ticks is a factor.
   const isFactor = field.kind === 'number' && field.unit === 'ticks'
-  return <ParameterField parameter={field} unit={isFactor ? '×' : undefined} {...common} />
+  return <ParameterField parameter={field} unit={isFactor ? '×' : undefined} spec={isFactor ? { unit: 'factor' } : { timeBase: pace }} {...common} />
 }
 
 interface MembersFieldProps {

@@ -17,6 +17,7 @@ import type { DraftValue } from '../settings/settings-draft.ts'
 import type { FaultContext } from './fault-choices.ts'
 import { type FaultDraft, parseFaultDraft, visibleFaultFields } from './fault-draft.ts'
 import { FaultField } from './fault-field.tsx'
+import { NumberField } from '../../../views/number-field.tsx'
 
 interface Props {
   readonly moment: FaultContext
@@ -44,15 +45,17 @@ export function FaultForm(props: Props) {
   const id = useId()
   const { ticksPerRound } = moment.timeBase
   const [draft, setDraft] = useState(first)
-  const [round, setRound] = useState(firstTick === null ? '' : String(firstTick / ticksPerRound))
+  const [round, setRound] = useState(firstTick === null ? null : firstTick / ticksPerRound)
   const [rejection, setRefused] = useState<InputError | null>(null)
   const about = words.faultWords[fault.kind]
-  const tick = round.trim() === '' ? firstTick : Math.round(Number(round) * ticksPerRound)
+  const tick = round === null ? firstTick : Math.round(round * ticksPerRound)
   const action = { at: tick ?? 0, kind: fault.kind, ...parseFaultDraft(fault, draft) }
   const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, maxNodes: moment.maxNodes })
   const error = read.ok ? rejection : read.problem
   const concerns = (name: string): boolean =>
     error !== null && [error.values.name, error.values.low].includes(name)
+  // The field itself explains text that it cannot read.
+  const isBadRound = concerns('at') && !Number.isNaN(round)
   const change = (name: string, value: DraftValue): void => {
     setRefused(null)
     setDraft({ ...draft, [name]: value })
@@ -87,23 +90,23 @@ export function FaultForm(props: Props) {
         <div className="field number">
           <label htmlFor={id}>{form.when}</label>
           <span className="entry">
-            <input
+            <NumberField
               id={id}
-              type="number"
-              min={0}
-              step={1 / ticksPerRound}
+              spec={{ unit: 'rounds', fractional: true, timeBase: moment.pace, minimum: 0 }}
+              optional
+              checkedByForm
               placeholder={form.now}
-              value={round}
+              value={round ?? Number.NaN}
               aria-invalid={concerns('at')}
               aria-describedby={`${id}-hint`}
-              onChange={(event) => setRound(event.target.value)}
+              change={(next, isEmpty) => setRound(isEmpty ? null : next)}
             />
             <small>
               {tick !== null && tick > 0 && words.format.exactSeconds(clockAt(tick, moment.timeBase))}
             </small>
           </span>
-          <p className={concerns('at') ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
-            {concerns('at') && error
+          <p className={isBadRound ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
+            {isBadRound && error
               ? words.problems[error.code]({ ...errorInRounds(error, ticksPerRound).values, name: form.when })
               : (props.whenHint ?? form.whenHint)}
           </p>

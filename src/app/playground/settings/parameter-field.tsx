@@ -1,5 +1,5 @@
 /** The inputs for a parameter, generated from its declaration. Durations in ticks are typed in rounds. */
-import { type ComponentProps, useId, useState } from 'react'
+import { type ComponentProps, useId } from 'react'
 import { choiceLabel, lookUpLabel, parameterLabel } from '../../../locales/label.ts'
 import type { ParameterText } from '../../../locales/types.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
@@ -7,8 +7,10 @@ import type { NumberParameter, Parameter } from '../../../sim/core/parameter.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { Explained } from '../../../ui/explained.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { formatRounds, parseRounds } from '../../../views/rounds-input.ts'
+import { nearestTick, roundsSpec } from '../../../views/rounds-input.ts'
 import { type DraftValue, parseDraftNumber } from './settings-draft.ts'
+import { NumberField } from '../../../views/number-field.tsx'
+import type { NumberSpec } from '../../../sim/core/number-text.ts'
 import '../../../ui/form.css'
 
 interface Props {
@@ -20,8 +22,8 @@ interface Props {
   readonly real?: string | undefined
   /** Replaces the declared unit. */
   readonly unit?: string | undefined
-  /** Whether the number may have decimals. */
-  readonly fractional?: boolean
+  /** Overrides the declaration in how typed text is read. */
+  readonly spec?: NumberSpec | undefined
   /** The same value in other units, such as rounds. */
   readonly aside?: string
   /** A note on this value, shown after the hint. */
@@ -32,7 +34,7 @@ interface Props {
 
 /** The input for one parameter, generated from its declaration. */
 export function ParameterField(props: Props) {
-  const { parameter, named, real, value, unit, fractional, aside, note, problem, change } = props
+  const { parameter, named, real, value, unit, spec, aside, note, change } = props
   const words = useMessages()
   const names = named ?? words.parameters
   const id = useId()
@@ -42,22 +44,21 @@ export function ParameterField(props: Props) {
     </>
   )
   const hint = names[parameter.name]?.hint
-  const described = { 'aria-describedby': `${id}-hint`, 'aria-invalid': problem !== null }
+  const described = { 'aria-describedby': `${id}-hint`, 'aria-invalid': props.problem !== null }
+  // The number field itself explains text that it cannot read.
+  const problem = props.problem?.code === 'not-a-number' ? null : props.problem
   return (
     <div className={`field ${parameter.kind}`}>
       {parameter.kind === 'number' && (
         <>
           <label htmlFor={id}>{label}</label>
           <span className="entry">
-            <input
+            <NumberField
               id={id}
-              type="number"
-              inputMode={fractional ? 'decimal' : 'numeric'}
-              step={fractional ? 'any' : undefined}
-              min={parameter.minimum}
-              max={parameter.maximum}
-              value={String(value)}
-              onChange={(event) => change(event.target.value)}
+              spec={{ ...parameter, ...spec }}
+              checkedByForm
+              value={parseDraftNumber(value)}
+              change={(next) => change(String(next))}
               {...described}
             />
             <span>{unit ?? lookUpLabel(words.units, parameter.unit)}</span>
@@ -104,7 +105,7 @@ export function ParameterField(props: Props) {
 }
 
 interface RoundsFieldProps
-  extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'fractional'> {
+  extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'spec'> {
   readonly parameter: NumberParameter
   readonly timeBase: TimeBase
 }
@@ -116,27 +117,16 @@ export function RoundsField({ parameter, timeBase, value, problem, change, ...re
   const { format, time } = useMessages()
   const { ticksPerRound, roundMs } = timeBase
   const ticks = parseDraftNumber(value)
-  const [typed, setTyped] = useState<string | null>(null)
-  // Keep what was typed ("0.", "0.25") for as long as it stands for the value.
-  const isCurrent = typed !== null && Object.is(parseRounds(typed, ticksPerRound), ticks)
   return (
     <ParameterField
       {...rest}
-      parameter={{
-        ...parameter,
-        minimum: parameter.minimum / ticksPerRound,
-        maximum: parameter.maximum / ticksPerRound,
-      }}
-      fractional
+      parameter={parameter}
+      spec={roundsSpec(parameter, pace)}
       unit={time.rounds}
-      value={isCurrent ? typed : formatRounds(ticks, ticksPerRound)}
+      value={String(ticks / ticksPerRound)}
       aside={ticks > 0 ? format.exactSeconds((ticks * roundMs) / ticksPerRound) : undefined}
       problem={problem && errorInRounds(problem, ticksPerRound)}
-      change={(text) => {
-        const next = parseRounds(String(text), ticksPerRound)
-        setTyped(String(text))
-        change(Number.isNaN(next) ? '' : String(next))
-      }}
+      change={(rounds) => change(String(nearestTick(parseDraftNumber(rounds), ticksPerRound)))}
     />
   )
 }

@@ -17,6 +17,7 @@ import { download } from './download.ts'
 import { ShareFiles } from './share-files.tsx'
 import { NoLink, ShareLink } from './share-link.tsx'
 import type { ShareSubject } from './share-request.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import './share-panel.css'
 
 interface Props {
@@ -160,7 +161,7 @@ interface ShareEmbedProps {
 }
 
 const DEFAULT_WIDTH = 800
-const LIMITS = { min: 280, max: 2000, step: 20 }
+const SIZE = { unit: 'px', minimum: 280, maximum: 2000 } as const
 /** The scale of the size preview. */
 const SCALE = 1 / 8
 
@@ -182,27 +183,23 @@ function ShareEmbed({ link, isRun = false }: ShareEmbedProps) {
       <p className="hint">{embed.help}</p>
       <div className="share-embed">
         <div className="fields">
-          <label>
-            {embed.width}{' '}
-            <input
-              type="number"
-              {...LIMITS}
+          <div>
+            <label htmlFor={`${id}-width`}>{embed.width}</label>{' '}
+            <NumberField
+              id={`${id}-width`}
+              spec={SIZE}
               value={width}
-              onChange={(event) => {
-                setWidth(event.target.valueAsNumber || DEFAULT_WIDTH)
-                setHeight(embedHeightFor(event.target.valueAsNumber || DEFAULT_WIDTH))
+              change={(next) => {
+                if (Number.isNaN(next)) return
+                setWidth(next)
+                setHeight(embedHeightFor(next))
               }}
             />
-          </label>
-          <label>
-            {embed.height}{' '}
-            <input
-              type="number"
-              {...LIMITS}
-              value={height}
-              onChange={(event) => setHeight(event.target.valueAsNumber || embedHeightFor(width))}
-            />
-          </label>
+          </div>
+          <div>
+            <label htmlFor={`${id}-height`}>{embed.height}</label>{' '}
+            <NumberField id={`${id}-height`} spec={SIZE} value={height} change={(next) => Number.isNaN(next) || setHeight(next)} />
+          </div>
           {isRun && (
             <label htmlFor={id}>
               <input id={id} type="checkbox" checked={panel} onChange={() => setPanel(!panel)} />{' '}

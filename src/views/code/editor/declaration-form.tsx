@@ -11,6 +11,7 @@ import {
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { NumberField } from '../../number-field.tsx'
 
 interface Props {
   readonly typed: DeclarationDraft
@@ -26,7 +27,7 @@ export function DeclarationForm({ typed, problem, change }: Props) {
   const { declaring } = codeView
   const id = useId()
   const { settings } = typed
-  const set = (at: number, part: Partial<SettingDraft>): void =>
+  const set = (at: number, part: Partial<CustomSetting>): void =>
     change({ ...typed, settings: settings.map((one, i) => (i === at ? { ...one, ...part } : one)) })
   return (
     <details className="code-declaration" open>
@@ -61,14 +62,16 @@ export function DeclarationForm({ typed, problem, change }: Props) {
             onChange={({ target }) => set(at, { name: target.value })}
           />
           {NUMBERS.map((number) => (
-            <label key={number}>
-              {declaring[number]}
-              <input
-                type="number"
+            <div key={number}>
+              <label htmlFor={`${id}-${at}-${number}`}>{declaring[number]}</label>
+              <NumberField
+                id={`${id}-${at}-${number}`}
+                spec={{ minimum: 0 }}
+                checkedByForm
                 value={one[number]}
-                onChange={({ target }) => set(at, { [number]: target.value })}
+                change={(value) => set(at, { [number]: value })}
               />
-            </label>
+            </div>
           ))}
           <button
             type="button"
@@ -93,31 +96,18 @@ export function DeclarationForm({ typed, problem, change }: Props) {
   )
 }
 
-interface SettingDraft {
-  readonly name: string
-  readonly default: string
-  readonly minimum: string
-  readonly maximum: string
-}
-
 interface DeclarationDraft {
   readonly stamp: CustomDeclaration['stamp']
   /** Comma-separated. */
   readonly messages: string
-  readonly settings: readonly SettingDraft[]
+  readonly settings: readonly CustomSetting[]
 }
 
-const NEW_SETTING: SettingDraft = { name: '', default: '1', minimum: '0', maximum: '100' }
+const NEW_SETTING: CustomSetting = { name: '', default: 1, minimum: 0, maximum: 100 }
 
 /** Converts a declaration to form state. */
 function toDeclarationDraft({ stamp, messages, settings }: CustomDeclaration): DeclarationDraft {
-  const typed = ({ name, ...numbers }: CustomSetting): SettingDraft => ({
-    name,
-    default: String(numbers.default),
-    minimum: String(numbers.minimum),
-    maximum: String(numbers.maximum),
-  })
-  return { stamp, messages: messages.join(', '), settings: settings.map(typed) }
+  return { stamp, messages: messages.join(', '), settings }
 }
 
 /** Parses and validates the form state. */
@@ -125,17 +115,8 @@ function parseDeclarationDraft({ stamp, messages, settings }: DeclarationDraft):
   return readCustomDeclaration({
     stamp,
     messages: messages.split(/[,，、]/).flatMap((name) => name.trim() || []),
-    settings: settings.map(({ name, ...numbers }) => ({
-      name: name.trim(),
-      default: parseNumber(numbers.default),
-      minimum: parseNumber(numbers.minimum),
-      maximum: parseNumber(numbers.maximum),
-    })),
+    settings: settings.map((one) => ({ ...one, name: one.name.trim() })),
   })
-}
-
-function parseNumber(typed: string): number {
-  return typed.trim() === '' ? Number.NaN : Number(typed)
 }
 
 export interface DeclarationEditor {

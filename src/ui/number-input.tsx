@@ -1,0 +1,107 @@
+/** The text input behind every number field. A note floats under it, so that the form never moves. */
+import { type ComponentProps, useId, useLayoutEffect, useRef, useState } from 'react'
+import './number-input.css'
+
+/** What a text means. */
+export interface Verdict<T> {
+  readonly value: T
+  /** How the text was read, what is wrong with it, or a question. Empty if there is nothing to say. */
+  readonly note: string
+  readonly isInvalid: boolean
+  /** The answers to the question. */
+  readonly choices?: readonly { readonly label: string; readonly value: T }[]
+}
+
+export type InputAttributes = Omit<ComponentProps<'input'>, 'value' | 'onChange' | 'type' | 'ref'>
+
+interface Props<T> extends InputAttributes {
+  readonly value: T
+  /** The plain text of `value`, shown unless the user is typing another. */
+  readonly text: string
+  /** Judges what was typed, or `value` itself if null. */
+  judge(typed: string | null): Verdict<T>
+  /** Returns the value that an arrow key leads to. */
+  stepped?(direction: 1 | -1): T
+  /** `typed` is null if the value came from a choice or an arrow key. */
+  change(value: T, typed: string | null): void
+}
+
+/** Keeps the text as typed while it has the focus or is invalid, and shows the plain value otherwise. */
+export function NumberInput<T>({ value, text, judge, stepped, change, ...attributes }: Props<T>) {
+  const noteId = useId()
+  const input = useRef<HTMLInputElement>(null)
+  const box = useRef<HTMLSpanElement>(null)
+  const [typed, setTyped] = useState<string | null>(null)
+  const [previous, setPrevious] = useState(value)
+  const { value: meant, note, isInvalid, choices = [] } = judge(typed)
+  if (!Object.is(value, previous)) {
+    setPrevious(value)
+    // Something else set the value, such as a preset.
+    if (!Object.is(value, meant)) setTyped(null)
+  }
+  const set = (next: T): void => {
+    setTyped(null)
+    change(next, null)
+    input.current?.focus()
+  }
+  useLayoutEffect(() => {
+    input.current?.setCustomValidity(isInvalid ? note : '')
+    if (note !== '' && box.current) keepVisible(box.current)
+  }, [note, isInvalid])
+  return (
+    <span className="number-input">
+      <input
+        {...attributes}
+        ref={input}
+        type="text"
+        autoComplete="off"
+        spellCheck={false}
+        value={typed ?? text}
+        aria-invalid={isInvalid || attributes['aria-invalid']}
+        aria-describedby={`${noteId} ${attributes['aria-describedby'] ?? ''}`.trim()}
+        onChange={({ target }) => {
+          setTyped(target.value)
+          change(judge(target.value).value, target.value)
+        }}
+        onBlur={() => isInvalid || setTyped(null)}
+        onKeyDown={(event) => {
+          const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : null
+          // An input method uses the arrows for its own candidates.
+          if (direction === null || !stepped || event.nativeEvent.isComposing) return
+          event.preventDefault()
+          set(stepped(direction))
+        }}
+        onInvalid={(event) => {
+          if (!isInvalid) return
+          // The note already says what the browser's own message would.
+          event.preventDefault()
+          event.currentTarget.focus()
+        }}
+      />
+      <span ref={box} id={noteId} className="number-note" aria-live="polite">
+        {note !== '' && (
+          <span className={isInvalid && choices.length === 0 ? 'wrong' : undefined}>
+            {note}
+            {choices.map((choice) => (
+              <button key={choice.label} type="button" className="small" onClick={() => set(choice.value)}>
+                {choice.label}
+              </button>
+            ))}
+          </span>
+        )}
+      </span>
+    </span>
+  )
+}
+
+/** Moves the note left or above its input if the nearest scrolling ancestor would cut it off. */
+function keepVisible(note: HTMLElement): void {
+  let frame = note.parentElement as HTMLElement
+  while (frame.parentElement && getComputedStyle(frame).overflowX === 'visible') frame = frame.parentElement
+  note.style.left = '0'
+  note.classList.remove('above')
+  const { right, bottom } = note.getBoundingClientRect()
+  const limits = frame.getBoundingClientRect()
+  note.style.left = `${Math.min(0, limits.left + frame.clientWidth - right)}px`
+  note.classList.toggle('above', bottom > limits.bottom)
+}
