@@ -16,13 +16,13 @@ import { enGlossary, enGuide, enHelp } from './en/help.ts'
 import { enLargeCluster } from './en/large-cluster.ts'
 import { enLessons, enLessonTitles } from './en/lessons.ts'
 import { enMeasure, enTimeout } from './en/measure.ts'
+import { enNumbers } from './en/numbers.ts'
 import { enProtocols } from './en/protocols.ts'
 import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enSpread } from './en/spread.ts'
 import { en } from './en.ts'
 import { faultNames } from './label.ts'
-import { enNumbers } from './en/numbers.ts'
 
 const { format } = en
 const faultWords = enFaults(format)

@@ -18,12 +18,12 @@ import { zhGlossary, zhGuide, zhHelp } from './zh/help.ts'
 import { zhLargeCluster } from './zh/large-cluster.ts'
 import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
 import { zhMeasure, zhTimeout } from './zh/measure.ts'
+import { zhNumbers } from './zh/numbers.ts'
 import { zhProtocols } from './zh/protocols.ts'
 import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhSpread } from './zh/spread.ts'
 import { zh } from './zh.ts'
-import { zhNumbers } from './zh/numbers.ts'
 
 const { format } = zh
 const faultWords = zhFaults(format)

@@ -31,7 +31,10 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
     if (typed === null ? Number.isNaN(value) : optional && reading.kind === 'empty')
       return { value: Number.NaN, note: '', isInvalid: false }
     if (reading.kind !== 'value') {
-      const choices = valuesOf(reading).map((one) => ({ label: choiceLabel([one], spec, words), value: onTick(one) }))
+      const choices = valuesOf(reading).map((one) => ({
+        label: choiceLabel([one], spec, words),
+        value: onTick(one),
+      }))
       return { value: Number.NaN, note: unreadable(reading, spec, false, words), isInvalid: true, choices }
     }
     const number = onTick(reading.value)
@@ -41,7 +44,9 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
     const isQuiet = isPlain || (checkedByForm && !fitsSpec(number, spec))
     const note = isQuiet ? '' : `${sign} ${describe([Number(plain(number))], spec, words)}`
     const error = checkedByForm ? null : misfit(Number(plain(number)), number, spec, words)
-    return error ? { value: Number.NaN, note: error, isInvalid: true } : { value: number, note, isInvalid: false }
+    return error
+      ? { value: Number.NaN, note: error, isInvalid: true }
+      : { value: number, note, isInvalid: false }
   }
   const finite = (number: number): number | undefined => (Number.isFinite(number) ? number : undefined)
   return (
@@ -81,7 +86,10 @@ export function NumberListField({ spec, value, change, ...attributes }: ListProp
     if (typed === null) return { value, note: '', isInvalid: false }
     const reading = parseNumberList(typed, spec)
     if (reading.kind !== 'value') {
-      const choices = valuesOf(reading).map((list) => ({ label: choiceLabel(list, spec, words), value: list.join(' ') }))
+      const choices = valuesOf(reading).map((list) => ({
+        label: choiceLabel(list, spec, words),
+        value: list.join(' '),
+      }))
       return { value: '', note: unreadable(reading, spec, true, words), isInvalid: true, choices }
     }
     const error = reading.value.map((one) => misfit(one, one, spec, words)).find(Boolean)
@@ -90,14 +98,28 @@ export function NumberListField({ spec, value, change, ...attributes }: ListProp
     const note = typed.trim() === plain ? '' : `= ${describe(reading.value, spec, words)}`
     return { value: plain, note, isInvalid: false }
   }
-  return <NumberInput required {...attributes} value={value} text={value} judge={judge} change={(next) => change(next)} />
+  return (
+    <NumberInput
+      required
+      {...attributes}
+      value={value}
+      text={value}
+      judge={judge}
+      change={(next) => change(next)}
+    />
+  )
 }
 
 function valuesOf<T>(reading: Reading<T>): readonly T[] {
   return reading.kind === 'ambiguous' ? reading.values : []
 }
 
-function unreadable(reading: Reading<unknown>, spec: NumberSpec, isList: boolean, { numbers }: Messages): string {
+function unreadable(
+  reading: Reading<unknown>,
+  spec: NumberSpec,
+  isList: boolean,
+  { numbers }: Messages,
+): string {
   if (reading.kind === 'ambiguous') return numbers.which
   const remedy = isList ? numbers.enterList : numbers.enter(spec.unit)
   return reading.kind === 'wrong-unit' ? numbers.wrongUnit(reading.unit.slice(0, 20), remedy) : remedy
@@ -109,7 +131,9 @@ function misfit(shown: number, exact: number, spec: NumberSpec, words: Messages)
   const { minimum = exact, maximum = exact } = spec
   const text = (number: number): string => describe([number], spec, words)
   if (exact < minimum) return words.numbers.tooSmall(text(shown), text(minimum))
-  return exact > maximum ? words.numbers.tooLarge(text(shown), text(maximum)) : words.numbers.notWhole(text(shown))
+  return exact > maximum
+    ? words.numbers.tooLarge(text(shown), text(maximum))
+    : words.numbers.notWhole(text(shown))
 }
 
 /** A longer list is shown by its start and its end. */
@@ -117,7 +141,9 @@ const MAX_SHOWN = 12
 
 function describe(values: readonly number[], { unit }: NumberSpec, words: Messages, grouped = true): string {
   // The locale's format would round a fraction to three decimals.
-  const texts = values.map((one) => (grouped && Number.isInteger(one) ? words.format.number(one) : String(one)))
+  const texts = values.map((one) =>
+    grouped && Number.isInteger(one) ? words.format.number(one) : String(one),
+  )
   if (texts.length > MAX_SHOWN) texts.splice(MAX_SHOWN - 1, texts.length - MAX_SHOWN, '…')
   return words.numbers.withUnit(texts.join(' · '), unit)
 }

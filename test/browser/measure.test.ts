@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { spreadsheetCsv } from '../../src/experiments/csv.ts'
 import { blocksOf } from '../../src/experiments/sweep/block.ts'
 import { readPlan } from '../../src/experiments/sweep/plan.ts'
 import { asCsv, asJson, sweepTable } from '../../src/experiments/sweep/table.ts'
@@ -48,7 +49,7 @@ test("many runs are measured alongside the page's run, and the command line give
     plan.value,
     blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block)),
   )
-  expect(await saved(page, 'Save as CSV')).toBe(table.ok && asCsv(table.value, text))
+  expect(await saved(page, 'Save as CSV')).toBe(table.ok && asCsv(table.value, text, spreadsheetCsv))
   expect(await saved(page, 'Save as JSON')).toBe(table.ok && asJson(table.value, text))
 
   // The highest run links to the relevant moment, and continues as the table says.

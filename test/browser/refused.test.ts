@@ -94,7 +94,11 @@ test("the API rejects invalid input in the page's language", async ({ page }) =>
 })
 
 for (const { what, fragment, message } of [
-  { what: 'a link that was cut off', fragment: '#run=eyJzY2VuYXJpbyI6ey', message: 'This link was cut short' },
+  {
+    what: 'a link that was cut off',
+    fragment: '#run=eyJzY2VuYXJpbyI6ey',
+    message: 'This link was cut short',
+  },
   { what: 'a link that is no run', fragment: '#run=hello', message: 'cannot be read' },
 ])
   test(`${what} is reported, and the page still opens`, async ({ page }) => {

@@ -1,8 +1,10 @@
 /** The form that defines a sweep. */
 import { type ReactNode, useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import type { NumberSpec } from '../../sim/core/number-text.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
+import { NumberListField } from '../../views/number-field.tsx'
 import { axisLabel } from './axis-labels.ts'
 import { formState } from './form-state.ts'
 import {
@@ -17,8 +19,6 @@ import {
   suggestAxisValues,
   sweepAxesOf,
 } from './plan-draft.ts'
-import { NumberListField } from '../../views/number-field.tsx'
-import type { NumberSpec } from '../../sim/core/number-text.ts'
 
 interface Props {
   readonly cluster: PageCluster
@@ -84,7 +84,11 @@ export function SweepForm({ cluster, start }: Props) {
             </option>
           ))}
       </LabelledSelect>
-      <Values spec={specOf(draft.across)} typed={draft.acrossValues} change={(acrossValues) => change({ acrossValues })} />
+      <Values
+        spec={specOf(draft.across)}
+        typed={draft.acrossValues}
+        change={(acrossValues) => change({ acrossValues })}
+      />
       <LabelledSelect
         label={measure.lines}
         value={draft.lines}
@@ -100,7 +104,11 @@ export function SweepForm({ cluster, start }: Props) {
           ))}
       </LabelledSelect>
       {isNumeric(draft.lines) && (
-        <Values spec={specOf(draft.lines)} typed={draft.lineValues} change={(lineValues) => change({ lineValues })} />
+        <Values
+          spec={specOf(draft.lines)}
+          typed={draft.lineValues}
+          change={(lineValues) => change({ lineValues })}
+        />
       )}
       <LabelledSelect
         label={measure.trials}

@@ -1,4 +1,6 @@
 /** Formats a student's answers as plain text to hand in. */
+
+import { escapeFormula } from '../../experiments/csv.ts'
 import type { Answer, Lesson, Question } from '../../lessons/lesson.ts'
 import { fillFigures, type LessonText, type QuestionText } from '../../lessons/lesson-text.ts'
 import type { Messages } from '../../locales/index.ts'
@@ -20,7 +22,9 @@ export function formatAnswers(
       : messages.lessons.noGuess
     const outcome = outcomes[i]
     const happened = outcome?.didHappen ? fillFigures(text.happened, outcome.figures, messages) : ''
-    return [`${i + 1}. ${text.question}`, expected, happened].filter(Boolean).join('\n')
+    const lines = [`${i + 1}. ${text.question}`, expected, happened].filter(Boolean)
+    // The answers may be pasted into a spreadsheet, where a tab or a line break starts a cell.
+    return lines.map((line) => escapeFormula(line.replace(/[\t\r\n]+/g, ' '))).join('\n')
   })
   return parts.join('\n\n')
 }

@@ -3,6 +3,7 @@ import { RULES_EDITION } from '../../sim/core/digest.ts'
 import type { ParameterValue } from '../../sim/core/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
+import { scriptCsv } from '../csv.ts'
 import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../statistics.ts'
 import { type BlockResult, blocksOf, type TrialBlock } from './block.ts'
 import { type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
@@ -100,14 +101,9 @@ export function asJson(rows: readonly Row[], plan: string): string {
   return JSON.stringify({ rules: RULES_EDITION, plan: JSON.parse(plan) as unknown, rows })
 }
 
-/** Formats the rows as CSV, followed by the plan needed to reproduce them. */
-export function asCsv(rows: readonly Row[], plan: string): string {
-  const quoted = (value: ParameterValue | null): string =>
-    typeof value === 'string' && /[",\n]/.test(value)
-      ? `"${value.replaceAll('"', '""')}"`
-      : String(value ?? '')
-  const lines = rows.map((row) => COLUMNS.map((name) => quoted(row[name])).join(','))
-  return [COLUMNS.join(','), ...lines, `# ${plan}`].join('\n')
+/** Formats the rows as CSV, by default for scripts, followed by the plan needed to reproduce them. */
+export function asCsv(rows: readonly Row[], plan: string, write = scriptCsv): string {
+  return write([COLUMNS, ...rows.map((row) => COLUMNS.map((name) => row[name]))], plan)
 }
 
 /**

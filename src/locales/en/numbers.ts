@@ -3,7 +3,15 @@ import type { NumberUnit } from '../../sim/core/number-text.ts'
 
 type ByUnit = Readonly<Partial<Record<NumberUnit, string>>>
 
-const UNITS: ByUnit = { ms: 'ms', rounds: 'rounds', ticks: 'ticks', percent: '%', ppt: '‰', factor: '×', px: 'px' }
+const UNITS: ByUnit = {
+  ms: 'ms',
+  rounds: 'rounds',
+  ticks: 'ticks',
+  percent: '%',
+  ppt: '‰',
+  factor: '×',
+  px: 'px',
+}
 const EXAMPLES: ByUnit = { ms: '500 ms or 2 s', percent: '5 %', member: '3 or n3' }
 
 export const enNumbers = {

@@ -4,7 +4,15 @@ import type { enNumbers } from '../en/numbers.ts'
 
 type ByUnit = Readonly<Partial<Record<NumberUnit, string>>>
 
-const UNITS: ByUnit = { ms: 'ms', rounds: '轮', ticks: 'tick', percent: '%', ppt: '‰', factor: '倍', px: '像素' }
+const UNITS: ByUnit = {
+  ms: 'ms',
+  rounds: '轮',
+  ticks: 'tick',
+  percent: '%',
+  ppt: '‰',
+  factor: '倍',
+  px: '像素',
+}
 const EXAMPLES: ByUnit = { ms: '500 毫秒或 2 秒', percent: '5 %', member: '3 或 n3' }
 
 export const zhNumbers: typeof enNumbers = {

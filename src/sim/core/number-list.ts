@@ -40,7 +40,8 @@ function splitAtSpaces(text: string): readonly string[] {
   const areNumbers = parts.length > 1 && parts.every((part) => /^\d{1,3}( \d{3})+\D*$|^\S+$/.test(part))
   const hasGroups = areNumbers || /\d 0\d\d(?!\d)/.test(text)
   // A group follows one or two digits, or starts with 0: "250 500 1 000" is three numbers.
-  const join = (part: string): string => part.replace(/(?<![\d.,])\d{1,2}(?: \d{3}(?!\d))+|\d 0\d\d(?!\d)/g, group)
+  const join = (part: string): string =>
+    part.replace(/(?<![\d.,])\d{1,2}(?: \d{3}(?!\d))+|\d 0\d\d(?!\d)/g, group)
   const group = (digits: string): string => digits.replaceAll(' ', '_')
   return parts.flatMap((part) => (hasGroups ? join(part) : part).split(/ +/))
 }

@@ -8,6 +8,7 @@ import { number, type Parameter, type ParameterValue, valueIn } from '../../sim/
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { NumberField } from '../number-field.tsx'
 import { isTickDuration, nearestTick, roundsSpec } from '../rounds-input.ts'
 import { useRun } from '../use-run.ts'
 import { compareWith } from './commands.ts'
@@ -20,7 +21,6 @@ import {
   unitOf,
 } from './describe-change.ts'
 import { MAX_COMPARED_NODES } from './twin-manager.ts'
-import { NumberField } from '../number-field.tsx'
 
 interface Props {
   readonly run: Run
@@ -142,13 +142,19 @@ function ChangeForm({ run, close }: ChangeFormProps) {
           ))}
         </select>
       ) : (
-        parameter?.kind === 'number' && <NumberField
-          key={name}
-          aria-label={compare.value}
-          spec={isTickDuration(parameter) ? roundsSpec(parameter, scenario.params) : { ...parameter, timeBase: scenario.params }}
-          value={Number(value)}
-          change={(next) => setInput(String(next))}
-        />
+        parameter?.kind === 'number' && (
+          <NumberField
+            key={name}
+            aria-label={compare.value}
+            spec={
+              isTickDuration(parameter)
+                ? roundsSpec(parameter, scenario.params)
+                : { ...parameter, timeBase: scenario.params }
+            }
+            value={Number(value)}
+            change={(next) => setInput(String(next))}
+          />
+        )
       )}
       <span>
         {inRounds ? words.time.rounds : unitOf(parameter, words)}

@@ -4,7 +4,13 @@ import { describe, expect, test } from 'vitest'
 import { repairUrl } from '../../../src/app/browser/forwarded-url.ts'
 import { readRoute } from '../../../src/app/route.ts'
 import { simulate } from '../../../src/index.ts'
-import { type LinkKind, linkKindOf, readFragment, readLink, writeLink } from '../../../src/session/share/link.ts'
+import {
+  type LinkKind,
+  linkKindOf,
+  readFragment,
+  readLink,
+  writeLink,
+} from '../../../src/session/share/link.ts'
 import { createRng } from '../../../src/sim/core/rng.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { CASES } from '../../support/cases.ts'
@@ -22,21 +28,31 @@ const wraps = fc
     fc.integer({ min: 3, max: 78 }),
     fc.constantFrom('\n', '\r\n', ' ', '\r\n> ', '\n> > ', '\n&gt; ', '<wbr>', '\u200b', '\u00a0', '\n\t'),
   )
-  .map(([width, gap]): Rewrite => (text) => text.replace(new RegExp(`.{${width}}`, 'g'), `$&${gap}`))
+  .map(
+    ([width, gap]): Rewrite =>
+      (text) =>
+        text.replace(new RegExp(`.{${width}}`, 'g'), `$&${gap}`),
+  )
 const endings = fc
   .constantFrom(
     ...['.', ')', ').', ',', '>', ']', '"', '!', '?', '。', '）', '…', '/', '==', '_', '**', ' Regards, Ana'],
     ...['&utm_source=mail', '?utm_source=chat&utm_medium=x', '&amp;fbclid=IwAR-0_x', '#xtor=RSS-1'],
   )
-  .map((ending): Rewrite => (text) => text + ending)
+  .map(
+    (ending): Rewrite =>
+      (text) =>
+        text + ending,
+  )
 const escapes = fc.constantFrom<Rewrite>(
   encodeURIComponent,
   (text) => encodeURIComponent(encodeURIComponent(text)),
   (text) => encodeURIComponent(`#${text}`),
   (text) => text.replaceAll('&', '&amp;').replace('=', '&#61;'),
-  (text) => [...new TextEncoder().encode(text)].map((byte) => `%${byte.toString(16).padStart(2, '0')}`).join(''),
+  (text) =>
+    [...new TextEncoder().encode(text)].map((byte) => `%${byte.toString(16).padStart(2, '0')}`).join(''),
 )
-const optional = (rewrites: fc.Arbitrary<Rewrite>) => fc.option(rewrites, { nil: (text: string) => text, freq: 3 })
+const optional = (rewrites: fc.Arbitrary<Rewrite>) =>
+  fc.option(rewrites, { nil: (text: string) => text, freq: 3 })
 const starts = fc.constantFrom('#', '?utm_source=mail#', '?locale=zh%23', '?locale=zh%2523', '%23')
 
 /** Forwards a fragment, and returns the URL that the page then works with. */
@@ -82,9 +98,14 @@ describe('a forwarded link', () => {
     fc.assert(
       fc.property(fc.nat(), forwardings, (seed, forward) => {
         const scenario = { nodes: 4, seed, actions: [{ at: 10, kind: 'kill', node: 1 }] }
-        const read = readFragment(forward(writeLink('run', JSON.stringify({ scenario }))).hash, WORKER_REGISTRY)
+        const read = readFragment(
+          forward(writeLink('run', JSON.stringify({ scenario }))).hash,
+          WORKER_REGISTRY,
+        )
         if (!read.ok) throw new Error(read.problem.code)
-        expect(simulate(read.value.scenario, { rounds: 3 }).digest).toBe(simulate(scenario, { rounds: 3 }).digest)
+        expect(simulate(read.value.scenario, { rounds: 3 }).digest).toBe(
+          simulate(scenario, { rounds: 3 }).digest,
+        )
       }),
       { numRuns: 30 },
     )

@@ -95,7 +95,8 @@ describe('a link', () => {
   })
 
   test('is distinguished from the page’s other fragments', () => {
-    for (const fragment of ['', '#', '#help', '#running', 'run=x']) expect(isRunFragment(fragment)).toBe(false)
+    for (const fragment of ['', '#', '#help', '#running', 'run=x'])
+      expect(isRunFragment(fragment)).toBe(false)
   })
 })
 

@@ -48,7 +48,21 @@ describe('a number', () => {
     expect(parseNumber('5 constructor', MS)).toEqual({ kind: 'wrong-unit', unit: 'constructor' })
   })
 
-  const invalid = ['x', '-', '.', '1.2.3', '1,23,4', '8 16', '1-2', '0x10', '10²', '1e999', '1s2s', '1m30', 'n3']
+  const invalid = [
+    'x',
+    '-',
+    '.',
+    '1.2.3',
+    '1,23,4',
+    '8 16',
+    '1-2',
+    '0x10',
+    '10²',
+    '1e999',
+    '1s2s',
+    '1m30',
+    'n3',
+  ]
   test.each([...invalid, 'Infinity', '--1', '1/2', '1:30', '9'.repeat(2000)])('%j is invalid', (text) => {
     expect(parseNumber(text, MS)).toEqual({ kind: 'invalid' })
   })

@@ -7,10 +7,10 @@ import { formatMembers, parseMembers } from '../../../sim/core/member-set.ts'
 import type { Parameter } from '../../../sim/core/parameter.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import { isTickDuration } from '../../../views/rounds-input.ts'
 import { ParameterField, RoundsField } from '../settings/parameter-field.tsx'
 import { type DraftValue, parseDraftNumber } from '../settings/settings-draft.ts'
-import { NumberField } from '../../../views/number-field.tsx'
 import './fault-form.css'
 
 interface Props {
@@ -81,7 +81,14 @@ export function FaultField({ field, value, nodes, newcomer, timeBase, problem, c
   if (isTickDuration(field)) return <RoundsField parameter={field} timeBase={timeBase} {...common} />
   // Any other field declared in ticks is a factor.
   const isFactor = field.kind === 'number' && field.unit === 'ticks'
-  return <ParameterField parameter={field} unit={isFactor ? '×' : undefined} spec={isFactor ? { unit: 'factor' } : { timeBase: pace }} {...common} />
+  return (
+    <ParameterField
+      parameter={field}
+      unit={isFactor ? '×' : undefined}
+      spec={isFactor ? { unit: 'factor' } : { timeBase: pace }}
+      {...common}
+    />
+  )
 }
 
 interface MembersFieldProps {

@@ -12,12 +12,12 @@ import { type Action, readAction } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import { errorInRounds } from '../settings/parameter-field.tsx'
 import type { DraftValue } from '../settings/settings-draft.ts'
 import type { FaultContext } from './fault-choices.ts'
 import { type FaultDraft, parseFaultDraft, visibleFaultFields } from './fault-draft.ts'
 import { FaultField } from './fault-field.tsx'
-import { NumberField } from '../../../views/number-field.tsx'
 
 interface Props {
   readonly moment: FaultContext

@@ -3,14 +3,14 @@ import { type ComponentProps, useId } from 'react'
 import { choiceLabel, lookUpLabel, parameterLabel } from '../../../locales/label.ts'
 import type { ParameterText } from '../../../locales/types.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
+import type { NumberSpec } from '../../../sim/core/number-text.ts'
 import type { NumberParameter, Parameter } from '../../../sim/core/parameter.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { Explained } from '../../../ui/explained.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import { nearestTick, roundsSpec } from '../../../views/rounds-input.ts'
 import { type DraftValue, parseDraftNumber } from './settings-draft.ts'
-import { NumberField } from '../../../views/number-field.tsx'
-import type { NumberSpec } from '../../../sim/core/number-text.ts'
 import '../../../ui/form.css'
 
 interface Props {
@@ -104,8 +104,7 @@ export function ParameterField(props: Props) {
   )
 }
 
-interface RoundsFieldProps
-  extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'spec'> {
+interface RoundsFieldProps extends Omit<ComponentProps<typeof ParameterField>, 'aside' | 'unit' | 'spec'> {
   readonly parameter: NumberParameter
   readonly timeBase: TimeBase
 }

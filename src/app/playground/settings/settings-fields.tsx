@@ -66,7 +66,15 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
         <RoundsField key={parameter.name} parameter={parameter} timeBase={timeBaseIn(values)} {...field} />
       )
     const aside = fieldHint(parameter, draft, values, maximumNodes, words)
-    return <ParameterField key={parameter.name} parameter={parameter} spec={{ timeBase: timeBaseIn(values) }} aside={aside} {...field} />
+    return (
+      <ParameterField
+        key={parameter.name}
+        parameter={parameter}
+        spec={{ timeBase: timeBaseIn(values) }}
+        aside={aside}
+        {...field}
+      />
+    )
   }
   const declared = draftParameters(draft).filter(({ applies }) => applies?.(values) ?? true)
   const broken = brokenTimingAssumption(draft, values)
