@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { type LinkKind, writeLink } from '../../src/session/share/link.ts'
+import { type LinkKind, readLink, writeLink } from '../../src/session/share/link.ts'
 import { violations } from './axe.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -59,13 +59,16 @@ test('a number field shows its reading, asks when there are two, and never guess
   await expect(timeout).toHaveValue('6000')
   await page.getByLabel('Nodes', { exact: true }).fill('１６')
   await start.click()
-  await expect.poll(() => call(page, 'scenario')).toMatchObject({ nodes: 16, params: { tFailMs: 6000 } })
+  await expect(page.locator('.graph-node')).toHaveCount(16)
+  expect(readLink(await call(page, 'link'))).toMatchObject({
+    value: { scenario: { params: { tFailMs: 6000 } } },
+  })
 })
 
 test('a question’s number is explained instead of rounded', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 3)
-  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await page.getByRole('button', { name: 'Learn' }).click()
   await page.getByText('Create a question').click()
   const before = page.getByLabel('Ask this many rounds earlier')
   for (const text of ['2.5', '2,5']) {

@@ -6,8 +6,8 @@ import { SettingsFields } from '../../src/app/playground/settings/settings-field
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
-import { markupOf, plain } from '../support/page-text/render.tsx'
 import { formatRounds, nearestTick } from '../../src/views/rounds-input.ts'
+import { markupOf, plain } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
 
 test('typed rounds become the nearest tick, and only 0 becomes 0', () => {

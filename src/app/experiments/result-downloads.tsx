@@ -1,9 +1,10 @@
 /** Downloads an experiment's results as CSV, JSON or a standalone SVG chart. */
+
+import { spreadsheetCsv } from '../../experiments/csv.ts'
 import { asCsv, asJson, sweepRows } from '../../experiments/sweep/table.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { download } from '../playground/share/download.ts'
 import type { MeasurementProgress } from './measurement.ts'
-import { spreadsheetCsv } from '../../experiments/csv.ts'
 
 /** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
 export function ResultDownloads({ progress }: { readonly progress: MeasurementProgress }) {
@@ -21,7 +22,9 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
       <fieldset className="row" disabled={state === 'running'}>
         <button
           type="button"
-          onClick={() => download('measured.csv', [asCsv(sweepRows(plan, found), text, spreadsheetCsv)], 'text/csv')}
+          onClick={() =>
+            download('measured.csv', [asCsv(sweepRows(plan, found), text, spreadsheetCsv)], 'text/csv')
+          }
         >
           {measure.csv}
         </button>
@@ -95,7 +98,9 @@ function chartToSvg(results: Element, plan: string): string | null {
     )
   })
   // A name may hold characters that XML forbids, and the serialiser lets them through.
-  return new XMLSerializer().serializeToString(picture).replace(/[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd')
+  return new XMLSerializer()
+    .serializeToString(picture)
+    .replace(/[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd')
 }
 
 function coloursOf(results: Element): { readonly ink?: string; readonly paper?: string } {

@@ -1,14 +1,14 @@
 /** The form for comparing timeouts of real systems. */
 import { useId, useState } from 'react'
 import { readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
+import type { NumberSpec } from '../../../sim/core/number-text.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import { formState } from '../form-state.ts'
 import type { PageCluster } from '../plan-draft.ts'
 import { SYSTEMS } from './systems.ts'
 import { DEFAULT_TIMEOUT_QUESTION, type TimeoutQuestion, timeoutPlanOf } from './timeout-plan.ts'
-import { NumberField } from '../../../views/number-field.tsx'
-import type { NumberSpec } from '../../../sim/core/number-text.ts'
 
 interface Props {
   readonly cluster: PageCluster

@@ -3,11 +3,11 @@ import { useId, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import { usePlayer } from '../../../views/use-run.ts'
 import { shareRequest } from '../../playground/share/share-request.ts'
 import { readCustomLesson } from './custom-lesson.ts'
 import { ANSWER_KINDS, type DraftQuestion, draftToLesson, NEW_QUESTION } from './draft-question.ts'
-import { NumberField } from '../../../views/number-field.tsx'
 import './question-editor.css'
 
 interface Props {

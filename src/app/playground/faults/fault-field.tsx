@@ -85,7 +85,7 @@ export function FaultField({ field, value, nodes, newcomer, timeBase, problem, c
     <ParameterField
       parameter={field}
       unit={isFactor ? '×' : undefined}
-      spec={isFactor ? { unit: 'factor' } : { timeBase: pace }}
+      spec={isFactor ? { unit: 'factor' } : { timeBase }}
       {...common}
     />
   )

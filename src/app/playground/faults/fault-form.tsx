@@ -92,7 +92,7 @@ export function FaultForm(props: Props) {
           <span className="entry">
             <NumberField
               id={id}
-              spec={{ unit: 'rounds', fractional: true, timeBase: moment.pace, minimum: 0 }}
+              spec={{ unit: 'rounds', fractional: true, timeBase: moment.timeBase, minimum: 0 }}
               optional
               checkedByForm
               placeholder={form.now}

@@ -120,7 +120,7 @@ export function RoundsField({ parameter, timeBase, value, problem, change, ...re
     <ParameterField
       {...rest}
       parameter={parameter}
-      spec={roundsSpec(parameter, pace)}
+      spec={roundsSpec(parameter, timeBase)}
       unit={time.rounds}
       value={String(ticks / ticksPerRound)}
       aside={ticks > 0 ? format.exactSeconds((ticks * roundMs) / ticksPerRound) : undefined}

@@ -2,11 +2,12 @@
 import { useId, useState } from 'react'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
 import type { Run } from '../../../session/session.ts'
+import { linkKindOf } from '../../../session/share/link.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import { runLink } from '../../api/api.ts'
 import { embedHeightFor } from '../../embed/height.ts'
-import { linkKindOf } from '../../../session/share/link.ts'
 import { measurement } from '../../experiments/measurement.ts'
 import { ResultDownloads } from '../../experiments/result-downloads.tsx'
 import { customLessonLink, type LessonJson } from '../../lessons/custom/custom-lesson.ts'
@@ -17,7 +18,6 @@ import { download } from './download.ts'
 import { ShareFiles } from './share-files.tsx'
 import { NoLink, ShareLink } from './share-link.tsx'
 import type { ShareSubject } from './share-request.ts'
-import { NumberField } from '../../../views/number-field.tsx'
 import './share-panel.css'
 
 interface Props {
@@ -198,7 +198,12 @@ function ShareEmbed({ link, isRun = false }: ShareEmbedProps) {
           </div>
           <div>
             <label htmlFor={`${id}-height`}>{embed.height}</label>{' '}
-            <NumberField id={`${id}-height`} spec={SIZE} value={height} change={(next) => Number.isNaN(next) || setHeight(next)} />
+            <NumberField
+              id={`${id}-height`}
+              spec={SIZE}
+              value={height}
+              change={(next) => Number.isNaN(next) || setHeight(next)}
+            />
           </div>
           {isRun && (
             <label htmlFor={id}>
