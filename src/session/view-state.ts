@@ -107,6 +107,9 @@ function isWholeBelow(value: unknown, bound: number): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < bound
 }
 
+/** The value of `view` in compare mode. */
+export const COMPARE = 'compare'
+
 /** One field of the view state. */
 interface Field<T> {
   /** The default, which the page may override. */
@@ -153,6 +156,8 @@ const TABLE = {
    * The member whose entry is highlighted in every list, if that is not the selected node; see `focusMember`.
    */
   focus: field<number | null>({ initial: null, read: readNode, stays: false }),
+  /** The view that both runs show in compare mode. */
+  compared: field<string | null>({ initial: null, read: readView, stays: true }),
 }
 
 type FieldName = keyof typeof TABLE
@@ -182,7 +187,12 @@ export function createViewState(page: Partial<ViewState> = {}): ViewStateStore {
   return {
     get: store.get,
     watch: store.watch,
-    set: (change) => set({ ...refocus(store.get(), change), ...change }),
+    set(change) {
+      const now = store.get()
+      // Whatever starts or ends a comparison, such as undo, also switches the mode.
+      const isSwitched = change.twin !== undefined && !change.twin !== !now.twin
+      set({ ...refocus(now, change), ...(isSwitched && switchMode(now, Boolean(change.twin))), ...change })
+    },
     open: (viewState) => set({ ...first, ...viewState }),
     fit(nodes) {
       const now = store.get()
@@ -212,12 +222,28 @@ function refocus({ selected, focus }: ViewState, change: Partial<ViewState>): Pa
   return { focus: change.selected === null ? (focus ?? selected) : null }
 }
 
+/** Returns the change that enters or leaves compare mode and keeps showing the same view. */
+function switchMode({ view, compared }: ViewState, isOn: boolean): Partial<ViewState> {
+  if (isOn === (view === COMPARE)) return {}
+  return isOn ? { view: COMPARE, compared: view || null } : { view: compared ?? '', compared: null }
+}
+
+/** Enters or leaves compare mode. */
+export function setComparing(viewState: ViewStateStore, isOn: boolean): void {
+  viewState.set(switchMode(viewState.get(), isOn))
+}
+
 /** Ensures that the two views differ and that the pair's observer is the selected node. */
 function normalize(viewState: ViewState): ViewState {
-  const { view, beside, selected, pair } = viewState
+  const { view, beside, selected, pair, twin, compared } = viewState
+  // Older links may have the comparison as their second view, and name the compared view in `twin.picture`.
+  const isComparing = view === COMPARE || beside === COMPARE
+  const picture = isComparing ? readView((twin as { readonly picture?: unknown } | null)?.picture) : null
   return {
     ...viewState,
-    beside: beside === view ? null : beside,
+    view: isComparing ? COMPARE : view,
+    beside: isComparing || beside === view ? null : beside,
+    compared: compared ?? picture ?? null,
     pair: pair?.observer === selected ? pair : null,
   }
 }
@@ -239,10 +265,11 @@ function field<T>(definition: Field<T>): Field<T> {
   return definition
 }
 
-/** Shows a view. If it is the secondary view, the two swap places. */
+/** Shows a view, for both runs in compare mode. If it is the secondary view, the two swap places. */
 export function showView(viewState: ViewStateStore, next: string): void {
   const { view, beside } = viewState.get()
-  viewState.set(next === beside ? { view: next, beside: view } : { view: next })
+  if (view === COMPARE) viewState.set({ compared: next })
+  else viewState.set(next === beside ? { view: next, beside: view } : { view: next })
 }
 
 /** Sets the secondary view, or closes it with null. If it is the main view, the two swap places. */

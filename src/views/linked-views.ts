@@ -66,3 +66,8 @@ export function useSharedExtent(name: string, needed: number): number {
   useEffect(() => extents.set({ [`${name} ${mine}`]: needed }), [extents, name, mine, needed])
   return Math.max(needed, other)
 }
+
+/** Like `useSharedExtent`, for a number of rounds. Both views then cover the same time, whatever their periods. */
+export function useSharedRounds(name: string, rounds: number, roundMs: number): number {
+  return useSharedExtent(name, rounds * roundMs) / roundMs
+}

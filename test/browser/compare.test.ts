@@ -8,7 +8,8 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await openPage(page)
   await call(page, 'step', 4)
   const digest = await call(page, 'digest')
-  await showView(page, 'compare')
+  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await page.getByText('Change something else').click()
   await page.getByLabel('What if this were different').selectOption('tFailMs')
   await page.getByLabel('Value').fill('1000')
   await page.getByLabel('Value').press('Enter')
@@ -50,4 +51,38 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect.poll(() => page.workers().length).toBe(12)
   await call(page, 'seek', 40)
   expect(await call(page, 'digest')).toBe(digest)
+})
+
+test('a suggestion starts a comparison, the view tabs apply to both runs, and rates are per second', async ({
+  page,
+}) => {
+  await openPage(page)
+  await call(page, 'step', 40)
+  await showView(page, 'matrix')
+  const toggle = page.getByRole('button', { name: 'Compare', exact: true })
+  await toggle.click()
+  const suggestion = page.getByRole('button', { name: /^Protocol: SWIM/ })
+  await expect(suggestion).toBeVisible()
+  expect(await violations(page)).toEqual([])
+  await suggestion.click()
+  await expect(page.getByRole('tablist')).toHaveCount(1)
+  await expect(page.locator('.compare-picture').getByRole('grid')).toHaveCount(2)
+
+  // Timestamps: one message per 250 ms. SWIM: a ping and an ack per second.
+  await expect(page.getByRole('columnheader', { name: 'Messages per node and second' })).toBeVisible()
+  const messages = (row: string) => page.getByRole('row', { name: row }).getByRole('cell').nth(2)
+  await expect(messages('This run')).toHaveText('4')
+  await expect(messages('Comparison run')).toHaveText(/^2(\.\d+)?$/)
+  await showView(page, 'spread')
+  const sides = page.locator('.compare-picture')
+  await expect(sides.first()).toContainText('a node sent 4 messages and 384 bytes per second')
+  const timeTicks = (side: number) => sides.nth(side).locator('.chart').last().locator('.tick.x')
+  await expect(timeTicks(0).last()).toHaveText(/^10\ss$/)
+  await expect(timeTicks(1)).toHaveText(await timeTicks(0).allTextContents())
+
+  await toggle.click()
+  await expect(sides).toHaveCount(0)
+  await expect(page.getByRole('tab', { name: 'Spread' })).toHaveAttribute('aria-selected', 'true')
+  await call(page, 'undo')
+  await expect(page.locator('.compare-picture .spread')).toHaveCount(2)
 })

@@ -1,13 +1,14 @@
 /** The controls that are behind a menu. They are found by position, so that this works in any language. */
 import type { Frame, Page } from '@playwright/test'
 
-export const MENU_VIEWS = ['spread', 'compare', 'code', 'table']
+export const MENU_VIEWS = ['spread', 'code', 'table']
 export const VIEW_NAMES = ['graph', 'matrix', 'space-time', ...MENU_VIEWS]
 
 /** Opens a view from its tab or from the More menu. */
 export async function showView(page: Page | Frame, view: string, place: 'first' | 'second' = 'first') {
   const head = page.locator(`.head-${place}`)
-  if (!MENU_VIEWS.includes(view)) return head.locator(`[aria-controls=view-${view}]`).click()
+  if (!MENU_VIEWS.includes(view))
+    return head.locator(`#${place === 'first' ? 'tab' : 'beside'}-${view}`).click()
   await head.locator('.more-views').click()
   await head.locator('.views-menu button').nth(MENU_VIEWS.indexOf(view)).click()
 }

@@ -117,7 +117,7 @@ test('the spread view draws the theoretical band where one is known, and gives t
   await page.getByRole('button', { name: 'Follow n0’s next timestamp' }).click()
   await call(page, 'step', 3)
   const spread = page.locator('.spread')
-  await expect(spread.locator('path.band')).toHaveCount(1)
+  await expect(spread.locator('.theory .band')).toHaveCount(1)
   await expect(spread).toContainText('Markov chain')
   const { timestamps } = await call(page, 'frame')
   const have = timestamps.filter((list) => (list[0] ?? -1) >= 3500).length
@@ -133,7 +133,7 @@ test('the spread view draws the theoretical band where one is known, and gives t
   await call(page, 'follow', 0, 3000)
   await call(page, 'step', 4)
   await expect(spread).toContainText('No theory curve: it assumes that all nodes start their rounds together')
-  await expect(spread.locator('path.band')).toHaveCount(0)
+  await expect(spread.locator('.theory .band')).toHaveCount(0)
 })
 
 for (const [device, size] of [

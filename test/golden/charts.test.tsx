@@ -204,7 +204,7 @@ for (const [view, draw] of Object.entries({ 'space-time': spaceTimeOf, spread: s
   })
 
 test('the band is drawn only where the theory applies', () => {
-  const drawn = (name: string): boolean => spreadOf(SIGHTS[name] as Sight).includes('class="band"')
+  const drawn = (name: string): boolean => spreadOf(SIGHTS[name] as Sight).includes('class="theory"')
   expect(drawn('push')).toBe(true)
   expect(drawn('push-pull')).toBe(true)
   expect(drawn('killed and restarted'), 'a node died in the meantime').toBe(false)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createViewState, readViewState, type ViewState } from '../../src/session/view-state.ts'
+import { createViewState, readViewState, showView, type ViewState } from '../../src/session/view-state.ts'
 
 /** Every field differs from its default. */
 const chosen: ViewState = {
@@ -19,6 +19,7 @@ const chosen: ViewState = {
   twin: { name: 'tFailMs', value: 2000 },
   step: { position: 33.25, step: 4 },
   focus: 2,
+  compared: 'spread',
 }
 
 describe('the view state', () => {
@@ -40,6 +41,7 @@ describe('the view state', () => {
       twin: null,
       step: null,
       focus: null,
+      compared: null,
     })
   })
 
@@ -120,5 +122,29 @@ describe('the view state', () => {
     const viewState = createViewState({ view: 'graph' })
     viewState.open({ beside: 'graph', pair: { observer: 1, subject: 2 } })
     expect(viewState.get()).toMatchObject({ beside: null, pair: null })
+  })
+})
+
+describe('compare mode', () => {
+  const twin = { changes: [{ name: 'seed', value: 8 }] }
+
+  test('starts and ends with the comparison, and keeps showing the same view', () => {
+    const store = createViewState({ view: 'matrix', beside: 'table' })
+    store.set({ twin })
+    expect(store.get()).toMatchObject({ view: 'compare', compared: 'matrix', beside: null })
+    showView(store, 'spread')
+    expect(store.get()).toMatchObject({ view: 'compare', compared: 'spread' })
+    store.set({ twin: null })
+    expect(store.get()).toMatchObject({ view: 'spread', compared: null })
+  })
+
+  test('opens from older links', () => {
+    const store = createViewState({ view: 'graph' })
+    store.open({ view: 'compare', twin: { ...twin, picture: 'events' } })
+    expect(store.get()).toMatchObject({ view: 'compare', compared: 'events' })
+    store.open({ beside: 'compare', twin })
+    expect(store.get()).toMatchObject({ view: 'compare', beside: null, compared: null })
+    store.open({ view: 'matrix', twin })
+    expect(store.get().view, 'a comparison that was not on screen stays off screen').toBe('matrix')
   })
 })

@@ -65,7 +65,19 @@ export const table: Readonly<Record<string, readonly string[]>> = {
   // The building blocks of pictures and of the UI, which do not depend on a run.
   'ui/draw': ['locales', 'react'],
   ui: ['locales', 'react'],
-  views: ['sim/core', 'sim/trace', 'session', 'sim/script', 'ui/draw', 'ui', 'locales', 'react', 'd3'],
+  'ui/chart': ['ui/draw', 'ui', 'locales', 'react', 'd3'],
+  views: [
+    'sim/core',
+    'sim/trace',
+    'session',
+    'sim/script',
+    'ui/chart',
+    'ui/draw',
+    'ui',
+    'locales',
+    'react',
+    'd3',
+  ],
   // Everything but the engine: the shell never sees a thread.
   app: [
     'sim/core',
@@ -76,6 +88,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'session',
     'experiments',
     'sim/invariants',
+    'ui/chart',
     'ui/draw',
     'ui',
     'views',

@@ -1,18 +1,52 @@
 /** Labels for a sweep's axes and values. */
 
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import type { Row } from '../../experiments/sweep/table.ts'
 import type { Messages } from '../../locales/index.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
-import type { ParameterValue } from '../../sim/core/parameter.ts'
+import type { Parameter, ParameterValue } from '../../sim/core/parameter.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { DECLARATIONS } from '../../sim/protocols/registry.ts'
+import { oneDecimal } from '../../ui/round-off.ts'
 import { formatSettingValue, settingLabel, unitOf } from '../../views/compare/describe-change.ts'
+import { isTickDuration } from '../../views/rounds-input.ts'
 
-/** Returns an axis's label, with its unit. */
+function parameterOf(name: string): Parameter | undefined {
+  return [LOSS, ...DECLARATIONS.flatMap(parametersOf)].find((parameter) => parameter.name === name)
+}
+
+/** Whether a parameter is a length of time, in ms or in ticks. */
+function isDuration(name: string): boolean {
+  const parameter = parameterOf(name)
+  return (parameter?.kind === 'number' && parameter.unit === 'ms') || isTickDuration(parameter)
+}
+
+/** Returns a parameter's label with the unit in which its values are typed and stored. */
 export function axisLabel(name: string, words: Messages): string {
-  const declared = [LOSS, ...DECLARATIONS.flatMap(parametersOf)].find((parameter) => parameter.name === name)
-  const unit = unitOf(declared, words)
+  const unit = unitOf(parameterOf(name), words)
   return settingLabel(name, words) + (unit && ` (${unit})`)
+}
+
+/** Returns a parameter's title in charts and tables, where each time carries its own unit. */
+export function axisTitle(name: string, words: Messages): string {
+  return isDuration(name) ? settingLabel(name, words) : axisLabel(name, words)
+}
+
+/** Converts a parameter's value for display: ticks become ms. */
+export function plottedValue(
+  name: string,
+  value: number,
+  { params }: Scenario,
+): { readonly value: number; readonly unit: 'ms' | null } {
+  const factor = isTickDuration(parameterOf(name)) ? params.roundMs / params.ticksPerRound : 1
+  return { value: value * factor, unit: isDuration(name) ? 'ms' : null }
+}
+
+/** Formats a measured value. */
+export function formatOutcome(unit: Row['unit'], value: number, { format }: Messages): string {
+  if (unit === 'ms') return format.seconds(value)
+  return format.number(value < 1 ? Number(value.toPrecision(2)) : oneDecimal(value))
 }
 
 /** Describes the protocol and the node count, where all cells share them. */
@@ -26,12 +60,16 @@ export function describeSweepCluster({ cells }: Pick<SweepPlan, 'cells'>, words:
   return facts.join(' · ')
 }
 
-/** Formats one value of an axis. */
+/** Formats one value of an axis. A number of ticks is a range of times if the cells' ticks differ in length. */
 export function axisValueLabel(
   name: string,
   value: ParameterValue,
   { cells }: Pick<SweepPlan, 'cells'>,
   words: Messages,
 ): string {
+  if (typeof value === 'number' && isDuration(name)) {
+    const times = cells.map(({ scenario }) => plottedValue(name, value, scenario).value)
+    return [...new Set([Math.min(...times), Math.max(...times)])].map(words.format.duration).join(' – ')
+  }
   return formatSettingValue(name, value, cells[0]?.scenario.protocol ?? '', words)
 }

@@ -55,6 +55,7 @@ const LINE_PX = 22
 const STYLE_PROPERTIES = [
   'fill',
   'fill-opacity',
+  'opacity',
   'stroke',
   'stroke-width',
   'stroke-dasharray',
@@ -72,7 +73,7 @@ function chartToSvg(results: Element, plan: string): string | null {
   const { ink = '', paper = '' } = coloursOf(results)
   const width = chart.width.baseVal.value
   const below = HEADING_PX + chart.height.baseVal.value
-  const lines = [...results.querySelectorAll('.measure-axis, .measure-lines li')]
+  const lines = [...results.querySelectorAll('.chart-legend li')]
   const height = below + (lines.length + 1) * LINE_PX
   const picture = element('svg', {
     viewBox: `0 0 ${width} ${height}`,
@@ -125,7 +126,7 @@ function copyWithStyles(picture: SVGSVGElement, x: number, y: number): SVGElemen
     // Some programs do not understand units.
     for (const property of STYLE_PROPERTIES)
       copies[at]?.setAttribute(property, style.getPropertyValue(property).replaceAll('px', ''))
-    for (const name of ['class', 'href', 'target']) copies[at]?.removeAttribute(name)
+    for (const name of ['class', 'style']) copies[at]?.removeAttribute(name)
   })
   group.append(...copy.children)
   return group

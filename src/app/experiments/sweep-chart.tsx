@@ -1,14 +1,12 @@
-/** The chart of a sweep's results, and its legend. */
-import { useState } from 'react'
+/** The chart of a sweep's results. */
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
+import type { Messages } from '../../locales/index.ts'
+import { Chart } from '../../ui/chart/chart.tsx'
+import { type Axis, logAxisFromZero } from '../../ui/chart/layout.ts'
+import { type Point, type Series, seriesStyle } from '../../ui/chart/series.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { chartLayout } from '../../views/spread/chart.tsx'
-import { axisLabel, axisValueLabel } from './axis-labels.ts'
-import { axisPositionsOf, type ChartScale, linearChartScale, logChartScale } from './scales.ts'
-import { SeriesMarker, seriesClass } from './series.tsx'
-import type { LogFit, TheoryName } from './theory.ts'
-import './sweep-chart.css'
+import { axisTitle, axisValueLabel, formatOutcome, plottedValue } from './axis-labels.ts'
 
 /** One trial's value. */
 export interface TrialDot {
@@ -22,21 +20,19 @@ interface Props {
   /** One outcome's statistics, by cell. */
   readonly rows: readonly Row[]
   readonly dots: readonly TrialDot[]
-  /** The theoretical value by cell; null where there is none. */
-  readonly expected: readonly (number | null)[]
+  /** How many of the dots to draw. */
+  readonly shownDots: number
+  /** The theoretical or fitted value by cell, null where there is none, and its legend entry. */
+  readonly expected: { readonly values: readonly (number | null)[]; readonly name: string | undefined }
   readonly width: number
   /** The text alternative. */
   readonly label: string
-  addressOf(dot: TrialDot): string
+  open(dot: TrialDot): void
 }
 
 const HEIGHT_PX = 320
-const STEPS = 5
-/** The gap between side-by-side series, as a share of the chart's width. */
-const SERIES_GAP = 0.09
-
-/** From this ratio of largest to smallest value, the scale is logarithmic. */
-const LOG_SCALE_RATIO = 100
+/** From these ratios of largest to smallest value, an axis is logarithmic. */
+const LOG_RATIO = { x: 8, y: 100 }
 
 /**
  * Returns the median of a time or the mean of a count. Counts are often 0 or a few integers, so their median
@@ -46,174 +42,131 @@ export function centralValueOf({ unit, mean, p50 }: Row): number | null {
   return unit === 'ms' ? p50 : mean
 }
 
-function isWide(values: readonly number[]): boolean {
-  return values.length > 1 && Math.max(...values) / Math.min(...values) >= LOG_SCALE_RATIO
+function ratioOf(values: readonly number[]): number {
+  return Math.max(...values) / Math.min(...values)
 }
 
-function scaleOf(values: readonly number[]): ChartScale {
-  return isWide(values)
-    ? logChartScale(values)
-    : linearChartScale(values.length > 0 ? Math.max(...values) : 1, STEPS)
+/** Returns the x axis and each cell's position on it. Values that are not numbers are spaced evenly. */
+export function acrossAxis(plan: SweepPlan, messages: Messages): { axis: Axis; xs: readonly number[] } {
+  const { name, values } = plan.across
+  const title = axisTitle(name, messages)
+  if (values.length > 1 && values.every((value) => typeof value === 'number')) {
+    const plotted = plan.cells.map(({ across, scenario }) => plottedValue(name, Number(across), scenario))
+    const xs = plotted.map(({ value }) => value)
+    const ticks = [...new Set(xs)].sort((a, b) => a - b)
+    const log = Math.min(...xs) > 0 && ratioOf(xs) >= LOG_RATIO.x
+    const axis: Axis = {
+      domain: [Math.min(...xs), Math.max(...xs)],
+      ticks,
+      log,
+      inset: 24,
+      title: log ? `${title}, ${messages.measure.logarithmic}` : title,
+      format: plotted[0]?.unit === 'ms' ? messages.format.duration : messages.format.number,
+    }
+    return { axis, xs }
+  }
+  const lines = plan.cells.length / values.length
+  // With a single value the series would overlap, so they are placed side by side.
+  const xs = plan.cells.map((_, cell) =>
+    values.length === 1 ? (cell - (lines - 1) / 2) / (lines + 4) : cell % values.length,
+  )
+  const format = (index: number): string => axisValueLabel(name, values[index] ?? '', plan, messages)
+  return { axis: { domain: [-0.5, values.length - 0.5], ticks: [...values.keys()], title, format }, xs }
 }
 
-/** Plots each series' central value and the band that holds 90 % of the runs. */
-export function SweepChart({ plan, rows, dots, expected, width, label, addressOf }: Props) {
-  const words = useMessages()
-  const unit = rows[0]?.unit ?? 'count'
-  const tops = rows.flatMap((row) => [row.p95 ?? 0, centralValueOf(row) ?? 0])
-  const values = [...tops, ...dots.map(({ value }) => value)].filter((value) => value > 0)
-  const scale = scaleOf(values)
-  const field = chartLayout(width, HEIGHT_PX, 0, 1, 1)
-  const y = (value: number | null): number => field.y(Math.min(1, scale.at(value ?? 0)))
-  const positions = axisPositionsOf(plan.across.values)
-  const across = plan.across.values.length
-  const lines = plan.lines?.values ?? [null]
-  /** With a single x value the series would overlap, so they are placed side by side. */
-  const offsetOf = (line: number): number => (across === 1 ? (line - (lines.length - 1) / 2) * SERIES_GAP : 0)
-  const x = (at: number, line: number): number => field.x((positions[at] ?? 0) + offsetOf(line))
+function outcomeAxis(values: readonly number[], isTime: boolean, { format, measure }: Messages): Axis {
+  const positive = values.filter((value) => value > 0)
+  if (ratioOf(positive) >= LOG_RATIO.y)
+    return {
+      ...logAxisFromZero(positive, isTime ? format.duration : format.brief),
+      title: measure.logarithmic,
+    }
+  return { domain: [0, Math.max(0, ...positive) || 1], nice: true, unit: isTime ? 'ms' : undefined }
+}
+
+/** Plots each series' central value and the band that holds 90 % of the runs. Every point opens a run. */
+export function SweepChart({ plan, rows, dots, shownDots, expected, width, label, open }: Props) {
+  const messages = useMessages()
+  const { measure } = messages
+  const { across, lines } = plan
+  const { axis, xs } = acrossAxis(plan, messages)
+  const unit = rows[0]?.unit ?? 'times'
+  const drawn = dots.slice(0, shownDots)
+  const nameOf = (row: Row): string | undefined =>
+    lines && row.line !== null ? axisValueLabel(lines.name, row.line, plan, messages) : undefined
+  const places = rows.map((row) =>
+    [
+      nameOf(row),
+      `${axisTitle(across.name, messages)} ${axisValueLabel(across.name, row.across, plan, messages)}`,
+    ]
+      .filter(Boolean)
+      .join(' · '),
+  )
+  /** Opens the cell's run whose value is nearest. */
+  const openNearest = (cell: number, value: number): void => {
+    const distance = (dot: TrialDot): number => Math.abs(dot.value - value)
+    const [nearest] = dots.filter((dot) => dot.cell === cell).sort((a, b) => distance(a) - distance(b))
+    if (nearest) open(nearest)
+  }
+
+  const series = (lines?.values ?? [null]).map((_, line) => {
+    const style = seriesStyle(line)
+    const cells = across.values
+      .map((_, index) => line * across.values.length + index)
+      .sort((a, b) => (xs[a] ?? 0) - (xs[b] ?? 0))
+    const intervals = cells.flatMap((cell): Point[] => {
+      const row = rows[cell]
+      const y = row ? centralValueOf(row) : null
+      if (!row || y === null) return []
+      const label = measure.point(places[cell] ?? '', formatOutcome(unit, y, messages))
+      const onSelect = (): void => openNearest(cell, y)
+      return [{ x: xs[cell] ?? 0, y, low: row.p05 ?? y, high: row.p95 ?? y, label, onSelect }]
+    })
+    const runs = drawn
+      .filter(({ cell }) => cells.includes(cell))
+      .sort((a, b) => a.cell - b.cell || a.value - b.value)
+      .map((dot) => ({
+        x: xs[dot.cell] ?? 0,
+        y: dot.value,
+        size: 0.8,
+        label: measure.dot(places[dot.cell] ?? '', dot.trial + 1, formatOutcome(unit, dot.value, messages)),
+        onSelect: () => open(dot),
+      }))
+    const theory = cells.flatMap((cell) => {
+      const y = expected.values[cell] ?? null
+      return y === null ? [] : [{ x: xs[cell] ?? 0, y }]
+    })
+    const first = rows[cells[0] ?? 0]
+    const name = (first && nameOf(first)) ?? (expected.name && measure.measured)
+    // A single point cannot have a band, so it keeps its interval as a whisker.
+    const points = intervals.length > 1 ? intervals.map(({ low, high, ...point }) => point) : intervals
+    return {
+      band: { mark: 'band', color: style.color, points: intervals.map(({ label, ...point }) => point) },
+      line: { ...style, name, mark: 'line', className: 'series', points },
+      theory: {
+        name: line === 0 ? expected.name : undefined,
+        mark: 'line',
+        color: 'ink',
+        dash: 'dotted',
+        points: theory,
+      },
+      runs: { ...style, mark: 'dots', className: 'runs faint', points: runs },
+    } satisfies Record<string, Series>
+  })
+  const values = [
+    ...rows.flatMap((row) => [row.p95 ?? 0, centralValueOf(row) ?? 0]),
+    ...drawn.map(({ value }) => value),
+  ]
   return (
-    // The img role cannot contain links, so the chart is a group when it shows runs.
-    <svg
-      className="chart measure-chart"
+    <Chart
+      className="measure-chart"
       width={width}
       height={HEIGHT_PX}
-      role={dots.length > 0 ? 'group' : 'img'}
-      aria-label={label}
-    >
-      {isWide(values) && (
-        <text className="tick" x={field.left + 6} y={field.top + 12}>
-          {words.measure.logarithmic}
-        </text>
-      )}
-      {scale.steps.map((value) => (
-        <g key={value}>
-          <line className="grid" x1={field.left} x2={field.right} y1={y(value)} y2={y(value)} />
-          <text className="tick y" x={field.left - 6} y={y(value) + 4}>
-            {words.format.brief(unit === 'ms' ? value / 1000 : value)}
-          </text>
-        </g>
-      ))}
-      {plan.across.values.map((value, at) => (
-        <text key={String(value)} className="tick x" x={field.x(positions[at] ?? 0)} y={field.bottom + 16}>
-          {axisValueLabel(plan.across.name, value, plan, words)}
-        </text>
-      ))}
-      {lines.map((_, at) => {
-        const own = rows
-          .slice(at * across, (at + 1) * across)
-          .map((row, i) => ({ ...row, x: x(i, at) }))
-          .filter(({ p50 }) => p50 !== null)
-        const lower = own.map((row) => `${row.x},${y(row.p05)}`)
-        const middle = own.map((row) => `${row.x},${y(centralValueOf(row))}`)
-        const theory = expected
-          .slice(at * across, (at + 1) * across)
-          .flatMap((mean, i) => (mean === null ? [] : [`${x(i, at)},${y(mean)}`]))
-        const upper = own.map((row) => `${row.x},${y(row.p95)}`)
-        return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a series is identified by its index.
-          <g key={at} className={`series ${seriesClass(at)}`}>
-            <polygon className="series-band" points={[...upper, ...lower.reverse()].join(' ')} />
-            <polyline className="series-line" points={middle.join(' ')} />
-            <polyline className="series-theory" points={theory.join(' ')} />
-            {across === 1 &&
-              own.map((row) => (
-                <line
-                  key={row.x}
-                  className="series-line"
-                  x1={row.x}
-                  x2={row.x}
-                  y1={y(row.p05)}
-                  y2={y(row.p95)}
-                />
-              ))}
-            {own.map((row) => (
-              <SeriesMarker key={row.x} series={at} x={row.x} y={y(centralValueOf(row))} />
-            ))}
-          </g>
-        )
-      })}
-      {dots.map((dot) => (
-        <DotLink
-          key={`${dot.cell}/${dot.trial}`}
-          series={Math.floor(dot.cell / across)}
-          x={x(dot.cell % across, Math.floor(dot.cell / across))}
-          y={y(dot.value)}
-          findAddress={() => addressOf(dot)}
-        />
-      ))}
-    </svg>
-  )
-}
-
-interface DotLinkProps {
-  readonly series: number
-  readonly x: number
-  readonly y: number
-  findAddress(): string
-}
-
-/**
- * A marker that links to one run; the table offers links for the keyboard. There are many, so the URL is
- * built on hover.
- */
-function DotLink({ series, x, y, findAddress }: DotLinkProps) {
-  const { measure } = useMessages()
-  const [address, setAddress] = useState<string>()
-  const point = (): void => setAddress(findAddress())
-  return (
-    <a
-      className={`dot ${seriesClass(series)}`}
-      href={address}
-      target="_blank"
-      rel="noreferrer"
-      tabIndex={-1}
-      onPointerEnter={point}
-      // A fast click can arrive before pointerenter is handled.
-      onPointerDown={point}
-    >
-      <title>{measure.openRun}</title>
-      <SeriesMarker series={series} x={x} y={y} scale={0.7} />
-    </a>
-  )
-}
-
-interface SweepLegendProps {
-  readonly plan: SweepPlan
-  /** The theory drawn next to the measurements, or null. */
-  readonly theory: TheoryName | null
-  /** The logarithmic fit of each series, drawn where there is no theory. */
-  readonly growth: readonly (LogFit | null)[]
-}
-
-/** The chart's legend. */
-export function SweepLegend({ plan, theory, growth }: SweepLegendProps) {
-  const words = useMessages()
-  const { lines } = plan
-  const [grows] = growth.filter((one) => one !== null)
-  const dotted = theory
-    ? words.measure.theoryLine[theory]
-    : grows && words.measure.growth(lines === null ? grows : null)
-  if (lines === null && !dotted) return null
-  return (
-    <ul className="measure-lines" aria-label={lines ? axisLabel(lines.name, words) : words.measure.key}>
-      {lines && <li>{axisLabel(lines.name, words)}:</li>}
-      {(lines?.values ?? [null]).map((value, at) => (
-        <li key={String(value)} className={seriesClass(at)}>
-          <svg width="34" height="16" aria-hidden="true">
-            <path className="series-line" d="M1 8h32" />
-            <SeriesMarker series={at} x={17} y={8} />
-          </svg>
-          {lines && value !== null ? axisValueLabel(lines.name, value, plan, words) : words.measure.measured}
-        </li>
-      ))}
-      {dotted && (
-        <li>
-          <svg width="34" height="16" aria-hidden="true">
-            <path className="series-theory" d="M2 8h32" />
-          </svg>
-          {dotted}
-        </li>
-      )}
-    </ul>
+      label={label}
+      x={axis}
+      y={outcomeAxis(values, unit === 'ms', messages)}
+      legendTitle={lines ? axisTitle(lines.name, messages) : undefined}
+      series={(['band', 'line', 'theory', 'runs'] as const).flatMap((part) => series.map((one) => one[part]))}
+    />
   )
 }

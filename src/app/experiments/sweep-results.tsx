@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react'
 import { type BlockResult, TRIALS_PER_BLOCK } from '../../experiments/sweep/block.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import { type Row, sweepRows, tableUnitOf } from '../../experiments/sweep/table.ts'
+import { comparableRow, type Row, sweepRows, tableUnitOf } from '../../experiments/sweep/table.ts'
 import { SUSPECT } from '../../sim/core/belief.ts'
 import type { ParameterValue } from '../../sim/core/parameter.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
@@ -11,12 +11,11 @@ import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { RouteLink } from '../route-link.tsx'
-import { axisLabel, axisValueLabel, describeSweepCluster } from './axis-labels.ts'
+import { axisTitle, axisValueLabel, describeSweepCluster, formatOutcome } from './axis-labels.ts'
 import { ExperimentProgress } from './experiment-progress.tsx'
-import { runRoute, trialUrl } from './links.ts'
+import { openRun, runRoute, trialUrl } from './links.ts'
 import type { MeasurementProgress } from './measurement.ts'
-import { isLogarithmic } from './scales.ts'
-import { SweepChart, SweepLegend, type TrialDot } from './sweep-chart.tsx'
+import { SweepChart, type TrialDot } from './sweep-chart.tsx'
 import { LabelledSelect } from './sweep-form.tsx'
 import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
 import '../../ui/table.css'
@@ -41,10 +40,11 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
   const [showsDots, setShowsDots] = useState(false)
   const [ref, width] = useWidth<HTMLDivElement>()
   const outcome = outcomes.includes(selected) ? selected : defaultOutcome(plan)
-  const rows = useMemo(() => sweepRows(plan, found, [outcome]), [plan, found, outcome])
-  const dots = useMemo(() => trialDotsOf(plan, found, outcome), [plan, found, outcome])
+  const rows = useMemo(() => sweepRows(plan, found, [outcome]).map(comparableRow), [plan, found, outcome])
+  const dots = useMemo(() => trialDotsOf(plan, found, outcome, rows), [plan, found, outcome, rows])
   const expected = useMemo(() => expectedValuesOf(plan, outcome), [plan, outcome])
   const growth = expected.theory ? [] : logFitsOf(plan, rows)
+  const fit = growth.find((one) => one !== null)
   const addressOf = ({ cell, trial }: TrialDot): string => trialUrl(plan, cell, trial, registry)
   const worst = useMemo(() => dots.toSorted((one, other) => other.value - one.value)[0], [dots])
   const unit = rows[0] ? measure.units[rows[0].unit] : ''
@@ -79,20 +79,23 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
           plan={plan}
           rows={rows}
           width={width}
-          addressOf={addressOf}
-          expected={expected.theory ? expected.values : fittedValues(growth, rows)}
-          dots={showsDots ? dots.slice(0, MAX_DOTS) : []}
-          label={`${heading}. ${axisLabel(plan.across.name, words)}`}
+          open={(dot) => openRun(addressOf(dot))}
+          expected={
+            expected.theory
+              ? {
+                  values: expected.values.map((value, cell) => value && value * (rows[cell]?.roundMs ?? 1)),
+                  name: measure.theoryLine[expected.theory],
+                }
+              : { values: fittedValues(growth, rows), name: fit && measure.growth(plan.lines ? null : fit) }
+          }
+          dots={dots}
+          shownDots={showsDots ? MAX_DOTS : 0}
+          label={`${heading}. ${axisTitle(plan.across.name, words)}`}
         />
       )}
       {progress.state === 'done' && rows.every(({ happened }) => happened === 0) && (
         <p className="note">{measure.never}</p>
       )}
-      <p className="measure-axis">
-        {axisLabel(plan.across.name, words)}
-        {isLogarithmic(plan.across.values) && `, ${measure.logarithmic}`}
-      </p>
-      <SweepLegend plan={plan} theory={expected.theory} growth={growth} />
       <p className="note">
         {rows[0]?.unit === 'ms' ? measure.legend : measure.legendOfCounts}{' '}
         {expected.theory && measure.theories[expected.theory]}
@@ -123,12 +126,15 @@ function trialDotsOf(
   { cells, measure }: SweepPlan,
   found: readonly BlockResult[],
   outcome: string,
+  rows: readonly Row[],
 ): readonly TrialDot[] {
   return found.flatMap(({ cell, block, values }) => {
     const scenario = cells[cell]?.scenario
     const factor = scenario ? tableUnitOf(measure.outcomes[outcome], scenario).factor : 1
     return (values[outcome] ?? []).flatMap((value, i) =>
-      value === null ? [] : [{ cell, trial: block * TRIALS_PER_BLOCK + i, value: value * factor }],
+      value === null
+        ? []
+        : [{ cell, trial: block * TRIALS_PER_BLOCK + i, value: value * factor * (rows[cell]?.roundMs ?? 1) }],
     )
   })
 }
@@ -143,13 +149,9 @@ interface SweepTableProps {
 /** The chart as a table, with links to each cell's median and highest run. */
 function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
   const words = useMessages()
-  const { measure, format } = words
+  const { measure } = words
   const figureOf = (row: Row, value: number | null): string =>
-    value === null
-      ? '–'
-      : row.unit === 'ms'
-        ? format.seconds(value)
-        : format.number(value < 1 ? Number(value.toPrecision(2)) : Math.round(value * 10) / 10)
+    value === null ? '–' : formatOutcome(row.unit, value, words)
   /** An outcome that never occurred is shown as an upper bound, and a constant one needs no interval. */
   const meanOf = (row: Row): string => {
     const { mean, low, high } = row
@@ -164,8 +166,8 @@ function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
     <table className="twin">
       <thead>
         <tr>
-          {plan.lines && <th scope="col">{axisLabel(plan.lines.name, words)}</th>}
-          <th scope="col">{axisLabel(plan.across.name, words)}</th>
+          {plan.lines && <th scope="col">{axisTitle(plan.lines.name, words)}</th>}
+          <th scope="col">{axisTitle(plan.across.name, words)}</th>
           <th scope="col">{measure.table.median}</th>
           <th scope="col">{measure.table.ninth}</th>
           <th scope="col">{measure.table.mean}</th>

@@ -4,7 +4,7 @@ import type { Run } from '../../session/session.ts'
 import { type Followed, showView } from '../../session/view-state.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { nextStampOf } from '../../views/follow/followed.ts'
-import { viewAfter } from '../../views/registry.ts'
+import { shownView, viewAfter } from '../../views/registry.ts'
 import { SPEEDS } from './commands.ts'
 
 /** Returns the update that a member creates next after a frame, or null while it is down. */
@@ -53,7 +53,7 @@ export function seekEnd(run: Run): void {
 
 /** Switches to the next view. */
 export function showNextView(run: Run): void {
-  showView(run.viewState, viewAfter(run.viewState.get().view))
+  showView(run.viewState, viewAfter(shownView(run.viewState.get()).name))
 }
 
 /** Toggles between the selected node's view of the cluster and the actual state. */

@@ -27,6 +27,8 @@ export interface Row {
   readonly p05: number | null
   readonly p50: number | null
   readonly p95: number | null
+  /** The cell's period, if the outcome is in rounds and the plan's periods differ. See `comparableRow`. */
+  readonly roundMs?: number
 }
 
 /**
@@ -70,7 +72,9 @@ function rowOf(
   const all = parts.flatMap(({ values }) => values[outcome] ?? [])
   const happened = all.filter((value) => value !== null)
   const scaled = Float64Array.from(happened, (value) => value * factor)
-  const labels = { line, across, outcome, unit }
+  const { roundMs } = scenario.params
+  const isMixed = unit === 'rounds' && plan.cells.some((cell) => cell.scenario.params.roundMs !== roundMs)
+  const labels = { line, across, outcome, unit, ...(isMixed && { roundMs }) }
   const counts = { trials: all.length, happened: happened.length }
   if (happened.length === 0) return { ...labels, ...counts, ...NO_STATISTICS }
   const { mean, sd, quantiles } = summarize(scaled)
@@ -87,6 +91,26 @@ const RARE: readonly OutcomeUnit[] = ['alarms', 'pauses', 'pairs', 'missed']
 
 const NO_STATISTICS = { mean: null, low: null, high: null, sd: null, p05: null, p50: null, p95: null }
 
+/** Converts a row's statistics from rounds to ms. */
+function statisticsInMs(row: Row, roundMs: number): Pick<Row, keyof typeof NO_STATISTICS> {
+  const inMs = (rounds: number | null): number | null => rounds && rounded(rounds * roundMs)
+  const { mean, low, high, sd, p05, p50, p95 } = row
+  return {
+    mean: inMs(mean),
+    low: inMs(low),
+    high: inMs(high),
+    sd: inMs(sd),
+    p05: inMs(p05),
+    p50: inMs(p50),
+    p95: inMs(p95),
+  }
+}
+
+/** Returns a row in a unit that all its plan's cells share: ms in place of rounds of different lengths. */
+export function comparableRow(row: Row): Row {
+  return row.roundMs ? { ...row, unit: 'ms', ...statisticsInMs(row, row.roundMs) } : row
+}
+
 function nameOf({ cell, block }: TrialBlock): string {
   return `cell ${cell}, block ${block}`
 }
@@ -98,12 +122,14 @@ const COLUMNS = [
 
 /** Formats the rows as JSON, with the plan needed to reproduce them. */
 export function asJson(rows: readonly Row[], plan: string): string {
-  return JSON.stringify({ rules: RULES_EDITION, plan: JSON.parse(plan) as unknown, rows })
+  const withMs = rows.map((row) => (row.roundMs ? { ...row, ms: statisticsInMs(row, row.roundMs) } : row))
+  return JSON.stringify({ rules: RULES_EDITION, plan: JSON.parse(plan) as unknown, rows: withMs })
 }
 
 /** Formats the rows as CSV, by default for scripts, followed by the plan needed to reproduce them. */
 export function asCsv(rows: readonly Row[], plan: string, write = scriptCsv): string {
-  return write([COLUMNS, ...rows.map((row) => COLUMNS.map((name) => row[name]))], plan)
+  const withMs = rows.flatMap((row) => (row.roundMs ? [row, comparableRow(row)] : [row]))
+  return write([COLUMNS, ...withMs.map((row) => COLUMNS.map((name) => row[name]))], plan)
 }
 
 /**

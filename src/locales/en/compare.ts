@@ -1,18 +1,27 @@
-/** The Compare view, in English. */
+/** Compare mode, in English. */
 
 export const enCompare = {
   compare: {
-    lead: 'A comparison run repeats this run with one thing changed. Both run side by side on one timeline.',
-    try: 'The same, but …',
-    tooLarge: (most: number): string =>
-      `Two clusters of up to ${most} nodes can be compared. Choose fewer nodes in the settings.`,
+    lead: 'A comparison run repeats this run with one thing changed, on the same timeline.',
+    try: 'Compare with …',
+    /** What each suggested comparison shows. */
+    questions: {
+      fault: 'What does this fault change?',
+      faults: 'What would a healthy cluster do?',
+      exchange: 'Does the direction change how fast updates spread?',
+      protocol: 'Which detects a failure sooner, and at what cost?',
+      timeout: 'Half the timeout: faster detection, or false positives?',
+      loss: 'Does the cluster cope when messages are lost?',
+      fanout: 'Twice the messages: how much faster?',
+      seed: 'How much of what you see is random?',
+    },
+    custom: 'Change something else',
     what: 'What if this were different:',
     value: 'Value',
     noFaults: 'Without scheduled faults',
     start: 'Compare',
     end: 'Stop comparing',
     change: 'Change',
-    picture: 'Picture',
     here: 'This run',
     there: 'Comparison run',
     difference: 'Difference',
@@ -72,6 +81,12 @@ export const enCompare = {
       messages: 'Messages per node and round',
       bytes: 'Bytes per node and round',
       spread: 'Rounds until all had the followed timestamp',
+    },
+    /** These replace the rows above when the runs' periods differ. */
+    rowsPerSecond: {
+      messages: 'Messages per node and second',
+      bytes: 'Bytes per node and second',
+      spread: 'Time until all had the followed timestamp',
     },
     oneSeed: 'This is the result of one seed.',
     measure: 'Measure over many runs',

@@ -72,7 +72,9 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     finished: (all: number): string => `${number(all)} runs, done.`,
     failed:
       'The measurement stopped, because a worker could not run. The results so far are kept: continue, or measure fewer nodes.',
-    key: 'Lines',
+    point: (place: string, value: string): string => `${place}: ${value}. Opens a typical run.`,
+    dot: (place: string, run: number, value: string): string =>
+      `${place}, run ${number(run)}: ${value}. Opens it.`,
     measured: 'measured',
     theoryLine: {
       spread: 'theory: grows with log n',
@@ -149,7 +151,9 @@ export const enTimeout = ({ number, duration }: Format) => ({
     wrong: 'Choose at least one system, and whole numbers.',
     pauses: 'Such pauses, per node and day',
     up: 'Healthy nodes declared dead, per node and day (logarithmic scale)',
-    across: 'Seconds until all nodes detect a failure (median, logarithmic scale)',
+    across: 'Time until all detect a failure (median, log scale)',
+    point: (setting: string, time: string, rate: string): string =>
+      `${setting}: ${time}, ${rate} false positives per node and day. Opens a run.`,
     chart: 'Detection time against the false positive rate',
     legend:
       'Lower and further left is better. The labelled marker is the system’s default. Dotted: the 90 % confidence interval, which more runs would narrow.',

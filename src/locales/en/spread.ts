@@ -51,6 +51,10 @@ export const enSpread = ({ number, plural }: Format) => {
       fromStart: (name: string): string => `${name} had it when it started.`,
       letGo: 'Earlier senders are no longer in memory.',
     },
+    chart: {
+      keys: 'Arrow keys move between the points.',
+      keysToOpen: 'Arrow keys move between the points, and Enter opens a run.',
+    },
     spread: {
       heading: 'Spread',
       nothing: (stamp: string): string =>
@@ -113,6 +117,18 @@ export const enSpread = ({ number, plural }: Format) => {
         `In the last round, a node sent ${number(messages)} ${plural(messages, 'message', 'messages')} and ${number(bytes)} bytes on average.`,
       messages: 'messages per node and round',
       bytes: 'bytes per node and round',
+      /** For two compared runs whose periods differ. */
+      perSecond: {
+        rates: (messages: number, bytes: number): string =>
+          `In the last round, a node sent ${number(messages)} ${plural(messages, 'message', 'messages')} and ${number(bytes)} bytes per second on average.`,
+        messages: 'messages per node and second',
+        bytes: 'bytes per node and second',
+      },
+      timeAxes: {
+        rounds: 'time since it was sent',
+        roundAxis: 'time',
+        sinceOutage: 'time since the failure',
+      },
       rateAt: (round: number, value: number): string => `round ${number(round)}: ${number(value)}`,
       believedHeading: 'Believed alive and actually up',
       believed: (mean: number, least: number, most: number, up: number): string =>

@@ -12,6 +12,7 @@ export const enViewNames: ByName<string> = {
   compare: 'Compare',
   code: 'Code',
   table: 'Table',
+  events: 'Events',
 }
 
 /** A node that is down, paused or has left, and how many others have detected it. */
@@ -44,6 +45,9 @@ export const enViews = ({ number, percent, plural }: Format) => ({
   besideLabel: 'Second view',
   beside: 'Second view',
   besideTitle: 'Show a second view beside this one (B)',
+  compareTitle: 'Compare with a run that differs in one thing',
+  compareNeedsTrace: (nodes: number): string =>
+    `Comparing needs every message, and messages are recorded for up to ${number(nodes)} nodes.`,
   endPresenting: 'End the presentation (P)',
   believes: enBelieves,
   events: {

@@ -1,18 +1,27 @@
-/** The Compare view, in Chinese. */
+/** Compare mode, in Chinese. */
 import type { enCompare } from '../en/compare.ts'
 
 export const zhCompare: typeof enCompare = {
   compare: {
     lead: '对照运行与本次运行只差一个条件。两个集群并排运行，共用一条时间轴。',
-    try: '其他相同，但是……',
-    tooLarge: (most) => `最多可以对比两个各有 ${most} 个节点的集群。请在设置中减少节点数。`,
+    try: '选择对照运行',
+    questions: {
+      fault: '这个故障带来了什么变化？',
+      faults: '没有故障的集群会怎样？',
+      exchange: '交换方向会影响传播速度吗？',
+      protocol: '哪个协议更早检测到故障？开销多大？',
+      timeout: '超时减半：检测更快，还是出现误报？',
+      loss: '消息丢失时，集群还能正常工作吗？',
+      fanout: '消息加倍，能快多少？',
+      seed: '看到的现象有多少是随机的？',
+    },
+    custom: '更改其他条件',
     what: '如果改变这一项：',
     value: '取值',
     noFaults: '去掉计划的故障',
     start: '对比',
     end: '结束对比',
     change: '更改',
-    picture: '视图',
     here: '本次运行',
     there: '对照运行',
     difference: '差异',
@@ -64,6 +73,11 @@ export const zhCompare: typeof enCompare = {
       messages: '每节点每轮消息数',
       bytes: '每节点每轮字节数',
       spread: '所跟踪的时间戳传到全体所需轮数',
+    },
+    rowsPerSecond: {
+      messages: '每节点每秒消息数',
+      bytes: '每节点每秒字节数',
+      spread: '所跟踪的时间戳传到全体所需时间',
     },
     oneSeed: '这只是一个随机种子下的结果。',
     measure: '运行多次并测量',

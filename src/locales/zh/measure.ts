@@ -72,7 +72,8 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
         : `约剩 ${duration(Math.max(1, Math.ceil(ms / 1000)) * 1000)}`,
     finished: (all) => `共 ${number(all)} 次运行，已完成。`,
     failed: '有 Worker 无法运行，测量已停止。已有的结果会保留：可以继续，也可以减少节点数后重新测量。',
-    key: '图中的线',
+    point: (place, value) => `${place}：${value}。可打开一次典型的运行。`,
+    dot: (place, run, value) => `${place}，第 ${number(run)} 次运行：${value}。可打开这次运行。`,
     measured: '测得',
     theoryLine: {
       spread: '理论：随 log n 增长',
@@ -136,7 +137,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     wrong: '请至少选择一个系统，并填写整数。',
     pauses: '每节点每天的暂停次数',
     up: '健康节点被判失效（每节点每天，对数刻度）',
-    across: '全体检测到故障所需的秒数（中位数，对数刻度）',
+    across: '全体检测到故障所需的时间（中位数，对数刻度）',
+    point: (setting, time, rate) => `${setting}：${time}，每节点每天误报 ${rate} 次。可打开一次运行。`,
     chart: '检测时间与误报率',
     legend:
       '越靠左下越好。带名称的标记是系统的默认值。点线：真实频率可能的范围（90% 置信），运行次数越多越短。',

@@ -42,6 +42,10 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       fromStart: (name) => `${name} 启动时已有。`,
       letGo: '更早的来源已不在内存中。',
     },
+    chart: {
+      keys: '方向键在各数据点之间移动。',
+      keysToOpen: '方向键在各数据点之间移动，Enter 打开对应的运行。',
+    },
     spread: {
       heading: '传播',
       nothing: (stamp) => `跟踪一个${stamp}，查看每轮后有多少节点收到，并与理论值对比。`,
@@ -90,6 +94,13 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         `上一轮每个节点平均发出 ${number(messages)} 条消息，共 ${number(bytes)} 字节。`,
       messages: '每节点每轮消息数',
       bytes: '每节点每轮字节数',
+      perSecond: {
+        rates: (messages, bytes) =>
+          `上一轮每个节点平均每秒发出 ${number(messages)} 条消息，共 ${number(bytes)} 字节。`,
+        messages: '每节点每秒消息数',
+        bytes: '每节点每秒字节数',
+      },
+      timeAxes: { rounds: '产生后的时间', roundAxis: '时间', sinceOutage: '失效后的时间' },
       rateAt: (round, value) => `第 ${number(round)} 轮：${number(value)}`,
       believedHeading: '被认为存活与实际运行',
       believed: (mean, least, most, up) =>

@@ -11,6 +11,7 @@ export const zhViewNames: ByName<string> = {
   'space-time': '时空图',
   spread: '传播',
   compare: '对比',
+  events: '事件',
   code: '代码',
   table: '表格',
 }
@@ -31,6 +32,9 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
   besideLabel: '第二个视图',
   beside: '第二个视图',
   besideTitle: '并排显示第二个视图（B）',
+  compareTitle: '与只差一个条件的运行对比',
+  compareNeedsTrace: (nodes) =>
+    `对比需要每一条消息的记录，而只有不超过 ${number(nodes)} 个节点时才会记录消息。`,
   endPresenting: '退出演示（P）',
   believes: zhBelieves,
   events: {

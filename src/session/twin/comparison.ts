@@ -28,16 +28,13 @@ import { recordKey, sameScenario, subtractActions } from '../equality.ts'
 export interface Comparison extends Difference {
   /** Whether an action on one run applies to both. */
   readonly both: boolean
-  /** The name of the comparison view. An unknown name selects the first. */
-  readonly picture: string
 }
 
 const MAX_CHANGES = 100
 
-/** Creates a comparison from a difference, with the display settings of `before`. */
+/** Creates a comparison from a difference, keeping the `both` setting of `before`. */
 export function comparisonOf(difference: Difference, before: Comparison | null = null): Comparison {
-  const { both = true, picture = '' } = before ?? {}
-  return { ...difference, both, picture }
+  return { ...difference, both: before?.both ?? true }
 }
 
 /** Reads a comparison from untrusted input, omitting invalid parts. */
@@ -47,7 +44,7 @@ export function readComparison(
   registry: Registry,
 ): Comparison | null {
   if (!isRecord(raw)) return null
-  const { name, value, changes, without, also, both, picture } = raw
+  const { name, value, changes, without, also, both } = raw
   // The original link format held a single change.
   const isOld = typeof name === 'string'
   if (isOld && value === null) return comparisonOf({ ...NO_DIFFERENCE, without: scenario.actions })
@@ -56,7 +53,6 @@ export function readComparison(
     without: readActions(without, registry),
     also: readActions(also, registry),
     both: both !== false,
-    picture: typeof picture === 'string' ? picture : '',
   }
 }
 

@@ -1,11 +1,8 @@
 /** Lets the user choose how the comparison run differs: one-click suggestions, or a form for any setting. */
 
-import { useId, useState } from 'react'
+import { useId, useMemo, useState } from 'react'
 import type { Run } from '../../session/session.ts'
-import type { Difference } from '../../session/twin/comparison.ts'
-import { parametersOf } from '../../sim/core/cluster-parameters.ts'
 import { number, type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameter.ts'
-import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { NumberField } from '../number-field.tsx'
@@ -20,7 +17,7 @@ import {
   settingLabel,
   unitOf,
 } from './describe-change.ts'
-import { MAX_COMPARED_NODES } from './twin-manager.ts'
+import { activeParameters, suggestionsFor } from './suggestions.ts'
 
 interface Props {
   readonly run: Run
@@ -28,76 +25,42 @@ interface Props {
   close(): void
 }
 
-const NOTHING: Difference = { changes: [], without: [], also: [] }
-
-/** Offers common differences as buttons, and a form for the rest. */
+/** Offers the comparisons that apply to the run as buttons, and a form for any other. */
 export function ChangePicker({ run, close }: Props) {
-  const words = useMessages()
-  const scenario = useRun(run, (state) => state.scenario)
-  return (
-    <div className="compare-start">
-      <h2>{words.compare.try}</h2>
-      <ul>
-        {suggestedDifferences(scenario, run).map((difference) => {
-          const name = describeDifference(difference, run, words)
-          return (
-            <li key={name}>
-              <button
-                type="button"
-                onClick={() => {
-                  void compareWith(run, difference)
-                  close()
-                }}
-              >
-                {name}
-              </button>
-            </li>
-          )
-        })}
-      </ul>
-      <ChangeForm run={run} close={close} />
-    </div>
-  )
-}
-
-/** The differences that a class asks about first: seed, fanout, message loss, another protocol, no faults. */
-function suggestedDifferences(
-  { seed, params, protocol, actions }: Scenario,
-  run: Run,
-): readonly Difference[] {
-  const { fanout } = params
-  const rival = run.registry.protocols.find(
-    ({ name }) => name === (protocol === 'swim' ? 'timestamps' : 'swim'),
-  )
-  return [
-    { ...NOTHING, changes: [{ name: 'seed', value: seed + 1 }] },
-    ...(typeof fanout === 'number' ? [{ ...NOTHING, changes: [{ name: 'fanout', value: fanout + 1 }] }] : []),
-    { ...NOTHING, changes: [{ name: LOSS.name, value: 20 }] },
-    ...(rival ? [{ ...NOTHING, changes: [{ name: 'protocol', value: rival.name }] }] : []),
-    ...(actions.length > 0 ? [{ ...NOTHING, without: actions }] : []),
-  ]
-}
-
-interface ChangeFormProps {
-  readonly run: Run
-  /** Called after the form is submitted. */
-  close(): void
-}
-
-const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 4294967295 })
-const NODES = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: MAX_COMPARED_NODES })
-
-/** The form that selects the one setting to change in the comparison run. */
-function ChangeForm({ run, close }: ChangeFormProps) {
   const words = useMessages()
   const { compare } = words
   const scenario = useRun(run, (state) => state.scenario)
-  const parameters = [
-    SEED,
-    NODES,
-    LOSS,
-    ...parametersOf(run.protocol).filter(({ applies }) => applies?.(scenario.params) ?? true),
-  ]
+  const suggestions = useMemo(() => suggestionsFor(scenario, run.registry), [scenario, run])
+  return (
+    <section className="compare-start" aria-label={compare.try}>
+      <h2>{compare.try}</h2>
+      <ul>
+        {suggestions.map(({ kind, difference }) => (
+          <li key={kind}>
+            <button type="button" onClick={() => void compareWith(run, difference).then(close)}>
+              <strong>{describeDifference(difference, run, words)}</strong>{' '}
+              <span className="note">{compare.questions[kind]}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      <details>
+        <summary>{compare.custom}</summary>
+        <ChangeForm run={run} close={close} />
+      </details>
+    </section>
+  )
+}
+
+const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 4294967295 })
+
+/** The form that selects the one setting to change in the comparison run. */
+function ChangeForm({ run, close }: Props) {
+  const words = useMessages()
+  const { compare } = words
+  const scenario = useRun(run, (state) => state.scenario)
+  const nodes = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: run.registry.maximumNodes })
+  const parameters = [SEED, nodes, LOSS, ...activeParameters(scenario, run.registry)]
   const presets = (run.protocol.presets ?? []).length > 1 ? [PRESET] : []
   const [name, setName] = useState<string>(SEED.name)
   const [input, setInput] = useState<string | null>(null)
@@ -171,7 +134,7 @@ function ChangeForm({ run, close }: ChangeFormProps) {
 function suggestedValue(name: string, parameter: Parameter | undefined, run: Run): ParameterValue | null {
   const { scenario } = run.store.get()
   if (name === SEED.name) return scenario.seed + 1
-  if (name === NODES.name) return Math.min(MAX_COMPARED_NODES, scenario.nodes * 2)
+  if (name === 'nodes') return Math.min(run.registry.maximumNodes, scenario.nodes * 2)
   if (name === LOSS.name) return 10
   if (parameter?.kind !== 'number') return choicesOf(name, parameter, run)?.[0] ?? null
   return Math.max(parameter.minimum, Math.round(valueIn(scenario.params, parameter) / 2))

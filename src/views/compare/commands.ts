@@ -9,7 +9,7 @@ import {
   NO_DIFFERENCE,
   readComparison,
 } from '../../session/twin/comparison.ts'
-import { showView } from '../../session/view-state.ts'
+import { setComparing } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
 /** Returns the current comparison, or null. */
@@ -20,7 +20,7 @@ export function currentComparison(run: Run): Comparison | null {
 /** Starts a comparison with a run that differs only by `difference`. */
 export async function compareWith(run: Run, difference: Partial<Difference>): Promise<void> {
   await run.compare(comparisonOf({ ...NO_DIFFERENCE, ...difference }, currentComparison(run)))
-  showView(run.viewState, 'compare')
+  setComparing(run.viewState, true)
 }
 
 /** Starts a comparison with another scenario, which must already be validated. */

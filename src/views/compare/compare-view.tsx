@@ -1,14 +1,16 @@
-/** The comparison view: the run next to a comparison run (its twin) that differs in some way. */
+/** Compare mode: the run next to a comparison run that differs in some way. */
 import { useEffect, useState } from 'react'
 import type { Run } from '../../session/session.ts'
 import type { Comparison } from '../../session/twin/comparison.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
+import { shownView } from '../registry.ts'
 import { extraMarks } from '../timeline/marks.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useRun } from '../use-run.ts'
+import { useRun, useViewState } from '../use-run.ts'
 import { ChangePicker } from './change-picker.tsx'
-import { COMPARABLE_VIEWS, comparableViewByName, comparableViewLabel } from './comparable-views.ts'
+import { stopComparing } from './compare-button.tsx'
 import { describeDifference } from './describe-change.ts'
 import {
   areInSync,
@@ -19,8 +21,8 @@ import {
   haveSameTimeBase,
 } from './divergence.ts'
 import { MetricsTable } from './metrics-table.tsx'
-import { SideBySide } from './side-by-side.tsx'
-import { MAX_COMPARED_NODES, type TwinState, twinManagerOf } from './twin-manager.ts'
+import { Side, SideBySide } from './side-by-side.tsx'
+import { type TwinState, twinManagerOf } from './twin-manager.ts'
 import '../../ui/form.css'
 import './compare.css'
 
@@ -28,89 +30,80 @@ interface Props {
   readonly run: Run
 }
 
-/** Shows the run next to its comparison run. */
+/** Shows the run next to its comparison run or, until there is one, next to the suggestions. */
 export function CompareView({ run }: Props) {
   const words = useMessages()
   const { comparison, twin, problem } = useTwin(run)
-  const isTooLarge = useRun(run, (state) => state.scenario.nodes > MAX_COMPARED_NODES)
-  const [isChoosing, setChoosing] = useState(false)
-  const endChoosing = (): void => setChoosing(false)
-  if (isTooLarge) return <p className="note compare">{words.compare.tooLarge(MAX_COMPARED_NODES)}</p>
+  const view = useViewState(run, shownView)
+  const wide = useMedia(WIDE)
+  const [isChanging, setChanging] = useState(false)
   return (
     <div className="compare">
-      {comparison ? (
+      <div className="compare-bar">
+        {problem && (
+          <p className="refused" role="alert">
+            {words.problems[problem.code](problem.values)}
+          </p>
+        )}
+        {twin && <DivergenceSummary run={run} twin={twin} />}
+        {comparison === null && <p className="note">{words.compare.lead}</p>}
         <CompareControls
           run={run}
           comparison={comparison}
-          isChoosing={isChoosing}
-          choose={() => setChoosing(!isChoosing)}
+          isChanging={isChanging}
+          setChanging={setChanging}
         />
-      ) : (
-        <p className="note">{words.compare.lead}</p>
-      )}
-      {problem && (
-        <p className="refused" role="alert">
-          {words.problems[problem.code](problem.values)}
-        </p>
-      )}
-      {(comparison === null || isChoosing) && <ChangePicker run={run} close={endChoosing} />}
-      {twin && comparison && (
+      </div>
+      {twin && comparison && !isChanging ? (
         <>
-          <DivergenceSummary run={run} twin={twin} />
           <SideBySide
             run={run}
             twin={twin}
-            picture={comparableViewByName(comparison.picture)}
+            view={view}
             heading={describeDifference(comparison, run, words)}
           />
           <MetricsTable run={run} twin={twin} comparison={comparison} />
         </>
+      ) : (
+        <div className={wide ? 'compare-pair' : undefined}>
+          {wide && (
+            <Side heading={words.compare.here} view={view}>
+              <view.Component run={run} />
+            </Side>
+          )}
+          <ChangePicker run={run} close={() => setChanging(false)} />
+        </div>
       )}
     </div>
   )
 }
 
-interface CompareControlsProps {
-  readonly run: Run
-  readonly comparison: Comparison
-  readonly isChoosing: boolean
-  /** Toggles the form that selects the difference. */
-  choose(): void
+interface CompareControlsProps extends Props {
+  readonly comparison: Comparison | null
+  readonly isChanging: boolean
+  setChanging(isChanging: boolean): void
 }
 
-/** The toolbar: which view to compare, and whether actions apply to both runs. */
-function CompareControls({ run, comparison, isChoosing, choose }: CompareControlsProps) {
-  const words = useMessages()
-  const { compare } = words
-  const { name: shown } = comparableViewByName(comparison.picture)
-  const change = (part: Partial<Comparison>): void => run.viewState.set({ twin: { ...comparison, ...part } })
+function CompareControls({ run, comparison, isChanging, setChanging }: CompareControlsProps) {
+  const { compare } = useMessages()
   return (
     <div className="compare-controls">
-      <div className="choices" role="radiogroup" aria-label={compare.picture}>
-        {COMPARABLE_VIEWS.map(({ name }) => (
-          <label key={name}>
+      {comparison && (
+        <>
+          <label className="toggle" title={compare.bothTitle}>
             <input
-              type="radio"
-              name="compared"
-              checked={shown === name}
-              onChange={() => change({ picture: name })}
+              type="checkbox"
+              checked={comparison.both}
+              onChange={(event) => run.viewState.set({ twin: { ...comparison, both: event.target.checked } })}
             />
-            <span>{comparableViewLabel(name, words)}</span>
+            {compare.both}
           </label>
-        ))}
-      </div>
-      <label className="toggle" title={compare.bothTitle}>
-        <input
-          type="checkbox"
-          checked={comparison.both}
-          onChange={(event) => change({ both: event.target.checked })}
-        />
-        {compare.both}
-      </label>
-      <button type="button" aria-expanded={isChoosing} onClick={choose}>
-        {compare.change}
-      </button>
-      <button type="button" onClick={() => void run.compare(null)}>
+          <button type="button" aria-expanded={isChanging} onClick={() => setChanging(!isChanging)}>
+            {compare.change}
+          </button>
+        </>
+      )}
+      <button type="button" onClick={() => void stopComparing(run)}>
         {compare.end}
       </button>
     </div>

@@ -1,11 +1,10 @@
 /** The events of one run in a comparison. */
-import './events.css'
 import type { Run } from '../../session/session.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { EventLog } from '../events/event-log.tsx'
 import { furthestTickShown } from '../events/seen-events.ts'
-import { useSharedExtent } from '../linked-views.ts'
+import { useSharedRounds } from '../linked-views.ts'
 import { timelineSpan } from '../timeline/time-scale.ts'
 import { TimelineAxis } from '../timeline/timeline-axis.tsx'
 import { TimelineMarks } from '../timeline/timeline-marks.tsx'
@@ -19,16 +18,15 @@ interface Props {
 export function ComparedEvents({ run }: Props) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const spanRounds = useSharedExtent(
-    'rounds',
-    timelineSpan(Math.ceil(furthestTickShown(run) / run.trace.ticksPerRound)),
-  )
+  const { roundMs } = runTimeBase(run)
+  const needed = timelineSpan(Math.ceil(furthestTickShown(run) / run.trace.ticksPerRound))
+  const spanRounds = useSharedRounds('events', needed, roundMs)
   return (
     <div className="compared-events">
       <div className="timeline-place" ref={ref}>
         <div className="timeline">
           <TimelineMarks run={run} spanRounds={spanRounds} width={width} />
-          <TimelineAxis spanRounds={spanRounds} roundMs={runTimeBase(run).roundMs} width={width} />
+          <TimelineAxis spanRounds={spanRounds} roundMs={roundMs} width={width} />
         </div>
       </div>
       <div className="event-log">

@@ -17,18 +17,16 @@ interface Props {
   readonly comparison: Comparison
 }
 
-const METRICS: readonly RunMetric[] = [
-  ...([
-    'noticed',
-    'noticingFirst',
-    'noticing',
-    'declaring',
-    'doubts',
-    'messages',
-    'bytes',
-    'spread',
-  ] as const),
-]
+const METRICS = [
+  'noticed',
+  'noticingFirst',
+  'noticing',
+  'declaring',
+  'doubts',
+  'messages',
+  'bytes',
+  'spread',
+] as const
 const TIMES: readonly RunMetric[] = ['noticingFirst', 'noticing', 'declaring']
 
 const NOT_YET = Object.fromEntries(METRICS.map((name) => [name, null])) as Readonly<Record<RunMetric, null>>
@@ -41,24 +39,26 @@ export function MetricsTable({ run, twin, comparison }: Props) {
   useRefresh(run)
   useRefresh(twin)
   const { compare, format, time } = useMessages()
-  const here = runMetrics(run)
+  const [roundMs, twinRoundMs] = [runTimeBase(run).roundMs, runTimeBase(twin).roundMs]
+  // Figures per round mislead when the rounds differ in length.
+  const perSecond = roundMs !== twinRoundMs
+  const headings = perSecond ? { ...compare.rows, ...compare.rowsPerSecond } : compare.rows
+  const here = runMetrics(run, perSecond)
   // Metrics taken at different times are not comparable.
-  const there = areInSync(run, twin) ? runMetrics(twin) : NOT_YET
+  const there = areInSync(run, twin) ? runMetrics(twin, perSecond) : NOT_YET
   // Hide metrics that neither run has.
   const figures = METRICS.filter((name) => here[name] !== null || there[name] !== null)
-  const [roundMs, twinRoundMs] = [runTimeBase(run).roundMs, runTimeBase(twin).roundMs]
-  const formatMetric = (name: RunMetric, value: number | null, perRoundMs: number | null): string => {
+  const formatMetric = (name: RunMetric, value: number | null): string => {
     if (value === null) return '–'
-    if (!TIMES.includes(name)) return format.number(roundToThreeDigits(value))
-    return perRoundMs === null ? format.exactSeconds(value) : time.duration(value / perRoundMs, perRoundMs)
+    const isTime = TIMES.includes(name) || (perSecond && name === 'spread')
+    if (!isTime) return format.number(roundToThreeDigits(value))
+    return perSecond ? format.exactSeconds(value) : time.duration(value / roundMs, roundMs)
   }
   const formatDifference = (name: RunMetric): string => {
     const [one, other] = [here[name], there[name]]
     if (one === null || other === null) return '–'
     if (one === other) return compare.same
-    // Rounds of different lengths cannot be subtracted, so the difference is then in seconds only.
-    const amount = formatMetric(name, Math.abs(other - one), roundMs === twinRoundMs ? roundMs : null)
-    return `${other > one ? '+' : '−'}${amount}`
+    return `${other > one ? '+' : '−'}${formatMetric(name, Math.abs(other - one))}`
   }
   const { changes, without, also } = comparison
   const [change = null, ...others] = changes
@@ -71,18 +71,15 @@ export function MetricsTable({ run, twin, comparison }: Props) {
             <td />
             {figures.map((name) => (
               <th key={name} scope="col">
-                {compare.rows[name]}
+                {headings[name]}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
           {[
-            { heading: compare.here, say: (name: RunMetric) => formatMetric(name, here[name], roundMs) },
-            {
-              heading: compare.there,
-              say: (name: RunMetric) => formatMetric(name, there[name], twinRoundMs),
-            },
+            { heading: compare.here, say: (name: RunMetric) => formatMetric(name, here[name]) },
+            { heading: compare.there, say: (name: RunMetric) => formatMetric(name, there[name]) },
             { heading: compare.difference, say: formatDifference },
           ].map(({ heading, say }) => (
             <tr key={heading}>
@@ -114,33 +111,28 @@ function roundToThreeDigits(value: number): number {
   return Math.round(value * unit) / unit
 }
 
-export interface RunMetrics {
-  readonly noticed: number
-  /** Times are in ms, because the tick length can differ between the runs. */
-  readonly noticingFirst: number | null
-  readonly noticing: number | null
-  readonly declaring: number | null
-  readonly doubts: number
-  readonly messages: number
-  readonly bytes: number
-  /** Rounds until the followed update reached every node. Null if it has not, or if none is followed. */
-  readonly spread: number | null
-}
+type RunMetric = (typeof METRICS)[number]
 
-type RunMetric = keyof RunMetrics
-
-/** Returns the run's metrics up to the cursor. */
-function runMetrics(run: Run): RunMetrics {
+/**
+ * Returns the run's metrics up to the cursor; null for what has not happened. Detection times are in ms.
+ * Traffic is per round and the spread in rounds or, with `perSecond`, per second and in ms.
+ */
+function runMetrics(run: Run, perSecond: boolean): Readonly<Record<RunMetric, number | null>> {
   const { trace, frame, store, viewState } = run
   const { firstTicks, noticingTicks, declaringTicks, ...counts } = summarizeRun(trace, frame.tick)
   const toMs = (ticks: number | null): number | null => ticks && ticks * msPerTick(store.get().scenario)
   const { followed } = viewState.get()
   const curve = followed && spreadCurve(trace, followed, frame.tick)
+  const { roundMs } = runTimeBase(run)
+  const rounds = curve && roundsToReach(curve, countUp(frame))
+  const rate = perSecond ? 1000 / roundMs : 1
   return {
     ...counts,
+    messages: counts.messages * rate,
+    bytes: counts.bytes * rate,
     noticingFirst: toMs(firstTicks),
     noticing: toMs(noticingTicks),
     declaring: toMs(declaringTicks),
-    spread: curve && roundsToReach(curve, countUp(frame)),
+    spread: rounds && rounds * (perSecond ? roundMs : 1),
   }
 }

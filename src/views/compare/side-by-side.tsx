@@ -8,20 +8,20 @@ import { countDifferingBeliefs } from '../belief-diff.ts'
 import { type ComparedRun, ComparedRunContext } from '../compared-run.ts'
 import { OpenMenuContext, useOpenMenu } from '../context-menu.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from '../linked-views.ts'
+import type { View } from '../registry.ts'
 import { useRefresh } from '../use-refresh.ts'
-import type { ComparableView } from './comparable-views.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
 
 interface Props {
   readonly run: Run
   readonly twin: Run
-  readonly picture: ComparableView
+  readonly view: View
   /** Describes how the comparison run differs. */
   readonly heading: string
 }
 
 /** Shows both runs side by side or, on narrow screens, stacked with a slider. */
-export function SideBySide({ run, twin, picture, heading }: Props) {
+export function SideBySide({ run, twin, view, heading }: Props) {
   const { compare } = useMessages()
   const wide = useMedia(WIDE)
   const [share, setShare] = useState(50)
@@ -32,16 +32,15 @@ export function SideBySide({ run, twin, picture, heading }: Props) {
     () => (pointed: Parameters<typeof openMenu>[0]) => openMenu({ ...pointed, run: twin }),
     [openMenu, twin],
   )
-  const classes = ['compare-pair', wide ? '' : 'layered', picture.grows ? 'grows' : '']
   const cut = wide ? undefined : { clipPath: `inset(0 0 0 ${share}%)` }
   return (
-    <div className={classes.filter(Boolean).join(' ')}>
-      <Side heading={compare.here}>
-        <Compared picture={picture} run={run} other={twin} common={here} />
+    <div className={wide ? 'compare-pair' : 'compare-pair layered'}>
+      <Side heading={compare.here} view={view}>
+        <Compared view={view} run={run} other={twin} common={here} />
       </Side>
       <OpenMenuContext value={openTwinMenu}>
-        <Side heading={heading} style={cut}>
-          <Compared picture={picture} run={twin} other={run} common={there} />
+        <Side heading={heading} view={view} style={cut}>
+          <Compared view={view} run={twin} other={run} common={there} />
         </Side>
       </OpenMenuContext>
       {!wide && (
@@ -59,14 +58,14 @@ export function SideBySide({ run, twin, picture, heading }: Props) {
 }
 
 interface ComparedProps {
-  readonly picture: ComparableView
+  readonly view: View
   readonly run: Run
   readonly other: Run
   readonly common: LinkedView
 }
 
 /** One side's view, with badges where the other run differs. */
-function Compared({ picture: { Component }, run, other, common }: ComparedProps) {
+function Compared({ view: { Component }, run, other, common }: ComparedProps) {
   // The other run may reach the cursor later.
   useRefresh(other)
   const { compare } = useMessages()
@@ -81,16 +80,18 @@ function Compared({ picture: { Component }, run, other, common }: ComparedProps)
 }
 
 interface SideProps {
+  readonly view: View
   readonly heading: string
   readonly style?: { readonly clipPath: string } | undefined
   readonly children: ReactNode
 }
 
-function Side({ heading, style, children }: SideProps) {
+/** One half of the comparison. */
+export function Side({ heading, view, style, children }: SideProps) {
   return (
     <section aria-label={heading}>
       <h2>{heading}</h2>
-      <div className="compare-picture" style={style}>
+      <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
         {children}
       </div>
     </section>

@@ -9,7 +9,7 @@ import { createStore, type Watched } from '../../session/store.ts'
 import { type Comparison, readComparison, twinOf } from '../../session/twin/comparison.ts'
 import { openTwin, type Twin } from '../../session/twin/twin.ts'
 import { withTwinCommands } from '../../session/twin/twin-commands.ts'
-import { err, type InputError } from '../../sim/core/result.ts'
+import type { InputError } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { addPainter } from '../../ui/painters.ts'
 
@@ -29,9 +29,6 @@ export interface TwinManager {
    */
   retain(): () => void
 }
-
-/** Every node of both runs needs a worker, and browsers limit their number. */
-export const MAX_COMPARED_NODES = 64
 
 const NOTHING: TwinState = { comparison: null, twin: null, problem: null }
 const managers = new WeakMap<Run, TwinManager>()
@@ -75,10 +72,9 @@ function createManager(run: Run): TwinManager {
     const { scenario } = run.store.get()
     const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
     const next = comparison && twinOf(scenario, comparison, run.registry)
-    const problem = next?.ok === false ? next.problem : next && tooLarge(scenario, next.value)
-    if (!next?.ok || problem) {
+    if (!next?.ok) {
       close()
-      store.set({ comparison, twin: null, problem })
+      store.set({ comparison, twin: null, problem: next?.problem ?? null })
       return
     }
     const isReusable = twin !== null && target !== null && baseOf(target) === baseOf(next.value)
@@ -114,13 +110,6 @@ function createManager(run: Run): TwinManager {
       }
     },
   }
-}
-
-function tooLarge(...scenarios: readonly Scenario[]): InputError | null {
-  const value = Math.max(...scenarios.map(({ nodes }) => nodes))
-  if (value <= MAX_COMPARED_NODES) return null
-  const result = err('out-of-range', { name: 'nodes', value, minimum: 1, maximum: MAX_COMPARED_NODES })
-  return result.problem
 }
 
 /** A key for a scenario's protocol, seed and parameters, without its actions. */

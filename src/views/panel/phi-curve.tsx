@@ -3,6 +3,7 @@ import './phi-curve.css'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { PhiRules } from '../../sim/core/phi.ts'
+import { Chart } from '../../ui/chart/chart.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useRefresh } from '../use-refresh.ts'
@@ -15,12 +16,10 @@ interface Props {
   readonly node: number
 }
 
-const HEIGHT = 84
+const HEIGHT_PX = 96
 const ROUNDS = 48
 /** The top of the y axis, as a multiple of the threshold. */
 const HEADROOM = 1.4
-const MARGIN = { top: 4, bottom: 4, right: 26 }
-const CURVE_HEIGHT = HEIGHT - MARGIN.top - MARGIN.bottom
 
 /** Shows how strongly the other nodes suspect a node, for protocols that use φ. */
 export function PhiPanel({ run, node }: Props) {
@@ -33,7 +32,7 @@ export function PhiPanel({ run, node }: Props) {
 function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
   useRefresh(run)
   const words = useMessages()
-  const [ref, width] = useWidth<HTMLDivElement>()
+  const [ref, width] = useWidth<HTMLElement>()
   const { frame, trace } = run
   const fromTick = Math.max(0, frame.tick - ROUNDS * trace.ticksPerRound)
   const from = Math.floor(fromTick / trace.ticksPerRound)
@@ -48,33 +47,30 @@ function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
   })
   const reached = observers.filter(({ phi }) => phi !== null && phi >= rules.threshold).length
   const highest = Math.max(...observers.map(({ phi }) => phi ?? 0), 0)
-  const x = (tick: number): number =>
-    ((tick - fromTick) / (ROUNDS * trace.ticksPerRound)) * Math.max(0, width - MARGIN.right)
-  const y = (phi: number): number =>
-    HEIGHT - MARGIN.bottom - Math.min(1, phi / (HEADROOM * rules.threshold)) * CURVE_HEIGHT
-  const bound = y(rules.threshold)
+  const summary = words.phi.summary(formatPhi(highest, words), rules.threshold, reached, observers.length)
   return (
-    <section className="phi-curve">
+    <section className="phi-curve" ref={ref}>
       <h3>{words.phi.heading(node)}</h3>
-      <p className="note figure">
-        {words.phi.summary(formatPhi(highest, words), rules.threshold, reached, observers.length)}
-      </p>
-      <div ref={ref}>
-        <svg width={width} height={HEIGHT} aria-hidden="true">
-          <line className="ground" x1={0} x2={width - MARGIN.right} y1={y(0)} y2={y(0)} />
-          {observers.map(({ observer, silences, phi }) => (
+      <p className="note figure">{summary}</p>
+      <Chart
+        width={width}
+        height={HEIGHT_PX}
+        label={words.phi.heading(node)}
+        x={{ domain: [fromTick, fromTick + ROUNDS * trace.ticksPerRound], ticks: [] }}
+        y={{ domain: [0, HEADROOM * rules.threshold], ticks: [0, rules.threshold] }}
+        series={[]}
+      >
+        {/* The curves have gaps and are sampled per pixel, so they are not series. */}
+        {(layout) =>
+          observers.map(({ observer, silences, phi }) => (
             <path
               key={observer}
               className={phi !== null && phi >= rules.threshold ? 'reached' : undefined}
-              d={phiPath(silences, fromTick, frame.tick, rules, run.schedule.monotonicOf(observer), { x, y })}
+              d={phiPath(silences, fromTick, frame.tick, rules, run.schedule.monotonicOf(observer), layout)}
             />
-          ))}
-          <line className="bound" x1={0} x2={width - MARGIN.right} y1={bound} y2={bound} />
-          <text x={width} y={bound + 4}>
-            {words.format.number(rules.threshold)}
-          </text>
-        </svg>
-      </div>
+          ))
+        }
+      </Chart>
     </section>
   )
 }

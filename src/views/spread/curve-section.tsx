@@ -97,24 +97,6 @@ export function CurveSection({ run, width }: Props) {
           width={width}
         />
       )}
-      <ul className="spread-signs">
-        <li>
-          <span className="sign-line measured" aria-hidden="true" /> {spread.thisRun}
-        </li>
-        {applicability.theory && (
-          <>
-            <li>
-              <span className="sign-line expected" aria-hidden="true" /> {spread.expected}
-            </li>
-            <li>
-              <span className="sign-line band" aria-hidden="true" /> {spread.band}
-            </li>
-            <li>
-              <span className="sign-line ends" aria-hidden="true" /> {spread.endsSign}
-            </li>
-          </>
-        )}
-      </ul>
       <p className="note">{describeApplicability(applicability, words)}</p>
       <CurveTable run={run} curve={curve} theory={applicability.theory} />
     </section>

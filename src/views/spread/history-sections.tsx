@@ -1,11 +1,12 @@
 /** The spread view's per-round charts: members believed live, and traffic per node. */
 
-import { area, curveStepAfter, line } from 'd3'
 import type { RoundStats } from '../../sim/trace/queries/round-stats.ts'
+import { Chart } from '../../ui/chart/chart.tsx'
+import type { Axis } from '../../ui/chart/layout.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { useSharedExtent } from '../linked-views.ts'
-import { Chart, chartLayout } from './chart.tsx'
+import { useSharedExtent, useSharedRounds } from '../linked-views.ts'
+import { useOtherRoundMs, useRoundAxis } from './round-axis.ts'
 
 interface Props {
   readonly rounds: readonly RoundStats[]
@@ -15,16 +16,19 @@ interface Props {
 
 const HEIGHT_PX = 130
 
-/** Charts the messages and bytes sent per node and round. */
+/** Charts the messages and bytes sent per node and round, or per second next to a run with another period. */
 export function TrafficSection({ rounds, roundMs, width }: Props) {
   const { spread, format } = useMessages()
+  const perSecond = useOtherRoundMs(roundMs) !== roundMs
+  const labels = perSecond ? spread.perSecond : spread
+  const factor = perSecond ? 1000 / roundMs : 1
   const last = rounds.at(-1)
   if (last === undefined) return null
-  const perNode = (value: number, { up }: RoundStats): number => (up === 0 ? 0 : value / up)
+  const perNode = (value: number, { up }: RoundStats): number => (up === 0 ? 0 : (factor * value) / up)
   const half = width > 560 ? (width - 24) / 2 : width
   const messagesOf = (one: RoundStats): number => perNode(one.messages, one)
   const bytesOf = (one: RoundStats): number => perNode(one.bytes, one)
-  const sentence = spread.rates(twoDecimals(messagesOf(last)), twoDecimals(bytesOf(last)))
+  const sentence = labels.rates(twoDecimals(messagesOf(last)), twoDecimals(bytesOf(last)))
   return (
     <section className="spread-part">
       <h2>{spread.ratesHeading}</h2>
@@ -32,8 +36,8 @@ export function TrafficSection({ rounds, roundMs, width }: Props) {
       <div className="spread-pair">
         {(
           [
-            [messagesOf, spread.messages],
-            [bytesOf, spread.bytes],
+            [messagesOf, labels.messages],
+            [bytesOf, labels.bytes],
           ] as const
         ).map(([amountOf, name]) => (
           <figure key={name}>
@@ -56,8 +60,8 @@ export function TrafficSection({ rounds, roundMs, width }: Props) {
           <thead>
             <tr>
               <th scope="col">{spread.table.round}</th>
-              <th scope="col">{spread.messages}</th>
-              <th scope="col">{spread.bytes}</th>
+              <th scope="col">{labels.messages}</th>
+              <th scope="col">{labels.bytes}</th>
             </tr>
           </thead>
           <tbody>
@@ -87,36 +91,25 @@ interface BarsProps {
 }
 
 function Bars({ name, rounds, roundMs, width, label, amountOf, titleOf }: BarsProps) {
-  const { spread, format, time } = useMessages()
-  const from = rounds[0]?.round ?? 0
-  const to = from + Math.max(rounds.length, 10)
+  const x = useHistoryAxis(rounds, roundMs)
   const max = useSharedExtent(name, Math.max(1, ...rounds.map(amountOf)))
-  const layout = chartLayout(width, HEIGHT_PX, from, to, max * 1.1)
-  const thick = Math.max(1, layout.x(from + 1) - layout.x(from) - 1)
+  const points = rounds.map((one) => ({ x: one.round, y: amountOf(one), label: titleOf(one) }))
   return (
     <Chart
-      field={layout}
+      width={width}
+      height={HEIGHT_PX}
       label={label}
-      xLabel={time.axisTitle(spread.roundAxis, roundMs)}
-      number={format.number}
-    >
-      {rounds.map((one) => {
-        const y = layout.y(amountOf(one))
-        return (
-          <rect
-            key={one.round}
-            className="bar-mark"
-            x={layout.x(one.round)}
-            y={y}
-            width={thick}
-            height={layout.bottom - y}
-          >
-            <title>{titleOf(one)}</title>
-          </rect>
-        )
-      })}
-    </Chart>
+      x={x}
+      y={{ domain: [0, max * 1.1], integer: true }}
+      series={[{ mark: 'bars', color: 'past', points }]}
+    />
   )
+}
+
+function useHistoryAxis(rounds: readonly RoundStats[], roundMs: number): Axis {
+  const from = rounds[0]?.round ?? 0
+  const length = useSharedRounds('history', Math.max(rounds.length, 10), roundMs)
+  return useRoundAxis([from, from + length], roundMs, 'roundAxis')
 }
 
 function twoDecimals(value: number): number {
@@ -134,54 +127,32 @@ const BELIEVED_HEIGHT_PX = 180
 
 /** Charts how many members are believed live against how many are up. */
 export function BelievedSection({ rounds, nodes, roundMs, width }: BelievedSectionProps) {
-  const { spread, format, time } = useMessages()
+  const { spread, format } = useMessages()
+  const x = useHistoryAxis(rounds, roundMs)
   const most = useSharedExtent('nodes', nodes)
   const last = rounds.at(-1)
   if (last === undefined) return null
-  const from = rounds[0]?.round ?? 0
-  const layout = chartLayout(width, BELIEVED_HEIGHT_PX, from, from + Math.max(rounds.length, 10), most)
-  const { x, y } = layout
   // A round's values are sampled at its end.
-  const end = ({ round }: RoundStats): number => x(round + 1)
-  const truth = line<RoundStats>(end, ({ up }) => y(up)).curve(curveStepAfter)
-  const mean = line<RoundStats>(end, ({ believed }) => y(believed))
-  const range = area<RoundStats>(
-    end,
-    ({ least }) => y(least),
-    ({ most }) => y(most),
-  )
+  const believed = rounds.map(({ round, believed }) => ({ x: round + 1, y: believed }))
+  const range = rounds.map(({ round, least, most }) => ({ x: round + 1, y: least, high: most }))
+  const up = rounds.map(({ round, up }) => ({ x: round + 1, y: up }))
   const sentence = spread.believed(oneDecimal(last.believed), last.least, last.most, last.up)
   return (
     <section className="spread-part">
       <h2>{spread.believedHeading}</h2>
       <p>{sentence}</p>
       <Chart
-        field={layout}
+        width={width}
+        height={BELIEVED_HEIGHT_PX}
         label={sentence}
-        xLabel={time.axisTitle(spread.roundAxis, roundMs)}
-        number={format.number}
-      >
-        <path className="range" d={range([...rounds]) ?? ''}>
-          <title>{spread.believedRange}</title>
-        </path>
-        <path className="believed" d={mean([...rounds]) ?? ''}>
-          <title>{spread.believedMean}</title>
-        </path>
-        <path className="truth" d={truth([...rounds]) ?? ''}>
-          <title>{spread.truth}</title>
-        </path>
-      </Chart>
-      <ul className="spread-signs">
-        <li>
-          <span className="sign-line truth" aria-hidden="true" /> {spread.truth}
-        </li>
-        <li>
-          <span className="sign-line believed" aria-hidden="true" /> {spread.believedMean}
-        </li>
-        <li>
-          <span className="sign-line range" aria-hidden="true" /> {spread.believedRange}
-        </li>
-      </ul>
+        x={x}
+        y={{ domain: [0, most], integer: true }}
+        series={[
+          { name: spread.believedRange, mark: 'band', color: 'live', points: range },
+          { name: spread.believedMean, mark: 'line', color: 'live', points: believed },
+          { name: spread.truth, mark: 'step', color: 'ink', dash: 'dotted', points: up },
+        ]}
+      />
       <details>
         <summary>{spread.numbers}</summary>
         <table className="twin">

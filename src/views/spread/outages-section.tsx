@@ -5,9 +5,11 @@ import { nodeName } from '../../locales/node-name.ts'
 import type { DetectionDelays } from '../../locales/types.ts'
 import { clockAt, roundOf, type TimeBase } from '../../sim/core/clock.ts'
 import type { Outage } from '../../sim/trace/queries/outages.ts'
+import { Chart } from '../../ui/chart/chart.tsx'
+import type { Series } from '../../ui/chart/series.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { useSharedExtent } from '../linked-views.ts'
-import { Chart, type ChartLayout, chartLayout } from './chart.tsx'
+import { useSharedRounds } from '../linked-views.ts'
+import { useRoundAxis } from './round-axis.ts'
 
 interface Props {
   readonly outages: readonly Outage[]
@@ -27,7 +29,7 @@ const FRAME_PX = 48
 /** Charts, for each outage, when each observer detected it. */
 export function OutagesSection({ outages, timeBase, tick, width, suspects }: Props) {
   const words = useMessages()
-  const { spread, format, time, transport } = words
+  const { spread, time, transport } = words
   const shown = outages.slice(-MAX_OUTAGES)
   const describe = (outage: Outage): string =>
     [describeOutage(outage, tick, timeBase, words), suspects && describeDeclaration(outage, timeBase, words)]
@@ -43,8 +45,24 @@ export function OutagesSection({ outages, timeBase, tick, width, suspects }: Pro
       return Math.max(...times.map((at) => (at - outage.tick) / timeBase.ticksPerRound))
     }),
   )
-  const extent = useSharedExtent('rounds of an outage', longest)
-  const field = chartLayout(width, FRAME_PX + ROW_PX * shown.length, 0, Math.ceil(extent * 1.05), 0)
+  const extent = useSharedRounds('outage', Math.ceil(longest * 1.05), timeBase.roundMs)
+  const axis = useRoundAxis([0, extent], timeBase.roundMs, 'sinceOutage')
+  /** One tick mark per observer, taller for the first and the last. */
+  const strip = (
+    times: ReadonlyMap<number, number>,
+    row: number,
+    marker: 'tick' | 'tick-up' | 'tick-down',
+    labelOf: (name: string, delay: string) => string,
+  ): Series => ({
+    mark: 'dots',
+    color: 'stale-text',
+    marker,
+    points: [...times].map(([observer, at], index) => {
+      const x = (at - (shown[row]?.tick ?? 0)) / timeBase.ticksPerRound
+      const label = labelOf(nodeName(observer), time.duration(x, timeBase.roundMs))
+      return { x, y: row, label, size: index === 0 || index === times.size - 1 ? 1.6 : 1 }
+    }),
+  })
   return (
     <section className="spread-part">
       <h2>{spread.outagesHeading}</h2>
@@ -53,22 +71,24 @@ export function OutagesSection({ outages, timeBase, tick, width, suspects }: Pro
       ) : (
         <>
           <Chart
-            field={field}
+            width={width}
+            height={FRAME_PX + ROW_PX * shown.length}
             label={shown.map((outage) => describe(outage)).join(' ')}
-            xLabel={time.axisTitle(spread.sinceOutage, timeBase.roundMs)}
-            number={format.number}
-          >
-            {shown.map((outage, row) => (
-              <Strip
-                key={`${outage.node} ${outage.tick}`}
-                outage={outage}
-                row={row}
-                field={field}
-                timeBase={timeBase}
-                suspects={suspects}
-              />
-            ))}
-          </Chart>
+            x={axis}
+            y={{
+              domain: [shown.length - 0.5, -0.5],
+              ticks: [...shown.keys()],
+              format: (row) => nodeName(shown[row]?.node ?? 0),
+            }}
+            series={shown.flatMap(({ noticed, givenUp }, row) =>
+              suspects
+                ? [
+                    strip(noticed, row, 'tick-up', spread.noticedBy),
+                    strip(givenUp, row, 'tick-down', spread.declaredBy),
+                  ]
+                : [strip(noticed, row, 'tick', spread.noticedBy)],
+            )}
+          />
           {suspects && <p className="note">{spread.strokes}</p>}
           <table className="twin">
             <caption className="unseen">{spread.outagesHeading}</caption>
@@ -132,46 +152,4 @@ function delaysOf(
 
 function delayTo(outage: Outage, tick: number, timeBase: TimeBase, { time }: Messages): string {
   return time.duration((tick - outage.tick) / timeBase.ticksPerRound, timeBase.roundMs)
-}
-
-interface StripProps extends Pick<Props, 'timeBase' | 'suspects'> {
-  readonly outage: Outage
-  readonly row: number
-  readonly field: ChartLayout
-}
-
-const TALL_PX = 12
-const LOW_PX = 7
-
-/**
- * Draws a tick mark per observer, taller for the first and last. With suspicion, suspicions are above the
- * line and declarations below.
- */
-function Strip({ outage, row, field, timeBase, suspects }: StripProps) {
-  const { spread, time } = useMessages()
-  const y = field.top + ROW_PX * (row + 0.5)
-  const strokes = (
-    times: ReadonlyMap<number, number>,
-    [up, down]: readonly [number, number],
-    describe: (name: string, delay: string) => string,
-  ) =>
-    [...times].map(([observer, at], i) => {
-      const rounds = (at - outage.tick) / timeBase.ticksPerRound
-      const [x, length] = [field.x(rounds), i === 0 || i === times.size - 1 ? TALL_PX : LOW_PX]
-      return (
-        <line key={`${observer} ${down}`} x1={x} x2={x} y1={y - up * length} y2={y + down * length}>
-          <title>{describe(nodeName(observer), time.duration(rounds, timeBase.roundMs))}</title>
-        </line>
-      )
-    })
-  return (
-    <g className="strip">
-      <text className="tick y" x={field.left - 6} y={y + 4}>
-        {nodeName(outage.node)}
-      </text>
-      <line className="grid" x1={field.left} x2={field.right} y1={y} y2={y} />
-      {strokes(outage.noticed, suspects ? [1, 0] : [1, 1], spread.noticedBy)}
-      {suspects && strokes(outage.givenUp, [0, 1], spread.declaredBy)}
-    </g>
-  )
 }

@@ -12,6 +12,7 @@ import { useRefresh } from '../use-refresh.ts'
 import { CurveSection } from './curve-section.tsx'
 import { BelievedSection, TrafficSection } from './history-sections.tsx'
 import { OutagesSection } from './outages-section.tsx'
+import { useOtherRoundMs } from './round-axis.ts'
 
 interface Props {
   readonly run: Run
@@ -26,7 +27,9 @@ export function SpreadView({ run }: Props) {
   const [ref, width] = useWidth<HTMLDivElement>()
   const { trace, frame } = run
   const timeBase = runTimeBase(run)
-  const recent = roundStatsBefore(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-MAX_ROUNDS)
+  // Both runs of a comparison show the same stretch of time.
+  const shown = Math.ceil(MAX_ROUNDS * Math.min(1, useOtherRoundMs(timeBase.roundMs) / timeBase.roundMs))
+  const recent = roundStatsBefore(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-shown)
   return (
     <div className="spread" ref={ref}>
       <CurveSection run={run} width={width} />

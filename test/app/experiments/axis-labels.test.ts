@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { describeSweepCluster } from '../../../src/app/experiments/axis-labels.ts'
+import { axisValueLabel, describeSweepCluster } from '../../../src/app/experiments/axis-labels.ts'
+import { acrossAxis } from '../../../src/app/experiments/sweep-chart.tsx'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
@@ -20,4 +21,16 @@ test('a linked measurement describes its cluster, except for the swept parameter
 test('long durations are shown in minutes', () => {
   expect(enLazy.measure.left(90_400)).toMatch(/^about 91\ss left$/)
   expect(enLazy.measure.left(1_142_000)).toBe('about 20 minutes left')
+})
+
+test('an axis of ticks shows times, by the length of each cell’s tick', () => {
+  const across = { name: 'latencyMaxTicks', values: [2, 4] }
+  const lines = { name: 'roundMs', values: [250, 5000] }
+  const plan = readPlan({ measure: 'calm', across, lines }, LOCAL_REGISTRY)
+  if (!plan.ok) throw new Error(plan.problem.code)
+  const { axis, xs } = acrossAxis(plan.value, enLazy)
+  expect(xs).toEqual([50, 100, 1000, 2000])
+  expect(xs.map((x) => axis.format?.(x))).toEqual(['50\u00a0ms', '100\u00a0ms', '1\u00a0s', '2\u00a0s'])
+  expect(axis.title).not.toContain('tick')
+  expect(axisValueLabel(across.name, 2, plan.value, enLazy)).toBe('50\u00a0ms – 1\u00a0s')
 })

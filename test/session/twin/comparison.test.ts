@@ -38,7 +38,6 @@ test('invalid parts of an untrusted comparison are omitted', () => {
     ],
     without: [],
     both: true,
-    picture: '',
   })
   expect(read?.also).toHaveLength(1)
 })

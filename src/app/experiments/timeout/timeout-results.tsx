@@ -7,7 +7,7 @@ import { RouteLink } from '../../route-link.tsx'
 import { axisLabel } from '../axis-labels.ts'
 import { ExperimentProgress } from '../experiment-progress.tsx'
 import { planKey, timeoutQuestionOf } from '../form-state.ts'
-import { runRoute, trialUrl } from '../links.ts'
+import { openRun, runRoute, trialUrl } from '../links.ts'
 import { type MeasurementProgress, measurement } from '../measurement.ts'
 import {
   DEFAULT_TIMEOUT_RUNS,
@@ -76,8 +76,12 @@ export function TimeoutResults({ progress, registry }: Props) {
       {settings.length > 0 && width > 0 && (
         <>
           <h3>{timeout.up}</h3>
-          <TimeoutChart settings={settings} width={width} chosen={selected?.cell ?? -1} choose={choose} />
-          <p className="measure-axis">{timeout.across}</p>
+          <TimeoutChart
+            settings={settings}
+            width={width}
+            selected={selected?.cell ?? -1}
+            open={(cell) => openRun(trialUrl(plan, cell, 0, registry))}
+          />
           <p className="note">{timeout.legend}</p>
         </>
       )}

@@ -2,9 +2,11 @@
 
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
 import type { Answer, CurveForm } from '../../../lessons/lesson.ts'
+import { Chart } from '../../../ui/chart/chart.tsx'
+import { type ChartLayout, type ChartSpec, fontScale, layoutChart } from '../../../ui/chart/layout.ts'
+import type { Series } from '../../../ui/chart/series.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
-import { Chart, type ChartLayout, chartLayout, fontScale } from '../../../views/spread/chart.tsx'
 import type { GuessProps } from './guess-parts.tsx'
 import './guess.css'
 
@@ -19,37 +21,53 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
   const { rounds, nodes } = form
   // Presentation mode has larger text, so the chart grows by half as much as the text does.
   const height = (isOver ? HEIGHT_OVER_PX : HEIGHT_PX) * (0.5 + fontScale() / 2)
-  const field = chartLayout(width, height, 0, rounds, nodes)
+  const spec: ChartSpec = {
+    width,
+    height,
+    x: { domain: [0, rounds], integer: true, title: words.rounds },
+    y: { domain: [0, nodes], integer: true },
+  }
+  const layout = layoutChart(spec, format)
   const curve = guess ?? flatCurve(rounds)
-  const { round, known, handlers } = usePen(form, field, curve, change)
+  const { round, known, handlers } = usePen(form, layout, curve, change)
 
-  const pathOf = (heights: Answer): string =>
-    heights.map((value, at) => `${at === 0 ? 'M' : 'L'}${field.x(at)},${field.y(value)}`).join('')
+  const lineOf = (heights: Answer, color: string, className: string): Series => ({
+    mark: 'line',
+    color,
+    className,
+    points: heights.slice(0, rounds + 1).map((y, x) => ({ x, y })),
+  })
+  const series = others.map((other) => lineOf(other, 'past', 'faint'))
+  if (guess || change) series.push({ ...lineOf(curve, guess ? 'ink' : 'field', 'guess'), dash: 'dashed' })
+  if (truth) {
+    const measured = lineOf(truth, 'follow', 'measured')
+    series.push(measured, {
+      mark: 'dots',
+      color: 'follow',
+      marker: 'circle',
+      points: measured.points.slice(-1),
+    })
+  }
   const description =
     truth && isOver ? words.happened(roundsToRead(truth).map((at) => words.at(at, truth[at] ?? 0))) : ''
   const chart = (
-    <Chart field={field} label={description || words.label} xLabel={words.rounds} number={format.number}>
-      {others.map((other, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the list is append-only.
-        <path key={i} className="other-run" d={pathOf(clipCurve(other, rounds))} />
-      ))}
-      {(guess || change) && <path className={guess ? 'guess' : 'guess none'} d={pathOf(curve)} />}
-      {truth && <path className="measured" d={pathOf(clipCurve(truth, rounds))} />}
-      {truth && (
-        <circle
-          className="measured-point"
-          cx={field.x(Math.min(truth.length - 1, rounds))}
-          cy={field.y(truth.at(-1) ?? 1)}
-          r={5}
-        />
-      )}
-      {change && <circle className="pen" cx={field.x(round)} cy={field.y(known)} r={7} />}
-      {!guess && change && (
-        <text className="draw-here" x={field.x(rounds * 0.08)} y={field.y(1) - 14}>{`↗ ${words.hint}`}</text>
-      )}
-      {guess && !change && (
-        <LineLabel field={field} at={rounds * 0.98} height={guess.at(-1) ?? 1} text={lessons.you} />
-      )}
+    <Chart {...spec} label={description || words.label} series={series}>
+      {({ x, y, top }) => {
+        const end = y(curve.at(-1) ?? 1)
+        return (
+          <>
+            {change && <circle className="pen" cx={x(round)} cy={y(known)} r={7} />}
+            {!guess && change && (
+              <text className="draw-here" x={x(rounds * 0.08)} y={y(1) - 14}>{`↗ ${words.hint}`}</text>
+            )}
+            {guess && !change && (
+              <text className="line-label" x={x(rounds * 0.98)} y={end < top + 20 ? end + 18 : end - 8}>
+                {lessons.you}
+              </text>
+            )}
+          </>
+        )
+      }}
     </Chart>
   )
   return (
@@ -78,28 +96,6 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
   )
 }
 
-interface LineLabelProps {
-  readonly field: ChartLayout
-  readonly at: number
-  readonly height: number
-  readonly text: string
-}
-
-/** Labels a line near its end. */
-function LineLabel({ field, at, height, text }: LineLabelProps) {
-  const y = field.y(height)
-  return (
-    <text className="line-sign" x={field.x(at)} y={y < field.top + 20 ? y + 18 : y - 8}>
-      {text}
-    </text>
-  )
-}
-
-/** Clips a curve to the chart's last round. */
-function clipCurve(curve: Answer, rounds: number): Answer {
-  return curve.slice(0, rounds + 1)
-}
-
 /** Picks a few evenly spaced rounds for the screen reader's description. */
 function roundsToRead(curve: Answer): readonly number[] {
   const last = curve.length - 1
@@ -126,7 +122,7 @@ interface CurvePen {
 /** Handles drawing a curve by touch, mouse or keyboard. */
 function usePen(
   { rounds, nodes }: CurveForm,
-  field: ChartLayout,
+  { x, y }: ChartLayout,
   curve: Answer,
   change: GuessProps<CurveForm>['change'],
 ): CurvePen {
@@ -136,9 +132,10 @@ function usePen(
 
   const eventToPoint = (event: PointerEvent): Point => {
     const box = event.currentTarget.getBoundingClientRect()
-    const share = (event.clientX - box.left - field.left) / (field.right - field.left)
-    const up = (field.bottom - (event.clientY - box.top)) / (field.bottom - field.top)
-    return [clamp(Math.round(share * rounds), 0, rounds), clamp(Math.round(up * nodes), 1, nodes)]
+    return [
+      Math.round(x.invert(event.clientX - box.left)),
+      Math.max(1, Math.round(y.invert(event.clientY - box.top))),
+    ]
   }
   const draw = (to: Point): void => {
     change?.(applyStroke(curve, pen.current ?? to, to))

@@ -1,9 +1,10 @@
 /** The chart of an update's spread and of suspicions in a large cluster. */
 import type { Scenario } from '../../../sim/core/scenario.ts'
+import { Chart } from '../../../ui/chart/chart.tsx'
+import type { Series } from '../../../ui/chart/series.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { modelledGossipMode } from '../../../views/spread/applicability.ts'
-import { Chart, type ChartLayout, chartLayout } from '../../../views/spread/chart.tsx'
-import { TheoryBand } from '../../../views/spread/curve-chart.tsx'
+import { theorySeries } from '../../../views/spread/curve-chart.tsx'
 import type { CrowdSummary } from './summary.ts'
 
 interface Props {
@@ -18,7 +19,8 @@ const MAX_CORNERS = 250
 
 /** Plots how many nodes have the member's update and how many suspect it, next to the theory. */
 export function CrowdChart({ summary, scenario, width }: Props) {
-  const { crowd, spread, format } = useMessages()
+  const messages = useMessages()
+  const { crowd } = messages
   const { points, theory, mode, timeoutRounds, healing } = summary
   const having = summary.condition === 'up' ? crowd.having : crowd.havingLast
   const last = Math.max(
@@ -27,36 +29,36 @@ export function CrowdChart({ summary, scenario, width }: Props) {
     timeoutRounds === null ? 0 : Math.ceil(timeoutRounds) + 3,
     points.at(-1)?.rounds ?? 0,
   )
-  const field = chartLayout(width, HEIGHT_PX, 0, last, scenario.nodes)
   // Thin the points to what can be seen.
   const every = Math.ceil(points.length / MAX_CORNERS)
   const drawn = points.filter((_, i) => i % every === 0 || i === points.length - 1)
-  const pathOf = (what: 'having' | 'doubts'): string =>
-    points.length === 0
-      ? ''
-      : `M${drawn.map((point) => [field.x(point.rounds), field.y(point[what])]).join('L')}`
+  const pointsOf = (what: 'having' | 'doubts') => drawn.map((point) => ({ x: point.rounds, y: point[what] }))
+  const series: Series[] = theory ? theorySeries(theory, last, messages) : []
+  const name = mode === 'rumour' ? crowd.hearing : having
+  if (mode !== 'beliefs') series.push({ name, mark: 'line', color: 'follow', points: pointsOf('having') })
+  if (mode !== 'rumour')
+    series.push({
+      name: crowd.doubting,
+      mark: 'line',
+      color: 'stale',
+      dash: 'dashed',
+      points: pointsOf('doubts'),
+    })
   return (
     <figure>
-      <Chart field={field} label={crowd.curve} xLabel={crowd.rounds} number={format.number}>
-        {theory && <TheoryBand theory={theory} last={last} x={field.x} y={field.y} />}
-        {timeoutRounds !== null && (
-          <Mark field={field} rounds={timeoutRounds} row={0} name={crowd.timeoutRounds} />
-        )}
-        {healing !== null && <Mark field={field} rounds={healing} row={1} name={crowd.healed} />}
-        {mode !== 'beliefs' && <path className="measured" d={pathOf('having')} />}
-        {mode !== 'rumour' && <path className="doubting" d={pathOf('doubts')} />}
-      </Chart>
-      <figcaption className="crowd-key">
-        {mode !== 'beliefs' && <span className="having">{mode === 'rumour' ? crowd.hearing : having}</span>}
-        {mode !== 'rumour' && <span className="doubting">{crowd.doubting}</span>}
-        {theory && (
-          <>
-            <span className="expected">{crowd.expected}</span>
-            <span className="ends">{spread.endsSign}</span>
-          </>
-        )}
-        {hasOtherTheory(scenario) && <small>{crowd.noTheory}</small>}
-      </figcaption>
+      <Chart
+        width={width}
+        height={HEIGHT_PX}
+        label={crowd.curve}
+        x={{ domain: [0, last], integer: true, title: crowd.rounds }}
+        y={{ domain: [0, scenario.nodes], integer: true }}
+        series={series}
+        rules={[
+          ...(timeoutRounds === null ? [] : [{ x: timeoutRounds, label: crowd.timeoutRounds }]),
+          ...(healing === null ? [] : [{ x: healing, label: crowd.healed }]),
+        ]}
+      />
+      {hasOtherTheory(scenario) && <figcaption className="note">{crowd.noTheory}</figcaption>}
     </figure>
   )
 }
@@ -65,30 +67,4 @@ export function CrowdChart({ summary, scenario, width }: Props) {
 function hasOtherTheory(scenario: Scenario): boolean {
   const pushing = { ...scenario, params: { ...scenario.params, exchange: 'push' } }
   return modelledGossipMode(scenario) === null && modelledGossipMode(pushing) !== null
-}
-
-interface MarkProps {
-  readonly field: ChartLayout
-  readonly rounds: number
-  /** The label's row from the top, so that two labels do not overlap. */
-  readonly row: number
-  readonly name: string
-}
-
-/** A vertical marker on the curve, labelled on the side with more room. */
-function Mark({ field, rounds, row, name }: MarkProps) {
-  const x = field.x(rounds)
-  const side = x > (field.left + field.right) / 2 ? -1 : 1
-  return (
-    <g className="moment">
-      <line x1={x} x2={x} y1={field.top} y2={field.bottom} />
-      <text
-        x={x + side * 6 * field.scale}
-        y={field.top + (14 + 16 * row) * field.scale}
-        textAnchor={side < 0 ? 'end' : 'start'}
-      >
-        {name}
-      </text>
-    </g>
-  )
 }

@@ -7,7 +7,8 @@ import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { NARROW, useMedia, WIDE } from '../../../ui/use-media.ts'
-import { secondaryViewOf, viewByName } from '../../../views/registry.ts'
+import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
+import { secondaryViewOf, shownView } from '../../../views/registry.ts'
 import { useViewState } from '../../../views/use-run.ts'
 import { OtherBranches, RunTools } from '../../header/run-tools.tsx'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
@@ -28,7 +29,8 @@ interface Props {
 /** The row above the views: their tabs, the run's tools, and the caption of the followed update. */
 export function StageHead({ run, openBreaking }: Props) {
   const { views } = useMessages()
-  const view = useViewState(run, (viewState) => viewByName(viewState.view).name)
+  const view = useViewState(run, (viewState) => shownView(viewState).name)
+  const comparing = useComparing(run)
   const beside = useViewState(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
   const observer = useViewState(run, (viewState) => viewState.observer)
   const followed = useViewState(run, (viewState) => viewState.followed)
@@ -51,8 +53,14 @@ export function StageHead({ run, openBreaking }: Props) {
         />
       )}
       <div className="head-first">
-        <ViewTabs place="first" view={view} choose={(name) => showView(run.viewState, name)}>
-          {wide && (
+        <ViewTabs
+          place="first"
+          view={view}
+          comparing={comparing}
+          choose={(name) => showView(run.viewState, name)}
+        >
+          {(narrow || two) && <CompareButton run={run} />}
+          {wide && !comparing && (
             <button
               type="button"
               className="quiet"
@@ -64,6 +72,7 @@ export function StageHead({ run, openBreaking }: Props) {
             </button>
           )}
         </ViewTabs>
+        {!narrow && !two && <CompareButton run={run} />}
         {/* In split view, the branches go next to the first row of tabs and the other tools next to the second. */}
         {two && <OtherBranches run={run} />}
         {hasTools && !two && <RunTools run={run} openBreaking={openBreaking} branches />}

@@ -6,7 +6,15 @@ import { showView } from '../../../session/view-state.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia, WIDE } from '../../../ui/use-media.ts'
-import { secondaryViewOf, VIEWS, type View, viewByName } from '../../../views/registry.ts'
+import { useComparing } from '../../../views/compare/compare-button.tsx'
+import {
+  COMPARE_VIEW,
+  secondaryViewOf,
+  shownView,
+  VIEWS,
+  type View,
+  viewByName,
+} from '../../../views/registry.ts'
 import { useViewState } from '../../../views/use-run.ts'
 import { useSwipePages } from './use-swipe-pages.ts'
 
@@ -18,16 +26,18 @@ const NAMES = VIEWS.map(({ name }) => name)
 
 /** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
 export function Stage({ run }: Props) {
-  const view = useViewState(run, (viewState) => viewByName(viewState.view).name)
+  const comparing = useComparing(run)
+  const alone = useViewState(run, (viewState) => viewByName(shownView(viewState).name).name)
+  const view = comparing ? COMPARE_VIEW.name : alone
   const beside = useViewState(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
   const show = useCallback((name: string) => showView(run.viewState, name), [run])
   const wide = useMedia(WIDE)
   const row = useRef<HTMLDivElement>(null)
-  const { seen } = useSwipePages(row, !wide, NAMES, view, show)
+  const { seen } = useSwipePages(row, !wide && !comparing, NAMES, view, show)
   const two = wide && beside !== null
   return (
-    <div className={wide ? (two ? 'stage two' : 'stage') : 'stage pages'} ref={row}>
-      {VIEWS.map((each) => {
+    <div className={wide || comparing ? (two ? 'stage two' : 'stage') : 'stage pages'} ref={row}>
+      {(comparing ? [...VIEWS, COMPARE_VIEW] : VIEWS).map((each) => {
         const second = two && each.name === beside
         const chosen = each.name === view || second
         const place = second ? 'second' : 'first'

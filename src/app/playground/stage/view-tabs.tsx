@@ -5,27 +5,26 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 're
 import { flushSync } from 'react-dom'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { VIEWS } from '../../../views/registry.ts'
+import { COMPARED_VIEWS, VIEWS } from '../../../views/registry.ts'
 
 interface Props {
   /** Which side of the split view these tabs control. */
   readonly place: 'first' | 'second'
   readonly view: string
+  readonly comparing?: boolean
   choose(view: string): void
   /** Extra menu entries. */
   readonly children?: ReactNode
 }
 
-const NAMES = VIEWS.map(({ name }) => name)
-
 /** These always have a tab; the others are in a menu. */
 const MAIN_VIEWS = ['graph', 'matrix', 'space-time']
 
-const WAYS: Readonly<Record<string, (now: number) => number>> = {
-  ArrowRight: (now) => (now + 1) % NAMES.length,
-  ArrowLeft: (now) => (now + NAMES.length - 1) % NAMES.length,
+const WAYS: Readonly<Record<string, (now: number, count: number) => number>> = {
+  ArrowRight: (now, count) => (now + 1) % count,
+  ArrowLeft: (now, count) => (now + count - 1) % count,
   Home: () => 0,
-  End: () => NAMES.length - 1,
+  End: (_, count) => count - 1,
 }
 
 /** Returns the DOM id of a view's tab. */
@@ -34,7 +33,8 @@ function tabId(place: 'first' | 'second', view: string): string {
 }
 
 /** The tabs that select a view. */
-export function ViewTabs({ place, view, choose, children }: Props) {
+export function ViewTabs({ place, view, comparing, choose, children }: Props) {
+  const names = (comparing ? COMPARED_VIEWS : VIEWS).map(({ name }) => name)
   const { views } = useMessages()
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
@@ -47,7 +47,7 @@ export function ViewTabs({ place, view, choose, children }: Props) {
     box.scrollLeft = Math.min(Math.max(box.scrollLeft, hidden), tab.offsetLeft - box.offsetLeft)
   }, [place, view])
   const move = (event: KeyboardEvent): void => {
-    const next = NAMES[WAYS[event.key]?.(NAMES.indexOf(view)) ?? -1]
+    const next = names[WAYS[event.key]?.(names.indexOf(view), names.length) ?? -1]
     if (next === undefined) return
     event.preventDefault()
     // A view from the menu has a tab only once it is selected.
@@ -63,21 +63,23 @@ export function ViewTabs({ place, view, choose, children }: Props) {
         ref={list}
         onKeyDown={move}
       >
-        {NAMES.filter((each) => MAIN_VIEWS.includes(each) || each === view).map((each) => (
-          <button
-            key={each}
-            type="button"
-            className="quiet"
-            role="tab"
-            id={tabId(place, each)}
-            aria-selected={each === view}
-            aria-controls={`view-${each}`}
-            tabIndex={each === view ? 0 : -1}
-            onClick={() => choose(each)}
-          >
-            {views.names[each]}
-          </button>
-        ))}
+        {names
+          .filter((each) => MAIN_VIEWS.includes(each) || each === view)
+          .map((each) => (
+            <button
+              key={each}
+              type="button"
+              className="quiet"
+              role="tab"
+              id={tabId(place, each)}
+              aria-selected={each === view}
+              aria-controls={`view-${comparing ? 'compare' : each}`}
+              tabIndex={each === view ? 0 : -1}
+              onClick={() => choose(each)}
+            >
+              {views.names[each]}
+            </button>
+          ))}
       </div>
       <button type="button" className="quiet more-views" aria-label={views.moreLabel} popoverTarget={id}>
         {views.more} <Icon name="down" />
@@ -89,11 +91,13 @@ export function ViewTabs({ place, view, choose, children }: Props) {
         className={`menu views-menu ${place}`}
         onClick={({ currentTarget }) => currentTarget.hidePopover()}
       >
-        {NAMES.filter((each) => !MAIN_VIEWS.includes(each)).map((each) => (
-          <button key={each} type="button" className="bare" onClick={() => choose(each)}>
-            {views.names[each]}
-          </button>
-        ))}
+        {names
+          .filter((each) => !MAIN_VIEWS.includes(each))
+          .map((each) => (
+            <button key={each} type="button" className="bare" onClick={() => choose(each)}>
+              {views.names[each]}
+            </button>
+          ))}
         {children}
       </div>
     </>

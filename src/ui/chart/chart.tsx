@@ -1,0 +1,182 @@
+/** The chart component: axes, series, a legend, and points that pointer and keyboard can reach. */
+import './chart.css'
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useState } from 'react'
+import { useMessages } from '../messages.ts'
+import { type ChartLayout, type ChartSpec, layoutChart } from './layout.ts'
+import { type Target, targetAfterKey, targetAt } from './navigation.ts'
+import { Legend, positionOf, roundPx, type Series, SeriesMarks } from './series.tsx'
+
+/** A vertical line across the plot area. */
+export interface Rule {
+  readonly x: number
+  readonly label?: string
+}
+
+interface Props extends ChartSpec {
+  /** The text alternative. */
+  readonly label: string
+  /** Later series are drawn on top. */
+  readonly series: readonly Series[]
+  readonly rules?: readonly Rule[]
+  readonly legendTitle?: string | undefined
+  readonly className?: string
+  /** Draws what series cannot express. */
+  children?(layout: ChartLayout): ReactNode
+}
+
+/** Draws series on two axes. */
+export function Chart(props: Props) {
+  const { width, height, x, y, label, series, rules = [], legendTitle, className = '', children } = props
+  const layout = layoutChart(props, useMessages().format)
+  const targets = series.flatMap((one, at) =>
+    one.points.flatMap((point, index) => {
+      if (!point.label) return []
+      const [px, py] = positionOf(one, point, layout)
+      return [{ series: at, index, x: px, y: py, point }]
+    }),
+  )
+  return (
+    <div className={`chart-figure ${className}`.trim()}>
+      <Surface width={width} height={height} label={label} targets={targets}>
+        <Axes layout={layout} xTitle={x.title} yTitle={y.title} height={height} />
+        {rules.map((rule, row) => (
+          <RuleMark key={rule.label ?? row} rule={rule} row={row} layout={layout} />
+        ))}
+        {series.map((one, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a series is identified by its index.
+          <SeriesMarks key={at} series={one} layout={layout} />
+        ))}
+        {children?.(layout)}
+      </Surface>
+      <Legend series={series} title={legendTitle} />
+    </div>
+  )
+}
+
+interface AxesProps {
+  readonly layout: ChartLayout
+  readonly xTitle: string | undefined
+  readonly yTitle: string | undefined
+  readonly height: number
+}
+
+function Axes({ layout, xTitle, yTitle, height }: AxesProps) {
+  const { left, right, bottom, linePx, x, y, xTicks, yTicks } = layout
+  return (
+    <>
+      {yTicks.map(({ value, text }) => (
+        <g key={value} transform={`translate(0 ${roundPx(y(value))})`}>
+          <line className="grid" x1={left} x2={right} />
+          <text className="tick y" x={left - 6} y={linePx / 4}>
+            {text}
+          </text>
+        </g>
+      ))}
+      {xTicks.map(({ value, text, row }) => (
+        <text key={value} className="tick x" x={roundPx(x(value))} y={bottom + 2 + (row + 1) * linePx}>
+          {text}
+        </text>
+      ))}
+      {yTitle && <text y={linePx * 0.8}>{yTitle}</text>}
+      {xTitle && (
+        <text className="axis-label" x={right} y={height - 4}>
+          {xTitle}
+        </text>
+      )}
+    </>
+  )
+}
+
+interface RuleProps {
+  readonly rule: Rule
+  /** Each label has its own row, so that none overlap. */
+  readonly row: number
+  readonly layout: ChartLayout
+}
+
+function RuleMark({ rule, row, layout: { x, left, right, top, bottom, linePx } }: RuleProps) {
+  const at = roundPx(x(rule.x))
+  const isRight = at > (left + right) / 2
+  return (
+    <g className={rule.label ? 'rule labelled' : 'rule'}>
+      <line x1={at} x2={at} y1={top} y2={bottom} />
+      {rule.label && (
+        <text x={at + (isRight ? -6 : 6)} y={top + (row + 1) * linePx} textAnchor={isRight ? 'end' : 'start'}>
+          {rule.label}
+        </text>
+      )}
+    </g>
+  )
+}
+
+interface SurfaceProps {
+  readonly width: number
+  readonly height: number
+  readonly label: string
+  readonly targets: readonly Target[]
+  readonly children: ReactNode
+}
+
+/** The SVG element, with one tab stop for all points. It holds the active point, so hovering redraws no series. */
+function Surface({ width, height, label, targets, children }: SurfaceProps) {
+  const { chart } = useMessages()
+  const [last, setLast] = useState<Target>()
+  // The data may have changed since the point became active.
+  const active = last && targets.find(({ series, index }) => series === last.series && index === last.index)
+  const targetOf = ({ currentTarget, clientX, clientY }: MouseEvent): Target | undefined => {
+    const box = currentTarget.getBoundingClientRect()
+    return targetAt(targets, clientX - box.left, clientY - box.top)
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const from = active ?? targets[0]
+    const to = from && (event.key === 'Enter' ? active : targetAfterKey(targets, from, event.key))
+    if (!to || event.altKey) return
+    event.preventDefault()
+    setLast(to)
+    if (event.key === 'Enter') to.point.onSelect?.()
+  }
+  const interactive = targets.length > 0 && {
+    role: 'application',
+    tabIndex: 0,
+    'aria-description': targets.some(({ point }) => point.onSelect) ? chart.keysToOpen : chart.keys,
+    onKeyDown,
+    onFocus: () => setLast(active ?? targets[0]),
+    onBlur: () => setLast(undefined),
+    onPointerMove: (event: MouseEvent) => setLast(targetOf(event)),
+    onPointerLeave: ({ pointerType }: { pointerType: string }) =>
+      pointerType === 'mouse' && setLast(undefined),
+    onClick(event: MouseEvent) {
+      const target = targetOf(event)
+      setLast(target)
+      target?.point.onSelect?.()
+    },
+  }
+  return (
+    <>
+      <svg
+        className={active?.point.onSelect ? 'chart selectable' : 'chart'}
+        width={width}
+        height={height}
+        role="img"
+        aria-label={label}
+        {...interactive}
+      >
+        {children}
+        {active && <circle className="ring active" cx={active.x} cy={active.y} r={9} />}
+      </svg>
+      {interactive && (
+        <div aria-live="polite">
+          {active && (
+            // Shifting by the same share of its own width keeps the tip inside the chart.
+            <p
+              className="chart-tip"
+              style={{ left: active.x, top: active.y, translate: `${(-100 * active.x) / width}% -100%` }}
+            >
+              {active.point.label}
+            </p>
+          )}
+        </div>
+      )}
+    </>
+  )
+}

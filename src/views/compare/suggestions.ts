@@ -1,0 +1,58 @@
+/** The one-click comparisons that apply to a scenario. */
+import { sameScenario } from '../../session/equality.ts'
+import { type Difference, NO_DIFFERENCE, twinOf } from '../../session/twin/comparison.ts'
+import { parametersOf } from '../../sim/core/cluster-parameters.ts'
+import { type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameter.ts'
+import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
+import type { Registry, Scenario } from '../../sim/core/scenario.ts'
+import { LOSS } from '../../sim/core/steady-loss.ts'
+
+export interface Suggestion {
+  /** Selects the question that the comparison answers. */
+  readonly kind: 'fault' | 'faults' | 'exchange' | 'protocol' | 'timeout' | 'loss' | 'fanout' | 'seed'
+  readonly difference: Difference
+}
+
+/** The parameters that set how long a protocol waits before it treats a member as failed. */
+const TIMEOUTS = ['tFailMs', 'nodeTimeoutMs', 'suspicionMult', 'threshold']
+const LOSS_PERCENT = 20
+
+/** Returns the protocol's parameters that have an effect in this scenario. */
+export function activeParameters(scenario: Scenario, registry: Registry): readonly Parameter[] {
+  return parametersOf(findProtocol(scenario, registry)).filter(
+    ({ applies }) => applies?.(scenario.params) ?? true,
+  )
+}
+
+/** Returns the suggestions that give a valid run, different from this one. */
+export function suggestionsFor(scenario: Scenario, registry: Registry): readonly Suggestion[] {
+  const { seed, params, protocol, actions } = scenario
+  const parameters = activeParameters(scenario, registry)
+  const find = (...names: string[]): Parameter | undefined =>
+    parameters.find(({ name }) => names.includes(name))
+  const [exchange, fanout, timeout] = [find('exchange'), find('fanout'), find(...TIMEOUTS)]
+  const suggestions: Suggestion[] = []
+  const change = (kind: Suggestion['kind'], name: string, value: ParameterValue | undefined): void => {
+    if (value !== undefined)
+      suggestions.push({ kind, difference: { ...NO_DIFFERENCE, changes: [{ name, value }] } })
+  }
+
+  if (actions.length > 0)
+    suggestions.push({ kind: 'fault', difference: { ...NO_DIFFERENCE, without: actions.slice(-1) } })
+  if (actions.length > 1)
+    suggestions.push({ kind: 'faults', difference: { ...NO_DIFFERENCE, without: actions } })
+  if (exchange?.kind === 'choice') {
+    const other = params.exchange === 'push' ? exchange.choices.at(-1) : 'push'
+    change('exchange', exchange.name, other)
+  }
+  if (detectsFailures(findProtocol(scenario, registry)))
+    change('protocol', 'protocol', protocol === 'swim' ? 'timestamps' : 'swim')
+  if (timeout?.kind === 'number') change('timeout', timeout.name, Math.ceil(valueIn(params, timeout) / 2))
+  change('loss', LOSS.name, LOSS_PERCENT)
+  if (fanout?.kind === 'number') change('fanout', fanout.name, 2 * valueIn(params, fanout))
+  change('seed', 'seed', seed + 1)
+  return suggestions.filter(({ difference }) => {
+    const other = twinOf(scenario, difference, registry)
+    return other.ok && !sameScenario(other.value, scenario)
+  })
+}

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { suggestionsFor } from '../../../src/views/compare/suggestions.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const suggested = (raw: object) =>
+  Object.fromEntries(
+    suggestionsFor(scenarioOf(raw), LOCAL_REGISTRY).map(({ kind, difference: { changes, without } }) => [
+      kind,
+      changes[0]?.value ?? without.length,
+    ]),
+  )
+
+test('the default run has one suggestion per setting that a class asks about', () => {
+  expect(suggested({ seed: 7 })).toEqual({
+    exchange: 'push-pull',
+    protocol: 'swim',
+    timeout: 2500,
+    loss: 20,
+    fanout: 2,
+    seed: 8,
+  })
+})
+
+test('faults are left out only if there are any', () => {
+  const actions = [3, 4].map((node) => ({ at: 10 * node, kind: 'kill', node }))
+  expect(suggested({ actions })).toMatchObject({ fault: 1, faults: 2 })
+  expect(suggested({ actions: actions.slice(1) })).not.toHaveProperty('faults')
+})
+
+test('nothing is suggested that does not apply or changes nothing', () => {
+  expect(suggested({ protocol: 'swim' })).not.toHaveProperty('exchange')
+  expect(suggested({ protocol: 'rumour' })).not.toHaveProperty('protocol')
+  expect(suggested({ params: { fanout: 64 } })).not.toHaveProperty('fanout')
+  expect(suggested({ actions: [{ at: 0, kind: 'loss', percent: 20 }] })).not.toHaveProperty('loss')
+})
+
+test.each(['timestamps', 'heartbeats', 'swim', 'phi', 'redis'])('%s has a timeout to halve', (protocol) => {
+  expect(suggested({ protocol })).toHaveProperty('timeout')
+})
