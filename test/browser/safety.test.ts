@@ -82,7 +82,7 @@ test('a worker can neither reach the network nor evaluate code', async ({ page }
   const look = `
     const makers = [() => 0, async () => 0, function* () {}, async function* () {}].map((one) => one.constructor)
     const found = [self.fetch, self.eval, self.Function, self.WebSocket, self.XMLHttpRequest, ...makers]
-    postMessage({ type: 'crashed', crash: { nodes: [0], tick: 0, message: 'found ' + found.filter(Boolean).length } })`
+    postMessage({ type: 'event', event: { nodes: [0], tick: 0, message: 'found ' + found.filter(Boolean).length } })`
   await page.route('**/assets/coordinator.worker-*.js', async (route) => {
     const answer = await route.fetch()
     await route.fulfill({ response: answer, body: `${await answer.text()};{${look}}` })

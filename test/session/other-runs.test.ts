@@ -30,10 +30,9 @@ describe('other runs', () => {
   test('run one after another, each into its own trace, and then the worker ends', async () => {
     const { scenarios, told, lost } = open()
     for (const scenario of scenarios) {
-      expect([worker().told.splice(0), worker().isEnded]).toEqual([[{ scenario, rounds: 2 }], false])
+      expect([worker().requests.slice(-1), worker().isEnded]).toEqual([[{ scenario, rounds: 2 }], false])
       const chunks = play(scenario, 2)
-      worker().says(chunks)
-      await turn()
+      await worker().responds(chunks)
       const [theirs, ours] = [told.pop()?.trace, traceOf(scenario, chunks)].map((trace) => [
         trace?.firstFrame(),
         trace?.digestAt(20),
@@ -54,16 +53,14 @@ describe('other runs', () => {
     const { told, lost, end } = open()
     end()
     expect(worker().isEnded).toBe(true)
-    worker().says(play(scenarioOf({ nodes: 3 }), 2))
-    await turn()
+    await worker().responds(play(scenarioOf({ nodes: 3 }), 2))
     expect([told, lost.mock.calls, worker().told.length]).toEqual([[], [], 1])
   })
 
   test('can be cancelled from the first callback', async () => {
     const scenario = scenarioOf({ nodes: 3 })
     const end = runOthers([scenario, scenario], LOCAL_REGISTRY, 1, () => end())
-    worker().says(play(scenario, 1))
-    await turn()
+    await worker().responds(play(scenario, 1))
     expect(worker().told).toHaveLength(1)
   })
 })

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, vi } from 'vitest'
+import type { RpcRequest } from '../../src/sim/engine/workers/rpc.ts'
 
 /** A fake worker that records the messages it receives and emits what the test tells it to. */
 export class DummyWorker {
@@ -15,6 +16,15 @@ export class DummyWorker {
   }
   onFatalError(hear: DummyWorker['throws']): void {
     this.throws = hear
+  }
+  /** The first argument of each RPC request so far. */
+  get requests(): unknown[] {
+    return this.told.map((request) => (request as RpcRequest).args[0])
+  }
+  /** Resolves the latest RPC request, and lets its caller continue. */
+  async responds(value: unknown): Promise<void> {
+    this.says({ type: 'result', id: (this.told.at(-1) as RpcRequest).id, value })
+    await turn()
   }
   says(data: unknown, ports: readonly object[] = []): void {
     this.onmessage?.({ data, ports } as MessageEvent)

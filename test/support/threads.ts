@@ -110,7 +110,7 @@ export function stubWorkers(pick: (count: number) => number = () => 0): {
           this.onerror?.({ message: String(error), preventDefault: () => undefined })
         }
       }
-      if (name === 'conductor') runCoordinator(thread as never)
+      if (name === 'coordinator') runCoordinator(thread as never)
       else
         runShard(thread as never, (scenario) =>
           scenario.code ? withScriptCompiler(scenario, WORKER_REGISTRY) : WORKER_REGISTRY,

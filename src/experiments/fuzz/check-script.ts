@@ -234,3 +234,6 @@ function findDivergentLine(
   }
   return found
 }
+
+/** The worker sends each interim `ScriptCheckResult` as an event. */
+export type ScriptCheckCalls = { check(request: ScriptCheckRequest): void }

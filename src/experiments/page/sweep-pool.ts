@@ -1,6 +1,7 @@
 /** Runs a sweep in the browser on a pool of workers, leaving one core for the page. */
+import { connectWorker, type WorkerClient } from '../../sim/engine/workers/rpc.ts'
 import { startWorker } from '../../sim/engine/workers/start-worker.ts'
-import type { BatchTask, TrialBatch, TrialResult } from '../sweep/batches.ts'
+import type { SweepCalls, TrialBatch, TrialResult } from '../sweep/batches.ts'
 import sweepScript from './sweep.worker.ts?worker&url'
 
 export interface SweepPool {
@@ -21,39 +22,28 @@ const MAX_THREADS = 16
 /** Runs batches of trials of a plan, given as JSON, and reports each trial as it finishes. */
 export function startSweepPool(
   text: string,
-  turns: readonly TrialBatch[],
+  batches: readonly TrialBatch[],
   { tried, failed }: SweepListener,
 ): SweepPool {
-  const threads = Math.max(1, Math.min(MAX_THREADS, navigator.hardwareConcurrency - 1, turns.length))
-  const idle: Worker[] = []
-  let next = 0
+  const threads = Math.max(1, Math.min(MAX_THREADS, navigator.hardwareConcurrency - 1, batches.length))
   const end = (): void => {
-    for (const worker of workers) worker.terminate()
+    for (const client of clients) client.dispose()
   }
-  const dispatch = (): void => {
-    while (idle.length > 0) {
-      const turn = turns[next]
-      if (turn === undefined) return
-      next++
-      const task: BatchTask = { text, ...turn }
-      idle.pop()?.postMessage(task)
-    }
+  const onLost = (): void => {
+    end()
+    failed()
   }
-  const workers = Array.from({ length: threads }, (_, at) => {
-    const worker = startWorker(sweepScript, `sweep ${at}`)
-    worker.onmessage = ({ data }: MessageEvent<TrialResult>) => {
-      if (data.isLast) idle.push(worker)
-      dispatch()
-      tried(data)
-    }
-    worker.onerror = () => {
-      end()
-      failed()
-    }
-    return worker
-  })
-  // Queue two batches per worker, so that none idles while the main thread is busy.
-  idle.push(...workers, ...workers)
-  dispatch()
+  const clients = Array.from({ length: threads }, (_, at) =>
+    connectWorker<SweepCalls, TrialResult>(startWorker(sweepScript, `sweep ${at}`), {
+      onEvent: tried,
+      onLost,
+    }),
+  )
+  const queue = batches.values()
+  const drain = async ({ call }: WorkerClient<SweepCalls>): Promise<void> => {
+    for (const batch of queue) if ((await call('run', { text, ...batch })) === null) return
+  }
+  // Two batches per worker are under way, so that none idles while the main thread is busy.
+  for (const client of [...clients, ...clients]) void drain(client)
   return { threads, end }
 }

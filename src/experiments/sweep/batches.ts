@@ -81,9 +81,10 @@ export interface TrialResult {
   readonly trial: number
   readonly outcomes: Outcomes
   readonly tookMs: number
-  /** Whether this was the last trial of its batch. */
-  readonly isLast: boolean
 }
+
+/** The worker sends each `TrialResult` as an event. */
+export type SweepCalls = { run(task: BatchTask): void }
 
 /** The boundaries of each cell's first batches. Later batches end at block boundaries. */
 const EARLY = [0, 1, 3]

@@ -103,7 +103,7 @@ describe('the engine in threads', () => {
     const calm = scenarioOf({ nodes: 8, seed: 3, params: { stagger: true } })
     const engine = open(calm, 3)
     const before = await engine.advance(10)
-    expect(stub.workers.map(({ name }) => name)).toEqual(['conductor', 'n0–n2', 'n3–n5', 'n6–n7'])
+    expect(stub.workers.map(({ name }) => name)).toEqual(['coordinator', 'n0–n2', 'n3–n5', 'n6–n7'])
     stub.workers[2]?.onerror?.({ message: 'out of memory', preventDefault: () => undefined })
     const after = await engine.advance(20)
     expect(heard).toEqual([{ nodes: [3, 4, 5], tick: 100, message: 'out of memory' }])

@@ -4,9 +4,8 @@
  */
 
 import type { NodeState } from '../../core/protocol.ts'
-import type { RoundDetails } from '../../core/round-details.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import type { Crash } from '../engine.ts'
+import type { Engine } from '../engine.ts'
 import type { HostSnapshot } from '../node/host.ts'
 import type { Chunk } from '../traced/trace-writer.ts'
 import type { DRAIN_MESSAGES } from './shard/drain.ts'
@@ -53,38 +52,21 @@ export type FromShard =
 /** From one shard to another. */
 export type FromPeer = MessageBlock | (typeof DRAIN_MESSAGES)[keyof typeof DRAIN_MESSAGES]
 
-/** From the page to the coordinator. */
-export type ToCoordinator =
-  | {
-      readonly type: 'begin'
-      readonly scenario: Scenario
-      /** The number of workers. Defaults to `workersFor(nodes)`. */
-      readonly shards?: number | undefined
-      readonly script: WorkerScript
-    }
-  | {
-      readonly type: 'advance'
-      readonly call: number
-      readonly round: number
-      readonly inBackground: boolean
-    }
-  | { readonly type: 'fork'; readonly call: number; readonly scenario: Scenario; readonly tick: number }
-  | { readonly type: 'replay'; readonly call: number; readonly from: number; readonly to: number }
-  | { readonly type: 'inspect'; readonly call: number; readonly round: number }
-
-/** The response to a request: rounds, a round's details, or the first round to be recomputed. */
-export type CoordinatorResponse = readonly Chunk[] | RoundDetails | number
-
-/** From the coordinator to the page. */
-export type FromCoordinator =
-  /** A heartbeat, sent at start-up and then periodically. */
-  | { readonly type: 'alive' }
-  | { readonly type: 'answer'; readonly call: number; readonly answer: CoordinatorResponse }
-  | { readonly type: 'crashed'; readonly crash: Crash }
-  | { readonly type: 'failed'; readonly message: string }
+/** What the page can call in the coordinator's worker. */
+export type CoordinatorCalls = Omit<Engine, 'dispose'> & {
+  /** `script` starts a shard. The number of `shards` defaults to `workersFor(nodes)`. */
+  begin(scenario: Scenario, script: WorkerScript, shards: number | undefined): Promise<void>
+}
 
 /** A scenario for one worker to run alone, and its length in rounds. */
 export interface Trial {
   readonly scenario: Scenario
   readonly rounds: number
+}
+
+export type TrialCalls = { run(trial: Trial): Promise<readonly Chunk[]> }
+
+/** Returns the buffers of a result that consists of chunks, so that they are moved instead of copied. */
+export function chunkBuffers(result: unknown): Transferable[] {
+  return Array.isArray(result) ? result.map(({ words }: Chunk) => words.buffer) : []
 }

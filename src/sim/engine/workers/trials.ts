@@ -1,24 +1,17 @@
 /** Runs additional scenarios to completion in a worker, without blocking the page or its cluster. */
 import type { Chunk } from '../traced/trace-writer.ts'
+import { connectWorker } from './rpc.ts'
 import { startWorker } from './start-worker.ts'
-import type { Trial } from './thread-messages.ts'
+import type { Trial, TrialCalls } from './thread-messages.ts'
 import trialScript from './trial.worker.ts?worker&url'
 
 export interface Trials {
-  /** Returns the rounds of one run, or none if the worker is lost. Calls must not overlap. */
+  /** Returns the rounds of one run, or none if the worker is lost. */
   run(trial: Trial): Promise<readonly Chunk[]>
   dispose(): void
 }
 
 export function startTrials(): Trials {
-  const worker = startWorker(trialScript, 'trials')
-  return {
-    run: (trial) =>
-      new Promise((resolve) => {
-        worker.onmessage = ({ data }: MessageEvent<readonly Chunk[]>) => resolve(data)
-        worker.onerror = () => resolve([])
-        worker.postMessage(trial)
-      }),
-    dispose: () => worker.terminate(),
-  }
+  const { call, dispose } = connectWorker<TrialCalls>(startWorker(trialScript, 'trials'))
+  return { run: async (trial) => (await call('run', trial)) ?? [], dispose }
 }

@@ -5,16 +5,13 @@ import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { type CallId, createCallReplay, followRun } from '../../../../src/sim/engine/traced/call-replay.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
 import {
-  type FollowedCall,
+  createFollowerCalls,
   type FollowRequest,
-  runFollower,
 } from '../../../../src/sim/engine/workers/follow/follow-thread.ts'
 import { TIMESTAMPS } from '../../../../src/sim/script/listings/timestamps.ts'
-import type { ReplayedCall } from '../../../../src/sim/script/replay-call.ts'
 import { scriptProtocol } from '../../../../src/sim/script/script-protocol.ts'
 import { type Call, callBefore, nextCall } from '../../../../src/sim/trace/queries/handler-calls.ts'
 import { share } from '../../../support/cases.ts'
-import { DummyWorker } from '../../../support/dummy-worker.ts'
 import { programOf } from '../../../support/listings.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
 import { at, stage } from '../../../support/scripted-nodes.ts'
@@ -93,17 +90,10 @@ describe('a replayed run', () => {
     const engine = createLocalEngine({ scenario: failing, registry: LOCAL_REGISTRY })
     engine.run(400)
     const [crash] = engine.crashes
-    const thread: Parameters<typeof runFollower>[0] = {
-      onmessage: null,
-      postMessage: (said) => answers.push(said),
-    }
-    const answers: (ReplayedCall | null)[] = []
-    runFollower(thread)
     const call: CallId = { kind: 'down', node: 3, tick: crash?.tick ?? -1, from: -1, seq: -1 }
-    thread.onmessage?.(new MessageEvent('message', { data: { scenario: failing, text, call } }))
-    expect(answers).toHaveLength(1)
-    expect(answers[0]?.diagnostic).toMatchObject({ code: 'no-entry', line: 11 })
-    expect(answers[0]?.steps.at(-1)).toMatchObject({ line: 11, routine: 'onRound' })
+    const followed = createFollowerCalls().follow({ scenario: failing, text, call })
+    expect(followed?.diagnostic).toMatchObject({ code: 'no-entry', line: 11 })
+    expect(followed?.steps.at(-1)).toMatchObject({ line: 11, routine: 'onRound' })
   })
 })
 
@@ -196,15 +186,13 @@ describe('a replay of a few calls', () => {
 })
 
 test('the thread uses each request’s own script, and searches a hundred rounds for a line', () => {
-  const thread = new DummyWorker()
-  runFollower(thread)
+  const { follow } = createFollowerCalls()
   const ask = (round: number, order: Partial<FollowRequest>) => {
     const text = TIMESTAMPS.replace(
       'function onRound() {',
       `function onRound() {\n  if (now() >= ${250 * round})\n    alarm = 0`,
     )
-    thread.says({ scenario: scenarioOf({ nodes: 1 }), text, call: named('up', 0, 0), ...order })
-    const answer = thread.told.pop() as FollowedCall | null
+    const answer = follow({ scenario: scenarioOf({ nodes: 1 }), text, call: named('up', 0, 0), ...order })
     return answer === null ? null : answer.call.tick
   }
   expect([99, 100].map((round) => ask(round, { line: 12 }))).toEqual([990, null])

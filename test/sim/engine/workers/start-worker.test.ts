@@ -2,7 +2,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { CrowdRequest } from '../../../../src/sim/engine/workers/crowd/crowd-thread.ts'
 import { startCrowdWorkers } from '../../../../src/sim/engine/workers/crowd/start-crowd.ts'
-import { type Follower, startFollower } from '../../../../src/sim/engine/workers/follow/follower.ts'
 import { absoluteScript, startWorker, trustedUrl } from '../../../../src/sim/engine/workers/start-worker.ts'
 import { startTrials } from '../../../../src/sim/engine/workers/trials.ts'
 import { scenarioOf } from '../../../support/play.ts'
@@ -59,67 +58,12 @@ describe('a worker', () => {
   })
 })
 
-describe('the follower', () => {
-  const order = (seq: number): Parameters<Follower['follow']>[0] => ({
-    scenario: scenarioOf({}),
-    text: '',
-    call: { kind: 'deliver', node: 1, tick: 5, from: 0, seq },
-  })
-
-  test('answers the latest request and sends the worker one at a time', async () => {
-    const follower = startFollower()
-    const answered: unknown[] = []
-    for (const seq of [1, 2, 3])
-      void follower.follow(order(seq)).then((answer) => answered.push([seq, answer]))
-    expect(started().heard).toEqual([order(1)])
-    started().onmessage({ data: 'first' })
-    expect(started().heard).toEqual([order(1), order(3)])
-    started().onmessage({ data: 'third' })
-    await Promise.resolve()
-    expect(answered).toEqual([[3, 'third']])
-    void follower.follow(order(4)).then((answer) => answered.push([4, answer]))
-    expect(started().heard).toHaveLength(3)
-    started().onerror({ preventDefault: () => undefined })
-    await Promise.resolve()
-    expect(answered.at(-1)).toEqual([4, null])
-    follower.dispose()
-    expect(started().isEnded).toBe(true)
-  })
-
-  test('answers a call request first, even if a line search came in meanwhile', async () => {
-    const follower = startFollower()
-    const answered: unknown[] = []
-    const ask = (seq: number, line?: number): void => {
-      const asked = { ...order(seq), ...(line !== undefined && { line }) }
-      void follower.follow(asked).then((answer) => answered.push([seq, answer]))
-    }
-    ask(1)
-    ask(2, 7)
-    ask(3, 8)
-    started().onmessage({ data: 'call' })
-    ask(4)
-    started().onmessage({ data: null })
-    started().onmessage({ data: 'next call' })
-    await Promise.resolve()
-    expect(answered).toEqual([
-      [1, 'call'],
-      [3, null],
-      [4, 'next call'],
-    ])
-    ask(5, 7)
-    ask(6, 8)
-    ask(7)
-    started().onmessage({ data: 'outdated' })
-    expect(started().heard.at(-1), 'the call goes first').toEqual(order(7))
-  })
-})
-
 test('a trial resolves to no rounds when its worker is lost', async () => {
   const trials = startTrials()
   const trial = { scenario: scenarioOf({}), rounds: 3 } as Parameters<typeof trials.run>[0]
   const told = trials.run(trial)
-  started().onmessage({ data: ['rounds'] })
-  expect([await told, started().heard]).toEqual([['rounds'], [trial]])
+  started().onmessage({ data: { type: 'result', id: 0, value: ['rounds'] } })
+  expect([await told, started().heard]).toEqual([['rounds'], [{ id: 0, method: 'run', args: [trial] }]])
   const none = trials.run(trial)
   started().onerror({ preventDefault: () => undefined })
   expect(await none).toEqual([])

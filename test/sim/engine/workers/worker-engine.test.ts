@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { FromCoordinator, ToCoordinator } from '../../../../src/sim/engine/workers/thread-messages.ts'
+import type { Crash } from '../../../../src/sim/engine/engine.ts'
+import type { RpcMessage, RpcRequest } from '../../../../src/sim/engine/workers/rpc.ts'
 import { createWorkerEngine } from '../../../../src/sim/engine/workers/worker-engine.ts'
 import { openLocalRun, stateOf } from '../../../support/open-run.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
@@ -7,14 +8,14 @@ import { stubPage } from '../../../support/threads.ts'
 
 /** A stub coordinator that responds on demand. */
 class Dummy {
-  readonly told: ToCoordinator[] = []
+  readonly told: RpcRequest[] = []
   isEnded = false
-  onmessage: ((event: { data: FromCoordinator }) => void) | null = null
+  onmessage: ((event: { data: RpcMessage<Crash> }) => void) | null = null
   onerror: ((event: { message: string }) => void) | null = null
   constructor() {
     dummies.push(this)
   }
-  postMessage(message: ToCoordinator): void {
+  postMessage(message: RpcRequest): void {
     this.told.push(message)
   }
   terminate(): void {
@@ -49,7 +50,7 @@ test.each([
   const run = openLocalRun(scenario, { startEngine: createWorkerEngine })
   await pause()
   const [first] = dummies as [Dummy]
-  expect(first.told.map(({ type }) => type)).toEqual(['begin', 'advance'])
+  expect(first.told.map(({ method }) => method)).toEqual(['begin', 'advance'])
   const stepped = run.player.step(5)
   lose(first)
   await stepped
@@ -58,7 +59,7 @@ test.each([
   const reset = run.reset()
   await pause()
   const [, second] = dummies as [Dummy, Dummy]
-  second.onmessage?.({ data: { type: 'answer', call: 0, answer: play(scenario, 1) } })
+  second.onmessage?.({ data: { type: 'result', id: 1, value: play(scenario, 1) } })
   await reset
   const kept = { ...scenario, actions: [{ kind: 'kill', node: 1 }] }
   expect(stateOf(run)).toMatchObject({ status: 'ready', settledRounds: 1, scenario: kept })
@@ -88,7 +89,7 @@ describe('a coordinator', () => {
     vi.useFakeTimers()
     const { failures, coordinator } = open()
     for (let beat = 0; beat < 60; beat++) {
-      coordinator.onmessage?.({ data: { type: 'alive' } })
+      coordinator.onmessage?.({ data: { type: 'heartbeat' } })
       await vi.advanceTimersByTimeAsync(5000)
     }
     expect(failures).toEqual([])
@@ -112,7 +113,7 @@ describe('the worker engine', () => {
       ...listener,
       engine,
       coordinator,
-      say: (data: FromCoordinator) => coordinator.onmessage?.({ data }),
+      say: (data: RpcMessage<Crash>) => coordinator.onmessage?.({ data }),
     }
   }
   afterEach(() => {
@@ -123,13 +124,13 @@ describe('the worker engine', () => {
     const { engine, coordinator, say, crashed } = open()
     const answers = Promise.all([engine.advance(1), engine.fork(scenario, 50)])
     expect(coordinator.told.slice(1)).toMatchObject([
-      { call: 0, inBackground: false },
-      { call: 1, tick: 50 },
+      { id: 1, method: 'advance', args: [1, false] },
+      { id: 2, method: 'fork', args: [scenario, 50] },
     ])
     const crash = { nodes: [1], tick: 3, message: 'why' }
-    say({ type: 'answer', call: 1, answer: 5 })
-    say({ type: 'crashed', crash })
-    say({ type: 'answer', call: 0, answer: [] })
+    say({ type: 'result', id: 2, value: 5 })
+    say({ type: 'event', event: crash })
+    say({ type: 'result', id: 1, value: [] })
     expect([await answers, crashed.mock.calls]).toEqual([[[], 5], [[crash]]])
   })
 

@@ -3,56 +3,27 @@ import { workersFor } from '../../../core/shards.ts'
 import { WORKER_REGISTRY } from '../../browser-registry.ts'
 import type { Crash } from '../../engine.ts'
 import { withScriptCompiler } from '../../script-compiler.ts'
-import type { Chunk } from '../../traced/trace-writer.ts'
+import { emitEvent, type RpcMessage, type RpcRequest, serveCalls } from '../rpc.ts'
 import { startWorker, type WorkerScript } from '../start-worker.ts'
-import type { FromCoordinator, Thread, ToCoordinator } from '../thread-messages.ts'
+import { type CoordinatorCalls, chunkBuffers, type Thread } from '../thread-messages.ts'
 import { type CoordinatedRun, createCoordinatedRun } from './coordinated-run.ts'
 import type { ShardWorker } from './shard-workers.ts'
 
 /** Starts handling requests from the page. */
-export function runCoordinator(thread: Thread<ToCoordinator, FromCoordinator>): void {
+export function runCoordinator(thread: Thread<RpcRequest, RpcMessage<Crash>>): void {
   let run: CoordinatedRun
-  /** Requests run one at a time, in order of arrival. */
-  let last: Promise<unknown> = Promise.resolve()
-
-  const post = (message: FromCoordinator, transfer: Transferable[] = []): void =>
-    thread.postMessage(message, transfer)
-  const postChunks = (call: number, chunks: readonly Chunk[]): void =>
-    post(
-      { type: 'answer', call, answer: chunks },
-      chunks.map(({ words }) => words.buffer),
-    )
-
-  const handle = async (command: ToCoordinator): Promise<void> => {
-    switch (command.type) {
-      case 'begin': {
-        const { scenario, script, shards = workersFor(scenario.nodes) } = command
-        const registry = await withScriptCompiler(scenario, WORKER_REGISTRY)
-        const crashed = (crash: Crash): void => post({ type: 'crashed', crash })
-        run = createCoordinatedRun({ scenario, registry, shards, launch: shardLauncher(script), crashed })
-        break
-      }
-      case 'advance':
-        postChunks(command.call, await run.advance(command.round, command.inBackground))
-        break
-      case 'replay':
-        postChunks(command.call, await run.replay(command.from, command.to))
-        break
-      case 'inspect':
-        post({ type: 'answer', call: command.call, answer: await run.inspect(command.round) })
-        break
-      case 'fork': {
-        const answer = await run.fork(command.scenario, command.tick)
-        post({ type: 'answer', call: command.call, answer })
-      }
-    }
+  const calls: CoordinatorCalls = {
+    async begin(scenario, script, shards = workersFor(scenario.nodes)) {
+      const registry = await withScriptCompiler(scenario, WORKER_REGISTRY)
+      const crashed = (crash: Crash): void => emitEvent(thread, crash)
+      run = createCoordinatedRun({ scenario, registry, shards, launch: shardLauncher(script), crashed })
+    },
+    advance: (round, inBackground = false) => run.advance(round, inBackground),
+    replay: (from, to) => run.replay(from, to),
+    inspect: (round) => run.inspect(round),
+    fork: (scenario, tick) => run.fork(scenario, tick),
   }
-
-  thread.onmessage = ({ data }) => {
-    last = last
-      .then(() => handle(data))
-      .catch((error: unknown) => post({ type: 'failed', message: String(error) }))
-  }
+  serveCalls(thread, calls, chunkBuffers)
 }
 
 /** Returns a function that starts a shard worker under the name shown in the browser's developer tools. */

@@ -1,6 +1,6 @@
 /** Worker entry point for the coordinator, which leaves the page's thread free to draw. */
 import '../sandbox.ts'
-import type { FromCoordinator } from '../thread-messages.ts'
+import type { RpcMessage } from '../rpc.ts'
 import { startHeartbeat } from '../watchdog.ts'
 import { runCoordinator } from './coordinator-thread.ts'
 
@@ -8,5 +8,4 @@ declare const self: DedicatedWorkerGlobalScope
 
 runCoordinator(self)
 
-const alive: FromCoordinator = { type: 'alive' }
-startHeartbeat(() => self.postMessage(alive))
+startHeartbeat(() => self.postMessage({ type: 'heartbeat' } satisfies RpcMessage))

@@ -1,7 +1,8 @@
 /** Worker entry point for stepping through a script line by line. */
 import '../sandbox.ts'
-import { runFollower } from './follow-thread.ts'
+import { serveCalls } from '../rpc.ts'
+import { createFollowerCalls } from './follow-thread.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-runFollower(self)
+serveCalls(self, createFollowerCalls())

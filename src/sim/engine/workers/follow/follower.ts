@@ -1,48 +1,51 @@
 /** The page's client for the worker that steps through scripts. */
+import { connectWorker, type WorkerClient } from '../rpc.ts'
 import { startWorker } from '../start-worker.ts'
 import followScript from './follow.worker.ts?worker&url'
-import type { FollowedCall, FollowRequest } from './follow-thread.ts'
+import type { FollowedCall, FollowerCalls, FollowRequest } from './follow-thread.ts'
 
 export interface Follower {
   /**
    * Steps through a call, or the next call in which a line runs. Only the latest request of each kind
    * resolves; to null if no script code ran or the worker was lost.
    */
-  follow(order: FollowRequest): Promise<FollowedCall | null>
+  follow(request: FollowRequest): Promise<FollowedCall | null>
   dispose(): void
-}
-
-interface PendingRequest {
-  readonly order: FollowRequest
-  readonly answer: (followed: FollowedCall | null) => void
 }
 
 /** Whether a request is for the displayed call or searches for a line. */
 const kindOf = ({ line }: FollowRequest): 'call' | 'line' => (line === undefined ? 'call' : 'line')
 
 export function startFollower(): Follower {
-  const worker = startWorker(followScript, 'follower')
-  let running: PendingRequest | null = null
-  const waiting = new Map<ReturnType<typeof kindOf>, PendingRequest>()
-  const begin = (): void => {
+  /** Null after a failure, so that the next request starts a new worker. */
+  let client: WorkerClient<FollowerCalls> | null = null
+  const connect = (): WorkerClient<FollowerCalls> =>
+    connectWorker(startWorker(followScript, 'follower'), {
+      onLost() {
+        client = null
+      },
+    })
+  client = connect()
+  let isBusy = false
+  const waiting = new Map<string, readonly [FollowRequest, (followed: FollowedCall | null) => void]>()
+  const sendNext = async (): Promise<void> => {
     // Calls go first, since searching for a line can be slow.
-    running = waiting.get('call') ?? waiting.get('line') ?? null
-    if (running === null) return
-    waiting.delete(kindOf(running.order))
-    worker.postMessage(running.order)
+    const next = waiting.get('call') ?? waiting.get('line')
+    isBusy = next !== undefined
+    if (!next) return
+    const [request, resolve] = next
+    waiting.delete(kindOf(request))
+    client ??= connect()
+    const followed = await client.call('follow', request)
+    if (!waiting.has(kindOf(request))) resolve(followed)
+    void sendNext()
   }
-  const end = (followed: FollowedCall | null): void => {
-    if (running !== null && !waiting.has(kindOf(running.order))) running.answer(followed)
-    begin()
-  }
-  worker.onmessage = ({ data }: MessageEvent<FollowedCall | null>) => end(data)
-  worker.onerror = () => end(null)
   return {
-    follow: (order) =>
-      new Promise((answer) => {
-        waiting.set(kindOf(order), { order, answer })
-        if (running === null) begin()
+    follow: (request) =>
+      new Promise((resolve) => {
+        waiting.set(kindOf(request), [request, resolve])
+        if (!isBusy) void sendNext()
       }),
-    dispose: () => worker.terminate(),
+    dispose: () => client?.dispose(),
   }
 }

@@ -21,20 +21,43 @@ test('only the latest call request and line request are answered, calls first', 
   ask('d')
   ask('e')
   expect(worker().told).toHaveLength(1)
-  for (const answer of [1, 2, 3, 4]) worker().says(answer)
-  await turn()
-  expect(worker().told).toMatchObject([{ text: 'a' }, { text: 'e' }, { text: 'c' }])
+  for (const answer of [1, 2, 3, 4]) await worker().responds(answer)
+  expect(worker().requests).toMatchObject([{ text: 'a' }, { text: 'e' }, { text: 'c' }])
   expect(answers).toEqual([
     ['e', 2],
     ['c', 3],
   ])
 })
 
-test('a follower resolves to null when its worker throws, and terminates it on dispose', async () => {
-  const { follower, answers, ask } = open()
+test('a line search does not supersede a call request', async () => {
+  const { answers, ask } = open()
   ask('a')
-  worker().throws('lost')
+  ask('b', 7)
+  ask('c', 8)
+  await worker().responds('call')
+  ask('d')
+  await worker().responds(null)
+  await worker().responds('next call')
+  expect(answers).toEqual([
+    ['a', 'call'],
+    ['c', null],
+    ['d', 'next call'],
+  ])
+})
+
+test('a follower resolves to null when its worker throws, and continues in a new one', async () => {
+  const { follower, answers, ask } = open()
+  const first = worker()
+  ask('a')
+  first.throws('lost')
   await turn()
+  ask('b')
+  await worker().responds(1)
+  expect(answers).toEqual([
+    ['a', null],
+    ['b', 1],
+  ])
+  expect([first.isEnded, worker().isEnded]).toEqual([true, false])
   follower.dispose()
-  expect([answers, worker().isEnded]).toEqual([[['a', null]], true])
+  expect(worker().isEnded).toBe(true)
 })
