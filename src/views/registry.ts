@@ -22,7 +22,6 @@ export interface View {
 const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)
 const SpaceTime = lazy(async () => (await import('./space-time/space-time-view.tsx')).SpaceTimeView)
 const Spread = lazy(async () => (await import('./spread/spread-view.tsx')).SpreadView)
-const Compare = lazy(async () => (await import('./compare/compare-view.tsx')).CompareView)
 const Events = lazy(async () => (await import('./compare/events.tsx')).ComparedEvents)
 const Code = lazy(async () => (await import('./code/code-view.tsx')).CodeView)
 const Table = lazy(async () => (await import('./table/table-view.tsx')).TableView)
@@ -36,15 +35,6 @@ export const VIEWS: readonly View[] = [
   { name: 'code', legend: null, Component: Code, scrolls: false, keepMounted: false },
   { name: 'table', legend: null, Component: Table, scrolls: true, keepMounted: false },
 ]
-
-/** Compare mode takes the place of the views, and shows one of `COMPARED_VIEWS` for both runs. */
-export const COMPARE_VIEW: View = {
-  name: COMPARE,
-  legend: null,
-  Component: Compare,
-  scrolls: true,
-  keepMounted: false,
-}
 
 /** The side panel lists the events of the main run only, so a comparison has a view for them. */
 export const COMPARED_VIEWS: readonly View[] = [

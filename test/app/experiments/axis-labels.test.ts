@@ -24,13 +24,13 @@ test('long durations are shown in minutes', () => {
 })
 
 test('an axis of ticks shows times, by the length of each cell’s tick', () => {
-  const across = { name: 'latencyMaxTicks', values: [2, 4] }
-  const lines = { name: 'roundMs', values: [250, 5000] }
+  const across = { name: 'latencyMaxTicks', values: [8, 16] }
+  const lines = { name: 'roundMs', values: [250, 2500] }
   const plan = readPlan({ measure: 'calm', across, lines }, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.problem.code)
   const { axis, xs } = acrossAxis(plan.value, enLazy)
-  expect(xs).toEqual([50, 100, 1000, 2000])
-  expect(xs.map((x) => axis.format?.(x))).toEqual(['50\u00a0ms', '100\u00a0ms', '1\u00a0s', '2\u00a0s'])
+  expect(xs).toEqual([200, 400, 2000, 4000])
+  expect(xs.map((x) => axis.format?.(x))).toEqual(['200\u00a0ms', '400\u00a0ms', '2\u00a0s', '4\u00a0s'])
   expect(axis.title).not.toContain('tick')
-  expect(axisValueLabel(across.name, 2, plan.value, enLazy)).toBe('50\u00a0ms – 1\u00a0s')
+  expect(axisValueLabel(across.name, 8, plan.value, enLazy)).toBe('200\u00a0ms – 2\u00a0s')
 })

@@ -2,24 +2,29 @@
 import './stage.css'
 import { useCallback, useRef, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
-import { showView } from '../../../session/view-state.ts'
+import { COMPARE, showView } from '../../../session/view-state.ts'
+import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia, WIDE } from '../../../ui/use-media.ts'
 import { useComparing } from '../../../views/compare/compare-button.tsx'
-import {
-  COMPARE_VIEW,
-  secondaryViewOf,
-  shownView,
-  VIEWS,
-  type View,
-  viewByName,
-} from '../../../views/registry.ts'
+import { secondaryViewOf, shownView, VIEWS, type View, viewByName } from '../../../views/registry.ts'
 import { useViewState } from '../../../views/use-run.ts'
 import { useSwipePages } from './use-swipe-pages.ts'
 
 interface Props {
   readonly run: Run
+}
+
+const Compare = lazy(async () => (await import('../../../views/compare/compare-view.tsx')).CompareView)
+
+/** Compare mode takes the place of the views. */
+const COMPARE_VIEW: View = {
+  name: COMPARE,
+  legend: null,
+  Component: Compare,
+  scrolls: true,
+  keepMounted: false,
 }
 
 const NAMES = VIEWS.map(({ name }) => name)
