@@ -138,11 +138,7 @@ test('a run from the log n curve opens with its update followed', async ({ page 
   await dot.hover({ force: true })
   await expect(page.locator('.chart-tip')).toContainText('Nodes 6')
   expect(await violations(page), 'while hovering over a run').toEqual([])
-  const popup = page.context().waitForEvent('page')
   await dot.click({ force: true })
-  const address = (await popup).url()
-  await page.goto('about:blank')
-  await openPage(page, address)
   await expect(page.locator('.follow-caption')).toContainText('1 of 6 have it', { timeout: 45_000 })
 })
 

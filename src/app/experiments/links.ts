@@ -49,8 +49,3 @@ export function trialUpdateOf({ scenario, tick, node }: SweepTrial, registry: Re
   const counts = findProtocol(scenario, registry).stamp === 'heartbeat'
   return { member: node, stamp: counts ? SETTLED_ROUNDS + 1 : clockAt(tick, scenario.params), next: true }
 }
-
-/** Opens a trial's link. */
-export function openRun(url: string): void {
-  window.open(url, '_blank', 'noreferrer')
-}
