@@ -96,6 +96,10 @@ function createMeasurement(): Measurement {
       failed: () => change({ state: 'failed', leftMs: null }),
     })
   }
+  const persist = (): void => {
+    const { progress } = store.get()
+    if (progress && gathered) storeResults({ text: progress.text, found: gathered.found() })
+  }
   const open = (text: string, plan: SweepPlan, found: readonly BlockResult[]): void => {
     end()
     const { progress } = store.get()
@@ -103,6 +107,7 @@ function createMeasurement(): Measurement {
       cached = [{ text: progress.text, found: gathered.found() }, ...cached].slice(0, MAX_CACHED)
     gathered = createTrialCollector(plan, found)
     timeLeft = createTimeLeft()
+    addEventListener('pagehide', persist)
     const { count: done } = gathered
     const state = done === runsOf(plan) ? 'done' : 'paused'
     store.set({ progress: { plan, text, found: gathered.found(), done, state, leftMs: null } })
@@ -114,10 +119,6 @@ function createMeasurement(): Measurement {
     measure(progress, gathered)
   }
 
-  addEventListener('pagehide', () => {
-    const { progress } = store.get()
-    if (progress && gathered) storeResults({ text: progress.text, found: gathered.found() })
-  })
   return {
     get: store.get,
     watch: store.watch,

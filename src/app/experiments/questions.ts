@@ -31,17 +31,16 @@ export const QUESTIONS: readonly Question[] = [
   question('detection', 'firstSuspicion', {
     measure: 'noticing',
     scenario: { protocol: 'swim' },
-    across: { name: 'nodes', values: [8, 16, 32, 64] },
-    trials: 40,
+    across: { name: 'nodes', values: [4, 8, 16, 32] },
   }),
   question('loss', 'falseAlarms', {
     measure: 'calm',
-    scenario: { nodes: 16, params: { tFailMs: 3000 } },
+    scenario: { nodes: 16, params: { tFailMs: 4000 } },
     across: { name: 'loss', values: [0, 10, 20, 30, 40] },
   }),
   question('cost', 'bytes', {
     measure: 'calm',
-    across: { name: 'nodes', values: [8, 16, 32, 64] },
+    across: { name: 'nodes', values: [4, 8, 16, 32] },
     lines: { name: 'protocol', values: ['timestamps', 'swim'] },
     trials: 5,
   }),

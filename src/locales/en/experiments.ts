@@ -30,7 +30,7 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
       title: 'How does spread time grow with cluster size?',
       about: 'One node issues an update. Each round, every node pushes its list to one random peer.',
       answer: ({ first, last }) =>
-        `Slowly, with log n. The update reaches all ${first.x} nodes in ${tenths(first.y)} rounds on average. ${last.x / first.x} times as many nodes need only ${tenths(last.y)} rounds.`,
+        `Slowly, with log n. The update reaches all ${first.x} nodes in ${tenths(first.y)} rounds on average. With ${last.x} nodes, ${last.x / first.x} times as many, it takes only ${tenths(last.y)}.`,
     }),
     fanout: question({
       title: 'How much does gossiping to more peers help?',
@@ -47,7 +47,7 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
     loss: question({
       title: 'Does message loss cause false positives?',
       about:
-        'No node fails, but messages are lost. A member is marked stale after 3 s without a newer timestamp.',
+        'No node fails, but messages are lost. A member is marked stale after 4 s without a newer timestamp.',
       answer: ({ first, last }) =>
         `Yes, and steeply. Without loss, a node marks a healthy member stale ${number(Math.round(first.y))} times an hour. With ${last.x} % loss, it does so ${number(Math.round(last.y))} times.`,
     }),

@@ -15,7 +15,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
       title: '传播时间如何随集群规模增长？',
       about: '一个节点产生一条更新。每一轮，每个节点把成员列表推给一个随机节点。',
       answer: ({ first, last }) =>
-        `增长很慢，与 log n 同阶。更新传遍 ${first.x} 个节点平均需要 ${tenths(first.y)} 轮；节点数增至 ${last.x / first.x} 倍，也只需要 ${tenths(last.y)} 轮。`,
+        `增长很慢，与 log n 同阶。更新传遍 ${first.x} 个节点平均需要 ${tenths(first.y)} 轮；节点数增至 ${last.x / first.x} 倍（${last.x} 个），也只需要 ${tenths(last.y)} 轮。`,
     },
     fanout: {
       title: '每轮多联系几个节点能快多少？',
@@ -31,7 +31,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
     },
     loss: {
       title: '丢包会导致误报吗？',
-      about: '没有节点失效，但消息会丢失。成员的时间戳 3 秒未更新，就被标记为过期。',
+      about: '没有节点失效，但消息会丢失。成员的时间戳 4 秒未更新，就被标记为过期。',
       answer: ({ first, last }) =>
         `会，而且增长很快。不丢包时，每个节点每小时把健康成员标记为过期 ${number(Math.round(first.y))} 次；丢包率为 ${last.x}% 时达到 ${number(Math.round(last.y))} 次。`,
     },

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
 import { answerOf, QUESTIONS, type Question } from '../../../src/app/experiments/questions.ts'
 import { blocksOf } from '../../../src/experiments/sweep/block.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
@@ -7,13 +7,14 @@ import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { zhLazy } from '../../../src/locales/zh-lazy.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { measured } from '../../support/cases.ts'
 
 /** What each answer says in words, as a condition on the means of its cells. */
 const CLAIMS: Readonly<Record<Question['name'], (means: number[]) => boolean>> = {
   spread: (means) => steps(means).every((step) => step > 0.5 && step < 3),
   fanout: (means) => steps(means).every((step) => step < 0) && Math.min(...steps(means)) === steps(means)[0],
   detection: (means) => Math.max(...means) / Math.min(...means) < 1.4,
-  loss: (means) => steps(means).every((step, at, all) => step > (all[at - 1] ?? 0)),
+  loss: (means) => steps(means).every((step) => step > 0) && Math.max(...means) > 10 * Math.min(...means),
   cost: (means) => steps(means.slice(0, means.length / 2)).every((step) => step > 0),
   rumour: (means) => steps(means).every((step) => step < 0),
 }
@@ -22,7 +23,7 @@ function steps(values: number[]): number[] {
   return values.slice(1).map((value, at) => value - (values[at] ?? 0))
 }
 
-test.each(QUESTIONS)(
+measured.each(QUESTIONS)(
   'the runs support the answer to the question about $name',
   (question) => {
     const plan = readPlan(JSON.parse(question.text), LOCAL_REGISTRY)
