@@ -68,14 +68,14 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await expect(page.getByRole('tablist')).toHaveCount(1)
   await expect(page.locator('.compare-picture').getByRole('grid')).toHaveCount(2)
 
-  // Timestamps: one message per 250 ms. SWIM: a ping and an ack per second.
+  // Timestamps: a list and a reply per 250 ms. SWIM: a ping and an ack per second.
   await expect(page.getByRole('columnheader', { name: 'Messages per node and second' })).toBeVisible()
   const messages = (row: string) => page.getByRole('row', { name: row }).getByRole('cell').nth(2)
-  await expect(messages('This run')).toHaveText('4')
+  await expect(messages('This run')).toHaveText(/^(8|7\.\d+)$/)
   await expect(messages('Comparison run')).toHaveText(/^2(\.\d+)?$/)
   await showView(page, 'spread')
   const sides = page.locator('.compare-picture')
-  await expect(sides.first()).toContainText('a node sent 4 messages and 384 bytes per second')
+  await expect(sides.first()).toContainText('a node sent 8 messages and 768 bytes per second')
   const timeTicks = (side: number) => sides.nth(side).locator('.chart').last().locator('.tick.x')
   await expect(timeTicks(0).last()).toHaveText(/^10\ss$/)
   await expect(timeTicks(1)).toHaveText(await timeTicks(0).allTextContents())

@@ -18,10 +18,10 @@ export async function setTwin(run: Run, scenario: unknown): Promise<Result<Playg
     if (!read.ok) return read
     await compareWithScenario(run, read.value)
   }
-  const keeper = twinManagerOf(run)
-  const release = keeper.retain()
+  const manager = twinManagerOf(run)
+  const release = manager.retain()
   try {
-    return await awaitTwin(run, keeper.store.get)
+    return await awaitTwin(run, manager.store.get)
   } finally {
     release()
   }

@@ -23,14 +23,14 @@ function isDuration(name: string): boolean {
 }
 
 /** Returns a parameter's label with the unit in which its values are typed and stored. */
-export function axisLabel(name: string, words: Messages): string {
-  const unit = unitOf(parameterOf(name), words)
-  return settingLabel(name, words) + (unit && ` (${unit})`)
+export function axisLabel(name: string, messages: Messages): string {
+  const unit = unitOf(parameterOf(name), messages)
+  return settingLabel(name, messages) + (unit && ` (${unit})`)
 }
 
 /** Returns a parameter's title in charts and tables, where each time carries its own unit. */
-export function axisTitle(name: string, words: Messages): string {
-  return isDuration(name) ? settingLabel(name, words) : axisLabel(name, words)
+export function axisTitle(name: string, messages: Messages): string {
+  return isDuration(name) ? settingLabel(name, messages) : axisLabel(name, messages)
 }
 
 /** Converts a parameter's value for display: ticks become ms. */
@@ -50,12 +50,12 @@ export function formatOutcome(unit: Row['unit'], value: number, { format }: Mess
 }
 
 /** Describes the protocol and the node count, where all cells share them. */
-export function describeSweepCluster({ cells }: Pick<SweepPlan, 'cells'>, words: Messages): string {
+export function describeSweepCluster({ cells }: Pick<SweepPlan, 'cells'>, messages: Messages): string {
   const facts = (['protocol', 'nodes'] as const).flatMap((name) => {
     const [value, ...others] = new Set(cells.map(({ scenario }) => scenario[name]))
     return value === undefined || others.length > 0
       ? []
-      : [`${settingLabel(name, words)}: ${axisValueLabel(name, value, { cells }, words)}`]
+      : [`${settingLabel(name, messages)}: ${axisValueLabel(name, value, { cells }, messages)}`]
   })
   return facts.join(' · ')
 }
@@ -65,11 +65,11 @@ export function axisValueLabel(
   name: string,
   value: ParameterValue,
   { cells }: Pick<SweepPlan, 'cells'>,
-  words: Messages,
+  messages: Messages,
 ): string {
   if (typeof value === 'number' && isDuration(name)) {
     const times = cells.map(({ scenario }) => plottedValue(name, value, scenario).value)
-    return [...new Set([Math.min(...times), Math.max(...times)])].map(words.format.duration).join(' – ')
+    return [...new Set([Math.min(...times), Math.max(...times)])].map(messages.format.duration).join(' – ')
   }
-  return formatSettingValue(name, value, cells[0]?.scenario.protocol ?? '', words)
+  return formatSettingValue(name, value, cells[0]?.scenario.protocol ?? '', messages)
 }

@@ -38,7 +38,7 @@ const LOG_RATIO = { x: 8, y: 100 }
  * Returns the median of a time or the mean of a count. Counts are often 0 or a few integers, so their median
  * hides the trend.
  */
-export function centralValueOf({ unit, mean, p50 }: Row): number | null {
+function centralValueOf({ unit, mean, p50 }: Row): number | null {
   return unit === 'ms' ? p50 : mean
 }
 
@@ -76,11 +76,13 @@ export function acrossAxis(plan: SweepPlan, messages: Messages): { axis: Axis; x
 
 function outcomeAxis(values: readonly number[], isTime: boolean, { format, measure }: Messages): Axis {
   const positive = values.filter((value) => value > 0)
-  if (ratioOf(positive) >= LOG_RATIO.y)
-    return {
-      ...logAxisFromZero(positive, isTime ? format.duration : format.brief),
-      title: measure.logarithmic,
-    }
+  if (ratioOf(positive) >= LOG_RATIO.y) {
+    const label = isTime ? format.duration : format.brief
+    const axis: Axis = values.includes(0)
+      ? logAxisFromZero(positive, label)
+      : { domain: [Math.min(...values), Math.max(...values)], log: true, nice: true, format: label }
+    return { ...axis, title: measure.logarithmic }
+  }
   return { domain: [0, Math.max(0, ...positive) || 1], nice: true, unit: isTime ? 'ms' : undefined }
 }
 
@@ -154,7 +156,7 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, width, label
     } satisfies Record<string, Series>
   })
   const values = [
-    ...rows.flatMap((row) => [row.p95 ?? 0, centralValueOf(row) ?? 0]),
+    ...rows.flatMap((row) => [row.p05, row.p95, centralValueOf(row)].filter((value) => value !== null)),
     ...drawn.map(({ value }) => value),
   ]
   return (

@@ -5,9 +5,9 @@ import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { comparableRow, type Row, sweepRows, tableUnitOf } from '../../experiments/sweep/table.ts'
 import { SUSPECT } from '../../sim/core/belief.ts'
-import type { ParameterValue } from '../../sim/core/parameter.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { DECLARATIONS } from '../../sim/protocols/registry.ts'
+import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { RouteLink } from '../route-link.tsx'
@@ -18,7 +18,6 @@ import type { MeasurementProgress } from './measurement.ts'
 import { SweepChart, type TrialDot } from './sweep-chart.tsx'
 import { LabelledSelect } from './sweep-form.tsx'
 import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
-import '../../ui/table.css'
 
 interface Props {
   readonly progress: MeasurementProgress
@@ -159,55 +158,41 @@ function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
     if (mean === 0) return measure.table.below(figureOf(row, high))
     return `${figureOf(row, mean)} (${figureOf(row, low)} – ${figureOf(row, high)})`
   }
-  const name = (axis: { readonly name: string } | null, value: ParameterValue | null): string =>
-    axis === null || value === null ? '' : axisValueLabel(axis.name, value, plan, words)
-  const isAllHappened = rows.every(({ happened, trials }) => happened === trials)
+  const { lines, across } = plan
+  const linksOf = (_: Row, cell: number) => {
+    const own = dots.filter((dot) => dot.cell === cell).sort((a, b) => a.value - b.value)
+    const runs = {
+      [measure.table.typical]: own[Math.floor((own.length - 1) / 2)],
+      [measure.table.slowest]: own.at(-1),
+    }
+    return Object.entries(runs).map(
+      ([text, dot]) =>
+        dot && (
+          <RouteLink key={text} to={runRoute(addressOf(dot))} title={measure.openRun}>
+            {text}
+          </RouteLink>
+        ),
+    )
+  }
   return (
-    <table className="twin">
-      <thead>
-        <tr>
-          {plan.lines && <th scope="col">{axisTitle(plan.lines.name, words)}</th>}
-          <th scope="col">{axisTitle(plan.across.name, words)}</th>
-          <th scope="col">{measure.table.median}</th>
-          <th scope="col">{measure.table.ninth}</th>
-          <th scope="col">{measure.table.mean}</th>
-          {!isAllHappened && <th scope="col">{measure.table.never(MAX_TRIAL_ROUNDS)}</th>}
-          <th scope="col">{measure.table.look}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row, cell) => {
-          const own = dots.filter((dot) => dot.cell === cell).sort((a, b) => a.value - b.value)
-          const links = [
-            { dot: own[Math.floor((own.length - 1) / 2)], word: measure.table.typical },
-            { dot: own.at(-1), word: measure.table.slowest },
-          ]
-          return (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a cell is identified by its index.
-            <tr key={cell}>
-              {plan.lines && <th scope="row">{name(plan.lines, row.line)}</th>}
-              <th scope="row">{name(plan.across, row.across)}</th>
-              <td>{figureOf(row, row.p50)}</td>
-              <td>
-                {figureOf(row, row.p05)} – {figureOf(row, row.p95)}
-              </td>
-              <td>{meanOf(row)}</td>
-              {!isAllHappened && (
-                <td>{row.happened < row.trials && measure.neverIn(row.trials - row.happened, row.trials)}</td>
-              )}
-              <td>
-                {links.map(({ dot, word }) =>
-                  dot ? (
-                    <RouteLink key={word} to={runRoute(addressOf(dot))} title={measure.openRun}>
-                      {word}
-                    </RouteLink>
-                  ) : null,
-                )}
-              </td>
-            </tr>
-          )
-        })}
-      </tbody>
-    </table>
+    <DataTable
+      rows={rows}
+      headers={lines ? 2 : 1}
+      columns={[
+        lines && [
+          axisTitle(lines.name, words),
+          (row) => axisValueLabel(lines.name, row.line ?? '', plan, words),
+        ],
+        [axisTitle(across.name, words), (row) => axisValueLabel(across.name, row.across, plan, words)],
+        [measure.table.median, (row) => figureOf(row, row.p50)],
+        [measure.table.ninth, (row) => `${figureOf(row, row.p05)} – ${figureOf(row, row.p95)}`],
+        [measure.table.mean, meanOf],
+        rows.some(({ happened, trials }) => happened < trials) && [
+          measure.table.never(MAX_TRIAL_ROUNDS),
+          ({ happened, trials }) => happened < trials && measure.neverIn(trials - happened, trials),
+        ],
+        [measure.table.look, linksOf],
+      ]}
+    />
   )
 }

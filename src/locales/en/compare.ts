@@ -28,19 +28,19 @@ export const enCompare = {
     same: '=',
     nothing: 'The same run',
     is: (name: string, value: string): string => `${name}: ${value}`,
-    with: (deed: string): string => `With “${deed}”`,
-    without: (deed: string): string => `Without “${deed}”`,
+    with: (event: string): string => `With “${event}”`,
+    without: (event: string): string => `Without “${event}”`,
     more: (count: number): string => `${count} more`,
     slider: 'Share of the view for each run',
     both: 'Break both',
     bothTitle: 'A fault applies to both runs. If off, it applies only to the run in which you inject it.',
     alike: 'The two runs are identical so far.',
     atOnce: 'The two runs differ from the start.',
-    otherPace: 'The two runs have rounds of different lengths, so they have no events in common.',
-    parted: 'runs diverge',
+    otherPeriod: 'The two runs have rounds of different lengths, so they have no events in common.',
+    diverged: 'runs diverge',
     part: (time: string): string => `The runs diverge in ${time}.`,
     /** Short descriptions of events, by type. */
-    deeds: {
+    events: {
       send: (node: string, other: string): string => `${node} contacts ${other}`,
       deliver: (node: string): string => `${node} receives a message`,
       drop: (node: string): string => `a message to ${node} is lost`,
@@ -58,9 +58,9 @@ export const enCompare = {
     /** The same message has a different latency in the two runs. */
     takes: (node: string, other: string, isLonger: boolean): string =>
       `In the comparison run the message from ${node} to ${other} takes ${isLonger ? 'longer' : 'less time'}.`,
-    otherwise: (deed: string): string => `In both runs ${deed}, but not in the same way.`,
-    onlyHere: (deed: string): string => `Only in this run ${deed}.`,
-    onlyThere: (deed: string): string => `Only in the comparison run ${deed}.`,
+    otherwise: (event: string): string => `In both runs ${event}, but not in the same way.`,
+    onlyHere: (event: string): string => `Only in this run ${event}.`,
+    onlyThere: (event: string): string => `Only in the comparison run ${event}.`,
     each: (here: string, there: string): string => `In this run ${here}; in the comparison run ${there}.`,
     before: (count: string, isOne: boolean): string =>
       `${count} ${isOne ? 'event' : 'events'} identical before`,
@@ -71,7 +71,7 @@ export const enCompare = {
     /** How many beliefs are different now, and about whom; `more` says that there are others. */
     differ: (count: number, nodes: readonly string[], more: boolean): string =>
       `Now ${count === 1 ? '1 belief differs' : `${count} beliefs differ`} (marked), about ${nodes.join(', ')}${more ? ' and others' : ''}.`,
-    lit: 'Messages with a ring, and bold lines, are in only one of the two runs.',
+    ringHint: 'Messages with a ring, and bold lines, are in only one of the two runs.',
     rows: {
       noticed: 'Failures detected by all',
       noticingFirst: 'Time to first detection',

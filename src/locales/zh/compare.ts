@@ -36,10 +36,10 @@ export const zhCompare: typeof enCompare = {
     bothTitle: '对一个集群所做的操作同时作用于两个集群。关闭后，只作用于你所操作的那一边。',
     alike: '到目前为止，两次运行完全相同。',
     atOnce: '两次运行从一开始就不同。',
-    otherPace: '两次运行每轮的时长不同，因此没有相同的事件。',
-    parted: '出现分歧',
+    otherPeriod: '两次运行每轮的时长不同，因此没有相同的事件。',
+    diverged: '出现分歧',
     part: (time) => `两次运行在${time}出现分歧。`,
-    deeds: {
+    events: {
       send: (node, other) => `${node} 联系 ${other}`,
       deliver: (node) => `${node} 收到一条消息`,
       drop: (node) => `发给 ${node} 的一条消息丢失`,
@@ -53,9 +53,9 @@ export const zhCompare: typeof enCompare = {
     instead: (node, there, here) => `对照运行中 ${node} 联系的是 ${there}，而不是 ${here}。`,
     takes: (node, other, isLonger) =>
       `对照运行中，${node} 发给 ${other} 的消息在途时间更${isLonger ? '长' : '短'}。`,
-    otherwise: (deed) => `两次运行中都有：${deed}，但内容不同。`,
-    onlyHere: (deed) => `只有在本次运行中，${deed}。`,
-    onlyThere: (deed) => `只有在对照运行中，${deed}。`,
+    otherwise: (event) => `两次运行中都有：${event}，但内容不同。`,
+    onlyHere: (event) => `只有在本次运行中，${event}。`,
+    onlyThere: (event) => `只有在对照运行中，${event}。`,
     each: (here, there) => `本次运行中 ${here}，对照运行中 ${there}。`,
     before: (count) => `此前 ${count} 个事件相同`,
     after: (share) => `此后 ${share} 的送达相同`,
@@ -63,7 +63,7 @@ export const zhCompare: typeof enCompare = {
     sign: (count) => `≠${count}`,
     differ: (count, nodes, more) =>
       `此刻有 ${count} 个判断不同（已标出），涉及 ${nodes.join('、')}${more ? '等' : ''}。`,
-    lit: '带圈的消息和粗线只出现在其中一次运行中。',
+    ringHint: '带圈的消息和粗线只出现在其中一次运行中。',
     rows: {
       noticed: '全体已检测到的故障',
       noticingFirst: '首次检测到所需时间',

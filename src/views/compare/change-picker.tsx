@@ -2,7 +2,13 @@
 
 import { useId, useMemo, useState } from 'react'
 import type { Run } from '../../session/session.ts'
-import { number, type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameter.ts'
+import {
+  type NumberParameter,
+  number,
+  type Parameter,
+  type ParameterValue,
+  valueIn,
+} from '../../sim/core/parameter.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { NumberField } from '../number-field.tsx'
@@ -27,8 +33,8 @@ interface Props {
 
 /** Offers the comparisons that apply to the run as buttons, and a form for any other. */
 export function ChangePicker({ run, close }: Props) {
-  const words = useMessages()
-  const { compare } = words
+  const messages = useMessages()
+  const { compare } = messages
   const scenario = useRun(run, (state) => state.scenario)
   const suggestions = useMemo(() => suggestionsFor(scenario, run.registry), [scenario, run])
   return (
@@ -38,7 +44,7 @@ export function ChangePicker({ run, close }: Props) {
         {suggestions.map(({ kind, difference }) => (
           <li key={kind}>
             <button type="button" onClick={() => void compareWith(run, difference).then(close)}>
-              <strong>{describeDifference(difference, run, words)}</strong>{' '}
+              <strong>{describeDifference(difference, run, messages)}</strong>{' '}
               <span className="note">{compare.questions[kind]}</span>
             </button>
           </li>
@@ -56,29 +62,28 @@ const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 42
 
 /** The form that selects the one setting to change in the comparison run. */
 function ChangeForm({ run, close }: Props) {
-  const words = useMessages()
-  const { compare } = words
+  const messages = useMessages()
+  const { compare } = messages
   const scenario = useRun(run, (state) => state.scenario)
   const nodes = number('nodes', { unit: 'count', default: 0, minimum: 1, maximum: run.registry.maximumNodes })
   const parameters = [SEED, nodes, LOSS, ...activeParameters(scenario, run.registry)]
   const presets = (run.protocol.presets ?? []).length > 1 ? [PRESET] : []
   const [name, setName] = useState<string>(SEED.name)
-  const [input, setInput] = useState<string | null>(null)
+  const [input, setInput] = useState<ParameterValue | null>(null)
   const parameter = parameters.find((one) => one.name === name)
-  const suggested = suggestedValue(name, parameter, run)
+  const choices = choicesOf(name, parameter, run)
+  const suggested = parameter?.kind === 'number' ? suggestedNumber(parameter, run) : (choices[0] ?? '')
   const { ticksPerRound, roundMs } = scenario.params
   const inRounds = isTickDuration(parameter)
-  const value = input ?? String(inRounds ? Number(suggested) / ticksPerRound : (suggested ?? ''))
+  const value = input ?? (inRounds ? Number(suggested) / ticksPerRound : suggested)
   const ticks = inRounds ? nearestTick(Number(value), ticksPerRound) : null
-  const choices = choicesOf(name, parameter, run)
   const id = useId()
   return (
     <form
       className="compare-form"
       onSubmit={(event) => {
         event.preventDefault()
-        void compareWith(run, { changes: [{ name, value: ticks ?? parseInput(value, suggested) }] })
-        close()
+        void compareWith(run, { changes: [{ name, value: ticks ?? value }] }).then(close)
       }}
     >
       <label htmlFor={`${id}-name`}>{compare.what}</label>
@@ -92,36 +97,38 @@ function ChangeForm({ run, close }: Props) {
       >
         {[SEED.name, PROTOCOL, ...presets, ...parameters.slice(1).map((one) => one.name)].map((one) => (
           <option key={one} value={one}>
-            {settingLabel(one, words)}
+            {settingLabel(one, messages)}
           </option>
         ))}
       </select>
-      {choices ? (
-        <select aria-label={compare.value} value={value} onChange={(event) => setInput(event.target.value)}>
+      {parameter?.kind === 'number' ? (
+        <NumberField
+          key={name}
+          aria-label={compare.value}
+          spec={
+            inRounds ? roundsSpec(parameter, scenario.params) : { ...parameter, timeBase: scenario.params }
+          }
+          value={Number(value)}
+          change={setInput}
+        />
+      ) : (
+        <select
+          aria-label={compare.value}
+          value={String(value)}
+          onChange={(event) => setInput(choices[event.target.selectedIndex] ?? null)}
+        >
           {choices.map((choice) => (
-            <option key={choice} value={choice}>
-              {formatSettingValue(name, parseInput(choice, suggested), scenario.protocol, words)}
+            <option key={String(choice)} value={String(choice)}>
+              {formatSettingValue(name, choice, scenario.protocol, messages)}
             </option>
           ))}
         </select>
-      ) : (
-        parameter?.kind === 'number' && (
-          <NumberField
-            key={name}
-            aria-label={compare.value}
-            spec={
-              isTickDuration(parameter)
-                ? roundsSpec(parameter, scenario.params)
-                : { ...parameter, timeBase: scenario.params }
-            }
-            value={Number(value)}
-            change={(next) => setInput(String(next))}
-          />
-        )
       )}
       <span>
-        {inRounds ? words.time.rounds : unitOf(parameter, words)}
-        {ticks !== null && ticks > 0 && ` = ${words.format.exactSeconds((ticks * roundMs) / ticksPerRound)}`}
+        {inRounds ? messages.time.rounds : unitOf(parameter, messages)}
+        {ticks !== null &&
+          ticks > 0 &&
+          ` = ${messages.format.exactSeconds((ticks * roundMs) / ticksPerRound)}`}
       </span>
       <button type="submit" className="prime">
         {compare.start}
@@ -131,29 +138,23 @@ function ChangeForm({ run, close }: Props) {
 }
 
 /** Suggests a value that differs from the current one. */
-function suggestedValue(name: string, parameter: Parameter | undefined, run: Run): ParameterValue | null {
-  const { scenario } = run.store.get()
-  if (name === SEED.name) return scenario.seed + 1
-  if (name === 'nodes') return Math.min(run.registry.maximumNodes, scenario.nodes * 2)
-  if (name === LOSS.name) return 10
-  if (parameter?.kind !== 'number') return choicesOf(name, parameter, run)?.[0] ?? null
-  return Math.max(parameter.minimum, Math.round(valueIn(scenario.params, parameter) / 2))
+function suggestedNumber(parameter: NumberParameter, run: Run): number {
+  const { seed, nodes, params } = run.store.get().scenario
+  const fixed: Record<string, number> = {
+    seed: seed + 1,
+    nodes: Math.min(parameter.maximum, 2 * nodes),
+    loss: 10,
+  }
+  return fixed[parameter.name] ?? Math.max(parameter.minimum, Math.round(valueIn(params, parameter) / 2))
 }
 
-/** Returns the alternative values of a non-numeric setting, or null for a numeric one. */
-function choicesOf(name: string, parameter: Parameter | undefined, run: Run): readonly string[] | null {
-  const { scenario } = run.store.get()
+/** Returns the other values of a setting that is not a number. */
+function choicesOf(name: string, parameter: Parameter | undefined, run: Run): readonly ParameterValue[] {
+  const { protocol, params } = run.store.get().scenario
   if (name === PROTOCOL)
-    return run.registry.protocols.map((one) => one.name).filter((one) => one !== scenario.protocol)
+    return run.registry.protocols.map((one) => one.name).filter((one) => one !== protocol)
   if (name === PRESET) return (run.protocol.presets ?? []).map((one) => one.name)
-  if (parameter?.kind === 'choice')
-    return parameter.choices.filter((one) => one !== scenario.params[parameter.name])
-  if (parameter?.kind === 'switch') return [String(scenario.params[parameter.name] !== true)]
-  return null
-}
-
-/** Parses the input as the same type as the suggested value. */
-function parseInput(input: string, suggested: ParameterValue | null): ParameterValue {
-  if (typeof suggested === 'number') return Number(input)
-  return input === 'true' ? true : input === 'false' ? false : input
+  return parameter?.kind === 'choice'
+    ? parameter.choices.filter((one) => one !== params[name])
+    : [!params[name]]
 }

@@ -1,7 +1,6 @@
 /** Compare mode: the run next to a comparison run that differs in some way. */
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../session/session.ts'
-import type { Comparison } from '../../session/twin/comparison.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -22,7 +21,7 @@ import {
 } from './divergence.ts'
 import { MetricsTable } from './metrics-table.tsx'
 import { Side, SideBySide } from './side-by-side.tsx'
-import { type TwinState, twinManagerOf } from './twin-manager.ts'
+import { twinManagerOf } from './twin-manager.ts'
 import '../../ui/form.css'
 import './compare.css'
 
@@ -32,27 +31,53 @@ interface Props {
 
 /** Shows the run next to its comparison run or, until there is one, next to the suggestions. */
 export function CompareView({ run }: Props) {
-  const words = useMessages()
-  const { comparison, twin, problem } = useTwin(run)
+  const messages = useMessages()
+  const { compare } = messages
+  const manager = twinManagerOf(run)
+  // The comparison run lives as long as this view is mounted.
+  useEffect(() => manager.retain(), [manager])
+  const { comparison, twin, problem } = useStore(manager.store, (state) => state)
   const view = useViewState(run, shownView)
   const wide = useMedia(WIDE)
   const [isChanging, setChanging] = useState(false)
+  const bar = useRef<HTMLDivElement>(null)
+  const closePicker = (): void => {
+    setChanging(false)
+    // The button that had the focus is gone.
+    bar.current?.focus({ preventScroll: true })
+  }
   return (
     <div className="compare">
-      <div className="compare-bar">
+      <div className="compare-bar" ref={bar} tabIndex={-1}>
         {problem && (
           <p className="refused" role="alert">
-            {words.problems[problem.code](problem.values)}
+            {messages.problems[problem.code](problem.values)}
           </p>
         )}
         {twin && <DivergenceSummary run={run} twin={twin} />}
-        {comparison === null && <p className="note">{words.compare.lead}</p>}
-        <CompareControls
-          run={run}
-          comparison={comparison}
-          isChanging={isChanging}
-          setChanging={setChanging}
-        />
+        {comparison === null && <p className="note">{compare.lead}</p>}
+        <div className="compare-controls">
+          {comparison && (
+            <>
+              <label className="toggle" title={compare.bothTitle}>
+                <input
+                  type="checkbox"
+                  checked={comparison.both}
+                  onChange={({ target }) =>
+                    run.viewState.set({ twin: { ...comparison, both: target.checked } })
+                  }
+                />
+                {compare.both}
+              </label>
+              <button type="button" aria-expanded={isChanging} onClick={() => setChanging(!isChanging)}>
+                {compare.change}
+              </button>
+            </>
+          )}
+          <button type="button" onClick={() => void stopComparing(run)}>
+            {compare.end}
+          </button>
+        </div>
       </div>
       {twin && comparison && !isChanging ? (
         <>
@@ -60,75 +85,36 @@ export function CompareView({ run }: Props) {
             run={run}
             twin={twin}
             view={view}
-            heading={describeDifference(comparison, run, words)}
+            heading={describeDifference(comparison, run, messages)}
           />
           <MetricsTable run={run} twin={twin} comparison={comparison} />
         </>
       ) : (
         <div className={wide ? 'compare-pair' : undefined}>
-          {wide && (
-            <Side heading={words.compare.here} view={view}>
-              <view.Component run={run} />
-            </Side>
-          )}
-          <ChangePicker run={run} close={() => setChanging(false)} />
+          {wide && <Side heading={compare.here} view={view} run={run} />}
+          <ChangePicker run={run} close={closePicker} />
         </div>
       )}
     </div>
   )
 }
 
-interface CompareControlsProps extends Props {
-  readonly comparison: Comparison | null
-  readonly isChanging: boolean
-  setChanging(isChanging: boolean): void
-}
-
-function CompareControls({ run, comparison, isChanging, setChanging }: CompareControlsProps) {
-  const { compare } = useMessages()
-  return (
-    <div className="compare-controls">
-      {comparison && (
-        <>
-          <label className="toggle" title={compare.bothTitle}>
-            <input
-              type="checkbox"
-              checked={comparison.both}
-              onChange={(event) => run.viewState.set({ twin: { ...comparison, both: event.target.checked } })}
-            />
-            {compare.both}
-          </label>
-          <button type="button" aria-expanded={isChanging} onClick={() => setChanging(!isChanging)}>
-            {compare.change}
-          </button>
-        </>
-      )}
-      <button type="button" onClick={() => void stopComparing(run)}>
-        {compare.end}
-      </button>
-    </div>
-  )
-}
-
-interface DivergenceSummaryProps {
-  readonly run: Run
-  readonly twin: Run
-}
-
 /** Says when and how the runs diverge, and marks that point on the timeline. */
-function DivergenceSummary({ run, twin }: DivergenceSummaryProps) {
+function DivergenceSummary({ run, twin }: Props & { readonly twin: Run }) {
   useRefresh(run)
   useRefresh(twin)
-  const words = useMessages()
-  const { compare, transport, news } = words
+  const messages = useMessages()
+  const { compare, transport, news } = messages
   const failed = useRun(twin, (state) => state.status === 'failed')
   const divergence = currentDivergence(run, twin)
-  const sentence = divergence && describeDivergence(run, twin, divergence, words)
+  const sentence = divergence && describeDivergence(run, twin, divergence, messages)
   const tick = divergence?.tick ?? null
   useEffect(() => {
     if (tick === null || sentence === null) return
     const look = { look: 'plain', icon: 'split', rank: 0 } as const
-    extraMarks.set({ marks: [{ key: 'divergence', tick, text: compare.parted, more: [sentence], ...look }] })
+    extraMarks.set({
+      marks: [{ key: 'divergence', tick, text: compare.diverged, more: [sentence], ...look }],
+    })
     return () => extraMarks.set({ marks: [] })
   }, [tick, sentence, compare])
   if (failed)
@@ -138,20 +124,13 @@ function DivergenceSummary({ run, twin }: DivergenceSummaryProps) {
       </p>
     )
   // The comparison run is still catching up with the cursor.
-  if (!areInSync(run, twin)) return <p className="compare-parting">{transport.computing}</p>
-  const fallback = haveSameTimeBase(run, twin) ? compare.alike : compare.otherPace
+  if (!areInSync(run, twin)) return <p className="compare-divergence">{transport.computing}</p>
+  const fallback = haveSameTimeBase(run, twin) ? compare.alike : compare.otherPeriod
   return (
-    <p className="compare-parting">
+    <p className="compare-divergence">
       <strong>{sentence ?? fallback}</strong>{' '}
-      {divergence && <span>{describeSimilarity(run, twin, divergence, words)}.</span>}{' '}
-      <span>{describeBeliefDifferences(run, twin, words)}</span>
+      {divergence && <span>{describeSimilarity(run, twin, divergence, messages)}.</span>}{' '}
+      <span>{describeBeliefDifferences(run, twin, messages)}</span>
     </p>
   )
-}
-
-/** Returns the comparison run, and keeps it alive while the component is mounted. */
-function useTwin(run: Run): TwinState {
-  const keeper = twinManagerOf(run)
-  useEffect(() => keeper.retain(), [keeper])
-  return useStore(keeper.store, (compared) => compared)
 }

@@ -15,30 +15,33 @@ import { isTickDuration } from '../rounds-input.ts'
 const MAX_NAMED = 2
 
 /** Describes one change, with its unit. */
-export function describeChange({ name, value }: Variation, run: Run, words: Messages): string {
+export function describeChange({ name, value }: Variation, run: Run, messages: Messages): string {
   const parameter = [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name)
   if (isTickDuration(parameter) && typeof value === 'number') {
     const { ticksPerRound, roundMs } = runTimeBase(run)
-    return words.compare.is(settingLabel(name, words), words.time.duration(value / ticksPerRound, roundMs))
+    return messages.compare.is(
+      settingLabel(name, messages),
+      messages.time.duration(value / ticksPerRound, roundMs),
+    )
   }
-  const unit = unitOf(parameter, words)
+  const unit = unitOf(parameter, messages)
   // A seed is an identifier, so it has no thousands separators.
   const formatted =
     name === 'seed'
       ? String(value)
-      : formatSettingValue(name, value, run.store.get().scenario.protocol, words)
-  return words.compare.is(settingLabel(name, words), `${formatted} ${unit}`.trim())
+      : formatSettingValue(name, value, run.store.get().scenario.protocol, messages)
+  return messages.compare.is(settingLabel(name, messages), `${formatted}\u00a0${unit}`.trim())
 }
 
 /** Describes all differences, for the comparison run's heading. */
-export function describeDifference(difference: Difference, run: Run, words: Messages): string {
-  const { compare, faultWords } = words
+export function describeDifference(difference: Difference, run: Run, messages: Messages): string {
+  const { compare, faultWords } = messages
   const { changes, without, also } = difference
   const { actions, params } = run.store.get().scenario
-  const isNothingDone = without.length > 1 && without.length === actions.length
+  const isWithoutAll = without.length > 1 && without.length === actions.length
   const named = [
-    ...changes.map((change) => describeChange(change, run, words)),
-    ...(isNothingDone
+    ...changes.map((change) => describeChange(change, run, messages)),
+    ...(isWithoutAll
       ? [compare.noFaults]
       : without.map((action) => compare.without(actionLabel(faultWords, action, params)))),
     ...also.map((action) => compare.with(actionLabel(faultWords, action, params))),
@@ -54,13 +57,13 @@ export { PRESET }
 export const PROTOCOL = 'protocol'
 
 /** Returns a parameter's unit label, or an empty string. */
-export function unitOf(parameter: Parameter | undefined, words: Messages): string {
-  return parameter?.kind === 'number' ? lookUpLabel(words.units, parameter.unit) : ''
+export function unitOf(parameter: Parameter | undefined, messages: Messages): string {
+  return parameter?.kind === 'number' ? lookUpLabel(messages.units, parameter.unit) : ''
 }
 
-export function settingLabel(name: string, words: Messages): string {
-  if (name === PRESET) return words.settings.presets
-  return name === PROTOCOL ? words.settings.protocol : parameterLabel(words.parameters, name)
+export function settingLabel(name: string, messages: Messages): string {
+  if (name === PRESET) return messages.settings.presets
+  return name === PROTOCOL ? messages.settings.protocol : parameterLabel(messages.parameters, name)
 }
 
 /** Formats a setting's value. `protocol` is needed to name a preset. */
@@ -68,10 +71,12 @@ export function formatSettingValue(
   name: string,
   value: ParameterValue,
   protocol: string,
-  words: Messages,
+  messages: Messages,
 ): string {
-  if (typeof value === 'number') return words.format.number(value)
-  if (typeof value === 'boolean') return value ? words.settings.on : words.settings.off
-  if (name === PRESET) return lookUpLabel(words.protocols[protocol]?.presets ?? {}, value)
-  return name === PROTOCOL ? lookUpLabel(words.protocolNames, value) : choiceLabel(words.choices, name, value)
+  if (typeof value === 'number') return messages.format.number(value)
+  if (typeof value === 'boolean') return value ? messages.settings.on : messages.settings.off
+  if (name === PRESET) return lookUpLabel(messages.protocols[protocol]?.presets ?? {}, value)
+  return name === PROTOCOL
+    ? lookUpLabel(messages.protocolNames, value)
+    : choiceLabel(messages.choices, name, value)
 }

@@ -43,26 +43,26 @@ export function describeDivergence(
   run: Run,
   twin: Run,
   divergence: TraceDivergence,
-  words: Messages,
+  messages: Messages,
 ): string {
-  const { compare } = words
+  const { compare } = messages
   const { tick, first, second } = divergence
   const timeBase = runTimeBase(run)
   const when =
     tick === 0
       ? compare.atOnce
-      : compare.part(words.time.moment(tick / timeBase.ticksPerRound, timeBase.roundMs))
-  const [here, there] = [tieOnlyIn(run, twin, first, words), tieOnlyIn(twin, run, second, words)]
+      : compare.part(messages.time.moment(tick / timeBase.ticksPerRound, timeBase.roundMs))
+  const [here, there] = [tieOnlyIn(run, twin, first, messages), tieOnlyIn(twin, run, second, messages)]
   if (here !== null) return `${when} ${compare.onlyHere(here)}`
   if (there !== null) return `${when} ${compare.onlyThere(there)}`
-  return `${when} ${describeFirstDifference(first, second, words)}`.trim()
+  return `${when} ${describeFirstDifference(first, second, messages)}`.trim()
 }
 
 /**
  * Describes the tied detection that an event belongs to. Null if there is none, or if the other run detects
  * the failure at the same tick.
  */
-function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: Messages): string | null {
+function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, messages: Messages): string | null {
   if (event?.kind !== 'judge') return null
   const detectionIn = ({ trace, events }: Run) =>
     withTies(trace, events)
@@ -70,15 +70,19 @@ function tieOnlyIn(run: Run, other: Run, event: PlainEvent | null, words: Messag
       .find(({ tick, node, to }) => tick === event.tick && node === event.other && to === event.detail)
   const tied = detectionIn(run)?.tied
   return tied && !detectionIn(other)
-    ? words.happened.tie(tied.length, event.other, beliefName(event.detail))
+    ? messages.happened.tie(tied.length, event.other, beliefName(event.detail))
     : null
 }
 
-function describeFirstDifference(here: PlainEvent | null, there: PlainEvent | null, words: Messages): string {
-  const { compare } = words
-  if (here === null) return there === null ? '' : compare.onlyThere(describePlainEvent(there, words))
-  if (there === null) return compare.onlyHere(describePlainEvent(here, words))
-  const [one, other] = [describePlainEvent(here, words), describePlainEvent(there, words)]
+function describeFirstDifference(
+  here: PlainEvent | null,
+  there: PlainEvent | null,
+  messages: Messages,
+): string {
+  const { compare } = messages
+  if (here === null) return there === null ? '' : compare.onlyThere(describePlainEvent(there, messages))
+  if (there === null) return compare.onlyHere(describePlainEvent(here, messages))
+  const [one, other] = [describePlainEvent(here, messages), describePlainEvent(there, messages)]
   const isCall = here.kind === 'send' && there.kind === 'send' && here.node === there.node
   if (!isCall) return one === other ? compare.otherwise(one) : compare.each(one, other)
   const [node, called, instead] = [here.node, there.other, here.other].map(nodeName) as [
@@ -98,7 +102,7 @@ export function describePlainEvent(
 ): string {
   return kind === 'judge'
     ? views.believes[BELIEFS[detail] ?? 'unknown'](node, other)
-    : compare.deeds[kind](nodeName(node), nodeName(other))
+    : compare.events[kind](nodeName(node), nodeName(other))
 }
 
 /** Describes what the runs share: events before the divergence, and deliveries after it. */
@@ -106,9 +110,9 @@ export function describeSimilarity(
   run: Run,
   twin: Run,
   divergence: TraceDivergence,
-  words: Messages,
+  messages: Messages,
 ): string {
-  const { compare, format } = words
+  const { compare, format } = messages
   const position = Math.min(run.frame.tick, twin.frame.tick)
   const share = sharedDeliveries(run.trace, twin.trace, divergence.tick, position)
   return [

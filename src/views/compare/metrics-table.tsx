@@ -1,15 +1,16 @@
 /** The table of the metrics of both runs in a comparison. */
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { type Comparison, msPerTick } from '../../session/twin/comparison.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { summarizeRun } from '../../sim/trace/queries/summary.ts'
+import { type Column, DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { experimentRequest } from '../experiment-request.ts'
 import { roundsToReach, spreadCurve } from '../spread/curve.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { areInSync } from './divergence.ts'
-import '../../ui/table.css'
 
 interface Props {
   readonly run: Run
@@ -17,19 +18,9 @@ interface Props {
   readonly comparison: Comparison
 }
 
-const METRICS = [
-  'noticed',
-  'noticingFirst',
-  'noticing',
-  'declaring',
-  'doubts',
-  'messages',
-  'bytes',
-  'spread',
-] as const
-const TIMES: readonly RunMetric[] = ['noticingFirst', 'noticing', 'declaring']
+type RunMetric = keyof Messages['compare']['rows']
 
-const NOT_YET = Object.fromEntries(METRICS.map((name) => [name, null])) as Readonly<Record<RunMetric, null>>
+const TIMES: readonly RunMetric[] = ['noticingFirst', 'noticing', 'declaring']
 
 /**
  * Shows both runs' metrics, their signed difference, and a button that repeats the comparison over many
@@ -39,60 +30,38 @@ export function MetricsTable({ run, twin, comparison }: Props) {
   useRefresh(run)
   useRefresh(twin)
   const { compare, format, time } = useMessages()
-  const [roundMs, twinRoundMs] = [runTimeBase(run).roundMs, runTimeBase(twin).roundMs]
+  const { roundMs } = runTimeBase(run)
   // Figures per round mislead when the rounds differ in length.
-  const perSecond = roundMs !== twinRoundMs
+  const perSecond = roundMs !== runTimeBase(twin).roundMs
   const headings = perSecond ? { ...compare.rows, ...compare.rowsPerSecond } : compare.rows
   const here = runMetrics(run, perSecond)
   // Metrics taken at different times are not comparable.
-  const there = areInSync(run, twin) ? runMetrics(twin, perSecond) : NOT_YET
-  // Hide metrics that neither run has.
-  const figures = METRICS.filter((name) => here[name] !== null || there[name] !== null)
+  const there = areInSync(run, twin) ? runMetrics(twin, perSecond) : null
   const formatMetric = (name: RunMetric, value: number | null): string => {
     if (value === null) return '–'
     const isTime = TIMES.includes(name) || (perSecond && name === 'spread')
     if (!isTime) return format.number(roundToThreeDigits(value))
     return perSecond ? format.exactSeconds(value) : time.duration(value / roundMs, roundMs)
   }
-  const formatDifference = (name: RunMetric): string => {
-    const [one, other] = [here[name], there[name]]
-    if (one === null || other === null) return '–'
-    if (one === other) return compare.same
-    return `${other > one ? '+' : '−'}${formatMetric(name, Math.abs(other - one))}`
-  }
+  const columns = (Object.keys(headings) as RunMetric[]).map((name): Column<string> | null => {
+    const [one, other] = [here[name], there?.[name] ?? null]
+    const change = one === null || other === null ? null : other - one
+    const sign = change ? (change > 0 ? '+' : '−') : ''
+    const difference = change === 0 ? compare.same : sign + formatMetric(name, change && Math.abs(change))
+    const cells = [formatMetric(name, one), formatMetric(name, other), difference]
+    return one === null && other === null ? null : [headings[name], (_, row) => cells[row]]
+  })
   const { changes, without, also } = comparison
   const [change = null, ...others] = changes
   const isSingleChange = others.length + without.length + also.length === 0 && change?.name !== 'seed'
   return (
     <div className="compare-figures">
-      <table className="twin">
-        <thead>
-          <tr>
-            <td />
-            {figures.map((name) => (
-              <th key={name} scope="col">
-                {headings[name]}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {[
-            { heading: compare.here, say: (name: RunMetric) => formatMetric(name, here[name]) },
-            { heading: compare.there, say: (name: RunMetric) => formatMetric(name, there[name]) },
-            { heading: compare.difference, say: formatDifference },
-          ].map(({ heading, say }) => (
-            <tr key={heading}>
-              <th scope="row">{heading}</th>
-              {figures.map((name) => (
-                <td key={name}>{say(name)}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        rows={[compare.here, compare.there, compare.difference]}
+        columns={[['', (row) => row], ...columns]}
+      />
       <p className="hint">
-        {compare.lit} {compare.oneSeed}{' '}
+        {compare.ringHint} {compare.oneSeed}{' '}
         <button
           type="button"
           className="small"
@@ -110,8 +79,6 @@ function roundToThreeDigits(value: number): number {
   const unit = value >= 100 ? 1 : value >= 10 ? 10 : 100
   return Math.round(value * unit) / unit
 }
-
-type RunMetric = (typeof METRICS)[number]
 
 /**
  * Returns the run's metrics up to the cursor; null for what has not happened. Detection times are in ms.

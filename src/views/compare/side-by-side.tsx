@@ -1,5 +1,5 @@
 /** Lays out the two runs of a comparison and links their views. */
-import { type ReactNode, useMemo, useState } from 'react'
+import { type CSSProperties, useMemo, useState } from 'react'
 import type { Run } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -35,13 +35,9 @@ export function SideBySide({ run, twin, view, heading }: Props) {
   const cut = wide ? undefined : { clipPath: `inset(0 0 0 ${share}%)` }
   return (
     <div className={wide ? 'compare-pair' : 'compare-pair layered'}>
-      <Side heading={compare.here} view={view}>
-        <Compared view={view} run={run} other={twin} common={here} />
-      </Side>
+      <Side heading={compare.here} view={view} run={run} other={twin} linked={here} />
       <OpenMenuContext value={openTwinMenu}>
-        <Side heading={heading} view={view} style={cut}>
-          <Compared view={view} run={twin} other={run} common={there} />
-        </Side>
+        <Side heading={heading} view={view} run={twin} other={run} linked={there} style={cut} />
       </OpenMenuContext>
       {!wide && (
         <input
@@ -57,42 +53,28 @@ export function SideBySide({ run, twin, view, heading }: Props) {
   )
 }
 
-interface ComparedProps {
-  readonly view: View
-  readonly run: Run
-  readonly other: Run
-  readonly common: LinkedView
+interface SideProps extends Omit<Props, 'twin'> {
+  /** Absent until a comparison has been chosen. */
+  readonly other?: Run
+  readonly linked?: LinkedView
+  readonly style?: CSSProperties | undefined
 }
 
-/** One side's view, with badges where the other run differs. */
-function Compared({ view: { Component }, run, other, common }: ComparedProps) {
+/** One half of the comparison, with badges where the other run differs. */
+export function Side({ heading, view: { Component, scrolls }, run, other, linked, style }: SideProps) {
   // The other run may reach the cursor later.
-  useRefresh(other)
-  const { compare } = useMessages()
-  const beside = useMemo(() => createComparedRun(run, other, compare.sign), [run, other, compare])
-  return (
-    <ComparedRunContext value={beside}>
-      <LinkedViewContext value={common}>
-        <Component run={run} />
-      </LinkedViewContext>
-    </ComparedRunContext>
-  )
-}
-
-interface SideProps {
-  readonly view: View
-  readonly heading: string
-  readonly style?: { readonly clipPath: string } | undefined
-  readonly children: ReactNode
-}
-
-/** One half of the comparison. */
-export function Side({ heading, view, style, children }: SideProps) {
+  useRefresh(other ?? run)
+  const { sign } = useMessages().compare
+  const compared = useMemo(() => (other ? createComparedRun(run, other, sign) : null), [run, other, sign])
   return (
     <section aria-label={heading}>
       <h2>{heading}</h2>
-      <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
-        {children}
+      <div className={scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
+        <ComparedRunContext value={compared}>
+          <LinkedViewContext value={linked ?? null}>
+            <Component run={run} />
+          </LinkedViewContext>
+        </ComparedRunContext>
       </div>
     </section>
   )

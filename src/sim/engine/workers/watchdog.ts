@@ -3,11 +3,6 @@
  * engine's only use of real time, and it never affects a healthy run.
  */
 
-/**
- * The watchdog is the one place of the engine that knows real time, and it never changes a run that is well:
- * a port has no close event and a worker that hangs raises none, so somebody has to notice that nothing comes
- * any more.
- */
 export interface Watchdog {
   /** Restarts the timeout. It is called for every response, so it sets a timer only if none is running. */
   feed(): void
