@@ -11,8 +11,8 @@ import { serve } from './serve.mjs'
 
 install()
 const browser = ensureBrowser()
-if (!browser) giveUp('There is no Chromium, and none could be fetched: set CHROME_PATH to one.')
-if (!buildIfNeeded()) giveUp('The page could not be built: the messages above say why.')
+if (!browser) giveUp('Chromium was not found and could not be installed. Set CHROME_PATH.')
+if (!buildIfNeeded()) giveUp('The page could not be built. See the messages above.')
 const program = await bundle('bench', 'test/bench/main.ts')
 
 const { urls, close } = await serve({ port: 0 })

@@ -14,7 +14,8 @@ import { giveUp, inProject } from './project.mjs'
 
 install()
 const [flag] = process.argv.slice(2)
-if (flag !== undefined && flag !== '--check') throw giveUp(`npm run figures knows --check, and not ${flag}`)
+if (flag !== undefined && flag !== '--check')
+  throw giveUp(`Unknown option ${flag}. The only option is --check.`)
 const path = inProject('docs/figures.md')
 const lab = await bundleCli()
 

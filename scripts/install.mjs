@@ -44,5 +44,5 @@ export const install = () => {
       shell: process.platform === 'win32',
     },
   )
-  if (status !== 0) giveUp('The packages could not be installed: npm says above why.')
+  if (status !== 0) giveUp('The packages could not be installed. See the messages above.')
 }

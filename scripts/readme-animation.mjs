@@ -26,7 +26,7 @@ const FRAMES = [
   [130, 3000],
 ]
 
-if (!buildIfNeeded()) giveUp('The page could not be built: the messages above say why.')
+if (!buildIfNeeded()) giveUp('The page could not be built. See the messages above.')
 const { urls, close } = await serve({ port: 0 })
 const browser = await chromium.launch({ executablePath: findBrowser(), args: QUIET_ARGS })
 const page = await browser.newPage({

@@ -13,8 +13,8 @@ const { LANGUAGES, coursePackage } = await import(
 )
 const [language = 'en'] = process.argv.slice(2)
 if (!LANGUAGES.includes(language))
-  giveUp(`The lessons are there in these languages: ${LANGUAGES.join(', ')}.`)
-if (!buildFileIfNeeded()) giveUp('The page could not be built: what is above says why.')
+  giveUp(`The lessons are available in these languages: ${LANGUAGES.join(', ')}.`)
+if (!buildFileIfNeeded()) giveUp('The page could not be built. See the messages above.')
 
 const product = `dist-file/gossip-playground-${language}.zip`
 const files = {

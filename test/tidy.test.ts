@@ -28,11 +28,11 @@ const rules = [
 ]
 
 describe('architecture rules', () => {
-  const house = readHouse()
+  const project = readHouse()
 
   for (const { sentence, violations } of rules)
     test(sentence, () => {
-      expect(violations(house)).toEqual([])
+      expect(violations(project)).toEqual([])
     })
 })
 
@@ -80,10 +80,10 @@ describe('the two languages', () => {
   test('do not override an opening message in the lazily loaded set', () => {
     for (const language of ['en', 'zh']) {
       const opening = tables[`../src/locales/${language}.ts`]?.[language] ?? {}
-      const later = tables[`../src/locales/${language}-lazy.ts`]?.[`${language}Lazy`] ?? {}
+      const lazy = tables[`../src/locales/${language}-lazy.ts`]?.[`${language}Lazy`] ?? {}
       expect(Object.keys(opening).length).toBeGreaterThan(0)
-      expect(Object.keys(later).length).toBeGreaterThan(Object.keys(opening).length)
-      expect(Object.keys(opening).filter((name) => later[name] !== opening[name])).toEqual([])
+      expect(Object.keys(lazy).length).toBeGreaterThan(Object.keys(opening).length)
+      expect(Object.keys(opening).filter((name) => lazy[name] !== opening[name])).toEqual([])
     }
   })
 

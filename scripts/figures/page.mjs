@@ -65,7 +65,7 @@ export const outOfDate = (page, expected) => {
   return Array.from({ length: places }, (_, i) => i).flatMap((i) =>
     fits(is?.[i], should?.[i])
       ? []
-      : [`line ${i + 1} says ${is?.[i] ?? 'nothing'}, and not ${should?.[i] ?? 'nothing'}`],
+      : [`line ${i + 1} is ${is?.[i] ?? 'nothing'}, expected ${should?.[i] ?? 'nothing'}`],
   )
 }
 

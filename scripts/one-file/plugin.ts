@@ -29,7 +29,7 @@ export const workersAsText = (root: string): Plugin => ({
       })
       const [result] = [built].flat()
       const [script] = result && 'output' in result ? result.output : []
-      if (script?.type !== 'chunk') throw new Error(`${id} gives no script`)
+      if (script?.type !== 'chunk') throw new Error(`${id} produced no script`)
       return `export default new Blob([${JSON.stringify(script.code)}], { type: 'text/javascript' })`
     },
   },
@@ -52,8 +52,7 @@ export const intoOneFile = (root: string): Plugin => ({
       const page = files.find(({ fileName }) => fileName === 'index.html')
       const main = files.find((file) => file.type === 'chunk')
       const sheets = files.filter(({ fileName }) => fileName.endsWith('.css'))
-      if (page?.type !== 'asset' || main?.type !== 'chunk')
-        throw new Error('there is no page to put into one file')
+      if (page?.type !== 'asset' || main?.type !== 'chunk') throw new Error('the build has no page to inline')
       const style = sheets.map((sheet) => ('source' in sheet ? String(sheet.source) : '')).join('\n')
       const icon = readFileSync(`${root}/public/favicon.svg`).toString('base64')
       const scripts = [readFileSync(`${root}/public/start.js`, 'utf8'), main.code].map(asInline)

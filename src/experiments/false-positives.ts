@@ -78,7 +78,7 @@ export interface FalsePositiveReport {
   readonly roundsNeeded: Readonly<Record<string, number>>
 }
 
-const WANTED = ['1e-2', '1e-3', '1e-6', '1e-9'] as const
+const TARGET_PROBABILITIES = ['1e-2', '1e-3', '1e-6', '1e-9'] as const
 
 /** Computes the report for a cluster in which each member gossips to one peer per round. */
 export function reportFalsePositives(
@@ -89,7 +89,7 @@ export function reportFalsePositives(
 ): FalsePositiveReport {
   const gossipers: GossipModel = { members: nodes, failed, arrival: (100 - loss) / 100 }
   const roundsNeeded = Object.fromEntries(
-    WANTED.map((wanted) => [wanted, rounded(gossipsNeeded(gossipers, Number(wanted)) / nodes)]),
+    TARGET_PROBABILITIES.map((target) => [target, rounded(gossipsNeeded(gossipers, Number(target)) / nodes)]),
   )
   const likely = falsePositiveBound(gossipers, nodes * tfailRounds)
   return { nodes, failed, loss, tfailRounds, mistake: likely, roundsNeeded }

@@ -79,12 +79,12 @@ interface RumourEnd {
 export function watchRumour(scenario: Scenario, rounds = Number.POSITIVE_INFINITY): RumourEnd | null {
   const engine = createUntracedEngine({ scenario })
   let lastRound = 0
-  for (let round = 1, heard = 1; round <= rounds; round++) {
+  for (let round = 1, informed = 1; round <= rounds; round++) {
     engine.run(round * scenario.params.ticksPerRound)
     const now = countPhases(engine)
-    if (now.heard > heard) lastRound = round
-    heard = now.heard
-    if (now.telling === 0) return { missed: scenario.nodes - heard, told: now.told, lastRound }
+    if (now.heard > informed) lastRound = round
+    informed = now.heard
+    if (now.telling === 0) return { missed: scenario.nodes - informed, told: now.told, lastRound }
   }
   return null
 }

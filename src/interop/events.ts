@@ -32,7 +32,7 @@ export type AgentEvent =
 export function watchMemberList(
   members: () => Members,
   directory: MemberDirectory,
-  emit: (news: AgentEvent) => void,
+  emit: (event: AgentEvent) => void,
 ): () => void {
   const reported = new Uint8Array(MAX_REAL_MEMBERS)
   let incarnation = 1

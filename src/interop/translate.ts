@@ -127,8 +127,8 @@ export function toWireParts(
 ): readonly Part[] {
   const { updates } = body as SwimBody
   const head = outgoingProbe(to, kind, body as SwimBody, directory, guests)
-  const news = updates.flatMap((update) => updateToPart(update, directory) ?? [])
-  return head === null ? news : [head, ...news]
+  const parts = updates.flatMap((update) => updateToPart(update, directory) ?? [])
+  return head === null ? parts : [head, ...parts]
 }
 
 /** Translates updates into the member list of a push/pull. */
@@ -169,8 +169,8 @@ function outgoingProbe(
     case PING_REQ: {
       const target = directory.addressOf(body.target)
       if (target === undefined) return null
-      const asked = { node: nameOf(body.target), target, nack: body.nack }
-      return { kind: 'indirect-ping', seq, ...asked, source: sourceOf(directory) }
+      const request = { node: nameOf(body.target), target, nack: body.nack }
+      return { kind: 'indirect-ping', seq, ...request, source: sourceOf(directory) }
     }
     case ACK:
       return { kind: 'ack', seq }
@@ -188,22 +188,22 @@ function updateToPart(
   // These belong to Serf's own messages, which memberlist only carries. A node in a real cluster is never
   // given those commands.
   if (word === 'left' || word === 'whose') return null
-  const said = { node: directory.nameOf(member), incarnation: toUint32(incarnation) }
-  if (word !== 'alive') return { kind: word, ...said, from: directory.nameOf(from) }
+  const claim = { node: directory.nameOf(member), incarnation: toUint32(incarnation) }
+  if (word !== 'alive') return { kind: word, ...claim, from: directory.nameOf(from) }
   const where = directory.addressAt(address)
   const profile = directory.profileAt(meta)
   if (where === undefined || profile === undefined) return null
-  return { kind: 'alive', ...said, address: where, profile }
+  return { kind: 'alive', ...claim, address: where, profile }
 }
 
 function updateToEntry(
-  { word, member, incarnation, from, ...said }: Update,
+  { word, member, incarnation, from, ...claim }: Update,
   directory: MemberDirectory,
 ): Member | null {
   if (word === 'left' || word === 'whose') return null
   const isAlive = word === 'alive'
-  const address = isAlive ? directory.addressAt(said.address) : directory.addressOf(member)
-  const profile = isAlive ? directory.profileAt(said.meta) : directory.profileOf(member)
+  const address = isAlive ? directory.addressAt(claim.address) : directory.addressOf(member)
+  const profile = isAlive ? directory.profileAt(claim.meta) : directory.profileOf(member)
   if (address === undefined || profile === undefined) return null
   const state = word === 'dead' && from === member ? 'left' : word
   return { name: directory.nameOf(member), address, profile, incarnation: toUint32(incarnation), state }

@@ -66,7 +66,7 @@ export async function benchEngine(
       const samples = await sampleInTurns(page, site.url, plan, repeats)
       figures.push(...TIMES.map((time) => figureOf(plan.nodes, time, samples)))
       console.log(
-        `${plan.nodes} nodes: ${Math.round(median(samples.ours.map(({ words }) => words)))} words of trace a round`,
+        `${plan.nodes} nodes: ${Math.round(median(samples.ours.map(({ words }) => words)))} trace words per round`,
       )
     }
     printFigures(figures, repeats)
@@ -108,7 +108,7 @@ function figureOf(nodes: number, time: (typeof TIMES)[number], samples: Samples)
 }
 
 function printFigures(figures: readonly EngineFigure[], repeats: number): void {
-  const head = ['', 'nodes', 'ours ms', 'bare mesh ms', 'ratio', 'bar', '', 'one thread ms']
+  const head = ['', 'nodes', 'engine ms', 'baseline ms', 'ratio', 'bar', '', 'one thread ms']
   const rows = figures.map(({ nodes, time, oursMs, bareMs, localMs, ratio, passes }) => [
     NAMES[time],
     String(nodes),
@@ -119,6 +119,6 @@ function printFigures(figures: readonly EngineFigure[], repeats: number): void {
     verdict(passes),
     localMs.toFixed(2),
   ])
-  console.log(`\nThe fleet against the bare mesh, medians of ${repeats}\n`)
+  console.log(`\nThe engine against the baseline mesh, medians of ${repeats}\n`)
   console.log(formatTable([head, ...rows]))
 }

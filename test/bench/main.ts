@@ -69,7 +69,7 @@ const parts: Readonly<Record<string, () => unknown>> = {
 const names = values.only.split(',')
 const unknown = names.find((name) => !Object.hasOwn(parts, name))
 if (unknown !== undefined) {
-  console.error(`There is no part ${unknown}; there are ${Object.keys(parts).join(', ')}.`)
+  console.error(`Unknown benchmark ${unknown}. Choose from: ${Object.keys(parts).join(', ')}.`)
   process.exit(1)
 }
 

@@ -62,7 +62,7 @@ export async function benchRecording(url: string): Promise<RecordingFigures> {
     `  longTraceMegabytes: ${figures.longTraceMegabytes.toFixed(1)} after ${5 * ROUNDS} rounds (at most 256)`,
   )
   console.log(
-    `  round ${EARLY_ROUND} of ${5 * ROUNDS} within ${SMALL_BUDGET_MEGABYTES} MB: computed again in ${early.earlyMs.toFixed(0)} ms, ${early.earlySame ? 'the same' : 'ANOTHER FRAME'}`,
+    `  round ${EARLY_ROUND} of ${5 * ROUNDS} within ${SMALL_BUDGET_MEGABYTES} MB: replayed in ${early.earlyMs.toFixed(0)} ms, ${early.earlySame ? 'same frame' : 'DIFFERENT FRAME'}`,
   )
   return figures
 }

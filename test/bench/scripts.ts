@@ -134,7 +134,7 @@ async function play(page: Page, link: string): Promise<Played> {
 
 function print(text: TextFigures, builtIn: TextFigures): void {
   console.log(
-    `\n${NODES} nodes that live by a text of ${TEXT.length} characters, and by the built-in protocol\n`,
+    `\n${NODES} nodes running a script of ${TEXT.length} characters, against the built-in protocol\n`,
   )
   const row = (name: string, key: keyof TextFigures, bar?: number): string[] => {
     const [ours, theirs] = [text[key], builtIn[key]]

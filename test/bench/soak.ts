@@ -45,7 +45,7 @@ export async function soak(url: string, rounds: number): Promise<SoakFigures> {
     tick: (await window.playground.state()).tick,
     digest: await window.playground.digest(),
   }))
-  if (tick !== rounds * 10) problems.push(`the run stands at tick ${tick}`)
+  if (tick !== rounds * 10) problems.push(`the run is stuck at tick ${tick}`)
   const alert = await page.locator('[role=alert]').allInnerTexts()
   problems.push(...alert.filter((text) => text !== ''))
   await browser.close()

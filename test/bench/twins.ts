@@ -55,7 +55,7 @@ export async function benchTwins(url: string, repeats: number): Promise<TwinFigu
     const value = figures[name as keyof typeof BARS]
     console.log(`  ${name}: ${value.toFixed(1)} (at most ${bar}) ${verdict(value <= bar)}`)
   }
-  console.log(`  bothP95Ms: ${figures.bothP95Ms.toFixed(1)} until the next frames show both there`)
+  console.log(`  bothP95Ms: ${figures.bothP95Ms.toFixed(1)} until both clusters are drawn`)
   return figures
 }
 

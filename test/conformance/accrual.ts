@@ -83,11 +83,11 @@ function begin({ dialect, component, initial, event }: Vector): Case {
   const isGiven = fields.has('mean')
   const defaults = DIALECTS[dialect] as PhiRules
   const window = Number(takeAny(fields, ['window', 'windowSize', 'sampleSize', 'size']) ?? defaults.window)
-  const time = (usualMs: number, ...keys: string[]): number => timeIn(fields, unitMs, usualMs, keys)
+  const time = (defaultMs: number, ...keys: string[]): number => timeIn(fields, unitMs, defaultMs, keys)
   // If a vector does not mention pauses, the detector has been checking continuously.
   const speaksOfPause = /pause|lastInterpret/i.test(JSON.stringify([component, initial, event]))
-  const usualMs = speaksOfPause ? LONGEST_PAUSE_MS : Number.POSITIVE_INFINITY
-  const longestPauseMs = time(usualMs, 'maxLocalPause', 'localPause')
+  const defaultMs = speaksOfPause ? LONGEST_PAUSE_MS : Number.POSITIVE_INFINITY
+  const longestPauseMs = time(defaultMs, 'maxLocalPause', 'localPause')
   const graceMs = time(DAY_MS, 'deadNodeGrace', 'deadNodeGracePeriod')
   const spoken = { ...rulesOf(fields, isGiven ? rules(defaults.form, {}) : defaults, unitMs), window }
   const given = isGiven ? { mean: fields.number('mean') * unitMs, sd: fields.number('sd', 0) * unitMs } : null
@@ -113,13 +113,13 @@ function countsMs(component: string, parts: readonly Fields[]): boolean {
 }
 
 /** Reads a time under any of these keys, in ms. */
-function timeIn(fields: Reader, unitMs: number, usualMs: number, keys: readonly string[]): number {
+function timeIn(fields: Reader, unitMs: number, defaultMs: number, keys: readonly string[]): number {
   const key = keys.find((candidate) => fields.has(candidate))
-  return key === undefined ? usualMs : fields.number(key) * unitMs
+  return key === undefined ? defaultMs : fields.number(key) * unitMs
 }
 
 function rulesOf(fields: Reader, defaults: PhiRules, unitMs: number): PhiRules {
-  const time = (usualMs: number, ...keys: string[]): number => timeIn(fields, unitMs, usualMs, keys)
+  const time = (defaultMs: number, ...keys: string[]): number => timeIn(fields, unitMs, defaultMs, keys)
   const { threshold, estimateMs, minSdMs, pauseMs, maxIntervalMs } = defaults
   const read = {
     ...defaults,
@@ -173,8 +173,8 @@ function happen(one: Case, event: unknown, expected: Fields, what: string): void
       const pausedMs = timeIn(fields, unitMs, -1, ['pausedFor', 'localPause', 'pause'])
       if (pausedMs >= 0) one.pause.checkedMs = (times[0] as number) - pausedMs
       const found = times.map((ms) => {
-        const isCalm = mayConvict(one.pause, ms, one.longestPauseMs)
-        return isCalm && exceedsPhiThreshold(phiAt(arrivals, ms, spoken), spoken)
+        const canConvict = mayConvict(one.pause, ms, one.longestPauseMs)
+        return canConvict && exceedsPhiThreshold(phiAt(arrivals, ms, spoken), spoken)
       })
       compareAnswers(wanted, found)
       break

@@ -136,7 +136,10 @@ function compare({ names, node, called, sent }: Case, expected: Fields, what: st
     const { hb, seenMs, failed } = readEntry(entry, `${what}.table.${name}`)
     const [count, heardMs, stale] = [stamps[member], state.heardMs[member], beliefs[member] === STALE]
     claim(hb === undefined || hb === count, `${name} counts ${count} and not ${hb}`)
-    claim(seenMs === undefined || seenMs === heardMs, `${name} was heard at ${heardMs} ms, not ${seenMs}`)
+    claim(
+      seenMs === undefined || seenMs === heardMs,
+      `${name} was last updated at ${heardMs} ms, not ${seenMs}`,
+    )
     claim(failed === undefined || failed === stale, `${name} ${stale ? 'has' : 'has not'} failed`)
   }
   for (const [key, listed] of [['present', true] as const, ['absent', false] as const])

@@ -68,11 +68,11 @@ function begin(initial: Fields, all: readonly Fields[]): Case {
       takeAny(config, NAMES.quarantine) ?? takeAny(fields, ['quarantineDelay', 'quarantinePeriod']),
     maxFutureMs: takeAny(config, NAMES.future),
   }
-  const said = Object.entries(bounds).filter(([, value]) => value !== undefined)
+  const given = Object.entries(bounds).filter(([, value]) => value !== undefined)
   const params = {
     form: 'cassandra',
     roundMs: 1000,
-    ...Object.fromEntries(said.map(([name, value]) => [name, Number(value) * unitMs])),
+    ...Object.fromEntries(given.map(([name, value]) => [name, Number(value) * unitMs])),
   }
   config.end()
   const names = [String(fields.take('self') ?? 'A'), 'the teller', ...namedIn(all)]
@@ -114,16 +114,16 @@ function happen(one: Case, event: unknown, what: string): void {
   } else if (/echo/.test(type))
     node.hear(names.indexOf(String(takeAny(fields, NAMES.endpoint) ?? NAMELESS)), ECHO_REPLY, [])
   else {
-    const told = statesIn(fields)
-    if (told.length === 0) throw new Error(`no event is called ${type}`)
-    for (const [name, state] of told) tell(one, name, readFields(state, what))
+    const states = statesIn(fields)
+    if (states.length === 0) throw new Error(`no event is called ${type}`)
+    for (const [name, state] of states) deliver(one, name, readFields(state, what))
   }
   if (fields.has('expected')) compare(one, fields.object('expected'), `${what}.expected`)
   fields.end()
 }
 
 /** Delivers gossip about an endpoint from another member. */
-function tell(one: Case, name: string, state: Reader): void {
+function deliver(one: Case, name: string, state: Reader): void {
   const { node, names, unitMs } = one
   const member = names.indexOf(name)
   const before = node.state.stamps[member] as number

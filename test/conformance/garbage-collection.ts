@@ -15,20 +15,20 @@ const NAMELESS = ''
 export function deadIn(fields: Reader, unitMs: number): Dead {
   const dead: Dead = new Map()
   for (const key of ['dead', 'deadNodes', 'deadSince', 'diedAt', 'timeOfDeath']) {
-    const said = fields.take(key)
-    if (typeof said === 'number') dead.set(NAMELESS, said * unitMs)
-    else if (Array.isArray(said)) for (const name of said) dead.set(String(name), 0)
-    else if (typeof said === 'object' && said !== null)
-      for (const [name, at] of Object.entries(said)) dead.set(name, timeIn(at) * unitMs)
+    const value = fields.take(key)
+    if (typeof value === 'number') dead.set(NAMELESS, value * unitMs)
+    else if (Array.isArray(value)) for (const name of value) dead.set(String(name), 0)
+    else if (typeof value === 'object' && value !== null)
+      for (const [name, at] of Object.entries(value)) dead.set(name, timeIn(at) * unitMs)
   }
   return dead
 }
 
 /** Reads a time, given directly or in an object. */
-function timeIn(said: unknown): number {
-  return typeof said === 'object' && said !== null
-    ? Number(Object.values(said).find((value) => typeof value === 'number'))
-    : Number(said)
+function timeIn(value: unknown): number {
+  return typeof value === 'object' && value !== null
+    ? Number(Object.values(value).find((value) => typeof value === 'number'))
+    : Number(value)
 }
 
 /** The single member is found dead or alive. Its time of death is when it was first found dead. */
@@ -61,12 +61,12 @@ export function collect(dead: Dead, graceMs: number, nowMs: number): Collection 
   at(nowMs)
   tick()
   const [reply] = hear(asking, REQUEST, new Float64Array(names.length + 2).fill(ABSENT))
-  const told = reply?.body as Float64Array
+  const list = reply?.body as Float64Array
   const isDead = (i: number): boolean => state.beliefs[i + 1] === STALE
   return {
     collected: names.filter((_, i) => state.beliefs[i + 1] === REMOVED),
     dead: names.filter((_, i) => isDead(i)),
-    scheduledForDeletion: names.filter((_, i) => isDead(i) && told[i + 1] === ABSENT),
+    scheduledForDeletion: names.filter((_, i) => isDead(i) && list[i + 1] === ABSENT),
   }
 }
 
@@ -75,7 +75,7 @@ export function forgetCollected(dead: Dead, { collected }: Collection): void {
   for (const name of collected) dead.delete(name)
 }
 
-const SAID: Readonly<Record<string, keyof Collection>> = {
+const FIELDS: Readonly<Record<string, keyof Collection>> = {
   collected: 'collected',
   dead: 'dead',
   deadNodes: 'dead',
@@ -85,16 +85,17 @@ const SAID: Readonly<Record<string, keyof Collection>> = {
 
 /** Each group is given as a boolean, a count, or a list of names. */
 export function compareCollection(wanted: Reader, collection: Collection): void {
-  for (const key of wanted.left().filter((one) => Object.hasOwn(SAID, one))) {
-    const found = collection[SAID[key] as keyof Collection]
-    const said = wanted.take(key)
+  for (const key of wanted.left().filter((one) => Object.hasOwn(FIELDS, one))) {
+    const found = collection[FIELDS[key] as keyof Collection]
+    const value = wanted.take(key)
     const isNamed = !found.includes(NAMELESS)
     const holds =
-      typeof said === 'boolean'
-        ? said === found.length > 0
-        : Array.isArray(said)
-          ? said.length === found.length && (!isNamed || [...said].sort().join() === [...found].sort().join())
-          : said === found.length
+      typeof value === 'boolean'
+        ? value === found.length > 0
+        : Array.isArray(value)
+          ? value.length === found.length &&
+            (!isNamed || [...value].sort().join() === [...found].sort().join())
+          : value === found.length
     claim(holds, `${key} are ${found.length}: ${found.join(', ')}`)
   }
 }

@@ -28,6 +28,6 @@ function collectNames(value: unknown, names: Set<string>): void {
 /** Returns the index of a name. */
 export function indexOf(names: readonly string[], name: string): number {
   const index = names.indexOf(name)
-  if (index < 0) throw new Error(`nobody is called ${name}`)
+  if (index < 0) throw new Error(`no member is called ${name}`)
   return index
 }

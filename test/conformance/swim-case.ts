@@ -67,7 +67,7 @@ export function beginCase(fields: Reader, dialect: string, names: readonly strin
     called: null,
     isOrdered: fields.has('order') || fields.has('probeIndex'),
   }
-  for (const [name, said] of Object.entries(members)) place(one, indexOf(names, name), said, nowMs)
+  for (const [name, given] of Object.entries(members)) setMember(one, indexOf(names, name), given, nowMs)
   if (fields.has('order')) putInOrder(one, fields.names('order'))
   member.state.next = fields.number('probeIndex', member.state.next)
   member.state.score = fields.number('lhm', 0)
@@ -76,9 +76,9 @@ export function beginCase(fields: Reader, dialect: string, names: readonly strin
 }
 
 /** These come first in the member's list, in this order, followed by the rest. */
-function putInOrder({ names, member }: SwimCase, said: readonly string[]): void {
+function putInOrder({ names, member }: SwimCase, given: readonly string[]): void {
   const { order } = member.state
-  const first = said.map((name) => indexOf(names, name))
+  const first = given.map((name) => indexOf(names, name))
   order.splice(0, order.length, ...new Set([...first, ...order]))
 }
 
@@ -121,10 +121,10 @@ export function dialectOf(dialect: string): 'paper' | 'memberlist' {
   return dialect === 'memberlist' ? 'memberlist' : 'paper'
 }
 
-function place(one: SwimCase, index: number, said: unknown, nowMs: number): void {
+function setMember(one: SwimCase, index: number, given: unknown, nowMs: number): void {
   const { member, names } = one
   const { state, settings, env } = member
-  const fields = readFields(said, `the member ${names[index]}`)
+  const fields = readFields(given, `the member ${names[index]}`)
   const status = STATUSES[fields.string('state')]
   if (status === undefined) throw new Error(`no member can be ${fields.string('state')}`)
   if (!state.order.includes(index)) state.order.push(index)
@@ -139,11 +139,11 @@ function place(one: SwimCase, index: number, said: unknown, nowMs: number): void
   // Every suspect has an accuser, even if the vector names none.
   const first = named ?? (status === SUSPECTED ? env.self : undefined)
   if (first === undefined) return
-  const patience = suspicionBounds(state.order.length, settings)
+  const bounds = suspicionBounds(state.order.length, settings)
   // A suspect in the vector must still be one, so a timeout that would already have expired starts now.
   const then = { ...env, tick: changedMs, clockMs: changedMs }
-  const isOver = createSuspicion(index, first, patience, then).deadlineTick <= nowMs
-  let suspicion = createSuspicion(index, first, patience, isOver ? env : then)
+  const isOver = createSuspicion(index, first, bounds, then).deadlineTick <= nowMs
+  let suspicion = createSuspicion(index, first, bounds, isOver ? env : then)
   for (const accuser of rest)
     if (isNewConfirmation(suspicion, accuser)) suspicion = confirm(suspicion, accuser, env)
   state.suspicions.set(index, suspicion)
@@ -152,7 +152,7 @@ function place(one: SwimCase, index: number, said: unknown, nowMs: number): void
 /** Returns the id of a string, or 0 for none. */
 export function numberOf({ texts }: SwimCase, text: unknown): number {
   if (text === undefined || text === null) return 0
-  if (typeof text !== 'string') throw new Error(`${JSON.stringify(text)} is no text`)
+  if (typeof text !== 'string') throw new Error(`${JSON.stringify(text)} is not a string`)
   if (!texts.includes(text)) texts.push(text)
   return texts.indexOf(text)
 }
@@ -178,8 +178,8 @@ function isListed(status: number | undefined): boolean {
 export function compareCase(one: SwimCase, fields: Reader): void {
   const { names, member, dialect } = one
   const { state } = member
-  for (const [name, said] of Object.entries(fields.object('members')))
-    compareMember(one, indexOf(names, name), said)
+  for (const [name, given] of Object.entries(fields.object('members')))
+    compareMember(one, indexOf(names, name), given)
   for (const name of fields.has('absent') ? fields.names('absent') : []) {
     const index = indexOf(names, name)
     const isAbsent =
@@ -200,11 +200,11 @@ export function compareCase(one: SwimCase, fields: Reader): void {
   one.notified = []
 }
 
-function compareMember(one: SwimCase, index: number, said: unknown): void {
+function compareMember(one: SwimCase, index: number, given: unknown): void {
   const { names, member, texts } = one
   const { state } = member
   const name = names[index]
-  const fields = readFields(said, `the expected member ${name}`)
+  const fields = readFields(given, `the expected member ${name}`)
   const status = fields.string('state')
   claim(wordOf(state, index) === status, `${name} is ${wordOf(state, index)} and not ${status}`)
   if (fields.has('inc')) {
@@ -255,13 +255,13 @@ function compareQueue({ names, member }: SwimCase, wanted: unknown): void {
 
 /** Events for one member come in this order; several members may change at once. */
 function compareNotified({ notified }: SwimCase, wanted: readonly string[]): void {
-  const byName = (told: readonly string[]): string =>
-    JSON.stringify([...told].sort((a, b) => nameIn(a).localeCompare(nameIn(b))))
-  claim(byName(notified) === byName(wanted), `told were ${notified.join(', ') || 'none'}`)
+  const byName = (notification: readonly string[]): string =>
+    JSON.stringify([...notification].sort((a, b) => nameIn(a).localeCompare(nameIn(b))))
+  claim(byName(notified) === byName(wanted), `the notified members were ${notified.join(', ') || 'none'}`)
 }
 
-function nameIn(told: string): string {
-  return told.slice(told.indexOf(':') + 1)
+function nameIn(notification: string): string {
+  return notification.slice(notification.indexOf(':') + 1)
 }
 
 /** Fractional seconds may be inexact in binary, and a clock reads whole milliseconds. */

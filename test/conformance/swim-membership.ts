@@ -63,18 +63,18 @@ function act(one: SwimCase, type: string, fields: Reader, what: string): void {
       happening(one, () => resetProbeOrder(member.state, member.settings, env))
       break
     case 'pushpull-merge': {
-      const list = Object.entries(fields.object('remote')).map(([name, said]) => entryOf(one, name, said))
-      happening(one, () => tell(one, PUSH_PULL_REPLY, list))
+      const list = Object.entries(fields.object('remote')).map(([name, given]) => entryOf(one, name, given))
+      happening(one, () => deliver(one, PUSH_PULL_REPLY, list))
       break
     }
     default: {
       const update = updateOf(one, type, fields)
-      happening(one, () => tell(one, GOSSIP, [update]))
+      happening(one, () => deliver(one, GOSSIP, [update]))
     }
   }
 }
 
-function tell({ names, member }: SwimCase, kind: number, updates: readonly Update[]): void {
+function deliver({ names, member }: SwimCase, kind: number, updates: readonly Update[]): void {
   const body = { address: ANYWHERE, ping: 0, incarnation: 0, sender: 0, target: 0, nack: false, updates }
   member.hear(indexOf(names, SOMEBODY), kind, body)
 }
@@ -84,7 +84,7 @@ function updateOf(one: SwimCase, type: string, fields: Reader): Update {
   const { names, member } = one
   // A step that names no member has the same subject as the previous one.
   const node = fields.has('node') ? indexOf(names, fields.string('node')) : one.subject
-  if (node === null) throw new Error(`${type} is about nobody`)
+  if (node === null) throw new Error(`${type} names no member`)
   one.subject = node
   const incarnation = fields.number('inc', member.state.incarnations[node])
   const from = fields.string('from', SOMEBODY)
@@ -106,9 +106,9 @@ function updateOf(one: SwimCase, type: string, fields: Reader): Update {
 }
 
 /** An entry of a remote list. Only a member that left reports its own death. */
-function entryOf(one: SwimCase, name: string, said: unknown): Update {
+function entryOf(one: SwimCase, name: string, given: unknown): Update {
   const { names, member } = one
-  const fields = readFields(said, `the remote ${name}`)
+  const fields = readFields(given, `the remote ${name}`)
   const state = fields.string('state')
   const incarnation = fields.number('inc')
   const node = indexOf(names, name)

@@ -40,42 +40,42 @@ function close(found: number, wanted: number, tolerance: number, what: string): 
 
 export function conformSuspicion({ dialect, initial, event, expected }: Vector): void {
   const fields = readInitial(initial)
-  const asked = readFields(event, 'event')
+  const request = readFields(event, 'event')
   const wanted = readFields(expected, 'expected')
   const tolerance = wanted.number('tolerance', 0)
-  const type = asked.string('type')
+  const type = request.string('type')
   if (type === 'probe-fails-then-confirmations') {
-    const dead = deadAfterMs(dialect, fields, asked.number('confirmations'))
+    const dead = deadAfterMs(dialect, fields, request.number('confirmations'))
     close(dead / 1000, wanted.number('deadAfter'), tolerance, 'the time until it is dead')
   } else {
-    const patience = {
+    const bounds = {
       confirmations: fields.number('k'),
       minMs: milliseconds(fields.number('min')),
       maxMs: milliseconds(fields.number('max')),
     }
     const elapsedMs = milliseconds(fields.number('elapsed', 0))
     if (type === 'remaining-time') {
-      const left = (timeoutMs(patience, fields.number('confirmations', 0)) - elapsedMs) / 1000
+      const left = (timeoutMs(bounds, fields.number('confirmations', 0)) - elapsedMs) / 1000
       close(left, wanted.number('remaining'), tolerance, 'the remaining time')
     } else if (type === 'confirm-sequence') {
-      const names = [fields.string('accuser'), ...asked.names('from')]
+      const names = [fields.string('accuser'), ...request.names('from')]
       const [accuser = 0, ...from] = names.map((name) => names.indexOf(name))
       const { env } = memberOf({ nodes: 1, params: { dialect: dialectOf(dialect) } })
-      let suspicion = createSuspicion(0, accuser, patience, { ...env, tick: 0, clockMs: 0 })
+      let suspicion = createSuspicion(0, accuser, bounds, { ...env, tick: 0, clockMs: 0 })
       const now = { ...env, tick: elapsedMs, clockMs: elapsedMs }
-      const news = from.map((one) => {
+      const isNew = from.map((one) => {
         if (!isNewConfirmation(suspicion, one)) return false
         suspicion = confirm(suspicion, one, now)
         return true
       })
-      compareList(wanted, 'newInformation', news)
+      compareList(wanted, 'newInformation', isNew)
       if (wanted.has('confirmations'))
         claim(wanted.number('confirmations') === suspicion.accusers.length - 1, 'it has other confirmations')
       const firesMs = Math.max(elapsedMs, suspicion.deadlineTick)
       if (wanted.has('firesAt')) close(firesMs / 1000, wanted.number('firesAt'), tolerance, 'the end')
     } else throw new Error(`no event is called ${type}`)
   }
-  for (const one of [fields, asked, wanted]) one.end()
+  for (const one of [fields, request, wanted]) one.end()
 }
 
 /**
@@ -103,31 +103,31 @@ function deadAfterMs(dialect: string, fields: Reader, confirmations: number): nu
 
 export function conformFormula({ dialect, initial, event, expected }: Vector): void {
   const fields = readInitial(initial)
-  const asked = readFields(event, 'event')
+  const request = readFields(event, 'event')
   const wanted = readFields(expected, 'expected')
   const nodes = numbers(fields, 'n')
   const params = paramsOf(fields)
   const { settings } = memberOf({ nodes: 1, params: { ...params, dialect: dialectOf(dialect) } })
-  switch (asked.string('type')) {
+  switch (request.string('type')) {
     case 'suspicion-timeout': {
-      const patience = nodes.map((n) => suspicionBounds(n, settings))
-      const least = patience.map(({ minMs }) => minMs / 1000)
-      compareNumbers(wanted, 'timeout', least)
-      compareNumbers(wanted, 'min', least)
+      const bounds = nodes.map((n) => suspicionBounds(n, settings))
+      const minimums = bounds.map(({ minMs }) => minMs / 1000)
+      compareNumbers(wanted, 'timeout', minimums)
+      compareNumbers(wanted, 'min', minimums)
       compareNumbers(
         wanted,
         'max',
-        patience.map(({ maxMs }) => maxMs / 1000),
+        bounds.map(({ maxMs }) => maxMs / 1000),
       )
       compareNumbers(
         wanted,
         'k',
-        patience.map(({ confirmations }) => confirmations),
+        bounds.map(({ confirmations }) => confirmations),
       )
       compareNumbers(
         wanted,
         'timeoutDividedByMult',
-        least.map((one) => one / settings.suspicionMult),
+        minimums.map((one) => one / settings.suspicionMult),
       )
       break
     }
@@ -153,7 +153,7 @@ export function conformFormula({ dialect, initial, event, expected }: Vector): v
     default:
       throw new Error(`no event is called ${event.type}`)
   }
-  for (const one of [fields, asked, wanted]) one.end()
+  for (const one of [fields, request, wanted]) one.end()
 }
 
 function compareNumbers(fields: Reader, key: string, found: readonly number[]): void {
@@ -170,7 +170,7 @@ function compareList(fields: Reader, key: string, found: readonly unknown[]): vo
 
 export function conformQueue({ dialect, initial, event, expected }: Vector): void {
   const fields = readInitial(initial)
-  const asked = readFields(event, 'event')
+  const request = readFields(event, 'event')
   const wanted = readFields(expected, 'expected')
   const nodes = fields.number('n', 1)
   const mult = fields.number('retransmitMult', 1)
@@ -182,30 +182,30 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
   for (const [i, bytes] of lengths.entries()) enqueue(queue, i, `message ${i}`, bytes)
   for (const [name, transmits] of Object.entries(fields.object('transmits')))
     enqueue(queue, subjectOf(name), name, 0, transmits as number)
-  const drain = (said: Reader): number => {
-    const allowance = { overhead: said.number('overhead'), bytes: said.number('limit') }
+  const drain = (given: Reader): number => {
+    const allowance = { overhead: given.number('overhead'), bytes: given.number('limit') }
     return takeBroadcasts(queue, { ...allowance, transmits: limit, count: Number.POSITIVE_INFINITY }).length
   }
-  switch (asked.string('type')) {
+  switch (request.string('type')) {
     case 'enqueue-names':
-      for (const name of asked.names('names')) enqueue(queue, subjectOf(name), name, 0)
+      for (const name of request.names('names')) enqueue(queue, subjectOf(name), name, 0)
       // The vectors list the queue in reverse sending order.
       compareList(wanted, 'order', queue.updates)
       break
     case 'drain': {
-      const times = asked.number('times', 1)
-      const allowance = { overhead: asked.number('overhead'), limit: asked.number('limit') }
+      const times = request.number('times', 1)
+      const allowance = { overhead: request.number('overhead'), limit: request.number('limit') }
       const counts = Array.from({ length: times }, () => drain(readFields(allowance, 'event')))
       compareList(wanted, 'counts', counts)
       break
     }
     case 'drain-each': {
-      const calls = asked.take('calls')
+      const calls = request.take('calls')
       if (!Array.isArray(calls)) throw new Error('calls is no list')
       const counts = calls.map((call: unknown) => {
-        const said = readFields(call, 'a call')
-        const count = drain(said)
-        said.end()
+        const given = readFields(call, 'a call')
+        const count = drain(given)
+        given.end()
         return count
       })
       compareList(wanted, 'counts', counts)
@@ -220,7 +220,7 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
   if (wanted.has('transmitLimit')) claim(wanted.number('transmitLimit') === limit, `the limit is ${limit}`)
   if (wanted.has('left'))
     claim(wanted.number('left') === queue.updates.length, `${queue.updates.length} are left`)
-  for (const one of [fields, asked, wanted]) one.end()
+  for (const one of [fields, request, wanted]) one.end()
 }
 
 const subjects: string[] = []
@@ -233,13 +233,13 @@ function subjectOf(name: string): number {
 
 export function conformTargets({ dialect, initial, event, expected }: Vector): void {
   const fields = readInitial(initial)
-  const asked = readFields(event, 'event')
+  const request = readFields(event, 'event')
   const wanted = readFields(expected, 'expected')
-  const type = asked.string('type')
-  if (type === 'k-random') compareHelpers(dialect, fields, asked.number('k'), wanted)
-  else if (type === 'run-round-robin') compareGaps(dialect, fields, asked.number('rounds'), wanted)
+  const type = request.string('type')
+  if (type === 'k-random') compareHelpers(dialect, fields, request.number('k'), wanted)
+  else if (type === 'run-round-robin') compareGaps(dialect, fields, request.number('rounds'), wanted)
   else throw new Error(`no event is called ${type}`)
-  for (const one of [fields, asked, wanted]) one.end()
+  for (const one of [fields, request, wanted]) one.end()
 }
 
 const STATUSES: Readonly<Record<string, number>> = {
@@ -254,7 +254,7 @@ function compareHelpers(dialect: string, fields: Reader, count: number, wanted: 
   const names = Object.keys(states)
   const [first = names[0] as string, second] = fields.has('exclude') ? fields.names('exclude') : []
   const onlyState = fields.string('onlyState', 'alive')
-  claim(onlyState === 'alive', `nobody picks members that are ${onlyState}`)
+  claim(onlyState === 'alive', `no selection picks members that are ${onlyState}`)
   const self = names.indexOf(first)
   const member = memberOf({ nodes: names.length, self, params: { dialect: dialectOf(dialect) } })
   for (const [i, name] of names.entries())
@@ -264,7 +264,7 @@ function compareHelpers(dialect: string, fields: Reader, count: number, wanted: 
   const picked = pickHelpers(state, count, except, settings, env).map((i) => names[i] as string)
   const targets = wanted.names('targets')
   for (const name of picked) claim(targets.includes(name), `${name} was picked`)
-  claim(new Set(picked).size === picked.length, 'somebody was picked twice')
+  claim(new Set(picked).size === picked.length, 'a member was picked twice')
   const size = wanted.number('count', Math.min(count, targets.length))
   claim(picked.length === size, `${picked.join(', ')} were picked`)
 }
@@ -276,16 +276,16 @@ function compareGaps(dialect: string, fields: Reader, rounds: number, wanted: Re
   const member = memberOf({ nodes: others + 1, params })
   for (let other = 1; other <= others; other++) knows(member, other, 1)
   const last = new Map<number, number>()
-  let most = 0
+  let max = 0
   for (let round = 0; round < rounds; round++) {
     member.advance(round * member.settings.roundMs)
     for (const { to, body } of member.beginPeriod().filter(({ kind }) => kind === PING)) {
-      most = Math.max(most, round - (last.get(to) ?? round))
+      max = Math.max(max, round - (last.get(to) ?? round))
       last.set(to, round)
       member.hear(to, ACK, { ...EMPTY, ping: (body as SwimBody).ping })
     }
   }
   claim(last.size === others, `only ${last.size} were pinged`)
   const bound = wanted.number('maxGapBetweenSelectionsOfSameTarget')
-  claim(most <= bound, `one was pinged again after ${most} periods only`)
+  claim(max <= bound, `one was pinged again after ${max} periods only`)
 }

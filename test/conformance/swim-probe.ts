@@ -32,11 +32,11 @@ function conformProbeByOne({ dialect, initial, event, expected }: Vector): void 
   const fields = readInitial(initial)
   const one = beginCase(fields, dialect, names)
   fields.end()
-  const asked = readFields(event, 'event')
-  if (asked.string('type') !== 'probe') throw new Error(`no event is called ${event.type}`)
-  const target = indexOf(names, asked.string('target'))
-  const answers = answersOf(asked, 'nacks')
-  asked.end()
+  const request = readFields(event, 'event')
+  if (request.string('type') !== 'probe') throw new Error(`no event is called ${event.type}`)
+  const target = indexOf(names, request.string('target'))
+  const answers = answersOf(request, 'nacks')
+  request.end()
   let sent: Outgoing[] = []
   happening(one, () => {
     sent = probe(one.member, target, answers).sent
@@ -71,15 +71,15 @@ function probe(member: Member, target: number, { direct, indirect, nacks }: Answ
   const begun = state.probe
   if (begun === null) return { sent, ticks: 0 }
   const { ping, timeoutTick, endTick } = begun
-  if (direct) member.hear(target, ACK, letter({ ping }))
+  if (direct) member.hear(target, ACK, messageBody({ ping }))
   else {
     sent.push(...member.advance(timeoutTick))
     const helpers = sent.filter(({ kind }) => kind === PING_REQ).map(({ to }) => to)
     claim(indirect + nacks <= helpers.length, `only ${helpers.length} help`)
     // A helper forwards any ack that it gets, and otherwise sends a nack at the last moment.
-    for (const helper of helpers.slice(0, indirect)) member.hear(helper, ACK, letter({ ping }))
+    for (const helper of helpers.slice(0, indirect)) member.hear(helper, ACK, messageBody({ ping }))
     for (const helper of helpers.slice(indirect, indirect + nacks))
-      member.hear(helper, NACK, letter({ ping }))
+      member.hear(helper, NACK, messageBody({ ping }))
     sent.push(...member.advance(endTick))
   }
   return { sent, ticks: member.env.tick - startTick }
@@ -97,18 +97,18 @@ function conformProbeAmong({ dialect, initial, event, expected }: Vector): void 
   const names = swimNames(initial, event, expected)
   const top = readFields(initial, 'initial')
   const cases = new Map<string, SwimCase>()
-  for (const [name, said] of Object.entries(top.object('nodes'))) {
-    const fields = readFields(said, `initial.nodes.${name}`)
+  for (const [name, given] of Object.entries(top.object('nodes'))) {
+    const fields = readFields(given, `initial.nodes.${name}`)
     cases.set(name, beginCase(fields, dialect, names))
     fields.end()
   }
   top.end()
-  const asked = readFields(event, 'event')
-  if (asked.string('type') !== 'probe') throw new Error(`no event is called ${event.type}`)
-  const prober = caseOf(cases, asked.string('prober'))
-  const targetName = asked.string('target')
-  const { direct } = answersOf(asked, 'nacks')
-  asked.end()
+  const request = readFields(event, 'event')
+  if (request.string('type') !== 'probe') throw new Error(`no event is called ${event.type}`)
+  const prober = caseOf(cases, request.string('prober'))
+  const targetName = request.string('target')
+  const { direct } = answersOf(request, 'nacks')
+  request.end()
   const target = indexOf(names, targetName)
   aim(prober.member, target)
   const sent = prober.member.beginPeriod()
@@ -122,8 +122,8 @@ function conformProbeAmong({ dialect, initial, event, expected }: Vector): void 
   }
   const wanted = readFields(expected, 'expected')
   compareSent(wanted, sent, names)
-  for (const [name, said] of Object.entries(wanted.object('at'))) {
-    const fields = readFields(said, `expected.at.${name}`)
+  for (const [name, given] of Object.entries(wanted.object('at'))) {
+    const fields = readFields(given, `expected.at.${name}`)
     compareCase(caseOf(cases, name), fields)
     fields.end()
   }
@@ -132,7 +132,7 @@ function conformProbeAmong({ dialect, initial, event, expected }: Vector): void 
 
 function caseOf(cases: ReadonlyMap<string, SwimCase>, name: string): SwimCase {
   const found = cases.get(name)
-  if (found === undefined) throw new Error(`nothing is said of ${name}`)
+  if (found === undefined) throw new Error(`no expectation for ${name}`)
   return found
 }
 
@@ -156,7 +156,7 @@ function compareSent(fields: Reader, sent: readonly Outgoing[], names: readonly 
     )
 }
 
-function letter(fields: Partial<SwimBody>): SwimBody {
+function messageBody(fields: Partial<SwimBody>): SwimBody {
   const empty = { ping: 0, incarnation: 0, sender: 0, target: 0, nack: false, updates: [] }
   return { address: ANYWHERE, ...empty, ...fields }
 }
@@ -168,20 +168,20 @@ export function conformLocalHealth({ dialect, initial, event, expected }: Vector
   const baseTimeout = fields.number('baseTimeout', 1)
   const score = fields.number('lhm', 0)
   fields.end()
-  const asked = readFields(event, 'event')
+  const request = readFields(event, 'event')
   const wanted = readFields(expected, 'expected')
   const all = { ...params, dialect: dialectOf(dialect), awareness: true }
-  switch (asked.string('type')) {
+  switch (request.string('type')) {
     case 'deltas':
-      compareDeltas(asked.take('deltas'), score, baseTimeout, all, wanted)
+      compareDeltas(request.take('deltas'), score, baseTimeout, all, wanted)
       break
     case 'probe':
-      compareHealth(asked, score, all, wanted)
+      compareHealth(request, score, all, wanted)
       break
     default:
       throw new Error(`no event is called ${event.type}`)
   }
-  asked.end()
+  request.end()
   wanted.end()
 }
 
@@ -207,9 +207,9 @@ function compareDeltas(
 }
 
 /** The target is member 1, with one other member per expected nack. */
-function compareHealth(asked: Reader, score: number, params: Fields, wanted: Reader): void {
-  const helpers = asked.number('nacksExpected', 0)
-  const answers = answersOf(asked, 'nacksReceived')
+function compareHealth(request: Reader, score: number, params: Fields, wanted: Reader): void {
+  const helpers = request.number('nacksExpected', 0)
+  const answers = answersOf(request, 'nacksReceived')
   const indirectChecks = Math.max(helpers, answers.indirect)
   const member = memberOf({ nodes: 2 + indirectChecks, params: { ...params, indirectChecks } })
   for (let other = 1; other < 2 + indirectChecks; other++) knows(member, other, 1)

@@ -17,13 +17,13 @@ import { type Reader, takeAny } from './vector.ts'
 
 const THROWS = 400
 
-interface Asked {
+interface Request {
   readonly count: number
   readonly except: number
 }
 
 /** Contacts a member, or none, using the world's RNG. */
-type Call = (state: PlainState, env: Member['env'], asked: Asked) => readonly number[]
+type Call = (state: PlainState, env: Member['env'], request: Request) => readonly number[]
 
 const CALLS: Readonly<Record<string, Call>> = {
   'gossip-tick': (state, env, { count }) => {
@@ -56,25 +56,25 @@ export function calledIn({ names, member, isOrdered }: SwimCase, type: string, e
   const isTurn = isOrdered && type === 'probe-round'
   let state = structuredClone(member.state)
   const called = new Set<string>()
-  let most = 0
+  let max = 0
   for (let i = 0; i < THROWS; i++) {
     if (isTurn) state = structuredClone(member.state)
     const rng = (purpose: string) => createRng(i, env.self, env.tick, purpose)
     const picked = (CALLS[type] as Call)(state, { ...env, rng }, { count, except })
-    claim(new Set(picked).size === picked.length, 'somebody is called twice at once')
+    claim(new Set(picked).size === picked.length, 'a member is contacted twice in one round')
     for (const to of picked) called.add(names[to] ?? '')
-    most = Math.max(most, picked.length)
+    max = Math.max(max, picked.length)
   }
   if (isTurn) nextTarget(member.state, settings, env)
-  return { names: called, most }
+  return { names: called, max }
 }
 
 /** The remaining expectations list the allowed or the forbidden members. */
-export function compareAllowed(wanted: Reader, { names: called, most }: Called): void {
-  if (wanted.has('count')) claim(wanted.number('count') === most, `${most} are called at once`)
+export function compareAllowed(wanted: Reader, { names: called, max }: Called): void {
+  if (wanted.has('count')) claim(wanted.number('count') === max, `${max} are called at once`)
   for (const key of wanted.left()) {
-    const said = wanted.take(key)
-    const named = said === null ? [] : [said].flat().map(String)
+    const given = wanted.take(key)
+    const named = given === null ? [] : [given].flat().map(String)
     const holds = /^(not?|never|forbidden|excluded)([A-Z]|$)/.test(key)
       ? named.every((name) => !called.has(name))
       : [...named].sort().join() === [...called].sort().join()

@@ -64,7 +64,7 @@ export function readFields(value: unknown, what: string): Reader {
     keys: () => Object.keys(fields),
     left: () => [...left],
     end() {
-      if (left.size > 0) throw new Error(`${what} says what is not understood: ${[...left].join(', ')}`)
+      if (left.size > 0) throw new Error(`${what} has unknown fields: ${[...left].join(', ')}`)
     },
   }
 }

@@ -11,12 +11,12 @@ import { drawListingCase, PROTOCOL_LISTINGS } from '../support/listings.ts'
 const ROUNDS = 3
 
 /** Returns the digests of fuzzed scenarios whose nodes run a protocol's teaching script. */
-export function toldDigests(protocol: string, from: number, to: number): readonly string[] {
-  const told = PROTOCOL_LISTINGS.find((one) => one.protocol === protocol)
-  if (told === undefined) return []
+export function listingDigests(protocol: string, from: number, to: number): readonly string[] {
+  const listing = PROTOCOL_LISTINGS.find((one) => one.protocol === protocol)
+  if (listing === undefined) return []
   return Array.from({ length: to - from }, (_, i) => {
-    const { scenario, rounds } = drawListingCase(told, 16, from + i)
-    const coded = { ...scenario, code: { text: told.text, members: '' } }
+    const { scenario, rounds } = drawListingCase(listing, 16, from + i)
+    const coded = { ...scenario, code: { text: listing.text, members: '' } }
     const chunks = createLocalEngine({ scenario: coded, registry: LOCAL_REGISTRY }).run(
       rounds * scenario.params.ticksPerRound,
     )
@@ -29,18 +29,22 @@ export function toldDigests(protocol: string, from: number, to: number): readonl
 export function exitsOf(from: number, to: number): readonly string[] {
   return Array.from({ length: to - from }, (_, i) => {
     const number = from + i - HOSTILE_SCRIPTS.length
-    const told = PROTOCOL_LISTINGS[Math.max(0, number) % PROTOCOL_LISTINGS.length]
-    if (told === undefined) return ''
+    const listing = PROTOCOL_LISTINGS[Math.max(0, number) % PROTOCOL_LISTINGS.length]
+    if (listing === undefined) return ''
     const hostile = HOSTILE_SCRIPTS[from + i]
-    const text = hostile ?? mistype(told.text, createRng(number, 0, 0, 'engines'))
-    const { scenario } = drawListingCase(hostile === undefined ? told : (PROTOCOL_LISTINGS[0] ?? told), 3, i)
+    const text = hostile ?? mistype(listing.text, createRng(number, 0, 0, 'engines'))
+    const { scenario } = drawListingCase(
+      hostile === undefined ? listing : (PROTOCOL_LISTINGS[0] ?? listing),
+      3,
+      i,
+    )
     const coded = { ...scenario, actions: [], code: { text, members: '0' } }
     const engine = createLocalEngine({ scenario: coded, registry: LOCAL_REGISTRY })
     const chunks = engine.run(ROUNDS * scenario.params.ticksPerRound)
     const diagnostic = unpackDiagnostic(engine.crashes[0]?.message ?? '')
     const end = diagnostic
       ? `${diagnostic.code} ${diagnostic.line}`
-      : (engine.crashes[0]?.message ?? 'goes on')
+      : (engine.crashes[0]?.message ?? 'resumes')
     return `${end} ${chunks.at(-1) && digestHex(chunks.at(-1)?.digest ?? { high: 0, low: 0 })}`
   })
 }
@@ -51,6 +55,7 @@ export function inBrief(lines: readonly string[]): string {
 }
 
 Object.assign(globalThis, {
-  toldInBrief: (protocol: string, from: number, to: number) => inBrief(toldDigests(protocol, from, to)),
+  listingDigestsOf: (protocol: string, from: number, to: number) =>
+    inBrief(listingDigests(protocol, from, to)),
   endsInBrief: (from: number, to: number) => inBrief(exitsOf(from, to)),
 })

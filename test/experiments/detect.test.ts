@@ -57,7 +57,7 @@ describe('SWIM with lock-step periods and random targets', () => {
     [32, 1.567],
   ] as const)
     measured(
-      `notices a death among ${nodes} in the ${periods}th period on average`,
+      `detects a failure among ${nodes} nodes in the ${periods}th period on average`,
       async () => {
         const trials = IS_FULL ? 2000 : Math.round(320 / nodes)
         const { firstDetection } = await detect(

@@ -19,14 +19,14 @@ function simulate(nodes: number, rounds: number, loss: number, seed: number): nu
     state = (state * 48_271) % 2_147_483_647
     return state / 2_147_483_647
   }
-  const heard: number[][] = Array.from({ length: nodes }, (_, i) =>
+  const lists: number[][] = Array.from({ length: nodes }, (_, i) =>
     Array.from({ length: nodes }, (_, j) => (i === j ? 0 : -99)),
   )
   const isFresh = (now: number, stamp: number): boolean => now - stamp <= T_FAIL
   let stale = 0
   for (let now = 0; now < WARM_UP + rounds; now++) {
-    const told: { to: number; list: number[] }[] = []
-    heard.forEach((list, i) => {
+    const messages: { to: number; list: number[] }[] = []
+    lists.forEach((list, i) => {
       list[i] = now
       if (now >= WARM_UP) stale += list.filter((stamp) => !isFresh(now, stamp)).length
       const known = list.flatMap((stamp, j) => (j !== i && isFresh(now, stamp) ? [j] : []))
@@ -35,11 +35,12 @@ function simulate(nodes: number, rounds: number, loss: number, seed: number): nu
       const candidates = [...new Set([...known, ...unaware])]
       const from = candidates.length > 0 ? candidates : seeds
       const to = from[Math.floor(random() * from.length)] as number
-      if (random() >= loss) told.push({ to, list: list.map((stamp) => (isFresh(now, stamp) ? stamp : -99)) })
+      if (random() >= loss)
+        messages.push({ to, list: list.map((stamp) => (isFresh(now, stamp) ? stamp : -99)) })
     })
-    for (const { to, list } of told)
+    for (const { to, list } of messages)
       list.forEach((stamp, j) => {
-        const own = heard[to] as number[]
+        const own = lists[to] as number[]
         if (stamp > (own[j] as number)) own[j] = stamp
       })
   }

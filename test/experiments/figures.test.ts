@@ -44,9 +44,9 @@ function spreadOf(
 for (const [row, params] of Object.entries(ways))
   describe(`rounds until every node has one timestamp, ${row}`, () => {
     for (const { n, mean_rounds, sd } of figures.spread.rows[row] ?? []) {
-      const most = TRIALS.get(n)
-      if (most === undefined) continue
-      const trials = share(most)
+      const maxTrials = TRIALS.get(n)
+      if (maxTrials === undefined) continue
+      const trials = share(maxTrials)
       measured(
         `are ${mean_rounds} for ${n} nodes`,
         () => {
@@ -67,7 +67,7 @@ describe('the spread of a timestamp', () => {
     })
   })
 
-  measured('is by chance among three: by push two rounds, or three, or more', () => {
+  measured('varies among three nodes: push takes two rounds, three, or more', () => {
     // The origin infects one of two; then both senders miss the third with probability 1/4.
     const expected = 1 + 1 / (1 - 1 / 4)
     const trials = IS_FULL ? 1000 : 200
@@ -80,9 +80,9 @@ describe('the spread of a timestamp', () => {
     const fast = spreadOf(50, trials, { ...gossip, exchange: 'push-pull' })
     const published = spreadOf(50, trials, ways['pushpull-sync'])
     // In `npm test` each mean may be off by chance.
-    const room = 0.25 * Math.sqrt(60 / trials)
-    expect(Math.abs(fast.mean - 5.0)).toBeLessThan(room)
-    expect(Math.abs(published.mean - 5.7)).toBeLessThan(room)
+    const tolerance = 0.25 * Math.sqrt(60 / trials)
+    expect(Math.abs(fast.mean - 5.0)).toBeLessThan(tolerance)
+    expect(Math.abs(published.mean - 5.7)).toBeLessThan(tolerance)
     expect(fast.mean).toBeLessThan(published.mean)
   })
 })

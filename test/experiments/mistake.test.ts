@@ -4,7 +4,7 @@ import { cli } from '../support/cli.ts'
 
 const mistake = (...words: string[]) => cli(['mistake', ...words])
 
-describe('lab mistake', () => {
+describe('the mistake command', () => {
   test('prints the required T_fail, matching the paper', async () => {
     const report = JSON.parse((await mistake('--nodes', '50')).stdout)
     expect(report).toMatchObject({ nodes: 50, failed: 0, loss: 0, tfailRounds: 20 })

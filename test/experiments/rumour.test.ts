@@ -59,19 +59,20 @@ const MIN_SD = { m: 0.03, tLast: 1.2 }
 /** A small residue has the variance of a rare event, even if a few trials show none. */
 const rareSd = (s: number): number => Math.sqrt(s / NODES)
 /** The allowed distance of a mean from the published value: a fixed tolerance plus sampling error. */
-const roomFor = (room: number, sd: number, trials: number): number => room + (NOISE * sd) / Math.sqrt(trials)
+const toleranceFor = (tolerance: number, sd: number, trials: number): number =>
+  tolerance + (NOISE * sd) / Math.sqrt(trials)
 /** Whether this many trials can tell the residue from zero. */
-const showsNone = (s: number, trials: number): boolean => roomFor(0.1 * s, rareSd(s), trials) < s
+const showsNone = (s: number, trials: number): boolean => toleranceFor(0.1 * s, rareSd(s), trials) < s
 
 function expectPrinted(
   { mean, sd }: Summary,
   printed: number,
-  room: number,
-  leastSd: number,
+  tolerance: number,
+  minSd: number,
   trials: number,
 ): void {
-  const most = roomFor(room, Math.max(sd, leastSd), trials)
-  expect(Math.abs(mean - printed), `${mean}, printed ${printed}`).toBeLessThanOrEqual(most)
+  const limit = toleranceFor(tolerance, Math.max(sd, minSd), trials)
+  expect(Math.abs(mean - printed), `${mean}, printed ${printed}`).toBeLessThanOrEqual(limit)
 }
 
 describe.each(TABLES)('$name', ({ params, rows }) => {

@@ -112,7 +112,7 @@ function spaceTimeOf(sight: Sight): string {
   const content = diagramContent({ trace, events, fromTick: 0, toTick: spanTicks, flightRounds })
   const names = Array.from({ length: scenario.nodes }, (_, node) => `n${node}`)
   const round = Math.floor(rounds / 2)
-  const chosen = { round, order: lanesOf(trace, round).steps.length >> 1 }
+  const selected = { round, order: lanesOf(trace, round).steps.length >> 1 }
   const horizonTick = cursorTick + 10
   const common = { plane, names, textScale: 1, selected: sight.member }
   const infectionIntervals = infectionIntervalsOf(
@@ -121,15 +121,15 @@ function spaceTimeOf(sight: Sight): string {
     sight.stamp,
     trace.rounds * trace.ticksPerRound,
   )
-  const pictures = [null, causalConeOf(trace, chosen, { from: 0, to: rounds })].map((cone) => {
-    const below = staticLayerScene({ ...common, content, infectionIntervals, chosen: cone && chosen, cone })
+  const pictures = [null, causalConeOf(trace, selected, { from: 0, to: rounds })].map((cone) => {
+    const below = staticLayerScene({ ...common, content, infectionIntervals, chosen: cone && selected, cone })
     const above = dynamicLayerScene({
       ...common,
       marks: laneMarks(content),
       ticksPerRound: trace.ticksPerRound,
       cursorTick,
       horizonTick,
-      chosen: cone && chosen,
+      chosen: cone && selected,
       roundName: (round) => enLazy.time.axisLabel(round, scenario.params.roundMs),
     })
     return sceneSvg([...below, ...above], palette, size)

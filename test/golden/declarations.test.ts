@@ -18,14 +18,14 @@ function factsUnder(declaration: Declaration, given: Params): string[] {
   if (!read.ok) return [inWords(read.problem)]
   const params = read.value
   const checked = declaration.check(params)
-  const asked = ['canReply', 'streams', 'removes', 'names', 'checkTiming', 'gossipTiming'] as const
+  const hooks = ['canReply', 'streams', 'removes', 'names', 'checkTiming', 'gossipTiming'] as const
   return [
     ...declaration.parameters.map(({ name, applies, first }) => {
       const once = first ? ` (once ${first(params)})` : ''
       return `${name} ${params[name]}${once}${applies && !applies(params) ? ' (idle)' : ''}`
     }),
     `sends ${kindsInUse(declaration, params).map(({ name }) => name)}`,
-    ...asked.map((what) => `${what} ${inWords(declaration[what]?.(params))}`),
+    ...hooks.map((what) => `${what} ${inWords(declaration[what]?.(params))}`),
     checked.ok ? 'allowed' : `refused ${inWords(checked.problem)}`,
   ]
 }
@@ -59,12 +59,12 @@ const published = DECLARATIONS.filter(({ name }) => PUBLISHED.includes(name))
 
 test.each(published)('the declaration of $name matches its golden file', (declaration) => {
   const { parameters, ...rest } = declaration
-  const usual = factsUnder(declaration, {})
-  const changes = (given: Params) => factsUnder(declaration, given).filter((fact) => !usual.includes(fact))
+  const defaults = factsUnder(declaration, {})
+  const changes = (given: Params) => factsUnder(declaration, given).filter((fact) => !defaults.includes(fact))
   const lines = [
     ...Object.entries(rest).map(([name, value]) => `${name} ${inWords(value)}`),
     ...parameters.map((parameter) => inWords(parameter)),
-    `by default: ${usual.join('; ')}`,
+    `by default: ${defaults.join('; ')}`,
     ...settingsOf(declaration).map(
       (given) => `under ${inWords(given)} ${changes(given).join('; ') || 'the same'}`,
     ),

@@ -4,7 +4,7 @@ import { BELIEFS } from '../../src/sim/core/belief.ts'
 import { digestOf, hear, play, scenarioOf } from '../support/play.ts'
 import { expectGolden } from './golden-file.ts'
 
-const TROUBLE = [
+const ACTIONS = [
   { at: 45, kind: 'kill', node: 2 },
   { at: 120, kind: 'offset', node: 1, aheadMs: 1200, forTicks: 30 },
   { at: 190, kind: 'restart', node: 2, memory: true },
@@ -40,7 +40,7 @@ const RUNS = {
 }
 
 test.each(Object.entries(RUNS))('%s: the belief changes match the golden file', (name, raw) => {
-  const scenario = scenarioOf({ nodes: 6, seed: 5, actions: TROUBLE, ...raw })
+  const scenario = scenarioOf({ nodes: 6, seed: 5, actions: ACTIONS, ...raw })
   const rounds = play(scenario, Math.ceil(800 / scenario.params.ticksPerRound))
   const judged: string[] = []
   hear(rounds, {

@@ -14,25 +14,25 @@ export function formatTrace(scenario: Scenario, chunks: readonly Chunk[]): strin
   const ticksPerRound = scenario.params.ticksPerRound
   const lines: string[] = []
   let last = -1
-  const say = (tick: number, line: string): void => {
+  const print = (tick: number, line: string): void => {
     if (tick !== last) lines.push('', `tick ${tick}, round ${Math.floor(tick / ticksPerRound)}`)
     last = tick
     lines.push(`  ${line}`)
   }
   hear(chunks, {
-    down: (tick, node, reason) => say(tick, `n${node} is ${REASONS[reason]}`),
-    up: (tick, node) => say(tick, `n${node} starts`),
+    down: (tick, node, reason) => print(tick, `n${node} is ${REASONS[reason]}`),
+    up: (tick, node) => print(tick, `n${node} starts`),
     drop: (tick, from, seq, to, reason) =>
-      say(tick, `n${to} misses message ${seq} of n${from}: ${REASONS[reason]}`),
-    deliver: (tick, from, seq, to) => say(tick, `n${to} receives message ${seq} of n${from}`),
+      print(tick, `n${to} misses message ${seq} of n${from}: ${REASONS[reason]}`),
+    deliver: (tick, from, seq, to) => print(tick, `n${to} receives message ${seq} of n${from}`),
     send: (tick, from, seq, to, dueTick, kind, bytes) =>
-      say(
+      print(
         tick,
         `n${from} sends ${messageKinds[kind]?.name} ${seq} to n${to}, ${bytes} bytes, due at tick ${dueTick}`,
       ),
-    learn: (tick, observer, subject, ms) => say(tick, `n${observer} learns n${subject} at ${ms} ms`),
+    learn: (tick, observer, subject, ms) => print(tick, `n${observer} learns n${subject} at ${ms} ms`),
     judge: (tick, observer, subject, from, to) =>
-      say(tick, `n${observer} believes n${subject} ${BELIEFS[to]}, was ${BELIEFS[from]}`),
+      print(tick, `n${observer} believes n${subject} ${BELIEFS[to]}, was ${BELIEFS[from]}`),
   })
   return [`digest ${digestOf(chunks)}`, ...lines, ''].join('\n')
 }

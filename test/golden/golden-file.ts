@@ -38,7 +38,7 @@ export function goldenRows(name: string, rows: ReadonlyMap<string, () => string>
 
 /** Losslessly wraps long lines at separators, so that a diff shows what changed. */
 export function fold(text: string): string {
-  if (text.includes(CONTINUED)) throw new Error('a line of this text looks like one that was broken off')
+  if (text.includes(CONTINUED)) throw new Error('a line of this text looks like a continuation line')
   return text
     .split('\n')
     .map((line) => broken(line, SEAMS).join(CONTINUED))

@@ -15,9 +15,9 @@ function summaryOf(scenario: Scenario): string {
   const digest = digestOf(createLocalEngine({ scenario, registry, onTransmit }).run(STRESS_TICKS))
   sent.sort((a, b) => a.from - b.from || a.seq - b.seq)
   const bodies = sent.map(({ body }) => (body instanceof Float64Array ? body.join() : body))
-  const said = createHash('sha1').update(JSON.stringify(bodies)).digest('hex').slice(0, 8)
+  const hash = createHash('sha1').update(JSON.stringify(bodies)).digest('hex').slice(0, 8)
   const bytes = sent.reduce((sum, message) => sum + message.bytes, 0)
-  return `${sent.length} messages of ${bytes} bytes say ${said}, and the digest is ${digest}`
+  return `${sent.length} messages of ${bytes} bytes say ${hash}, and the digest is ${digest}`
 }
 
 for (const protocol of Object.keys(VARIANTS) as (keyof typeof VARIANTS)[])

@@ -37,7 +37,7 @@ import type { Trace } from '../../src/sim/trace/trace.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { expectGolden } from './golden-file.ts'
 
-const TROUBLE = [
+const ACTIONS = [
   { at: 43, kind: 'kill', node: 2 },
   { at: 60, kind: 'duplicates', from: '0-4', to: '0-4', percent: 30, forTicks: 60 },
   { at: 104, kind: 'loss', from: '0-4', to: '0-4', percent: 30, forTicks: 50 },
@@ -48,11 +48,11 @@ const TROUBLE = [
 
 const ROUNDS = 42
 const RUNS = {
-  timestamps: scenarioOf({ nodes: 5, actions: TROUBLE, params: { tFailMs: 1000, tCleanupMs: 2500 } }),
-  swim: scenarioOf({ nodes: 5, actions: TROUBLE, protocol: 'swim' }),
+  timestamps: scenarioOf({ nodes: 5, actions: ACTIONS, params: { tFailMs: 1000, tCleanupMs: 2500 } }),
+  swim: scenarioOf({ nodes: 5, actions: ACTIONS, protocol: 'swim' }),
 }
 
-interface Asked {
+interface QueryInput {
   readonly trace: Trace
   readonly scenario: Scenario
   /** The same scenario with another seed. */
@@ -63,10 +63,10 @@ interface Asked {
 }
 
 const nodes = [0, 1, 2, 3, 4]
-const flightsAt = ({ trace, round }: Asked) => messagesSentBetween(trace, round, round)
-const planIn = ({ scenario }: Asked) => scheduleOf(scenario, LOCAL_REGISTRY.faults)
+const flightsAt = ({ trace, round }: QueryInput) => messagesSentBetween(trace, round, round)
+const planIn = ({ scenario }: QueryInput) => scheduleOf(scenario, LOCAL_REGISTRY.faults)
 /** Returns a member's newest timestamp that any other node had some rounds earlier. */
-const stampOf = ({ trace, at }: Asked, member: number) => {
+const stampOf = ({ trace, at }: QueryInput, member: number) => {
   const { stamps } = frameAt(trace, Math.max(0, at - 40))
   return Math.max(...nodes.map((node) => (node === member ? 0 : (stamps[node * 5 + member] ?? 0))))
 }
@@ -74,29 +74,29 @@ const stampOf = ({ trace, at }: Asked, member: number) => {
 /** Returns who infected whom, without the preceding chain. */
 const bare = (one: Infection | null) => one && { ...one, parent: one.parent?.node }
 
-const QUESTIONS: Readonly<Record<string, (asked: Asked) => unknown>> = {
+const QUERIES: Readonly<Record<string, (input: QueryInput) => unknown>> = {
   acks: ({ trace, at }) => [lastDeliveryTicks(trace, 0, at), longestUnacked(trace, frameAt(trace, at), 0)],
   convergence: ({ trace, at }) => convergedCountAt(trace, at),
   calls: ({ trace, at }) =>
     [null, ...nodes].map((node) => [lastCall(trace, at, node), nextCall(trace, at, node)]),
   causality: ({ trace, round }) =>
     causalConeOf(trace, { round, order: 3 }, { from: round - 2, to: round + 2 }),
-  cuts: (asked) => {
-    const cutAt = (tick: number) => cutSides(planIn(asked), tick, frameAt(asked.trace, tick).up)
-    return [isAnyCut(planIn(asked), asked.round * 10), cutAt(asked.round * 10)]
+  cuts: (input) => {
+    const cutAt = (tick: number) => cutSides(planIn(input), tick, frameAt(input.trace, tick).up)
+    return [isAnyCut(planIn(input), input.round * 10), cutAt(input.round * 10)]
   },
   'round-stats': ({ trace, round }) => roundStatsBefore(trace, round).slice(-5),
-  'in-flight': (asked) =>
-    flightsAt(asked).map((flight) => [
+  'in-flight': (input) =>
+    flightsAt(input).map((flight) => [
       flight,
-      messageProgress(flight, asked.at),
-      isInFlight(flight, frameAt(asked.trace, asked.at), asked.at),
+      messageProgress(flight, input.at),
+      isInFlight(flight, frameAt(input.trace, input.at), input.at),
     ]),
   lanes: ({ trace, round }) => lanesOf(trace, round),
-  metrics: (asked) => {
-    const frame = frameAt(asked.trace, asked.at)
-    const cut = cutSides(planIn(asked), Math.floor(asked.at), frame.up)
-    const trusted = oldestTrusted(frame, (pair) => asked.at - (frame.learnedTicks[pair] ?? 0))
+  metrics: (input) => {
+    const frame = frameAt(input.trace, input.at)
+    const cut = cutSides(planIn(input), Math.floor(input.at), frame.up)
+    const trusted = oldestTrusted(frame, (pair) => input.at - (frame.learnedTicks[pair] ?? 0))
     return [metricsOf(frame), metricsOf(frame, cut), lastUnknownPair(frame), informedIn(frame), trusted]
   },
   detection: ({ trace, at }) => {
@@ -117,19 +117,19 @@ const QUESTIONS: Readonly<Record<string, (asked: Asked) => unknown>> = {
     sideSizes(believedSidesOf(frameAt(trace, at))),
   ],
   silences: ({ trace, round, at }) => silencesOf(trace, { from: round - 9, to: round }, 2, at),
-  spread: (asked) =>
+  spread: (input) =>
     [0, 2].map((member) => {
-      const { trace, at } = asked
-      const spread = spreadOf(trace, member, stampOf(asked, member), at)
+      const { trace, at } = input
+      const spread = spreadOf(trace, member, stampOf(input, member), at)
       const { first } = spread
       const rounds = spread.infections.map((one) => first && one && withinRounds(first, one, 10))
-      const spells = infectionIntervalsOf(trace, member, stampOf(asked, member), at)
+      const intervals = infectionIntervalsOf(trace, member, stampOf(input, member), at)
       return [
         spread.infections.map(bare),
         bare(first),
         spread.whole,
         rounds,
-        spells.map(({ infection, untilTick }) => [bare(infection), untilTick]),
+        intervals.map(({ infection, untilTick }) => [bare(infection), untilTick]),
       ]
     }),
   steps: ({ trace, round, at }) => [
@@ -155,21 +155,21 @@ const written = (answer: unknown): string =>
     (margin) => '\t'.repeat(Math.ceil(margin.length / 2)),
   )
 
-test.each(Object.entries(QUESTIONS))('the result of %s matches its golden file', (question, ask) => {
-  const answers = opened.flatMap(({ name, ...run }) =>
+test.each(Object.entries(QUERIES))('the result of %s matches its golden file', (name, query) => {
+  const results = opened.flatMap(({ name, ...run }) =>
     [118.5, 236, 371.25].map((at) => {
-      const answer = ask({ ...run, at, round: Math.floor(at / 10) })
+      const answer = query({ ...run, at, round: Math.floor(at / 10) })
       return `${name}, at ${at}:\n${written(answer)}\n`
     }),
   )
-  expectGolden(`query-${question}`, answers.join('\n'))
+  expectGolden(`query-${name}`, results.join('\n'))
 })
 
 test('the events match their golden file', () => {
-  const told = opened.map(({ name, scenario, trace }) => {
+  const results = opened.map(({ name, scenario, trace }) => {
     const schedule = scheduleOf(scenario, LOCAL_REGISTRY.faults)
-    const news = createRunEventReader(trace, findProtocol(scenario, LOCAL_REGISTRY))(schedule)
-    return `${name}:\n${written(groupEvents(mergeFaultEvents(faultEventsOf(schedule.activeFaults), news)))}\n`
+    const events = createRunEventReader(trace, findProtocol(scenario, LOCAL_REGISTRY))(schedule)
+    return `${name}:\n${written(groupEvents(mergeFaultEvents(faultEventsOf(schedule.activeFaults), events)))}\n`
   })
-  expectGolden('query-events', told.join('\n'))
+  expectGolden('query-events', results.join('\n'))
 })

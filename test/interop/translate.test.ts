@@ -46,56 +46,56 @@ const nothing = { address: ANYWHERE, ping: 0, incarnation: 0, sender: 0, target:
 function cluster() {
   const book = createMemberDirectory('ts1', at(7960), profile)
   const guests = createGuests()
-  const hear = (...parts: readonly Part[]) => translateParts(parts, book, guests)
-  hear(alive('s1', 7951), alive('s2', 7952))
-  const say = (kind: number, to: number, body: Partial<SwimBody> = {}): Outgoing => ({
+  const receive = (...parts: readonly Part[]) => translateParts(parts, book, guests)
+  receive(alive('s1', 7951), alive('s2', 7952))
+  const send = (kind: number, to: number, body: Partial<SwimBody> = {}): Outgoing => ({
     to,
     kind,
     bytes: 0,
     body: { ...nothing, ...body },
   })
   const parts = (kind: number, to: number, body: Partial<SwimBody> = {}) =>
-    toWireParts(say(kind, to, body), book, guests)
-  return { book, guests, hear, say, parts, s1: book.find('s1'), s2: book.find('s2') }
+    toWireParts(send(kind, to, body), book, guests)
+  return { book, guests, receive, send, parts, s1: book.find('s1'), s2: book.find('s2') }
 }
 
 describe('incoming translation', () => {
   test('gives one message per ping or ack, and piggybacks the updates on the first', () => {
-    const { hear, s2 } = cluster()
-    const news = { kind: 'suspect', node: 's2', incarnation: 1, from: 'ts1' } as const
+    const { receive, s2 } = cluster()
+    const update = { kind: 'suspect', node: 's2', incarnation: 1, from: 'ts1' } as const
     const updates = [accusationUpdate('suspect', s2, 1, SELF)]
-    expect(hear({ kind: 'ping', seq: 5, node: 'ts1', source: null }, news)).toEqual([
+    expect(receive({ kind: 'ping', seq: 5, node: 'ts1', source: null }, update)).toEqual([
       { kind: PING, body: { ...nothing, ping: 5, updates } },
     ])
-    expect(hear({ kind: 'ack', seq: 5 }, { kind: 'nack', seq: 6 }, news)).toEqual([
+    expect(receive({ kind: 'ack', seq: 5 }, { kind: 'nack', seq: 6 }, update)).toEqual([
       { kind: ACK, body: { ...nothing, ping: 5, updates } },
       { kind: NACK, body: { ...nothing, ping: 6 } },
     ])
-    expect(hear(news)).toEqual([{ kind: GOSSIP, body: { ...nothing, updates } }])
-    expect(hear({ kind: 'user', bytes: new Uint8Array(3) })).toEqual([])
+    expect(receive(update)).toEqual([{ kind: GOSSIP, body: { ...nothing, updates } }])
+    expect(receive({ kind: 'user', bytes: new Uint8Array(3) })).toEqual([])
   })
 
   test('drops a ping for another name', () => {
-    const { hear } = cluster()
-    expect(hear({ kind: 'ping', seq: 5, node: 'ts0', source: null })).toEqual([])
-    expect(hear({ kind: 'ping', seq: 5, node: '', source: null })).toHaveLength(1)
+    const { receive } = cluster()
+    expect(receive({ kind: 'ping', seq: 5, node: 'ts0', source: null })).toEqual([])
+    expect(receive({ kind: 'ping', seq: 5, node: '', source: null })).toHaveLength(1)
   })
 
   test('names the target of an indirect ping, even an unknown one', () => {
-    const { hear, book, guests, s2 } = cluster()
+    const { receive, book, guests, s2 } = cluster()
     const ask = { kind: 'indirect-ping', seq: 8, nack: true, source: null } as const
-    expect(hear({ ...ask, node: 's2', target: at(7952) })).toMatchObject([
+    expect(receive({ ...ask, node: 's2', target: at(7952) })).toMatchObject([
       { kind: PING_REQ, body: { ping: 8, target: s2, nack: true } },
     ])
-    const [asked] = hear({ ...ask, node: 's9', target: at(7959) })
-    expect(guests.at(asked?.body.target ?? 0)).toMatchObject({ name: 's9', address: at(7959) })
+    const [request] = receive({ ...ask, node: 's9', target: at(7959) })
+    expect(guests.at(request?.body.target ?? 0)).toMatchObject({ name: 's9', address: at(7959) })
     expect(book.find('s9')).toBe(NO_MEMBER)
   })
 
   test('gives equal addresses the same number, and the local one 0', () => {
-    const { hear } = cluster()
+    const { receive } = cluster()
     const numbers = (...parts: readonly Part[]) =>
-      hear(...parts)[0]?.body.updates.map(({ member, address, meta }) => [member, address, meta])
+      receive(...parts)[0]?.body.updates.map(({ member, address, meta }) => [member, address, meta])
     const other = { ...profile, meta: Uint8Array.of(7) }
     expect(numbers(alive('s1', 7951), alive('s1', 7999), alive('s1', 7951, { profile: other }))).toEqual([
       [1, 1, 0],
@@ -109,10 +109,10 @@ describe('incoming translation', () => {
   })
 
   test('ignores accusations against unknown members, and members without a valid version', () => {
-    const { hear, book } = cluster()
-    expect(hear({ kind: 'dead', node: 's7', incarnation: 1, from: 's1' })).toEqual([])
+    const { receive, book } = cluster()
+    expect(receive({ kind: 'dead', node: 's7', incarnation: 1, from: 's1' })).toEqual([])
     const versions = Uint8Array.of(0, 0, 0, 0, 0, 0)
-    expect(hear(alive('s8', 7958, { profile: { ...profile, versions } }))).toEqual([])
+    expect(receive(alive('s8', 7958, { profile: { ...profile, versions } }))).toEqual([])
     expect([book.find('s7'), book.find('s8')]).toEqual([NO_MEMBER, NO_MEMBER])
   })
 
@@ -156,12 +156,12 @@ describe('outgoing translation', () => {
   })
 
   test('forwards other members’ metadata unchanged', () => {
-    const { hear, parts, s2 } = cluster()
-    const said = alive('s1', 7971, { profile: { meta: Uint8Array.of(1, 2, 3), versions: Uint8Array.of() } })
-    const updates = hear(said)[0]?.body.updates ?? []
+    const { receive, parts, s2 } = cluster()
+    const part = alive('s1', 7971, { profile: { meta: Uint8Array.of(1, 2, 3), versions: Uint8Array.of() } })
+    const updates = receive(part)[0]?.body.updates ?? []
     // Meanwhile a conflicting update arrives.
-    hear(alive('s1', 7972, { incarnation: 2 }))
-    expect(parts(GOSSIP, s2, { updates })).toEqual([said])
+    receive(alive('s1', 7972, { incarnation: 2 }))
+    expect(parts(GOSSIP, s2, { updates })).toEqual([part])
   })
 
   test('names the accuser', () => {
@@ -198,52 +198,52 @@ describe('outgoing translation', () => {
   })
 
   test('uses the protocol’s address, or else the member’s last known one', () => {
-    const { book, guests, say, hear, s1 } = cluster()
+    const { book, guests, send, receive, s1 } = cluster()
     const to = (message: Outgoing) => destinationOf(message, book, guests)
-    expect(to(say(PING, s1, { address: 2 }))).toEqual(at(7952))
-    expect(to(say(ACK, s1))).toEqual(at(7951))
+    expect(to(send(PING, s1, { address: 2 }))).toEqual(at(7952))
+    expect(to(send(ACK, s1))).toEqual(at(7951))
     // A member that is not in the protocol's list has address id 0 there, which is our own address.
-    expect(to(say(PING, s1, { address: 0 }))).toEqual(at(7951))
-    expect(to(say(PING, 77))).toBe(undefined)
-    hear({ kind: 'indirect-ping', seq: 1, node: 's9', target: at(7959), nack: false, source: null })
-    expect(to(say(PING, MAX_REAL_MEMBERS, { address: 0 }))).toEqual(at(7959))
+    expect(to(send(PING, s1, { address: 0 }))).toEqual(at(7951))
+    expect(to(send(PING, 77))).toBe(undefined)
+    receive({ kind: 'indirect-ping', seq: 1, node: 's9', target: at(7959), nack: false, source: null })
+    expect(to(send(PING, MAX_REAL_MEMBERS, { address: 0 }))).toEqual(at(7959))
   })
 
   test('adds a checksum if the receiver supports it', () => {
-    const { book, say, hear, s1 } = cluster()
-    expect(wantsChecksum(say(PING, s1), book)).toBe(true)
-    hear(alive('s1', 7951, { profile: { ...profile, versions: Uint8Array.of(1, 4, 2, 0, 0, 0) } }))
-    expect(wantsChecksum(say(PING, s1), book)).toBe(false)
-    expect(wantsChecksum(say(PING, MAX_REAL_MEMBERS), book)).toBe(false)
+    const { book, send, receive, s1 } = cluster()
+    expect(wantsChecksum(send(PING, s1), book)).toBe(true)
+    receive(alive('s1', 7951, { profile: { ...profile, versions: Uint8Array.of(1, 4, 2, 0, 0, 0) } }))
+    expect(wantsChecksum(send(PING, s1), book)).toBe(false)
+    expect(wantsChecksum(send(PING, MAX_REAL_MEMBERS), book)).toBe(false)
   })
 })
 
 describe('the member directory', () => {
   test('rejects new names when it is full', () => {
-    const { book, hear } = cluster()
+    const { book, receive } = cluster()
     for (let i = book.find('s2') + 1; i < MAX_REAL_MEMBERS; i++) expect(book.add(`m${i}`)).toBe(i)
-    expect(hear(alive('late', 7777))).toEqual([])
+    expect(receive(alive('late', 7777))).toEqual([])
     expect([book.find('late'), book.rejected]).toEqual([NO_MEMBER, 1])
-    expect(hear(alive('s1', 7951))).toHaveLength(1)
+    expect(receive(alive('s1', 7951))).toHaveLength(1)
   })
 
   test('limits the number of addresses', () => {
-    const { hear, book, s1 } = cluster()
+    const { receive, book, s1 } = cluster()
     let taken = 0
-    while (hear(alive('s1', taken, { address: { host: '10.0.0.1', port: taken } })).length > 0) taken++
+    while (receive(alive('s1', taken, { address: { host: '10.0.0.1', port: taken } })).length > 0) taken++
     expect(taken).toBe(4096 - 3)
     expect(book.addressOf(s1)).toEqual({ host: '10.0.0.1', port: taken - 1 })
-    expect(hear(alive('s1', 7951))).toHaveLength(1)
+    expect(receive(alive('s1', 7951))).toHaveLength(1)
   })
 
   test('maps addresses to members, and ignores claims about the local address', () => {
-    const { book, hear, s1 } = cluster()
+    const { book, receive, s1 } = cluster()
     expect([book.memberAt(at(7951)), book.memberAt(at(7960)), book.memberAt(at(1))]).toEqual([
       s1,
       SELF,
       NO_MEMBER,
     ])
-    hear(alive('ts1', 9999), alive('s3', 7951))
+    receive(alive('ts1', 9999), alive('s3', 7951))
     expect(book.addressOf(SELF)).toEqual(at(7960))
     expect(book.memberAt(at(7951))).toBe(book.find('s3'))
   })

@@ -84,24 +84,29 @@ function tryCone(
   to: number,
 ): void {
   const trace = traceOf(scenario, chunks)
-  const chosen = { round: roundOf(key), order: key % 2 ** 24 }
-  const cone = causalConeOf(trace, chosen, { from, to })
-  const [first, end] = [Math.min(from, chosen.round), Math.max(to, chosen.round + 1)]
+  const selected = { round: roundOf(key), order: key % 2 ** 24 }
+  const cone = causalConeOf(trace, selected, { from, to })
+  const [first, end] = [Math.min(from, selected.round), Math.max(to, selected.round + 1)]
   expect(within(cone.past, 0, 1e9)).toEqual(within(closure(key, web.before), first, end))
   expect(within(cone.future, 0, 1e9)).toEqual(within(closure(key, web.next), first, end))
 }
 
 describe('the causal cone of a step', () => {
-  invariant('is the transitive closure of lives and messages', CASES.law, {}, ({ scenario, rounds }, rng) => {
-    const chunks = play(scenario, rounds)
-    const web = webOf(chunks)
-    fc.pre(web.keys.length > 0)
-    for (let i = 0; i < 5; i++) {
-      const key = web.keys[rng(fc.nat, web.keys.length - 1)] as number
-      const from = rng(fc.nat, rounds)
-      tryCone(scenario, chunks, web, key, from, rng(fc.integer, { min: from, max: rounds }))
-    }
-  })
+  invariant(
+    'is the transitive closure of process order and messages',
+    CASES.law,
+    {},
+    ({ scenario, rounds }, rng) => {
+      const chunks = play(scenario, rounds)
+      const web = webOf(chunks)
+      fc.pre(web.keys.length > 0)
+      for (let i = 0; i < 5; i++) {
+        const key = web.keys[rng(fc.nat, web.keys.length - 1)] as number
+        const from = rng(fc.nat, rounds)
+        tryCone(scenario, chunks, web, key, from, rng(fc.integer, { min: from, max: rounds }))
+      }
+    },
+  )
 
   invariant(
     'never holds what comes later in the past, nor what came before in the future',
@@ -112,8 +117,8 @@ describe('the causal cone of a step', () => {
       const { keys } = webOf(chunks)
       fc.pre(keys.length > 0)
       const key = keys[rng(fc.nat, keys.length - 1)] as number
-      const chosen = { round: roundOf(key), order: key % 2 ** 24 }
-      const cone = causalConeOf(traceOf(scenario, chunks), chosen, { from: 0, to: rounds })
+      const selected = { round: roundOf(key), order: key % 2 ** 24 }
+      const cone = causalConeOf(traceOf(scenario, chunks), selected, { from: 0, to: rounds })
       insist(
         Math.max(-1, ...cone.past) < key && Math.min(Infinity, ...cone.future) > key,
         () => `${key} is no boundary`,
@@ -125,10 +130,10 @@ describe('the causal cone of a step', () => {
     const scenario = scenarioOf({ nodes: 8, seed: 5 })
     const trace = traceOf(scenario, play(scenario, 12))
     const { steps } = lanesOf(trace, 6)
-    const chosen = steps.find(({ kind }) => kind === 'deliver') as NodeStep
-    const cone = causalConeOf(trace, { round: 6, order: chosen.order }, { from: 0, to: 12 })
-    expect(cone.pastMessages).toContain(messageKey(8, chosen.from, chosen.seq))
-    expect(cone.futureMessages).not.toContain(messageKey(8, chosen.from, chosen.seq))
+    const selected = steps.find(({ kind }) => kind === 'deliver') as NodeStep
+    const cone = causalConeOf(trace, { round: 6, order: selected.order }, { from: 0, to: 12 })
+    expect(cone.pastMessages).toContain(messageKey(8, selected.from, selected.seq))
+    expect(cone.futureMessages).not.toContain(messageKey(8, selected.from, selected.seq))
     for (let round = 0; round < 12; round++)
       for (const step of lanesOf(trace, round).steps) {
         const key = stepKey({ round, order: step.order })

@@ -51,24 +51,29 @@ const BUSY = { spread: 'gossip', exchange: 'push-pull', fanout: 2, ticksPerRound
 const options = { protocols: ['timestamps'], actions: 10 }
 
 describe('compact lists give the same result as full ones', () => {
-  invariant('and what is sent is the same, in a storm', share(150), options, ({ scenario, rounds }) => {
-    const heard = listen()
-    const whole = createLocalEngine({ scenario, registry, recordOf: heard.recordOf })
-    const heardCompact = listen()
-    let compact: LocalEngine | null = null
-    const protocols = [compactTimestamps(scenario, () => compact?.bodies() ?? []).protocol]
-    compact = createLocalEngine({
-      scenario,
-      registry: { ...registry, protocols },
-      recordOf: heardCompact.recordOf,
-    })
-    for (let round = 1; round <= rounds; round++) {
-      for (const engine of [whole, compact]) engine.run(round * scenario.params.ticksPerRound)
-      expect(beliefs(compact), `round ${round}`).toEqual(beliefs(whole))
-      // Skip what was already compared.
-      expect(heardCompact.sent.splice(0).sort()).toEqual(heard.sent.splice(0).sort())
-    }
-  })
+  invariant(
+    'and the same messages are sent, under random faults',
+    share(150),
+    options,
+    ({ scenario, rounds }) => {
+      const messages = listen()
+      const whole = createLocalEngine({ scenario, registry, recordOf: messages.recordOf })
+      const compactMessages = listen()
+      let compact: LocalEngine | null = null
+      const protocols = [compactTimestamps(scenario, () => compact?.bodies() ?? []).protocol]
+      compact = createLocalEngine({
+        scenario,
+        registry: { ...registry, protocols },
+        recordOf: compactMessages.recordOf,
+      })
+      for (let round = 1; round <= rounds; round++) {
+        for (const engine of [whole, compact]) engine.run(round * scenario.params.ticksPerRound)
+        expect(beliefs(compact), `round ${round}`).toEqual(beliefs(whole))
+        // Skip what was already compared.
+        expect(compactMessages.sent.splice(0).sort()).toEqual(messages.sent.splice(0).sort())
+      }
+    },
+  )
 
   // Enough for lists to be reused many times.
   const many = {
@@ -87,7 +92,7 @@ describe('compact lists give the same result as full ones', () => {
     expect(compact).toEqual(whole)
   })
 
-  invariant('and a crowd goes on as it does under what is done to it', share(150), options, (one) => {
+  invariant('and a large cluster responds to actions in the same way', share(150), options, (one) => {
     const { rounds, scenario: any } = one
     const scenario = known(any)
     const { actions } = scenario
@@ -106,32 +111,26 @@ describe('compact lists give the same result as full ones', () => {
 describe('SWIM nodes with compact lists behave like ordinary ones', () => {
   const agree = ({ scenario: any, rounds }: Case): void => {
     const scenario = known(any)
-    const heard = listen()
-    const whole = createLocalEngine({ scenario, registry, recordOf: heard.recordOf })
-    const heardCrowd = listen()
+    const messages = listen()
+    const whole = createLocalEngine({ scenario, registry, recordOf: messages.recordOf })
+    const fastMessages = listen()
     const crowd = createCrowdEngine(scenario, registry, (message) =>
-      heardCrowd.recordOf().sent(message, false),
+      fastMessages.recordOf().sent(message, false),
     )
     for (let round = 1; round <= rounds; round++) {
       for (const engine of [whole, crowd]) engine.run(round * scenario.params.ticksPerRound)
       expect(beliefs(crowd), `round ${round}`).toEqual(beliefs(whole))
-      expect(heardCrowd.sent.splice(0).sort()).toEqual(heard.sent.splice(0).sort())
+      expect(fastMessages.sent.splice(0).sort()).toEqual(messages.sent.splice(0).sort())
     }
   }
 
   const swim = { protocols: ['swim'], actions: 10 }
   // The full set takes minutes on a busy machine.
   const timeoutMs = 5 * TIMEOUT_MS
-  invariant('in a storm', share(150), swim, agree, timeoutMs)
+  invariant('under random faults', share(150), swim, agree, timeoutMs)
 
   const acquainted = { ...swim, params: () => ({ acquainted: true }) }
-  invariant(
-    'in a storm upon those that know each other from the start',
-    share(150),
-    acquainted,
-    agree,
-    timeoutMs,
-  )
+  invariant('under random faults, from a converged start', share(150), acquainted, agree, timeoutMs)
 
   const many = {
     ...acquainted,

@@ -20,9 +20,9 @@ function linesOf(chunks: readonly Chunk[]): readonly (readonly [tick: number, li
   const lines: [number, string][] = []
   const write =
     (kind: string) =>
-    (...said: readonly (number | boolean)[]) =>
+    (...values: readonly (number | boolean)[]) =>
       // The last number is the event's offset, which empty turns shift.
-      lines.push([Number(said[0]), `${kind} ${said.slice(0, -1).join(' ')}`])
+      lines.push([Number(values[0]), `${kind} ${values.slice(0, -1).join(' ')}`])
   const kinds = [
     'down',
     'up',
@@ -51,7 +51,7 @@ function compared(number: number, differenceIn: (scenario: Scenario) => Partial<
 }
 
 test(
-  'an identical twin never diverges',
+  'an identical comparison run never diverges',
   () => {
     fc.assert(
       fc.property(fc.nat(10_000), (number) => {

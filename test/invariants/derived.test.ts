@@ -26,19 +26,19 @@ const nodes = Array.from({ length: TRACE_NODES }, (_, node) => node)
 
 /** The statistics are a suffix of the full statistics. */
 function insistOnHistory(trace: Trace, whole: Trace, round: number): void {
-  const told = roundStatsBefore(trace, round)
+  const result = roundStatsBefore(trace, round)
   const all = roundStatsBefore(whole, round)
-  expect(told).toEqual(all.slice(all.length - told.length))
+  expect(result).toEqual(all.slice(all.length - result.length))
 }
 
 /** The outages are a suffix of all outages, starting at the first known round. */
 function insistOnOutages(trace: Trace, whole: Trace, tick: number): void {
-  const told = outagesAt(trace, tick)
+  const result = outagesAt(trace, tick)
   const all = outagesAt(whole, tick)
-  expect(told).toEqual(told.length === 0 ? [] : all.slice(-told.length))
+  expect(result).toEqual(result.length === 0 ? [] : all.slice(-result.length))
   const first = roundStatsBefore(trace, Math.floor(tick / trace.ticksPerRound))[0]
   const later = first ? all.filter((one) => one.tick >= first.round * trace.ticksPerRound) : []
-  expect(told.length).toBeGreaterThanOrEqual(later.length)
+  expect(result.length).toBeGreaterThanOrEqual(later.length)
 }
 
 /**
@@ -50,24 +50,24 @@ function insistOnSpread(trace: Trace, whole: Trace, tick: number): void {
     [1, 6000],
     [2, 3000],
   ] as const) {
-    const told = spreadOf(trace, member, stamp, tick)
+    const result = spreadOf(trace, member, stamp, tick)
     const all = spreadOf(whole, member, stamp, tick)
-    expect(told.infections.map((one) => one?.node)).toEqual(all.infections.map((one) => one?.node))
-    told.infections.forEach((one, node) => {
+    expect(result.infections.map((one) => one?.node)).toEqual(all.infections.map((one) => one?.node))
+    result.infections.forEach((one, node) => {
       if (one === null || one.tick < 0) return
       const { tick, from, seq, stamp } = all.infections[node] ?? {}
       expect(one, `n${node} of n${member}'s ${stamp}`).toMatchObject({ tick, from, seq, stamp })
     })
-    if (told.whole) expect(told.first?.tick).toBe(all.first?.tick)
+    if (result.whole) expect(result.first?.tick).toBe(all.first?.tick)
   }
 }
 
 function insistOnPaths(trace: Trace, whole: Trace, tick: number): void {
   for (const observer of nodes) {
-    const told = pathTo(trace, observer, 0, tick)
+    const result = pathTo(trace, observer, 0, tick)
     const all = pathTo(whole, observer, 0, tick)
-    expect(told?.stamp).toBe(all?.stamp)
-    if (told?.end !== 'let-go') expect(told).toEqual(all)
+    expect(result?.stamp).toBe(all?.stamp)
+    if (result?.end !== 'let-go') expect(result).toEqual(all)
   }
 }
 

@@ -24,13 +24,13 @@ interface Edited {
 
 /** A fuzzed run in which some or all nodes run a mutated script that still compiles. */
 function drawEdited(number: number): Edited {
-  const told = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
-  if (told === undefined) throw new Error('no text tells a protocol')
-  const { scenario, rounds } = drawListingCase(told, 19, number)
+  const listing = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
+  if (listing === undefined) throw new Error('there are no protocol listings')
+  const { scenario, rounds } = drawListingCase(listing, 19, number)
   const members = number % 3 === 0 ? '0' : ''
   for (let attempt = 0; ; attempt++) {
-    const text = mistype(told.text, createRng(number, attempt, 0, 'edited'))
-    if (compile(text, findProtocol(told, LOCAL_REGISTRY)).ok)
+    const text = mistype(listing.text, createRng(number, attempt, 0, 'edited'))
+    if (compile(text, findProtocol(listing, LOCAL_REGISTRY)).ok)
       return { scenario: { ...scenario, code: { text, members } }, rounds }
   }
 }
@@ -41,7 +41,7 @@ test(
     let crashes = 0
     for (let number = 0; number < share(200); number++) {
       const { scenario, rounds } = drawEdited(number)
-      const said = `storm ${number} of seed 19`
+      const label = `fuzz case ${number} of seed 19`
       const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
       const half = Math.floor(rounds / 2)
       const played = engine.run(endTick(scenario, half))
@@ -49,22 +49,22 @@ test(
       played.push(...engine.run(endTick(scenario, rounds)))
       crashes += engine.crashes.length
 
-      expect(play(scenario, rounds), said).toEqual(played)
+      expect(play(scenario, rounds), label).toEqual(played)
       const replayed = replayRounds(scenario, LOCAL_REGISTRY, checkpoint, half, rounds)
-      expect(replayed, said).toEqual(played.slice(half))
+      expect(replayed, label).toEqual(played.slice(half))
 
       const loss = { at: endTick(scenario, half) + 1, kind: 'loss', percent: 50 }
       const later = scenarioOf({ ...scenario, actions: [...scenario.actions, loss] })
       const from = replayToCheckpoint(scenario, LOCAL_REGISTRY, undefined, half)
       const forked = createLocalEngine({ scenario: later, registry: LOCAL_REGISTRY, from })
-      expect(forked.run(endTick(scenario, rounds)), said).toEqual(play(later, rounds).slice(half))
+      expect(forked.run(endTick(scenario, rounds)), label).toEqual(play(later, rounds).slice(half))
 
       const shared = { scenario, tick: 0, looks: {}, digest: null }
       const link = readFragment(writeFragment(shared, LOCAL_REGISTRY), LOCAL_REGISTRY)
-      expect(link, said).toMatchObject({ ok: true, value: { scenario } })
+      expect(link, label).toMatchObject({ ok: true, value: { scenario } })
       const file = serializeRunFile({ ...shared, branches: [rootBranch(0, scenario)], branch: 0 })
       const read = file.ok && parseRunFile(file.value, LOCAL_REGISTRY)
-      expect(read, said).toMatchObject({ ok: true, value: { scenario } })
+      expect(read, label).toMatchObject({ ok: true, value: { scenario } })
     }
     if (share(200) > 20) expect(crashes).toBeGreaterThan(0)
   },
@@ -72,18 +72,18 @@ test(
 )
 
 test(
-  'an identical twin runs the same edited script and never diverges',
+  'an identical comparison run runs the same edited script and never diverges',
   () => {
     for (let number = 0; number < share(200); number++) {
       const { scenario, rounds } = drawEdited(number)
-      const said = `storm ${number} of seed 19`
+      const label = `fuzz case ${number} of seed 19`
       const made = twinOf(scenario, NO_DIFFERENCE, LOCAL_REGISTRY)
-      expect(made, said).toEqual({ ok: true, value: scenario })
+      expect(made, label).toEqual({ ok: true, value: scenario })
       if (!made.ok) continue
       const [here, there] = [play(scenario, rounds), play(made.value, rounds)]
       const end = endTick(scenario, rounds)
-      expect(findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end), said).toBe(null)
-      expect(digestOf(there), said).toBe(digestOf(here))
+      expect(findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end), label).toBe(null)
+      expect(digestOf(there), label).toBe(digestOf(here))
     }
   },
   TIMEOUT_MS,

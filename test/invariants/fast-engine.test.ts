@@ -29,21 +29,21 @@ describe('the fast engine matches the traced engine', () => {
   invariant('round by round', CASES.law, { actions: 10 }, ({ scenario: any, rounds }) => {
     const scenario = known(any)
     const whole = createLocalEngine({ scenario, registry, records: false })
-    const lean = createFastEngine({ scenario, registry })
+    const fast = createFastEngine({ scenario, registry })
     for (let round = 1; round <= rounds; round++) {
       whole.run(round * scenario.params.ticksPerRound)
-      lean.run(round * scenario.params.ticksPerRound)
-      expect(memories(lean)).toEqual(memories(whole))
+      fast.run(round * scenario.params.ticksPerRound)
+      expect(memories(fast)).toEqual(memories(whole))
     }
   })
 
-  invariant('and so does one that goes on from a checkpoint', CASES.costly, { actions: 0 }, (one) => {
+  invariant('and so does one that resumes from a checkpoint', CASES.costly, { actions: 0 }, (one) => {
     const { scenario, rounds } = one
     const { ticksPerRound } = scenario.params
     const whole = createLocalEngine({ scenario, registry })
     whole.run(rounds * ticksPerRound)
-    const lean = createFastEngine({ scenario, registry, from: whole.checkpoint() })
-    for (const engine of [whole, lean]) engine.run((rounds + 5) * ticksPerRound)
-    expect(memories(lean)).toEqual(memories(whole))
+    const fast = createFastEngine({ scenario, registry, from: whole.checkpoint() })
+    for (const engine of [whole, fast]) engine.run((rounds + 5) * ticksPerRound)
+    expect(memories(fast)).toEqual(memories(whole))
   })
 })

@@ -25,42 +25,42 @@ function insistOnPath(
   { learnsOf, sends, garbled }: MessageLog,
   learned: LearnEntry,
 ): void {
-  const says = (what: string) => () => `${JSON.stringify(path)} to ${JSON.stringify(learned)}: ${what}`
-  insist(path !== null && path.end !== 'let-go', says('there is none'))
+  const failure = (what: string) => () => `${JSON.stringify(path)} to ${JSON.stringify(learned)}: ${what}`
+  insist(path !== null && path.end !== 'let-go', failure('there is none'))
   const { stamp, hops, origin, originTick, end } = path as Path
   const [first] = hops
   const isGarbled = first !== undefined && garbled.has(messageName(first.from, first.seq))
   // A stamp in a corrupted message has no traceable origin.
-  insist(end === 'whole' || isGarbled, says('not whole'))
+  insist(end === 'whole' || isGarbled, failure('not whole'))
   const { subject } = learned
-  insist(stamp === learned.stamp, says('another stamp'))
+  insist(stamp === learned.stamp, failure('another stamp'))
   let entry = learned
   for (const hop of hops.toReversed()) {
     if (end === 'unexplained' && hop === first) return
-    insist(hop.to === entry.observer && hop.deliveredTick === entry.tick, says('not where it was learned'))
+    insist(hop.to === entry.observer && hop.deliveredTick === entry.tick, failure('not where it was learned'))
     insist(
       hop.from === entry.from && hop.seq === entry.seq,
-      says('not the message that the learn event names'),
+      failure('not the message that the learn event names'),
     )
     const sent = sends.get(messageName(hop.from, hop.seq))
-    insist(sent?.to === hop.to && sent.tick === hop.sentTick, says('not sent so'))
+    insist(sent?.to === hop.to && sent.tick === hop.sentTick, failure('not sent so'))
     const { order, life } = sent as { order: number; life: number }
-    insist(order < entry.order && hop.sentTick < hop.deliveredTick, says('read before it was sent'))
+    insist(order < entry.order && hop.sentTick < hop.deliveredTick, failure('read before it was sent'))
     const known = learnsOf
       .get(`${hop.from} ${subject} ${stamp} ${life}`)
       ?.findLast((other) => other.order < order)
-    insist(known !== undefined, says('sent before it was known, or by another life'))
+    insist(known !== undefined, failure('sent before it was known, or before a restart'))
     entry = known as LearnEntry
   }
-  insist(origin === entry.observer && originTick === entry.tick, says('begins otherwise'))
-  insist(origin === subject || entry.from === -1, says('does not begin with the member'))
+  insist(origin === entry.observer && originTick === entry.tick, failure('begins otherwise'))
+  insist(origin === subject || entry.from === -1, failure('does not begin with the member'))
 }
 
 /** Queries the path of every stamp right after it was learned. Returns the number of paths. */
 function tryPaths(
   scenario: Scenario,
   chunks: readonly Chunk[],
-  told: (path: Path) => void = () => {},
+  onPath: (path: Path) => void = () => {},
 ): number {
   const trace = traceOf(scenario, chunks)
   const frame = trace.firstFrame()
@@ -73,7 +73,7 @@ function tryPaths(
     if (frame.stamps[entry.observer * scenario.nodes + entry.subject] === ABSENT) continue
     const path = pathIn(trace, frame, entry.observer, entry.subject)
     insistOnPath(path, log, entry)
-    told(path as Path)
+    onPath(path as Path)
     tried++
   }
   return tried
@@ -128,7 +128,7 @@ describe('the chain of messages', () => {
 
 /** Asserts that an infection is the first learn event of its interval, and that its sender had the stamp. */
 function insistOnInfection(infection: Infection, log: MessageLog, member: number, stamp: number): void {
-  const says = (what: string) => () =>
+  const failure = (what: string) => () =>
     `${JSON.stringify({ ...infection, parent: infection.parent?.node })}: ${what}`
   const { learns, sends, garbled } = log
   const { node, tick, from, seq, hops, parent } = infection
@@ -140,36 +140,36 @@ function insistOnInfection(infection: Infection, log: MessageLog, member: number
       entry.stamp >= stamp &&
       entry.stamp === infection.stamp,
   )
-  insist(learned !== undefined, says('nothing was learned then'))
+  insist(learned !== undefined, failure('nothing was learned then'))
   if (node === member) {
-    insist(hops === 0 && parent === null, says('the member needs no message'))
+    insist(hops === 0 && parent === null, failure('the member needs no message'))
     return
   }
-  insist(learned?.from === from && learned.seq === seq, says('not by this message'))
+  insist(learned?.from === from && learned.seq === seq, failure('not by this message'))
   if (from < 0) {
-    insist(hops === null && parent === null, says('nobody told it'))
+    insist(hops === null && parent === null, failure('no message carried it'))
     return
   }
   const sent = sends.get(messageName(from, seq))
-  insist(sent?.tick === infection.sentTick, says('not sent then'))
+  insist(sent?.tick === infection.sentTick, failure('not sent then'))
   if (parent === null && garbled.has(messageName(from, seq))) return
-  insist(parent?.node === from, says('not told by the one who sent it'))
-  const { hops: before, place } = parent as Infection
-  insist(hops === (before === null ? null : before + 1), says('counts otherwise'))
+  insist(parent?.node === from, failure('not learned from its sender'))
+  const { hops: before, offset } = parent as Infection
+  insist(hops === (before === null ? null : before + 1), failure('has a wrong hop count'))
   insist(
-    isBefore(place, infection.place) && (parent as Infection).tick <= (sent?.tick ?? -1),
-    says('is not causal'),
+    isBefore(offset, infection.offset) && (parent as Infection).tick <= (sent?.tick ?? -1),
+    failure('is not causal'),
   )
   insistOnInfection(parent as Infection, log, member, stamp)
 }
 
-function isBefore(a: Infection['place'], b: Infection['place']): boolean {
+function isBefore(a: Infection['offset'], b: Infection['offset']): boolean {
   return a.round < b.round || (a.round === b.round && a.at < b.at)
 }
 
 describe('the spread of a stamp', () => {
   invariant(
-    'is known of exactly those who have it, at any position',
+    'exists for exactly the nodes that have the stamp, at any position',
     CASES.law,
     {},
     ({ scenario, rounds }, rng) => {

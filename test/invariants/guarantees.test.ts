@@ -36,7 +36,7 @@ for (const [protocol, forms] of Object.entries(GUARANTEES))
         hear(chunks, {
           judge(tick, observer, subject, from, to) {
             const alarms = isSuspectedOrFailed(to) && !(wary && from === UNKNOWN)
-            insist(!alarms, () => `${observer} doubts ${subject} at tick ${tick}`)
+            insist(!alarms, () => `${observer} suspects ${subject} at tick ${tick}`)
           },
         })
         const frame = emptyFrame(scenario.nodes)
@@ -45,8 +45,8 @@ for (const [protocol, forms] of Object.entries(GUARANTEES))
       })
 
       const sentence = [
-        noticedRounds === null ? 'nobody notices a death' : 'all others notice a death in time',
-        unwatched === undefined ? '' : `, but for that of n${unwatched}, which nobody notices`,
+        noticedRounds === null ? 'no node detects a failure' : 'all other nodes detect a failure in time',
+        unwatched === undefined ? '' : `, except that of n${unwatched}, which goes undetected`,
       ].join('')
       invariant(sentence, CASES.costly, quiet, ({ scenario, rounds: all }, rng) => {
         const { nodes } = scenario
@@ -60,11 +60,11 @@ for (const [protocol, forms] of Object.entries(GUARANTEES))
         for (let observer = 0; observer < nodes; observer++)
           for (let subject = 0; subject < nodes; subject++) {
             if (observer === dead) continue
-            const doubts = isSuspectedOrFailed(frame.beliefs[observer * nodes + subject] as number)
+            const suspects = isSuspectedOrFailed(frame.beliefs[observer * nodes + subject] as number)
             const should = subject === dead && rounds !== null
             insist(
-              doubts === should,
-              () => `${observer} ${doubts ? 'doubts' : 'trusts'} ${subject}, not ${dead}`,
+              suspects === should,
+              () => `${observer} ${suspects ? 'doubts' : 'trusts'} ${subject}, not ${dead}`,
             )
           }
       })

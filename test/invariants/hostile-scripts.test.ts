@@ -22,8 +22,8 @@ describe('a malicious script', () => {
     const diagnostic = unpackDiagnostic(crash?.message ?? '')
     expect(diagnostic).not.toBeNull()
     if (diagnostic === null) return
-    for (const say of [enLazy.code.diagnostic, inChinese])
-      expect(say(diagnostic).replaceAll(/`[^`]*`/g, '')).not.toMatch(/undefined|NaN/)
+    for (const format of [enLazy.code.diagnostic, inChinese])
+      expect(format(diagnostic).replaceAll(/`[^`]*`/g, '')).not.toMatch(/undefined|NaN/)
     expect(engine.crashes).toHaveLength(1)
     expect(crash).toMatchObject({ nodes: [2], tick: 0 })
     expect(engine.hosts.map((host) => host !== null)).toEqual([true, true, false, true])

@@ -33,7 +33,7 @@ async function agree(scenario: Scenario, rounds: number, ...shardCounts: number[
   }
 }
 
-function agreeInStorm({ scenario, rounds }: Case): Promise<void> {
+function expectAgreement({ scenario, rounds }: Case): Promise<void> {
   const actions = scenario.actions.filter(
     (action) => firstUnshardableAction({ ...scenario, actions: [action] }) === null,
   )
@@ -41,7 +41,13 @@ function agreeInStorm({ scenario, rounds }: Case): Promise<void> {
 }
 
 describe.each(registry.protocols)('a large cluster of $name is the same when sharded', ({ name }) => {
-  invariant('in a storm', share(100), { protocols: [name], actions: 16 }, agreeInStorm, 5 * TIMEOUT_MS)
+  invariant(
+    'under random faults',
+    share(100),
+    { protocols: [name], actions: 16 },
+    expectAgreement,
+    5 * TIMEOUT_MS,
+  )
 })
 
 measured.each([

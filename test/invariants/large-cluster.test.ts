@@ -27,22 +27,22 @@ function listen() {
 const judgementsOf = ({ hosts }: FastEngine) => hosts.map((host) => host?.members().beliefs.join(' '))
 
 function agree(scenario: Scenario, rounds: number): void {
-  const [heard, heardCrowd] = [listen(), listen()]
-  const whole = createLocalEngine({ scenario, registry, onTransmit: heard.onTransmit })
-  const crowd = createCrowdEngine(scenario, registry, heardCrowd.onTransmit)
+  const [messages, fastMessages] = [listen(), listen()]
+  const whole = createLocalEngine({ scenario, registry, onTransmit: messages.onTransmit })
+  const crowd = createCrowdEngine(scenario, registry, fastMessages.onTransmit)
   for (let round = 1; round <= rounds; round++) {
     for (const engine of [whole, crowd]) engine.run(round * scenario.params.ticksPerRound)
     const member = round % scenario.nodes
     const { beliefs, has, stamps } = readRoundSample(crowd, member, round)
     expect({
       round,
-      sent: heardCrowd.take(),
+      sent: fastMessages.take(),
       judged: judgementsOf(crowd),
       beliefs: [...beliefs],
-      stamps: Array.from(has, (place) => stamps[place]),
+      stamps: Array.from(has, (index) => stamps[index]),
     }).toEqual({
       round,
-      sent: heard.take(),
+      sent: messages.take(),
       judged: judgementsOf(whole),
       beliefs: whole.hosts.map((host) => host?.members().beliefs[member] ?? UNKNOWN),
       stamps: whole.hosts.map((host) => host?.members().stamps[member] ?? ABSENT),
@@ -60,8 +60,8 @@ function agreeInBothEngines({ scenario, rounds }: Case): void {
 }
 
 describe.each(registry.protocols)('a large cluster of $name agrees with the traced engine', ({ name }) => {
-  const storm = { protocols: [name], actions: 10 }
-  invariant('in a storm', share(150), storm, agreeInBothEngines, 5 * TIMEOUT_MS)
+  const options = { protocols: [name], actions: 10 }
+  invariant('under random faults', share(150), options, agreeInBothEngines, 5 * TIMEOUT_MS)
 })
 
 const exchanging = {

@@ -127,7 +127,7 @@ measured.for([
 )
 
 measured(
-  'two members that are stopped for 95 % of the time take themselves for slow, and nobody is buried',
+  'two members that are stopped for 95 % of the time consider themselves slow, and no member is declared dead',
   { timeout: TIMEOUT_MS },
   () => {
     const stops = (node: number, phase: number) =>

@@ -9,21 +9,21 @@ import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 const MAX_LINES: Readonly<Record<string, number>> = { swim: 180, redis: 185 }
 
 describe('a teaching script reproduces its protocol’s runs, event for event', () => {
-  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
+  test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
     '%s',
-    (_, told) => {
+    (_, listing) => {
       for (let number = 0; number < share(200); number++) {
-        const { scenario, rounds } = drawListingCase(told, 16, number)
+        const { scenario, rounds } = drawListingCase(listing, 16, number)
         // In some runs, other nodes use the built-in protocol, which has the same messages.
-        const coded = { ...scenario, code: { text: told.text, members: number % 2 === 0 ? '' : '1-2' } }
+        const coded = { ...scenario, code: { text: listing.text, members: number % 2 === 0 ? '' : '1-2' } }
         const digest = digestOf(play(coded, rounds))
-        expect(digest, `storm ${number} of seed 16`).toBe(digestOf(play(scenario, rounds)))
+        expect(digest, `fuzz case ${number} of seed 16`).toBe(digestOf(play(scenario, rounds)))
       }
     },
     TIMEOUT_MS * 3,
   )
 
-  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
+  test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
     '%s, in twenty to eighty half-width lines, except for the two longer ones',
     (protocol, { text }) => {
       const lines = text.split('\n').filter((line) => line !== '')
@@ -34,9 +34,9 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
   )
 
   test('a node wakes at the tick of an operator’s command, whatever message arrives with it', () => {
-    const told = PROTOCOL_LISTINGS.find(({ protocol }) => protocol === 'rumour') as ProtocolListing
-    const { scenario, rounds } = drawListingCase(told, 18, 14)
-    const coded = { ...scenario, code: { text: told.text, members: '' } }
+    const listing = PROTOCOL_LISTINGS.find(({ protocol }) => protocol === 'rumour') as ProtocolListing
+    const { scenario, rounds } = drawListingCase(listing, 18, 14)
+    const coded = { ...scenario, code: { text: listing.text, members: '' } }
     expect(digestOf(play(coded, rounds))).toBe(digestOf(play(scenario, rounds)))
   })
 
@@ -56,8 +56,8 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
   )
 
   test('each of the nine protocols has one; a new protocol may add its script later', () => {
-    const told = PROTOCOL_LISTINGS.map(({ protocol }) => protocol)
-    expect(told.length).toBeGreaterThanOrEqual(9)
-    expect(told).toEqual(LOCAL_REGISTRY.protocols.slice(0, told.length).map(({ name }) => name))
+    const listing = PROTOCOL_LISTINGS.map(({ protocol }) => protocol)
+    expect(listing.length).toBeGreaterThanOrEqual(9)
+    expect(listing).toEqual(LOCAL_REGISTRY.protocols.slice(0, listing.length).map(({ name }) => name))
   })
 })

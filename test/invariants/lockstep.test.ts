@@ -32,7 +32,7 @@ describe('the same scenario gives the same digest', () => {
   })
 
   invariant(
-    'in however many workers, whoever of them is quicker, also after a way back',
+    'for any number of workers, whichever is faster, also after a rewind',
     CASES.costly,
     {},
     async (one, rng) => {
@@ -42,19 +42,19 @@ describe('the same scenario gives the same digest', () => {
       const order = createRng(rng(fc.nat), 0, 0, 'order')
       // Later messages tend to arrive first.
       const { end } = stubWorkers((count) => Math.max(order.below(count), order.below(count)))
-      const told: object[] = []
-      const tell = (what: object) => told.push(what)
+      const reports: object[] = []
+      const report = (what: object) => reports.push(what)
       try {
         const engine = createWorkerEngine(
           scenario,
-          { crashed: tell, failed: (message) => tell({ message }) },
+          { crashed: report, failed: (message) => report({ message }) },
           shards,
         )
         const straight = play(scenario, rounds)
         expect(await engine.advance(rounds)).toEqual(straight)
         const from = await engine.fork(scenario, rng(fc.nat, endTick(scenario, rounds) - 1))
         expect(await engine.advance(rounds)).toEqual(straight.slice(from))
-        expect(told).toEqual([])
+        expect(reports).toEqual([])
       } finally {
         end()
       }

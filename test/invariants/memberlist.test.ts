@@ -81,10 +81,13 @@ describe('after a partition that outlasts the retention of dead members', () => 
     },
   )
 
-  measured('who of eight was alone for 120 periods sees nobody, as in ten of ten real clusters', () => {
-    const seen = watch(clusterOf(8, {}, [cut(1200, '0', 120)]), 260).at(260).beliefs
-    expect([...seen].filter((belief) => belief === LIVE)).toHaveLength(1 + 7 * 7)
-  })
+  measured(
+    'one of eight members that was isolated for 120 periods lists no other, as in ten of ten real clusters',
+    () => {
+      const seen = watch(clusterOf(8, {}, [cut(1200, '0', 120)]), 260).at(260).beliefs
+      expect([...seen].filter((belief) => belief === LIVE)).toHaveLength(1 + 7 * 7)
+    },
+  )
 
   const lonely = cut(1200, '2', 120)
   test('an isolated node stays isolated until an operator rejoins it', () => {
@@ -100,18 +103,18 @@ describe('after a partition that outlasts the retention of dead members', () => 
 
 test('a node that can send but not receive is declared dead once and stays so: 0 new joins in 200 periods', () => {
   const deaf = [1, 2, 3, 4, 5].map((from) => ({ at: 400, kind: 'one-way', from, to: 0 }))
-  const said: number[] = []
+  const values: number[] = []
   const scenario = clusterOf(6, {}, deaf)
   hear(play(scenario, 220), {
     judge(tick, observer, subject, _from, to) {
-      if (subject === 0 && observer !== 0 && tick > endTick(scenario, 20) && to !== SUSPECT) said.push(to)
+      if (subject === 0 && observer !== 0 && tick > endTick(scenario, 20) && to !== SUSPECT) values.push(to)
     },
   })
-  expect(said.filter((belief) => belief === DEAD)).toHaveLength(5)
-  expect(said).not.toContain(LIVE)
+  expect(values.filter((belief) => belief === DEAD)).toHaveLength(5)
+  expect(values).not.toContain(LIVE)
 })
 
-test('a node restarted with its memory accuses nobody', () => {
+test('a node restarted with its memory suspects no member', () => {
   const restart = [
     { at: 1201, kind: 'kill', node: 2 },
     { at: 1240, kind: 'restart', node: 2, memory: true },

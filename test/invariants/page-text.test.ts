@@ -59,17 +59,17 @@ const inTruth = (lie: Partial<typeof truth>): Lie => ({
 })
 
 const LIES: Readonly<Record<string, Lie>> = {
-  'one more has noticed than have': inTruth({
+  'the count of detections is one too high': inTruth({
     noticed: (notice) => truth.noticed({ ...notice, detected: notice.detected + 1 }),
   }),
-  'the whole is all nodes, and not those who could notice': inTruth({
+  'the total counts all nodes instead of those that could detect it': inTruth({
     noticed: (notice) => truth.noticed({ ...notice, observers: 6 }),
   }),
-  'who never heard of a node has noticed its end': mistaking(UNKNOWN, STALE),
+  'a node that never knew a member counts as having detected its failure': mistaking(UNKNOWN, STALE),
   'a suspicion is a death': mistaking(SUSPECT, DEAD),
   'a frozen node runs': inFrame(({ frozen }) => frozen.fill(0)),
   'a killed node is up': inFrame(({ up }) => up.fill(1)),
-  'who observes is taken for whom it observes': inFrame(({ nodes, beliefs }) => {
+  'observer and subject are swapped': inFrame(({ nodes, beliefs }) => {
     const before = beliefs.slice()
     beliefs.forEach((_, pair) => {
       beliefs[pair] = before[(pair % nodes) * nodes + Math.floor(pair / nodes)] as number
@@ -78,7 +78,7 @@ const LIES: Readonly<Record<string, Lie>> = {
   'what is so now was so a round ago': inFrame((frame, { trace }) =>
     trace.seek(frame, frame.tick - trace.ticksPerRound),
   ),
-  'nobody is ever cut off': {
+  'partitions are ignored': {
     run: ({ schedule }) => ({
       schedule: {
         ...schedule,
@@ -86,7 +86,7 @@ const LIES: Readonly<Record<string, Lie>> = {
       },
     }),
   },
-  'the first to notice is told as all': {
+  'the first detection is reported as the last': {
     run: ({ events }) => ({
       events: events.map((item) =>
         item.kind === 'first-noticed' ? { ...item, kind: 'all-noticed', wrongly: false } : item,
@@ -96,12 +96,12 @@ const LIES: Readonly<Record<string, Lie>> = {
   'false alarms are hushed up': {
     run: ({ events }) => ({ events: events.filter(({ kind }) => kind !== 'false-alarm') }),
   },
-  'a death is told a tick late': {
+  'a failure is reported a tick late': {
     run: ({ events }) => ({
       events: events.map((item) => (item.kind === 'down' ? { ...item, tick: item.tick + 1 } : item)),
     }),
   },
-  'the last to notice is told as the first': {
+  'the last detection is reported as the first': {
     words: ({ spread }) => ({
       spread: {
         ...spread,
@@ -135,15 +135,15 @@ test('a planted false statement is caught, and a true one is not', { timeout: 5 
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break
     const should = TEXT_CHECKS.map((one) => one.should(witness, run, enLazy))
-    const isSo = (told: Run, words: Messages): boolean =>
-      TEXT_CHECKS.every(({ says }, i) => JSON.stringify(says(told, words)) === JSON.stringify(should[i]))
+    const isSo = (shown: Run, words: Messages): boolean =>
+      TEXT_CHECKS.every(({ says }, i) => JSON.stringify(says(shown, words)) === JSON.stringify(should[i]))
     TEXT_CHECKS.forEach((one, i) => {
       expect(one.says({ ...run }, enLazy), `${one.name}, after ${round} rounds`).toEqual(should[i])
     })
     for (const name of free) {
       const lie = LIES[name] as Lie
-      const told: Run = { ...run, ...lie.run?.(run) }
-      if (!isSo(told, { ...enLazy, ...lie.words?.(enLazy) })) free.delete(name)
+      const shown: Run = { ...run, ...lie.run?.(run) }
+      if (!isSo(shown, { ...enLazy, ...lie.words?.(enLazy) })) free.delete(name)
     }
   }
   expect([...free]).toEqual([])

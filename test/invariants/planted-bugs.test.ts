@@ -48,9 +48,9 @@ const unheardOf = (kind: string): Bug => ({
   faults: (faults) => faults.filter((fault) => fault.kind !== kind),
 })
 
-const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly string[] }>> = {
+const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly invariants: readonly string[] }>> = {
   'merging takes the smaller timestamp': {
-    laws: ['forward', 'judged'],
+    invariants: ['forward', 'judged'],
     bug: inTimestamps((protocol) => ({
       onMessage(state, message, env) {
         const before = state.stamps.slice()
@@ -63,7 +63,7 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
     })),
   },
   'at least as old as T_fail counts as older': {
-    laws: ['aged'],
+    invariants: ['aged'],
     bug: inTimestamps((protocol) => ({
       onTick(state, env) {
         const outgoing = protocol.onTick(state, env)
@@ -76,7 +76,7 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
     })),
   },
   'a timer goes off a tick late': {
-    laws: ['aged'],
+    invariants: ['aged'],
     bug: inTimestamps((protocol) => {
       const late = (env: Env): Env => ({ ...env, tickAfterClock: (ms) => env.tickAfterClock(ms) + 1 })
       return {
@@ -87,13 +87,13 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
     }),
   },
   'the fanout is ignored': {
-    laws: ['called'],
+    invariants: ['called'],
     bug: inTimestamps((protocol) => ({
       onTick: (state, env) => protocol.onTick(state, env).slice(0, 1),
     })),
   },
   'a stale entry is passed on, and believed': {
-    laws: ['aged', 'judged', 'mortal'],
+    invariants: ['aged', 'judged', 'mortal'],
     bug: inTimestamps((protocol) => ({
       onTick: (state, env) =>
         protocol.onTick(state, env).map((item) => ({ ...item, body: state.stamps.slice() })),
@@ -110,7 +110,7 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
     })),
   },
   'a node sweeps itself, too': {
-    laws: ['selfish'],
+    invariants: ['selfish'],
     bug: inTimestamps((protocol) => ({
       onTick(state, env) {
         const ageMs = env.clockMs - (state.stamps[env.self] as number)
@@ -120,8 +120,8 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
       },
     })),
   },
-  'what is heard is made a millisecond younger': {
-    laws: ['invented'],
+  'a received timestamp is made a millisecond newer': {
+    invariants: ['invented'],
     bug: inTimestamps((protocol) => ({
       onMessage(state, message, env) {
         const body = (message.body as Float64Array).map((stamp) => stamp + 1)
@@ -130,15 +130,15 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
     })),
   },
   'a restarted process remembers': {
-    laws: ['invented'],
-    bug: { memory: (_kept, before) => before?.memory() ?? null },
+    invariants: ['invented'],
+    bug: { memory: (_stored, before) => before?.memory() ?? null },
   },
-  'a message to the dead is delivered to who comes after': {
-    laws: ['accounted'],
+  'a message to a dead process is delivered to its successor': {
+    invariants: ['accounted'],
     bug: { inherits: true },
   },
   'now and then a message vanishes': {
-    laws: ['accounted'],
+    invariants: ['accounted'],
     bug: {
       receive(host, message) {
         if (message.seq % 7 !== 6) host.receive(message)
@@ -146,15 +146,15 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
     },
   },
   'a copy uses up a number': {
-    laws: ['accounted', 'numbered'],
-    bug: { account: (account) => ({ ...account, posted: withoutCopies(account) }) },
+    invariants: ['accounted', 'numbered'],
+    bug: { report: (report) => ({ ...report, posted: withoutCopies(report) }) },
   },
-  'a judgement is written down twice': {
-    laws: ['continuous'],
-    bug: { account: (account) => ({ ...account, words: doubled(account.words, JUDGE) }) },
+  'a belief change is recorded twice': {
+    invariants: ['continuous'],
+    bug: { report: (report) => ({ ...report, words: doubled(report.words, JUDGE) }) },
   },
-  'who goes on after a pause reads before it sweeps': {
-    laws: ['roused'],
+  'a resumed node reads messages before it checks its list': {
+    invariants: ['roused'],
     bug: {
       open(host, window, opening) {
         if (!opening.thawed) return host.open(window, opening)
@@ -171,17 +171,20 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
       },
     },
   },
-  'a slow node uses every tick': { laws: ['accounted', 'silent'], bug: unheardOf('slow') },
-  'a clock that is wrong is read as if it were right': { laws: ['aged', 'mortal'], bug: unheardOf('offset') },
+  'a slow node uses every tick': { invariants: ['accounted', 'silent'], bug: unheardOf('slow') },
+  'a clock that is wrong is read as if it were right': {
+    invariants: ['aged', 'mortal'],
+    bug: unheardOf('offset'),
+  },
   'a partition lets one side through': {
-    laws: ['obeyed'],
+    invariants: ['obeyed'],
     bug: misread('partition', () => ({
       passes: ({ action }: { action: { members: string } }, { from, to }: { from: number; to: number }) =>
         !inMemberSet(action.members, from) || inMemberSet(action.members, to),
     })),
   },
   'a spike takes a tick more than it should': {
-    laws: ['timely'],
+    invariants: ['timely'],
     bug: misread('spikes', (fault) => ({
       ticks(...given: never) {
         const ticks =
@@ -193,17 +196,17 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly laws: readonly
 }
 
 describe('a bug is caught by one invariant alone:', () => {
-  for (const [name, { laws }] of Object.entries(BUGS))
-    for (const invariant of laws)
+  for (const [name, { invariants }] of Object.entries(BUGS))
+    for (const invariant of invariants)
       test(`${name} – ${invariant}`, () => expect(firstCaught(name, invariant)).not.toBe(null))
 
   test('there is one for every invariant', () => {
-    const asked = new Set(Object.values(BUGS).flatMap(({ laws }) => laws))
+    const covered = new Set(Object.values(BUGS).flatMap(({ invariants }) => invariants))
     // The invariants about real systems have their own planted bugs.
     const all = INVARIANTS.filter(
       (invariant) => ![...REAL_SYSTEM_INVARIANTS, ...AGREEMENT_INVARIANTS].includes(invariant),
     )
-    expect(asked).toEqual(new Set(all.map(({ name }) => name)))
+    expect(covered).toEqual(new Set(all.map(({ name }) => name)))
   })
 
   test('the failing schedules usually shrink to five faults or fewer', () => {
@@ -212,7 +215,7 @@ describe('a bug is caught by one invariant alone:', () => {
         name,
         {
           bug,
-          laws: [invariant = ''],
+          invariants: [invariant = ''],
         },
       ]) => {
         const schedule = firstCaught(name, invariant)
@@ -226,10 +229,10 @@ describe('a bug is caught by one invariant alone:', () => {
   test('without a bug, the same engine violates none', () => {
     for (let number = 0; number < WITHOUT_BUG; number++) {
       const schedule = generateFuzzCase(SEED, number, REGISTRY)
-      const { breach } = checkFuzzCase(schedule, REGISTRY, INVARIANTS, (one) =>
+      const { violation } = checkFuzzCase(schedule, REGISTRY, INVARIANTS, (one) =>
         playPlanted(one, REGISTRY, {}),
       )
-      expect(breach).toBe(null)
+      expect(violation).toBe(null)
     }
   })
 })
@@ -266,7 +269,7 @@ function firstCaught(name: string, invariant: string): FuzzCase | null {
 function search(bug: Bug, invariant: string): FuzzCase | null {
   for (let number = 0; number < MAX_SCHEDULES; number++) {
     const schedule = generateFuzzCase(SEED, number, REGISTRY)
-    if (checkFuzzCase(schedule, REGISTRY, only(invariant), playWith(bug)).breach?.law === invariant)
+    if (checkFuzzCase(schedule, REGISTRY, only(invariant), playWith(bug)).violation?.law === invariant)
       return schedule
   }
   return null

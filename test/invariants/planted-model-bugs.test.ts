@@ -16,7 +16,7 @@ import { type Bug, playPlanted } from '../support/planted.ts'
 import { scenarioOf } from '../support/play.ts'
 
 interface Planted {
-  readonly law: string
+  readonly invariant: string
   /** A scenario that exposes the bug within 60 rounds. */
   readonly scenario: object
   readonly bug: Bug
@@ -61,17 +61,17 @@ const withoutResume = ({ resume: _, ...protocol }: Protocol<NodeState>): Protoco
 
 const PLANTED: Readonly<Record<string, Planted>> = {
   'a stream goes through a one-way cut': {
-    law: 'obeyed',
+    invariant: 'obeyed',
     scenario: swim({}, isStopped('one-way')),
     bug: streamsPass('one-way'),
   },
   'a stream goes through a cut': {
-    law: 'obeyed',
+    invariant: 'obeyed',
     scenario: swim({}, isStopped('cut')),
     bug: streamsPass('cut'),
   },
   'a stream outlives its sender': {
-    law: 'accounted',
+    invariant: 'accounted',
     scenario: swim(
       { latencyMinTicks: 8, latencyMaxTicks: 8 },
       [1, 2, 3].map((node) => ({ at: 300 + node, kind: 'kill', node })),
@@ -82,7 +82,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
   },
   'a member list travels by datagrams': {
-    law: 'carried',
+    invariant: 'carried',
     scenario: swim({}, []),
     bug: {
       protocol: (protocol) => ({
@@ -93,7 +93,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
   },
   'a lonely member calls its seeds again': {
-    law: 'aloof',
+    invariant: 'aloof',
     scenario: swim({}, [{ at: 200, kind: 'partition', members: '2' }]),
     bug: {
       protocol: (protocol: Protocol<PlainState>) => ({
@@ -108,7 +108,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
   },
   'a detector goes by the wall clock': {
-    law: 'patient',
+    invariant: 'patient',
     scenario: {
       protocol: 'heartbeats',
       nodes: 4,
@@ -116,8 +116,8 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
     bug: inWorld((env) => ({ monotonicMs: env.clockMs, tickAfterMonotonic: env.tickAfterClock })),
   },
-  'the time between two lives counts as silence': {
-    law: 'patient',
+  'downtime before a restart counts as silence': {
+    invariant: 'patient',
     scenario: {
       protocol: 'all-to-all',
       nodes: 4,
@@ -129,7 +129,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     bug: { protocol: withoutResume },
   },
   'a generation goes back with the clock': {
-    law: 'ascending',
+    invariant: 'ascending',
     scenario: {
       protocol: 'ring',
       nodes: 4,
@@ -140,8 +140,8 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
     bug: inWorld((env) => ({ generation: () => env.clockMs })),
   },
-  'a removed member is heard of at once': {
-    law: 'quarantined',
+  'a removed member is readmitted at once': {
+    invariant: 'quarantined',
     scenario: {
       protocol: 'phi',
       nodes: 4,
@@ -154,8 +154,8 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
     bug: inWorld((env) => ({ params: { ...env.params, quarantineMs: 0 } as typeof env.params })),
   },
-  'whoever is heard of is live': {
-    law: 'echoed',
+  'any gossiped member is marked alive': {
+    invariant: 'echoed',
     scenario: { protocol: 'phi', nodes: 4, params: { form: 'cassandra' } },
     bug: {
       protocol: (protocol) => ({
@@ -171,17 +171,17 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
   },
   'a stream goes through a partition': {
-    law: 'obeyed',
+    invariant: 'obeyed',
     scenario: swim({}, [{ at: 200, kind: 'partition', members: '0,1' }]),
     bug: streamsPass('partition'),
   },
   'a node is given up after half of T_fail': {
-    law: 'patient',
+    invariant: 'patient',
     scenario: { protocol: 'heartbeats', nodes: 4, actions: [{ at: 200, kind: 'kill', node: 1 }] },
     bug: inWorld(({ params }) => ({ params: { ...params, tFailMs: 2500 } as typeof params })),
   },
   'all to all goes by the wall clock': {
-    law: 'patient',
+    invariant: 'patient',
     scenario: {
       protocol: 'all-to-all',
       nodes: 5,
@@ -191,7 +191,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     bug: inWorld((env) => ({ monotonicMs: env.clockMs, tickAfterMonotonic: env.tickAfterClock })),
   },
   'a generation of Cassandra goes back with the clock': {
-    law: 'ascending',
+    invariant: 'ascending',
     scenario: {
       protocol: 'phi',
       nodes: 4,
@@ -204,7 +204,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     bug: inWorld((env) => ({ generation: () => env.clockMs })),
   },
   'a restart with memory forgets its own count': {
-    law: 'ascending',
+    invariant: 'ascending',
     scenario: {
       protocol: 'central',
       nodes: 4,
@@ -221,8 +221,8 @@ const PLANTED: Readonly<Record<string, Planted>> = {
       }),
     },
   },
-  'Serf calls who has left': {
-    law: 'aloof',
+  'Serf contacts a member that has left': {
+    invariant: 'aloof',
     scenario: swim({ dialect: 'serf' }, [{ at: 200, kind: 'leave', node: 2 }]),
     bug: {
       protocol: (protocol: Protocol<PlainState>) => ({
@@ -237,7 +237,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
   },
   'an incarnation goes back': {
-    law: 'forward',
+    invariant: 'forward',
     scenario: swim({}, [{ at: 200, kind: 'freeze', node: 1, forTicks: 60 }]),
     bug: {
       protocol: (protocol: Protocol<PlainState>) => ({
@@ -249,8 +249,8 @@ const PLANTED: Readonly<Record<string, Planted>> = {
       }),
     },
   },
-  'a master condemns whom it doubts': {
-    law: 'voted',
+  'a master turns its own PFAIL into FAIL': {
+    invariant: 'voted',
     scenario: {
       protocol: 'redis',
       nodes: 4,
@@ -271,12 +271,12 @@ const PLANTED: Readonly<Record<string, Planted>> = {
     },
   },
   'a namesake is one more member': {
-    law: 'unique',
+    invariant: 'unique',
     scenario: { ...swim({}, [{ at: 200, kind: 'conflict', node: 4, other: 1 }]), nodes: 5 },
     bug: inWorld((env) => ({ self: env.nodeIndex })),
   },
-  'who bears two names is listed as both': {
-    law: 'unique',
+  'a process with two names is listed under both': {
+    invariant: 'unique',
     scenario: { ...swim({}, [{ at: 200, kind: 'conflict', node: 4, other: 1 }]), nodes: 5 },
     bug: {
       protocol: (protocol: Protocol<PlainState>) => ({
@@ -293,18 +293,18 @@ const PLANTED: Readonly<Record<string, Planted>> = {
 }
 
 describe('a deviation from the real systems is caught:', () => {
-  test.each(Object.entries(PLANTED))('%s', (_name, { law, scenario, bug }) => {
+  test.each(Object.entries(PLANTED))('%s', (_name, { invariant, scenario, bug }) => {
     const schedule = { scenario: scenarioOf(scenario), rounds: 60 }
-    const asked = INVARIANTS.filter(({ name }) => name === law)
-    const breachOf = (planted: Bug) =>
-      checkFuzzCase(schedule, LOCAL_REGISTRY, asked, (one) => playPlanted(one, LOCAL_REGISTRY, planted))
-        .breach
-    expect(breachOf({})).toBe(null)
-    expect(breachOf(bug)?.law).toBe(law)
+    const selected = INVARIANTS.filter(({ name }) => name === invariant)
+    const violationOf = (planted: Bug) =>
+      checkFuzzCase(schedule, LOCAL_REGISTRY, selected, (one) => playPlanted(one, LOCAL_REGISTRY, planted))
+        .violation
+    expect(violationOf({})).toBe(null)
+    expect(violationOf(bug)?.law).toBe(invariant)
   })
 
   test('there is one for each of their invariants', () => {
-    const caught = new Set(Object.values(PLANTED).map(({ law }) => law))
+    const caught = new Set(Object.values(PLANTED).map(({ invariant }) => invariant))
     expect(
       [...REAL_SYSTEM_INVARIANTS, ...AGREEMENT_INVARIANTS].filter(({ name }) => !caught.has(name)),
     ).toEqual([])

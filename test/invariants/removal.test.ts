@@ -32,7 +32,7 @@ const all = (belief: number): number[] => Array(NODES - 1).fill(belief)
 describe('serf force-leave', () => {
   const serf = { dialect: 'serf', latencyMaxTicks: 1 }
 
-  test('turns a failed member into one that left, everywhere, and nobody reconnects', () => {
+  test('turns a failed member into one that left, everywhere, and no node reconnects to it', () => {
     const [before, after] = opinions('swim', serf, [kill, remove(500)], [49, 60])
     expect([before, after]).toEqual([all(DEAD), all(REMOVED)])
   })
@@ -81,7 +81,7 @@ describe('Cassandra’s removenode', () => {
     expect(opinions('phi', cassandra, [remove(500)], [60])).toEqual([all(LIVE)])
   })
 
-  test('is learned after a partition by those who missed it', () => {
+  test('is learned after a partition by the nodes that missed it', () => {
     const cut = { at: 450, kind: 'partition', members: '3', forTicks: 300 }
     const [apart, together] = opinions('phi', cassandra, [kill, cut, remove(500)], [70, 110])
     expect(apart).toEqual([REMOVED, REMOVED, REMOVED, STALE])

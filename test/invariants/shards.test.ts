@@ -27,18 +27,18 @@ test(
       const { nodes } = scenario
       const expected = digestOf(play(scenario, rounds))
       for (const shards of new Set([...COUNTS, nodes].filter((count) => count <= nodes))) {
-        const told: object[] = []
-        const tell = (what: object) => told.push(what)
+        const reports: object[] = []
+        const report = (what: object) => reports.push(what)
         const engine = createWorkerEngine(
           scenario,
-          { crashed: tell, failed: (message) => tell({ message }) },
+          { crashed: report, failed: (message) => report({ message }) },
           shards,
         )
         const digest = digestOf(await engine.advance(rounds))
         engine.dispose()
-        expect({ digest, told }, JSON.stringify({ number, shards, rounds, scenario })).toEqual({
+        expect({ digest, reports }, JSON.stringify({ number, shards, rounds, scenario })).toEqual({
           digest: expected,
-          told: [],
+          reports: [],
         })
       }
     }

@@ -12,8 +12,8 @@ import { hear, play, scenarioOf } from '../support/play.ts'
 const HEALTH = 1
 
 /** Returns the message code of the assumption that the settings break, or null. */
-function brokenBy(declaration: Declaration, said: Params): string | null {
-  const read = readParams(parametersOf(declaration), said)
+function brokenBy(declaration: Declaration, given: Params): string | null {
+  const read = readParams(parametersOf(declaration), given)
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
   return declaration.checkTiming?.(read.value)?.code ?? null
 }
@@ -34,8 +34,8 @@ describe('the timing assumption', () => {
       const presets = (declaration.presets ?? []).flatMap(({ name, params }) =>
         name === 'wan' ? [] : [params],
       )
-      for (const said of [{}, ...choices, ...presets])
-        expect(brokenBy(declaration, said), JSON.stringify(said)).toBe(null)
+      for (const given of [{}, ...choices, ...presets])
+        expect(brokenBy(declaration, given), JSON.stringify(given)).toBe(null)
     },
   )
 
@@ -56,9 +56,9 @@ describe('the timing assumption', () => {
     ['swim', { latencyMaxTicks: 6 }, 'answer-too-late'],
     ['swim', { dialect: 'memberlist', probeTimeoutMs: 500 }, 'help-too-late'],
     ['phi', { form: 'cassandra', roundMs: 5000 }, 'intervals-too-long'],
-  ] as const)('gives a warning when %s %j breaks it', (name, said, code) => {
+  ] as const)('gives a warning when %s %j breaks it', (name, given, code) => {
     const declaration = DECLARATIONS.find((one) => one.name === name) as Declaration
-    expect(brokenBy(declaration, said)).toBe(code)
+    expect(brokenBy(declaration, given)).toBe(code)
   })
 })
 

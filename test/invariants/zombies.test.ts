@@ -45,7 +45,7 @@ function shareListed(params: Readonly<Record<string, unknown>>): number {
 describe('ten minutes after its death', () => {
   measured('a member is forgotten by all when the failed are withheld', () => expect(shareListed({})).toBe(0))
 
-  measured('a member is still listed by somebody when they are not: a zombie', () =>
+  measured('a dead member is still listed when they are not: a zombie', () =>
     expect(shareListed({ withhold: false })).toBeGreaterThan(0.9),
   )
 })

@@ -34,24 +34,24 @@ for (const { name, load, minutes } of LESSONS)
     test('stays within the time limit', () => expect(minutes).toBeLessThanOrEqual(MAX_MINUTES))
 
     for (const language of LANGUAGES) {
-      const said = words[language]
+      const text = words[language]
 
       test(`has a title and all its texts in ${language}`, async () => {
         expect((await loadAllMessages(language)).lessonTitles[name]?.title).toBeTruthy()
-        expect(said.questions).toHaveLength(questions.length)
-        expect(textsOf(said).filter((text) => text.trim() === '')).toEqual([])
+        expect(text.questions).toHaveLength(questions.length)
+        expect(textsOf(text).filter((text) => text.trim() === '')).toEqual([])
         for (const [at, { form }] of questions.entries()) {
-          expect(said.questions[at]?.choices?.length ?? 0).toBe(form.kind === 'choice' ? form.choices : 0)
-          expect(said.questions[at]?.events?.length ?? 0).toBe(form.kind === 'order' ? form.events : 0)
+          expect(text.questions[at]?.choices?.length ?? 0).toBe(form.kind === 'choice' ? form.choices : 0)
+          expect(text.questions[at]?.events?.length ?? 0).toBe(form.kind === 'order' ? form.events : 0)
         }
       })
 
       test(`has short sentences and a short explanation in ${language}`, () => {
-        const long = textsOf(said)
+        const long = textsOf(text)
           .flatMap(sentencesOf)
           .filter((sentence) => lengthOf(sentence, language) > MAX_WORDS[language])
         expect(long).toEqual([])
-        const wordy = said.questions.filter(({ why }) => lengthOf(why, language) > MAX_WHY[language])
+        const wordy = text.questions.filter(({ why }) => lengthOf(why, language) > MAX_WHY[language])
         expect(wordy.map(({ why }) => why)).toEqual([])
       })
     }

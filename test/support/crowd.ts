@@ -25,5 +25,5 @@ export async function columnFrom(
 ): Promise<RoundSample> {
   const told = await crowd.run({ member: 0, close: null, block: null, ...order })
   if ('round' in told) return told
-  throw new Error(`the crowd has stopped: ${JSON.stringify(told)}`)
+  throw new Error(`the large cluster has stopped: ${JSON.stringify(told)}`)
 }

@@ -10,7 +10,7 @@ function rangeOf(parameter: Parameter): unknown {
 }
 
 /** Returns the settings to try: the defaults, another round length, and each choice and switch on its own. */
-function sayings(declared: readonly Parameter[]): Params[] {
+function settingsToTry(declared: readonly Parameter[]): Params[] {
   const each = declared.flatMap((parameter): Params[] => {
     const { kind, name } = parameter
     if (kind === 'choice') return parameter.choices.map((choice) => ({ [name]: choice }))
@@ -22,16 +22,16 @@ function sayings(declared: readonly Parameter[]): Params[] {
 /** Returns a protocol's parameter ranges, and each parameter's value and relevance under minimal settings. */
 export function declaredOf(protocol: Declaration): object {
   const declared = parametersOf(protocol)
-  const valuesFor = (said: Params): Params => {
-    const read = readParams(declared, said)
+  const valuesFor = (given: Params): Params => {
+    const read = readParams(declared, given)
     return read.ok ? read.value : {}
   }
   const usual = valuesFor({})
-  const cases = sayings(declared).map((said) => {
-    const values = valuesFor(said)
+  const cases = settingsToTry(declared).map((given) => {
+    const values = valuesFor(given)
     const changed = Object.entries(values).filter(([name, value]) => usual[name] !== value)
     const idle = declared.filter((one) => one.applies?.(values) === false).map(({ name }) => name)
-    return [JSON.stringify(said), { changed: Object.fromEntries(changed), idle }]
+    return [JSON.stringify(given), { changed: Object.fromEntries(changed), idle }]
   })
   const ranges = declared.map((parameter) => [parameter.name, rangeOf(parameter)])
   return { ranges: Object.fromEntries(ranges), usual, cases: Object.fromEntries(cases) }

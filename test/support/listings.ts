@@ -21,11 +21,11 @@ export function programOf(text: string, declaration: Declaration): Program {
 }
 
 /** Returns the fuzz case with this number for a scripted protocol. */
-export function drawListingCase(told: ProtocolListing, seed: number, number: number): FuzzCase {
-  const protocol = findProtocol(told, LOCAL_REGISTRY)
+export function drawListingCase(listing: ProtocolListing, seed: number, number: number): FuzzCase {
+  const protocol = findProtocol(listing, LOCAL_REGISTRY)
   const registry = { ...LOCAL_REGISTRY, protocols: [protocol] }
   const { scenario, rounds } = generateFuzzCase(seed, number, registry)
-  const read = readScenario({ ...scenario, params: { ...scenario.params, ...told.without } }, registry)
+  const read = readScenario({ ...scenario, params: { ...scenario.params, ...listing.without } }, registry)
   if (!read.ok) throw new Error(JSON.stringify(read.problem))
   return { scenario: read.value, rounds }
 }

@@ -97,6 +97,6 @@ export function knows(member: Member, other: number, incarnation: number, status
   if (!state.order.includes(other)) state.order.push(other)
   setStatus(state, other, status, incarnation, env)
   if (status !== SUSPECTED) return
-  const patience = suspicionBounds(state.order.length, settings)
-  state.suspicions.set(other, createSuspicion(other, env.self, patience, env))
+  const bounds = suspicionBounds(state.order.length, settings)
+  state.suspicions.set(other, createSuspicion(other, env.self, bounds, env))
 }

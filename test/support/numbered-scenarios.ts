@@ -41,10 +41,10 @@ export function drawScenario(number: number): Drawn {
   }))
   const until = rounds * ticksPerRound
   // Half of the scenarios, including every second large one, have only kills, so that updates can spread far.
-  const isCalm = number % 80 !== 79 && number % 2 === 1
-  const count = isCalm ? 0 : 1 + rng.below(6)
-  const storm = randomFaults({ faults: FAULTS, nodes, seed: rng.next(), from: 0, until, count })
-  const actions = [...deaths, ...storm]
+  const isQuiet = number % 80 !== 79 && number % 2 === 1
+  const count = isQuiet ? 0 : 1 + rng.below(6)
+  const faults = randomFaults({ faults: FAULTS, nodes, seed: rng.next(), from: 0, until, count })
+  const actions = [...deaths, ...faults]
   return { scenario: scenarioOf({ nodes, seed: rng.next(), params, actions }), rounds }
 }
 

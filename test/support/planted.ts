@@ -24,7 +24,7 @@ export interface Bug {
   inherits?: boolean
   open?(host: Host, window: TickWindow, opening: NodeOpening): ReturnType<Host['open']>
   receive?(host: Host, message: Message): void
-  account?(account: WindowReport): WindowReport
+  report?(report: WindowReport): WindowReport
   /** Runs the nodes of a window in reverse order. */
   backward?: boolean
 }
@@ -53,10 +53,10 @@ export function playPlanted({ scenario, rounds }: FuzzCase, registry: EngineRegi
     for (const start of starts) {
       const { node } = start
       const before = ended.get(node) ?? null
-      const kept = start.memory ? (before?.memory() ?? null) : null
+      const stored = start.memory ? (before?.memory() ?? null) : null
       const host = createHost({ scenario, faults, protocol, node, records: true })
       hosts.set(node, host)
-      host.start(start, bug.memory ? bug.memory(kept, before) : kept)
+      host.start(start, bug.memory ? bug.memory(stored, before) : stored)
       if (bug.inherits)
         for (const message of before?.snapshot().inbox ?? [])
           if (message.dueTick > start.tick) host.receive(message)
@@ -70,9 +70,9 @@ export function playPlanted({ scenario, rounds }: FuzzCase, registry: EngineRegi
     for (const { messages } of reports)
       for (const message of messages) {
         const host = hosts.get(message.to)
-        if (host) (bug.receive ?? ((to, letter) => to.receive(letter)))(host, message)
+        if (host) (bug.receive ?? ((to, message) => to.receive(message)))(host, message)
       }
-    coordinator.settle(window, bug.account ? reports.map(bug.account) : reports)
+    coordinator.settle(window, bug.report ? reports.map(bug.report) : reports)
   }
   return { scenario, rounds, chunks: coordinator.takeChunks(), faults: registry.faults, protocol: real }
 }

@@ -25,7 +25,7 @@ export interface CaseOptions {
 }
 
 /** Most generated values are small, because large ones only lengthen a run. Large ones occur occasionally. */
-const USUAL_MAXIMUM = {
+const TYPICAL_MAXIMUM = {
   count: 5,
   ms: 6000,
   ticks: 16,
@@ -87,20 +87,20 @@ function valueFor(parameter: Parameter): fc.Arbitrary<unknown> {
       return fc.constantFrom(...parameter.choices)
     case 'number': {
       const { minimum: min, maximum: max, unit } = parameter
-      const usual = fc.integer({ min, max: Math.max(min, Math.min(max, USUAL_MAXIMUM[unit])) })
-      return fc.oneof({ weight: 9, arbitrary: usual }, { weight: 1, arbitrary: fc.integer({ min, max }) })
+      const typical = fc.integer({ min, max: Math.max(min, Math.min(max, TYPICAL_MAXIMUM[unit])) })
+      return fc.oneof({ weight: 9, arbitrary: typical }, { weight: 1, arbitrary: fc.integer({ min, max }) })
     }
   }
 }
 
 /** Random actions of every registered fault, at ticks up to `endTick`. */
-export function actionsOf(nodes: number, endTick: number, most: number): fc.Arbitrary<Action[]> {
+export function actionsOf(nodes: number, endTick: number, max: number): fc.Arbitrary<Action[]> {
   const { faults } = LOCAL_REGISTRY
   const one = fc.constantFrom(...faults).chain((fault) => {
     const fields = fault.fields.map((field) => [field.name, fieldOf(field, nodes)])
     return fc.record({ at: fc.nat(endTick), kind: fc.constant(fault.kind), ...Object.fromEntries(fields) })
   })
-  return fc.array(one, { maxLength: most }).map((drawn) =>
+  return fc.array(one, { maxLength: max }).map((drawn) =>
     drawn.flatMap((raw) => {
       // Invalid actions, such as a cut from a node to itself, are dropped.
       const read = readAction(raw, { faults, nodes })

@@ -69,7 +69,8 @@ export function stage(scene: Scene) {
     ...scene.protocol,
   }
   const later = () => calls.filter(({ tick, does }) => tick > 0 || does !== 'starts')
-  const said = (some: typeof calls): string => some.map(({ tick, does }) => `${tick} ${does}`).join(', ')
+  const describeCalls = (some: typeof calls): string =>
+    some.map(({ tick, does }) => `${tick} ${does}`).join(', ')
   return {
     scenario: scenarioOf({
       nodes: 3,
@@ -81,8 +82,8 @@ export function stage(scene: Scene) {
     protocol,
     calls,
     /** All calls except the start at tick 0, and the calls in which it acted. */
-    diary: () => said(later()),
-    deeds: () => said(later().filter(({ does }) => does !== 'rests')),
+    diary: () => describeCalls(later()),
+    deeds: () => describeCalls(later().filter(({ does }) => does !== 'rests')),
   }
 }
 
@@ -98,7 +99,7 @@ export function act(scene: Scene) {
     up: (tick, node) => tick > 0 && fates.push(`${tick} n${node} up`),
     down: (tick, node, reason) => fates.push(`${tick} n${node} ${REASONS[reason]}`),
     froze: (tick, node) => fates.push(`${tick} n${node} stops`),
-    goesOn: (tick, node) => fates.push(`${tick} n${node} goes on`),
+    goesOn: (tick, node) => fates.push(`${tick} n${node} resumes`),
     drop: (tick, _, seq) => fates.push(`${tick} #${seq} lost`),
     moved: (tick, _, seq) => fates.push(`${tick} #${seq} moved`),
     garbled: (tick, _, seq) => fates.push(`${tick} #${seq} garbled`),

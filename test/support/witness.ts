@@ -85,7 +85,7 @@ export class Witness {
    * What has been reported about a node since it went silent or, if it is running, since it was last trusted
    * again.
    */
-  private readonly told: Set<string>[]
+  private readonly reported: Set<string>[]
   /** The current observer and tick. */
   private judging = ''
 
@@ -96,7 +96,7 @@ export class Witness {
     this.beliefs = this.nodes.map(() => this.nodes.map(() => UNKNOWN))
     this.stamps = this.nodes.map(() => this.nodes.map(() => null))
     this.learned = this.nodes.map(() => this.nodes.map(() => 0))
-    this.told = this.nodes.map(() => new Set())
+    this.reported = this.nodes.map(() => new Set())
     this.lives = this.nodes.map((node) => ({ tick: 0, node, isUp: !absent.has(node) }))
     this.converged = this.isConverged()
   }
@@ -235,7 +235,7 @@ export class Witness {
     }
     this.facts.push({ tick: this.tick, what: truth, node, reason })
     // An unchanged state is not reported again.
-    this.told[node] = new Set(this.stagesOf(node))
+    this.reported[node] = new Set(this.stagesOf(node))
     if (wasUp)
       this.silences.push({
         node,
@@ -256,7 +256,7 @@ export class Witness {
     const silence = this.silences.findLast((one) => one.node === node && one.endTick === null)
     if (silence) silence.endTick = this.tick
     this.truth[node] = 'up'
-    this.told[node] = new Set()
+    this.reported[node] = new Set()
     if (what !== 'up' || this.tick > 0) this.facts.push({ tick: this.tick, what, node })
     if (what === 'up') this.judging = `${this.tick} ${node}`
     this.watch()
@@ -276,12 +276,12 @@ export class Witness {
       return
     }
     if (from === LIVE && to > LIVE) this.facts.push({ ...judged, what: 'false-alarm' })
-    else if (isGone(to) && !isGone(from) && !this.told[subject]?.has('declared')) {
-      this.told[subject]?.add('declared')
+    else if (isGone(to) && !isGone(from) && !this.reported[subject]?.has('declared')) {
+      this.reported[subject]?.add('declared')
       this.facts.push({ ...judged, what: 'wrongly-declared' })
     }
     if (from > LIVE && to === LIVE) {
-      this.told[subject]?.clear()
+      this.reported[subject]?.clear()
       this.facts.push({ ...judged, what: 'recovered' })
     }
   }
@@ -291,11 +291,11 @@ export class Witness {
     const opinions = this.opinionsOf(node)
     const all = opinions.reduce((sum, count) => sum + count, 0)
     const gone = (opinions[REMOVED] as number) + (opinions[DEAD] as number)
-    const doubts = all - (opinions[UNKNOWN] as number) - (opinions[LIVE] as number)
+    const suspicions = all - (opinions[UNKNOWN] as number) - (opinions[LIVE] as number)
     return [
-      ...(doubts > 0 ? ['first-noticed'] : []),
+      ...(suspicions > 0 ? ['first-noticed'] : []),
       ...(gone > 0 ? ['declared'] : []),
-      ...(doubts > 0 && doubts === all ? ['all-noticed'] : []),
+      ...(suspicions > 0 && suspicions === all ? ['all-noticed'] : []),
       ...(gone > 0 && gone === all ? ['all-declared'] : []),
     ]
   }
@@ -304,9 +304,9 @@ export class Witness {
   private tellAll(judged: Omit<Fact, 'what'> | null): void {
     for (const node of this.nodes) {
       if (this.truth[node] === 'up') continue
-      const told = this.told[node] as Set<string>
-      const fresh = this.stagesOf(node).filter((stage) => !told.has(stage))
-      for (const stage of fresh) told.add(stage)
+      const reported = this.reported[node] as Set<string>
+      const fresh = this.stagesOf(node).filter((stage) => !reported.has(stage))
+      for (const stage of fresh) reported.add(stage)
       const held = [0, 1, 2, 3, 4, 5].filter((belief) => (this.opinionsOf(node)[belief] as number) > 0)
       const to = held.length === 1 ? (held[0] as number) : null
       const [by, all] = [

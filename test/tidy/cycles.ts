@@ -36,10 +36,10 @@ export const noCircles: Rule = {
   sentence: 'there are no import cycles, not even of types',
   violations: (sources) => {
     const graph = graphOf(sources)
-    const told = new Set<string>()
+    const reported = new Set<string>()
     return [...graph.keys()].sort().flatMap((path) => {
-      const circle = told.has(path) ? null : circleThrough(path, graph)
-      for (const member of circle ?? []) told.add(member)
+      const circle = reported.has(path) ? null : circleThrough(path, graph)
+      for (const member of circle ?? []) reported.add(member)
       return circle ? [circle.join(' → ')] : []
     })
   },

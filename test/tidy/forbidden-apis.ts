@@ -9,7 +9,7 @@ const exceptions: readonly { readonly path: string; readonly word: string; reado
   {
     path: 'src/sim/engine/workers/watchdog.ts',
     word: 'setTimeout',
-    why: 'A worker that hangs says nothing, so the transport needs a guard in real time. No node sees it.',
+    why: 'A worker that hangs sends nothing, so the transport needs a guard in real time. No node sees it.',
   },
   ...['performance', 'setTimeout', 'Date'].map((word) => ({
     path: 'src/interop/clock.ts',
@@ -41,9 +41,9 @@ type Mention = { readonly name: string; readonly node: Node; readonly parent: No
 const mentions = (
   source: Source,
   names: ReadonlySet<string>,
-  letters = new RegExp(`\\b(${[...names].join('|')})\\b`),
+  prefilter = new RegExp(`\\b(${[...names].join('|')})\\b`),
 ): readonly Mention[] =>
-  nodesOf(source, letters).flatMap(([node, parent]) => {
+  nodesOf(source, prefilter).flatMap(([node, parent]) => {
     if (node.type === 'MemberExpression' && isNamed(node.object, (name) => globalObjects.has(name))) {
       const name = propertyOf(node)
       return name !== undefined && names.has(name) ? [{ name, node, parent }] : []

@@ -1,11 +1,11 @@
 import { posix } from 'node:path'
 import {
   at,
-  type House,
   isScript,
   moduleOf,
   type Node,
   nodesOf,
+  type Project,
   type Rule,
   type Source,
   within,
@@ -137,14 +137,14 @@ export const staticImportsOf = (source: Source): readonly StaticImport[] => {
 export const importsOf = (source: Source): readonly Import[] => {
   const known = imports.get(source)
   if (known) return known
-  const asked = nodesOf(source, /\bimport\s*\(/)
+  const dynamic = nodesOf(source, /\bimport\s*\(/)
     .map(([node]) => node)
     .filter(({ type }) => type === 'ImportExpression' || type === 'TSImportType')
     .map(({ source: address, start }) => {
       const { type, value } = address as Node
       return { specifier: type === 'Literal' ? String(value) : undefined, start }
     })
-  const found = [...staticImportsOf(source), ...asked]
+  const found = [...staticImportsOf(source), ...dynamic]
   imports.set(source, found)
   return found
 }
@@ -183,7 +183,7 @@ export const importTable: Rule = {
     inSrc(sources).flatMap((source) => {
       const folder = folderOf(source.path)
       const allowed = table[folder]
-      if (!allowed) return [`${source.path} stands in no folder of the house`]
+      if (!allowed) return [`${source.path} is in no folder of the import table`]
       return importsOf(source)
         .filter(({ specifier }) => specifier !== undefined)
         .map(({ specifier = '', start }) => ({ name: nameOf(source, specifier), start }))
@@ -235,7 +235,7 @@ export const importTable: Rule = {
 }
 
 /** A sample project in which every row of the table exists and imports what it may. */
-const wholeHouse: House = Object.fromEntries(
+const wholeHouse: Project = Object.fromEntries(
   Object.entries(table).map(([row, allowed]) => [
     row.includes('.') ? `src/${row}` : `src/${row}/a.ts`,
     allowed
@@ -332,7 +332,7 @@ export const noDeadFiles: Rule = {
     return sources
       .filter(within('src'))
       .filter(({ path }) => !path.endsWith('.d.ts') && !reached.has(path))
-      .map(({ path }) => `${path} is imported by nobody`)
+      .map(({ path }) => `${path} is never imported`)
   },
   guilty: [
     { 'src/main.tsx': '', 'src/sim/core/a.ts': '' },

@@ -125,7 +125,7 @@ export const chineseOnlyInLocales: Rule = {
             ([{ type, start, end }]) =>
               textual.has(type) && /\p{Script=Han}/u.test(source.text.slice(start, end)),
           )
-          .map(([{ start }]) => at(source, start, 'has a Chinese text')),
+          .map(([{ start }]) => at(source, start, 'has Chinese text')),
       ),
   guilty: [
     { 'src/session/a.ts': "const a = '停'" },

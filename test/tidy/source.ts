@@ -7,7 +7,7 @@ import { parseSync } from 'vite'
 export type Source = { readonly path: string; readonly text: string }
 
 /** A small project for a rule to check: path → text. */
-export type House = Readonly<Record<string, string>>
+export type Project = Readonly<Record<string, string>>
 
 /**
  * An architecture rule. It returns one message for each violation, and comes with examples
@@ -16,8 +16,8 @@ export type House = Readonly<Record<string, string>>
 export type Rule = {
   readonly sentence: string
   readonly violations: (sources: readonly Source[]) => readonly string[]
-  readonly guilty: readonly House[]
-  readonly innocent: readonly House[]
+  readonly guilty: readonly Project[]
+  readonly innocent: readonly Project[]
 }
 
 /** A generic ESTree node. */
@@ -25,8 +25,8 @@ export type Node = { readonly type: string; readonly start: number; readonly end
   readonly [key: string]: unknown
 }
 
-export const sourcesOf = (house: House): readonly Source[] =>
-  Object.entries(house).map(([path, text]) => ({ path, text }))
+export const sourcesOf = (project: Project): readonly Source[] =>
+  Object.entries(project).map(([path, text]) => ({ path, text }))
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -109,8 +109,8 @@ const walked = new WeakMap<Source, readonly Held[]>()
  * Returns all nodes of a script, walked once for all rules. Building the tree is ten times slower than
  * reading the text, so a rule names text that must occur, and a script without it yields no nodes.
  */
-export const nodesOf = (source: Source, letters?: RegExp): readonly Held[] => {
-  if (letters && !(letters.test(source.text) && letters.test(codeOf(source)))) return []
+export const nodesOf = (source: Source, prefilter?: RegExp): readonly Held[] => {
+  if (prefilter && !(prefilter.test(source.text) && prefilter.test(codeOf(source)))) return []
   const known = walked.get(source) ?? walk(parse(source).program as unknown as Node)
   walked.set(source, known)
   return known

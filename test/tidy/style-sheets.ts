@@ -19,7 +19,7 @@ export const sheetsAreLayered: Rule = {
           const isOutside = depth === 0 && end === '{' && !/^@layer\b/.test(piece.trim())
           depth += end === '{' ? 1 : end === '}' ? -1 : 0
           const start = index + Math.max(0, piece.search(/\S/))
-          return isOutside ? [at(source, start, `${piece.trim()} stands in no layer`)] : []
+          return isOutside ? [at(source, start, `${piece.trim()} is in no layer`)] : []
         })
       }),
   guilty: [

@@ -85,7 +85,7 @@ function runBuiltIn({ scenario: { code: _, ...scenario }, rounds }: FuzzCase): F
 
 const same: Invariant = {
   name: 'same',
-  sentence: 'the cluster does the same as by the protocol as it is',
+  sentence: 'the cluster behaves as it does with the built-in protocol',
   check({ scenario, rounds, chunks }) {
     // A user-defined protocol has no built-in version to compare with.
     if (scenario.code?.declares) return
@@ -94,7 +94,11 @@ const same: Invariant = {
       const other = others[round]?.digest
       return digest.high !== other?.high || digest.low !== other.low
     })
-    assertAt(first < 0, first * scenario.params.ticksPerRound, () => 'something else happens')
+    assertAt(
+      first < 0,
+      first * scenario.params.ticksPerRound,
+      () => 'the run diverges from the built-in protocol',
+    )
   },
 }
 

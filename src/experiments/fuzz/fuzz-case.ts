@@ -45,8 +45,8 @@ export function checkFuzzCase(
   invariants: readonly Invariant[],
   play: FuzzCaseRunner = runFuzzCase,
 ):
-  | { readonly played: FinishedRun; readonly breach: null }
-  | { readonly played: null; readonly breach: Violation } {
+  | { readonly played: FinishedRun; readonly violation: null }
+  | { readonly played: null; readonly violation: Violation } {
   let law = EXCEPTION
   try {
     const played = play(schedule, registry)
@@ -55,12 +55,12 @@ export function checkFuzzCase(
       law = name
       check(played)
     }
-    return { played, breach: null }
+    return { played, violation: null }
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     return {
       played: null,
-      breach: { law, message, tick: error instanceof InvariantViolation ? error.tick : 0 },
+      violation: { law, message, tick: error instanceof InvariantViolation ? error.tick : 0 },
     }
   }
 }
@@ -74,7 +74,7 @@ export function shrink(
   play: FuzzCaseRunner = runFuzzCase,
 ): FuzzCase {
   const breaks = (candidate: FuzzCase): boolean =>
-    checkFuzzCase(candidate, registry, invariants, play).breach?.law === invariant
+    checkFuzzCase(candidate, registry, invariants, play).violation?.law === invariant
   let smallest = schedule
   for (let size = Math.max(1, schedule.scenario.actions.length >> 1); size >= 1; ) {
     const smaller = withoutChunks(smallest, size).find(breaks)

@@ -63,24 +63,26 @@ export function runFuzzer(
   invariants: readonly Invariant[] = INVARIANTS,
   onProgress?: OnProgress,
 ): FuzzReport {
-  const wanted = [...registry.faults.map(({ kind }) => kind), FALSE_ALARM, RECOVERY, HEALED]
-  const happened = new Map(wanted.map((what) => [what, 0]))
+  const required = [...registry.faults.map(({ kind }) => kind), FALSE_ALARM, RECOVERY, HEALED]
+  const happened = new Map(required.map((what) => [what, 0]))
   const broken: Counterexample[] = []
   let digest = EMPTY_DIGEST
   for (let number = 0; number < schedules && broken.length < MAX_BROKEN; number++) {
     const schedule = generateFuzzCase(seed, number, registry)
-    const { played, breach } = checkFuzzCase(schedule, registry, invariants)
+    const { played, violation } = checkFuzzCase(schedule, registry, invariants)
     onProgress?.(number + 1, schedules)
-    if (breach) {
-      const minimal = shrink(schedule, registry, invariants, breach.law)
-      broken.push(describe(number, minimal, checkFuzzCase(minimal, registry, invariants).breach ?? breach))
+    if (violation) {
+      const minimal = shrink(schedule, registry, invariants, violation.law)
+      broken.push(
+        describe(number, minimal, checkFuzzCase(minimal, registry, invariants).violation ?? violation),
+      )
       continue
     }
     const last = played.chunks.at(-1)?.digest ?? EMPTY_DIGEST
     digest = foldDigest(digest, Uint32Array.of(last.high, last.low))
     for (const what of coverageOf(played)) happened.set(what, (happened.get(what) ?? 0) + 1)
   }
-  const missing = wanted.filter((what) => happened.get(what) === 0)
+  const missing = required.filter((what) => happened.get(what) === 0)
   return {
     schedules,
     seed,

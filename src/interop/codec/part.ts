@@ -122,8 +122,8 @@ const READERS: Readonly<Record<number, (fields: FieldReader) => Part | null>> = 
     const target = fields.address('Target', 'Port')
     if (target === null) return null
     const nack = fields.flag('Nack')
-    const asked = { node: readMemberName(fields), target, nack, source: sourceOf(fields) }
-    return { kind: 'indirect-ping', ...seqOf(fields), ...asked }
+    const request = { node: readMemberName(fields), target, nack, source: sourceOf(fields) }
+    return { kind: 'indirect-ping', ...seqOf(fields), ...request }
   },
   [ACK]: (fields) => ({ kind: 'ack', ...seqOf(fields) }),
   [NACK]: (fields) => ({ kind: 'nack', ...seqOf(fields) }),

@@ -26,7 +26,7 @@ const firstDetector = ({ trace }: ScenarioTrace): number => {
 }
 
 /** Indices of the first question's choices. */
-const ONE_TELLS_ALL = 0
+const ONE_INFORMS_ALL = 0
 const EACH_BY_ITSELF = 1
 
 export const lesson: Lesson = {
@@ -40,7 +40,7 @@ export const lesson: Lesson = {
       form: { kind: 'choice', choices: 3 },
       end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [
-        detectionSpread(played, tick).value <= 1500 ? EACH_BY_ITSELF : ONE_TELLS_ALL,
+        detectionSpread(played, tick).value <= 1500 ? EACH_BY_ITSELF : ONE_INFORMS_ALL,
       ],
       figures: (played, tick) => ({ all: durationBetween(played, KILLED_TICK, tick) }),
       claim: { minPercent: 95, holds: ([how]) => how === EACH_BY_ITSELF },

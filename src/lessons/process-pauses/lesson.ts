@@ -34,9 +34,9 @@ export const lesson: Lesson = {
       form: { kind: 'choice', choices: 3 },
       end: ({ trace }) => (trace.rounds * trace.ticksPerRound >= CHECK_TICK ? CHECK_TICK : null),
       answer(played, tick) {
-        const doubted = countSuspectedBy(played, PAUSED, tick)
-        if (doubted === played.trace.nodes - 1) return [ALL]
-        return [doubted === 0 ? NOBODY : A_FEW]
+        const suspected = countSuspectedBy(played, PAUSED, tick)
+        if (suspected === played.trace.nodes - 1) return [ALL]
+        return [suspected === 0 ? NOBODY : A_FEW]
       },
       figures: (played, tick) => ({
         doubters: { value: countSuspecting(played, PAUSED, RESUME_TICK), unit: 'nodes' },

@@ -33,12 +33,12 @@ export function falsePositiveAfterRounds(members: number, fanout: number, rounds
 }
 
 /**
- * Returns how many gossip messages bring the probability down to `wanted`, or at most to MIN_FALSE_POSITIVE.
+ * Returns how many gossip messages bring the probability down to `target`, or at most to MIN_FALSE_POSITIVE.
  */
-export function gossipsNeeded(gossipers: GossipModel, wanted: number): number {
+export function gossipsNeeded(gossipers: GossipModel, target: number): number {
   const spread = startSpread(gossipers)
   let gossips = 0
-  for (; spread.mistake > Math.max(wanted, MIN_FALSE_POSITIVE); gossips++) spread.gossip()
+  for (; spread.mistake > Math.max(target, MIN_FALSE_POSITIVE); gossips++) spread.gossip()
   return gossips
 }
 

@@ -131,14 +131,14 @@ function withoutOne({ from, weights }: Distribution, all: number): Distribution 
   return { from: start, weights: next }
 }
 
-/** The distribution after one more push to one of `places` nodes, `without` of which began uninfected. */
-function afterPick({ from, weights }: Distribution, susceptible: number, places: number): Distribution {
+/** The distribution after one more push to one of `decimals` nodes, `without` of which began uninfected. */
+function afterPick({ from, weights }: Distribution, susceptible: number, decimals: number): Distribution {
   const next = new Float64Array(Math.min(susceptible, from + weights.length) - from + 1)
   for (let i = 0; i < weights.length; i++) {
     const left = susceptible - from - i
     const weight = weights[i] as number
-    next[i] = (next[i] as number) + (weight * (places - left)) / places
-    if (left > 0) next[i + 1] = (weight * left) / places
+    next[i] = (next[i] as number) + (weight * (decimals - left)) / decimals
+    if (left > 0) next[i + 1] = (weight * left) / decimals
   }
   return { from, weights: next }
 }

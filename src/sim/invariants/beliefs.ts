@@ -11,7 +11,7 @@ import {
 
 const selfish: Invariant = {
   name: 'selfish',
-  sentence: 'a node never believes itself anything but live',
+  sentence: 'a node always believes itself alive',
   check: (run) =>
     visitEvents(run, {
       judge: (tick, observer, subject, _from, to) =>
@@ -22,7 +22,7 @@ const selfish: Invariant = {
 const forward: Invariant = {
   name: 'forward',
   sentence:
-    'a stamp never goes back within one life, unless its member was forgotten or buried or has had two names, or the clock went back',
+    'a stamp never decreases between restarts, unless its member was removed, declared dead or renamed, or the clock was set back',
   check(run) {
     const { nodes } = run.scenario
     const wrongClocks = nodesWithWrongClocks(run)
@@ -39,7 +39,7 @@ const forward: Invariant = {
         if (renamed.has(subject)) return
         const key = `${observer}/${subject}`
         const before = known.get(key) ?? Number.NEGATIVE_INFINITY
-        assertAt(stamp > before, tick, () => `${key} goes from ${before} to ${stamp}`)
+        assertAt(stamp > before, tick, () => `the stamp of ${key} goes from ${before} to ${stamp}`)
         known.set(key, stamp)
       },
       judge(_tick, observer, subject, _from, to) {
@@ -54,8 +54,7 @@ const forward: Invariant = {
 
 const invented: Invariant = {
   name: 'invented',
-  sentence:
-    'no stamp is invented: its member said it before, or a bit was turned over in the message that brought it',
+  sentence: 'every stamp was issued by its member, or arrived in a corrupted message',
   check(run) {
     const { nodes } = run.scenario
     const announced = new Set<string>()
@@ -97,7 +96,7 @@ const invented: Invariant = {
         assertAt(
           hasSource || (from < 0 && known[observer]?.has(key) === true),
           tick,
-          () => `${observer} has ${key} from ${from}`,
+          () => `${observer} learns the unissued stamp ${key} from ${from}`,
         )
         known[observer]?.add(key)
         ever[observer]?.add(key)
@@ -108,7 +107,7 @@ const invented: Invariant = {
 
 const continuous: Invariant = {
   name: 'continuous',
-  sentence: 'a judgement begins where the last one ended',
+  sentence: 'each belief change starts from the previous belief',
   check(run) {
     const { nodes } = run.scenario
     const beliefs = new Map<string, number>()
@@ -122,7 +121,7 @@ const continuous: Invariant = {
         assertAt(
           from === before && to !== from,
           tick,
-          () => `${key} goes from ${from}, was ${before}, to ${to}`,
+          () => `the belief ${key} changes from ${from} to ${to}, but was ${before}`,
         )
         beliefs.set(key, to)
       },

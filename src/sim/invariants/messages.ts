@@ -26,7 +26,7 @@ interface NodeStates {
 const accounted: Invariant = {
   name: 'accounted',
   sentence:
-    'what was sent or copied was delivered, dropped or is in flight, once, where and when it should be',
+    'every message is delivered or dropped exactly once, at the right node and tick, or is still in flight',
   check(run) {
     const { scenario, faults } = run
     const { activeFaults, slowdownOf } = faultScheduleOf(run)
@@ -39,7 +39,7 @@ const accounted: Invariant = {
     const end = (tick: number, from: number, seq: number, to: number): InFlightMessage => {
       const name = `${from}/${seq}`
       const flight = inFlight.get(name)
-      assertAt(flight?.to === to, tick, () => `${name} lands at ${to}, and was not on its way there`)
+      assertAt(flight?.to === to, tick, () => `${name} arrives at ${to}, but was not in flight to it`)
       inFlight.delete(name)
       return flight as InFlightMessage
     }
@@ -59,9 +59,9 @@ const accounted: Invariant = {
         assertAt(
           flight?.to === to && flight.dueTick >= tick,
           tick,
-          () => `${from}/${seq} is moved after it landed`,
+          () => `${from}/${seq} is rescheduled after it arrived`,
         )
-        assertAt(dueTick >= tick, tick, () => `${from}/${seq} is moved into the past`)
+        assertAt(dueTick >= tick, tick, () => `${from}/${seq} is rescheduled into the past`)
         ;(flight as InFlightMessage).dueTick = dueTick
       },
       copied(tick, from, seq, to, dueTick) {
@@ -69,7 +69,7 @@ const accounted: Invariant = {
         assertAt(
           flight?.to === to && flight.dueTick >= tick,
           tick,
-          () => `${from}/${seq} is a copy of nothing`,
+          () => `${from}/${seq} is a duplicate of no in-flight message`,
         )
         inFlight.set(`${from}/${seq}`, { ...(flight as InFlightMessage), dueTick })
       },
@@ -80,7 +80,7 @@ const accounted: Invariant = {
         assertAt(
           tick === usedTick || (thawed && dueTick <= tick),
           tick,
-          () => `${from}/${seq} was due at ${to} at tick ${dueTick} and lands`,
+          () => `${from}/${seq} was due at ${to} at tick ${dueTick}, but arrives`,
         )
       },
       drop(tick, from, seq, to, reason) {
@@ -93,17 +93,17 @@ const accounted: Invariant = {
         else if (dueTick < tick) orphaned.push({ tick, to, name })
         else {
           const isThere = states.up[to] === true && states.lives[to] === life
-          assertAt(dueTick === tick && !isThere, tick, () => `${name} is dropped though ${to} is there`)
+          assertAt(dueTick === tick && !isThere, tick, () => `${name} is dropped although ${to} is running`)
         }
       },
     })
     for (const { tick, to, name } of orphaned)
-      assertAt(ends.has(`${tick}/${to}`), tick, () => `${name} waits at ${to} and is dropped`)
+      assertAt(ends.has(`${tick}/${to}`), tick, () => `${name} is dropped from the inbox of ${to}`)
     for (const [name, { dueTick, to }] of inFlight) {
       const usedTick = strides[to]?.(dueTick) ?? dueTick
       const waits = states.frozeTicks[to] as number
       const frozen = states.up[to] && waits <= usedTick && (states.thawTicks[to] as number) < waits
-      assertAt(usedTick >= endTickOf(run) || frozen === true, dueTick, () => `${name} has not landed`)
+      assertAt(usedTick >= endTickOf(run) || frozen === true, dueTick, () => `${name} has not arrived`)
     }
   },
 }
@@ -124,15 +124,18 @@ function isJustified(
 
 const obeyed: Invariant = {
   name: 'obeyed',
-  sentence:
-    'what a link drops is dropped for the reason of the first fault that did not let it pass, and nothing else',
+  sentence: 'a link drops exactly the messages that a fault blocks, and records the first such fault',
   check(run) {
     const { seed } = run.scenario
     const passages = faultScheduleOf(run).activeFaults.filter(({ fault }) => fault.question === 'passage')
     const expected = new Map<string, number>()
     const land = (tick: number, from: number, seq: number, reason: number): void => {
       const should = expected.get(`${from}/${seq}`) ?? -1
-      assertAt(reason === should, tick, () => `${from}/${seq} ends for reason ${reason} and not ${should}`)
+      assertAt(
+        reason === should,
+        tick,
+        () => `${from}/${seq} ends with reason ${reason} instead of ${should}`,
+      )
       expected.delete(`${from}/${seq}`)
     }
     const linkReasons = new Set(passages.map(({ fault }) => faultReasonCode(fault.kind)))
@@ -172,7 +175,11 @@ const obeyed: Invariant = {
       drop(tick, from, seq, _to, reason) {
         if (linkReasons.has(reason)) land(tick, from, seq, reason)
         else if (reason === GONE)
-          assertAt(!expected.has(`${from}/${seq}`), tick, () => `${from}/${seq} got through`)
+          assertAt(
+            !expected.has(`${from}/${seq}`),
+            tick,
+            () => `${from}/${seq} passed a fault that blocks it`,
+          )
       },
     })
   },
@@ -180,7 +187,7 @@ const obeyed: Invariant = {
 
 const timely: Invariant = {
   name: 'timely',
-  sentence: 'a message goes to another, and takes as long as the scenario and the faults in force allow',
+  sentence: 'a message goes to another node, within the latency bounds of the scenario and its active faults',
   check(run) {
     const { scenario } = run
     const { activeFaults } = faultScheduleOf(run)
@@ -195,7 +202,11 @@ const timely: Invariant = {
         // plus the latency.
         const opened = isStream ? 1 + HANDSHAKE : 1
         const isLate = ticks > opened * max && !(isStream && activeFaults.some(dropsStreamPackets))
-        assertAt(ticks >= opened * min && !isLate, tick, () => `${from} to ${to} takes ${ticks}`)
+        assertAt(
+          ticks >= opened * min && !isLate,
+          tick,
+          () => `a message from ${from} to ${to} takes ${ticks} ticks`,
+        )
       },
     })
   },
@@ -207,7 +218,7 @@ function dropsStreamPackets({ action, fault }: ActiveFault): boolean {
 
 const numbered: Invariant = {
   name: 'numbered',
-  sentence: 'a sender counts its messages over all its lives, and a copy uses up no number',
+  sentence: 'sequence numbers are consecutive across restarts, and a duplicate consumes none',
   check(run) {
     const next = new Map<number, number>()
     visitEvents(run, {
@@ -215,7 +226,7 @@ const numbered: Invariant = {
         const count = next.get(from) ?? 0
         const isCopy = seq >= LINK_COPY
         const expected = isCopy ? count - 1 + LINK_COPY : count
-        assertAt(seq === expected, tick, () => `${from} counts ${seq} after ${count - 1}`)
+        assertAt(seq === expected, tick, () => `${from} uses sequence number ${seq} after ${count - 1}`)
         if (!isCopy) next.set(from, count + 1)
       },
     })
@@ -226,7 +237,7 @@ const IMMEDIATE_COMMANDS: readonly string[] = ['leave', 'join', 'remove']
 
 const silent: Invariant = {
   name: 'silent',
-  sentence: 'who is down or frozen does nothing, and who is slow only at the ticks that it uses',
+  sentence: 'a node that is down or paused does nothing, and a slow node acts only on its own ticks',
   check(run) {
     const { scenario } = run
     const { activeFaults, slowdownOf } = faultScheduleOf(run)
@@ -242,13 +253,13 @@ const silent: Invariant = {
       }),
     )
     const acts = (tick: number, node: number): void => {
-      assertAt(states.up[node] === true, tick, () => `${node} is down and acts`)
+      assertAt(states.up[node] === true, tick, () => `${node} acts while down`)
       // A process always runs its start handler, even if it is paused or slow from that tick.
       if (startedTicks[node] === tick) return
-      assertAt(frozen[node] === false, tick, () => `${node} is frozen and acts`)
+      assertAt(frozen[node] === false, tick, () => `${node} acts while paused`)
       const uses = (strides[node]?.(tick) ?? tick) === tick
       const mayAct = uses || states.thawTicks[node] === tick || commanded.has(`${tick}/${node}`)
-      assertAt(mayAct, tick, () => `${node} is slow and acts`)
+      assertAt(mayAct, tick, () => `the slow node ${node} acts out of turn`)
     }
     const listener = trackStates(states)
     visitEvents(run, {

@@ -15,21 +15,25 @@ import {
 
 const carried: Invariant = {
   name: 'carried',
-  sentence: 'a member list of memberlist travels by a stream, and no stream is doubled or garbled',
+  sentence: 'memberlist sends full member lists over streams, and no stream is duplicated or corrupted',
   protocols: ['swim'],
   check(run) {
     const { params } = run.scenario
     const kinds = run.protocol.messageKinds
     const streams = new Set<string>()
     const assertNotStream = (tick: number, from: number, seq: number): void =>
-      assertAt(!streams.has(`${from}/${seq % LINK_COPY}`), tick, () => `the stream ${from}/${seq} is touched`)
+      assertAt(
+        !streams.has(`${from}/${seq % LINK_COPY}`),
+        tick,
+        () => `the stream ${from}/${seq} is duplicated or corrupted`,
+      )
     visitEvents(run, {
       send(tick, from, seq, _to, _due, kind, _bytes, isStream) {
         const isList = kinds[kind]?.name.startsWith('push-pull') === true
         assertAt(
           !isList || isStream === (params.dialect !== 'paper'),
           tick,
-          () => `${from}/${seq} is misdirected`,
+          () => `${from}/${seq} uses the wrong transport`,
         )
         if (seq >= LINK_COPY) assertNotStream(tick, from, seq)
         if (isStream) streams.add(`${from}/${seq}`)
@@ -43,7 +47,7 @@ const carried: Invariant = {
 const aloof: Invariant = {
   name: 'aloof',
   sentence:
-    'in memberlist nobody calls whom he has removed, unless he is told to or means another at that address',
+    'a memberlist node never contacts a removed member, unless asked to or another member has that address',
   protocols: ['swim'],
   check(run) {
     if (run.scenario.params.dialect === 'paper') return
@@ -67,7 +71,7 @@ const aloof: Invariant = {
       send(tick, from, _seq, to, _due, kind) {
         if (run.protocol.messageKinds[kind]?.name !== 'push-pull' || joins.has(`${tick}/${from}`)) return
         if (shared.has(to)) return
-        assertAt(!removed.has(`${from}/${to}`), tick, () => `${from} calls ${to}, which it has removed`)
+        assertAt(!removed.has(`${from}/${to}`), tick, () => `${from} contacts ${to}, which it has removed`)
       },
     })
   },
@@ -75,7 +79,7 @@ const aloof: Invariant = {
 
 const patient: Invariant = {
   name: 'patient',
-  sentence: 'nobody is given up before he was silent for T_fail, by a clock that nobody can set',
+  sentence: 'no member is marked failed before it has been silent for T_fail on the monotonic clock',
   protocols: ['heartbeats', 'all-to-all'],
   check(run) {
     const { monotonicOf } = faultScheduleOf(run)
@@ -108,7 +112,7 @@ const patient: Invariant = {
         if (cause !== 'clock' || from !== LIVE) return
         const silentMs = monotonicOf(observer).at(tick) - (lastHeardMs.get(`${observer}/${subject}`) ?? 0)
         const isLong = silentMs > Number(run.scenario.params.tFailMs)
-        assertAt(isLong, tick, () => `${observer} gives ${subject} up after ${silentMs} ms`)
+        assertAt(isLong, tick, () => `${observer} marks ${subject} failed after ${silentMs} ms`)
       },
     })
   },
@@ -116,7 +120,7 @@ const patient: Invariant = {
 
 const ascending: Invariant = {
   name: 'ascending',
-  sentence: 'the count of a member never goes back, not even in its next life',
+  sentence: 'a heartbeat counter never decreases, even across a restart',
   protocols: ['all-to-all', 'ring', 'central', 'phi'],
   check(run) {
     const drifting = driftingNodes(run)
@@ -128,7 +132,7 @@ const ascending: Invariant = {
         assertAt(
           count >= (counts[subject] ?? Number.NEGATIVE_INFINITY),
           tick,
-          () => `${subject} goes back to ${count}`,
+          () => `the counter of ${subject} decreases to ${count}`,
         )
         counts[subject] = count
       },
@@ -138,7 +142,7 @@ const ascending: Invariant = {
 
 const echoed: Invariant = {
   name: 'echoed',
-  sentence: 'in the form of Cassandra nobody is live before he has answered an echo',
+  sentence: 'in Cassandra, no member is marked alive before it has answered an echo',
   protocols: ['phi'],
   check(run) {
     if (run.scenario.params.form !== 'cassandra') return
@@ -166,7 +170,7 @@ const echoed: Invariant = {
 
 const quarantined: Invariant = {
   name: 'quarantined',
-  sentence: 'in the form of Cassandra nobody hears of whom he has removed before the quarantine is over',
+  sentence: 'in Cassandra, updates about a removed member are ignored during its quarantine',
   protocols: ['phi'],
   check(run) {
     const { form, quarantineMs } = run.scenario.params
@@ -184,7 +188,7 @@ const quarantined: Invariant = {
         assertAt(
           sinceMs > Number(quarantineMs),
           tick,
-          () => `${observer} hears of ${subject} after ${sinceMs} ms`,
+          () => `${observer} accepts an update about ${subject} after ${sinceMs} ms`,
         )
         if (to === REMOVED) removedMs.set(pair, nowMs)
         else removedMs.delete(pair)
@@ -212,7 +216,7 @@ export const REAL_SYSTEM_INVARIANTS: readonly Invariant[] = [
 
 const voted: Invariant = {
   name: 'voted',
-  sentence: 'in a Redis Cluster nobody is condemned before two have doubted him',
+  sentence: 'in Redis Cluster, no member is flagged FAIL before two nodes have flagged it PFAIL',
   protocols: ['redis'],
   check(run) {
     const suspecters = Array.from({ length: run.scenario.nodes }, () => new Set<number>())
@@ -220,7 +224,7 @@ const voted: Invariant = {
       judge(tick, observer, subject, _from, to) {
         if (to !== SUSPECT && to !== DEAD) return
         const all = suspecters[subject]?.add(observer).size ?? 0
-        assertAt(to === SUSPECT || all > 1, tick, () => `${observer} condemns ${subject} by itself`)
+        assertAt(to === SUSPECT || all > 1, tick, () => `${observer} flags ${subject} FAIL on its own`)
       },
     })
   },
@@ -228,7 +232,7 @@ const voted: Invariant = {
 
 const unique: Invariant = {
   name: 'unique',
-  sentence: 'in memberlist nobody lists two processes of one name at once',
+  sentence: 'a memberlist node never lists two processes with the same name at once',
   protocols: ['swim'],
   check(run) {
     if (run.scenario.params.dialect === 'paper') return
@@ -247,7 +251,7 @@ const unique: Invariant = {
               observer === other ||
               !(listed.has(`${observer}/${one}`) && listed.has(`${observer}/${other}`)),
             tick,
-            () => `${observer} lists ${one} and ${other}, which have one name`,
+            () => `${observer} lists ${one} and ${other}, which have the same name`,
           )
       },
     })

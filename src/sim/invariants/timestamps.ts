@@ -22,7 +22,7 @@ const PROTOCOLS = ['timestamps']
 
 const aged: Invariant = {
   name: 'aged',
-  sentence: 'at every tick, a belief is what the age of the timestamp says',
+  sentence: 'at every tick, a belief follows from the age of its timestamp',
   protocols: PROTOCOLS,
   check(run) {
     const { nodes } = run.scenario
@@ -55,7 +55,7 @@ const aged: Invariant = {
 
 const judged: Invariant = {
   name: 'judged',
-  sentence: 'a judgement is what the age says at that very moment, unless it is remembered from another life',
+  sentence: 'a belief change follows from the age at that moment, unless it was restored at a restart',
   protocols: PROTOCOLS,
   check(run) {
     const { tFailMs, tCleanupMs } = paramsOf(run)
@@ -97,7 +97,7 @@ const judged: Invariant = {
  */
 const mortal: Invariant = {
   name: 'mortal',
-  sentence: 'nobody holds a dead node live for longer than T_fail',
+  sentence: 'no node believes a dead node alive for longer than T_fail',
   protocols: PROTOCOLS,
   check(run) {
     const { nodes } = run.scenario
@@ -125,7 +125,7 @@ const mortal: Invariant = {
           if (!isRunning(frame, observer) || (strides[observer]?.(tick) ?? tick) !== tick) continue
           if (tick < deathTick || frame.beliefs[observer * nodes + node] !== LIVE) continue
           const clockMs = clockOf(observer).at(tick)
-          assertAt(clockMs <= promisedMs + tFailMs, tick, () => `${observer} still holds ${node} live`)
+          assertAt(clockMs <= promisedMs + tFailMs, tick, () => `${observer} still believes ${node} alive`)
         }
     })
   },
@@ -133,7 +133,7 @@ const mortal: Invariant = {
 
 const roused: Invariant = {
   name: 'roused',
-  sentence: 'who goes on after a pause looks at its list before it reads what has waited',
+  sentence: 'a node that resumes checks its list before it reads queued messages',
   protocols: PROTOCOLS,
   check(run) {
     const { nodes } = run.scenario
@@ -154,7 +154,7 @@ const roused: Invariant = {
       },
       wake: (_tick, node) => overdue.delete(node),
       deliver: (tick, from, seq, to) =>
-        assertAt(!overdue.has(to), tick, () => `${to} reads ${from}/${seq} before it looks at its list`),
+        assertAt(!overdue.has(to), tick, () => `${to} reads ${from}/${seq} before it checks its list`),
       learn: (_tick, observer, subject, stamp) => {
         if (observer !== subject) live[observer]?.set(subject, stamp)
       },
@@ -167,7 +167,7 @@ const roused: Invariant = {
 
 const called: Invariant = {
   name: 'called',
-  sentence: 'who begins a round calls as many as the fanout says, or all that it believes live',
+  sentence: 'each round, a node contacts as many members as the fanout, or all that it believes alive',
   protocols: PROTOCOLS,
   check(run) {
     const { nodes } = run.scenario
@@ -183,7 +183,7 @@ const called: Invariant = {
         const minCalls = spread === 'broadcast' ? known : Math.min(fanout, known)
         assertAt(calls.length >= minCalls, tick, () => `${caller} calls ${calls.join()} of ${known}`)
         if (spread !== 'broadcast')
-          assertAt(calls.length <= fanout, tick, () => `${caller} calls ${calls.join()} at once`)
+          assertAt(calls.length <= fanout, tick, () => `${caller} contacts ${calls.join()} in one round`)
         assertAt(new Set(calls).size === calls.length, tick, () => `${caller} calls ${calls.join()}`)
       }
       caller = -1

@@ -230,8 +230,8 @@ function receive(
   const list = message.body as Float64Array
   // A pull request is not merged, unless the receiver does not believe its sender live: no one would ever
   // learn of that node otherwise.
-  const asks = message.kind === REQUEST && settings.exchange === 'pull'
-  if (!asks || state.beliefs[message.from] !== LIVE) merge(state, list, settings, env)
+  const isPull = message.kind === REQUEST && settings.exchange === 'pull'
+  if (!isPull || state.beliefs[message.from] !== LIVE) merge(state, list, settings, env)
   if (message.kind !== REQUEST) return []
   const { body, bytes } = state.snapshot ?? liveList(state, settings, env)
   return [{ to: message.from, kind: REPLY, body, bytes }]

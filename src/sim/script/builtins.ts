@@ -192,10 +192,10 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
     run([list = null, count = null, purpose = 'dice'], machine, at) {
       const from = expectList(list, at)
       allocate(machine, from.length, at)
-      const wanted = expectInteger(count, 0, Number.MAX_SAFE_INTEGER, at)
+      const size = expectInteger(count, 0, Number.MAX_SAFE_INTEGER, at)
       // Each pick takes one random draw.
-      spend(machine, DRAW_STEPS * Math.min(wanted, from.length), at)
-      return pickSome(from, wanted, rngFor(machine, expectString(purpose, at)))
+      spend(machine, DRAW_STEPS * Math.min(size, from.length), at)
+      return pickSome(from, size, rngFor(machine, expectString(purpose, at)))
     },
   },
 }

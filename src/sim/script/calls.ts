@@ -26,8 +26,8 @@ export function compileCall(node: CallExpression, context: CompileContext): Eval
   if (builtin === undefined) {
     if (name === 'print') return fail(callee, 'no-print')
     const names = [...context.routines.keys(), ...Object.keys(BUILTINS)]
-    const meant = equivalentOf(name) ?? similarName(name, names) ?? ''
-    return fail(callee, 'unknown-function', { name, meant })
+    const suggestion = equivalentOf(name) ?? similarName(name, names) ?? ''
+    return fail(callee, 'unknown-function', { name, meant: suggestion })
   }
   checkCount(node, name, args.length, ...builtin.arity)
   const { machine } = context
@@ -61,9 +61,9 @@ function callRoutine(
   if (listener === null) return (locals) => callFunction(routine, valuesOf(args, locals), context, node)
   const names = scope.visible()
   return (locals) => {
-    const answer = callFunction(routine, valuesOf(args, locals), context, node)
-    listener.step({ at: node, machine, routine: caller, names, locals, answer })
-    return answer
+    const result = callFunction(routine, valuesOf(args, locals), context, node)
+    listener.step({ at: node, machine, routine: caller, names, locals, answer: result })
+    return result
   }
 }
 

@@ -63,7 +63,7 @@ export function createLineRecorder(text: string): LineRecorder {
   const steps: LineStep[] = []
   const copies = new Map<Binding, Value>()
   let names: readonly string[] = []
-  let kept: (Value | undefined)[] = []
+  let stored: (Value | undefined)[] = []
   let rng: RandomDraw[] = []
   const callerOf = createCallers()
   /** The running line, and the number of messages sent before it. */
@@ -76,8 +76,8 @@ export function createLineRecorder(text: string): LineRecorder {
 
   const changesOf = (globals: readonly Value[]): ValueChange[] => {
     const changes: ValueChange[] = []
-    kept = names.map((name, slot) =>
-      snapshotValue(kept[slot], globals[slot], name, (change) => changes.push(change)),
+    stored = names.map((name, slot) =>
+      snapshotValue(stored[slot], globals[slot], name, (change) => changes.push(change)),
     )
     return changes
   }
@@ -91,7 +91,7 @@ export function createLineRecorder(text: string): LineRecorder {
   }
   const named = (): LineStep['globals'] =>
     names.flatMap((name, slot) => {
-      const value = kept[slot]
+      const value = stored[slot]
       return value === undefined ? [] : [{ name, value }]
     })
   const localsOf = ({ names: bindings, locals }: LineMoment): LineStep['locals'] =>
@@ -105,7 +105,7 @@ export function createLineRecorder(text: string): LineRecorder {
   return {
     begin(itsNames, globals) {
       names = itsNames
-      kept = names.map((_, slot) => snapshotValue(undefined, globals[slot]))
+      stored = names.map((_, slot) => snapshotValue(undefined, globals[slot]))
     },
     step(moment) {
       if (steps.length >= MAX_STEPS) return

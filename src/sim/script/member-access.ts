@@ -140,11 +140,11 @@ export const METHODS: Readonly<Record<string, Method>> = {
   splice: {
     arity: [2, 3],
     run(list, [from = null, count = null, ...others], machine, at) {
-      const place = expectInteger(from, 0, list.length, at)
+      const index = expectInteger(from, 0, list.length, at)
       const taken = expectInteger(count, 0, MAX_LIST_LENGTH, at)
       if (list.length >= MAX_LIST_LENGTH) fail(at, 'too-large', { what: 'list', maximum: MAX_LIST_LENGTH })
       allocate(machine, list.length, at)
-      return list.splice(place, taken, ...others)
+      return list.splice(index, taken, ...others)
     },
   },
   concat: {

@@ -106,6 +106,6 @@ export function rejectNaN(result: number, at: SourceRange): number {
 }
 
 /** Throws a type error. */
-export function failWrongType(value: Value, wanted: ValueKind, at: SourceRange): never {
-  return fail(at, 'wrong-kind', { found: valueKind(value), wanted })
+export function failWrongType(value: Value, expected: ValueKind, at: SourceRange): never {
+  return fail(at, 'wrong-kind', { found: valueKind(value), wanted: expected })
 }

@@ -11,8 +11,8 @@ export interface Derived {
 }
 
 /** Memoises `make` per trace. The value is created on first use and lives as long as the trace. */
-export function perTrace<Kept extends Derived>(make: (trace: Trace) => Kept): (trace: Trace) => Kept {
-  const known = new WeakMap<Trace, Kept>()
+export function perTrace<Cached extends Derived>(make: (trace: Trace) => Cached): (trace: Trace) => Cached {
+  const known = new WeakMap<Trace, Cached>()
   return (trace) => {
     const cached = known.get(trace)
     if (cached) return cached
@@ -25,33 +25,33 @@ export function perTrace<Kept extends Derived>(make: (trace: Trace) => Kept): (t
 /**
  * Memoises `make` per trace and numeric key. Holds at most `capacity` values per trace, evicting the oldest.
  */
-export function perKey<Values extends readonly number[], Kept extends Derived>(
+export function perKey<Values extends readonly number[], Cached extends Derived>(
   capacity: number,
-  make: (trace: Trace, ...values: Values) => Kept,
-): (trace: Trace, ...values: Values) => Kept {
-  const known = new WeakMap<Trace, Map<string, Kept>>()
+  make: (trace: Trace, ...values: Values) => Cached,
+): (trace: Trace, ...values: Values) => Cached {
+  const known = new WeakMap<Trace, Map<string, Cached>>()
   return (trace, ...values) => {
-    const kept = known.get(trace) ?? new Map<string, Kept>()
-    known.set(trace, kept)
+    const cache = known.get(trace) ?? new Map<string, Cached>()
+    known.set(trace, cache)
     const key = values.join(' ')
-    const cached = kept.get(key)
+    const cached = cache.get(key)
     if (cached) return cached
     const created = make(trace, ...values)
-    kept.set(key, created)
-    evictOldest(kept, capacity, (first) => first.close())
+    cache.set(key, created)
+    evictOldest(cache, capacity, (first) => first.close())
     return created
   }
 }
 
 /** Evicts a map's oldest entries until it fits `capacity`. */
-export function evictOldest<Key, Kept>(
-  kept: Map<Key, Kept>,
+export function evictOldest<Key, Cached>(
+  cache: Map<Key, Cached>,
   capacity: number,
-  onEvict: (first: Kept) => void = () => {},
+  onEvict: (first: Cached) => void = () => {},
 ): void {
-  for (const [key, first] of kept) {
-    if (kept.size <= capacity) return
-    kept.delete(key)
+  for (const [key, first] of cache) {
+    if (cache.size <= capacity) return
+    cache.delete(key)
     onEvict(first)
   }
 }

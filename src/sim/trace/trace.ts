@@ -94,7 +94,7 @@ export function createTrace(options: TraceOptions): Trace {
     while (frame.tick < tick) {
       const round = Math.floor(frame.tick / ticksPerRound)
       const words = rounds.wordsOf(round)
-      if (words === null) throw new Error(`round ${round} has been let go and was not taken back`)
+      if (words === null) throw new Error(`round ${round} has been evicted and not restored`)
       foldFrame(frame, words, Math.min(tick, (round + 1) * ticksPerRound))
     }
   }

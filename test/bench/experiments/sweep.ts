@@ -40,7 +40,7 @@ export async function benchSweep(url: string): Promise<SweepFigures> {
   const page = oneThreadMs / (await timePage(url, text)) / threads
   const frameP95Ms = await framesMeanwhile(url, text)
   console.log(
-    `\nThe plan of docs/plans/suspicion.json with ${TRIALS} trials, against one thread of a terminal\n`,
+    `\nThe plan of docs/plans/suspicion.json with ${TRIALS} trials, relative to the command on one thread\n`,
   )
   console.log(
     formatTable([
@@ -49,7 +49,7 @@ export async function benchSweep(url: string): Promise<SweepFigures> {
         'two threads',
         `bar ${BARS.twoThreads}`,
         'two processes',
-        'the page, a thread',
+        'the page, per thread',
         `bar ${BARS.page}`,
       ],
       [
@@ -95,7 +95,8 @@ function framesMeanwhile(url: string, plan: string): Promise<number> {
   return inPage(url, plan, async (page) => {
     await page.locator('svg.chart').first().waitFor({ timeout: 600_000 })
     const { p95Ms } = await measureFrames(page)
-    if (await page.getByText(/runs, done/).isVisible()) throw new Error('the page had measured all before')
+    if (await page.getByText(/runs, done/).isVisible())
+      throw new Error('the sweep finished before playback began')
     return p95Ms
   })
 }

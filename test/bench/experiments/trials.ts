@@ -38,7 +38,7 @@ export function benchLab(repeats: number): LabFigures {
   for (let turn = -2; turn < repeats; turn++) {
     const [found, oursMs] = timed(() => trials.map((trial) => spreading(trial).allKnow))
     const [wanted, bareMs] = timed(() => trials.map(spreadBarely))
-    if (String(found) !== String(wanted)) throw new Error('the bare loop does something else')
+    if (String(found) !== String(wanted)) throw new Error('the baseline loop gives a different result')
     if (turn < 0) continue
     ours.push(oursMs)
     bare.push(bareMs)
@@ -46,10 +46,10 @@ export function benchLab(repeats: number): LabFigures {
   const perSecond = (times: readonly number[]): number => (1000 * TRIALS) / median(times)
   const ratio = median(ours) / median(bare)
   const figures = { trials: perSecond(ours), bareTrials: perSecond(bare), ratio, passes: ratio <= BAR }
-  console.log(`\nTrials a second, spread of a timestamp among 50 nodes, medians of ${repeats}\n`)
+  console.log(`\nTrials per second, spread of a timestamp among 50 nodes, medians of ${repeats}\n`)
   console.log(
     formatTable([
-      ['the lab', 'a bare loop', 'ratio', `bar ${BAR}`],
+      ['the engine', 'baseline loop', 'ratio', `bar ${BAR}`],
       [figures.trials.toFixed(0), figures.bareTrials.toFixed(0), ratio.toFixed(2), verdict(figures.passes)],
     ]),
   )

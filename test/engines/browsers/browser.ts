@@ -46,9 +46,9 @@ export async function steer(send: Send, close: () => Promise<void>): Promise<Bro
     const script = `const done = arguments[arguments.length - 1]
       Promise.resolve().then(() => (${what})(...JSON.parse(arguments[0]))).then(
         (answer) => done(JSON.stringify({ answer })), (error) => done(JSON.stringify({ error: String(error) })))`
-    const said = JSON.parse(String(await send('run', { script, args: [JSON.stringify(args)] })))
-    if (said.error !== undefined) throw new Error(said.error)
-    return said.answer
+    const response = JSON.parse(String(await send('run', { script, args: [JSON.stringify(args)] })))
+    if (response.error !== undefined) throw new Error(response.error)
+    return response.answer
   }
   const act = (source: object) => send('act', { actions: [source] })
   return {

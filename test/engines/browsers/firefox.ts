@@ -52,15 +52,15 @@ function dial(port: number): Promise<Socket> {
 /** Each frame is a length, a colon and a text: a numbered call or its response. */
 function speak(socket: Socket): (name: string, parameters?: object) => Promise<unknown> {
   const calls = new Map<number, (error: { message: string } | null, answer: unknown) => void>()
-  let heard = Buffer.alloc(0)
+  let received = Buffer.alloc(0)
   let last = 0
   socket.on('data', (data) => {
-    heard = Buffer.concat([heard, data])
-    for (let colon = heard.indexOf(':'); colon > 0; colon = heard.indexOf(':')) {
-      const end = colon + 1 + Number(heard.subarray(0, colon))
-      if (heard.length < end) return
-      const frame: unknown = JSON.parse(String(heard.subarray(colon + 1, end)))
-      heard = heard.subarray(end)
+    received = Buffer.concat([received, data])
+    for (let colon = received.indexOf(':'); colon > 0; colon = received.indexOf(':')) {
+      const end = colon + 1 + Number(received.subarray(0, colon))
+      if (received.length < end) return
+      const frame: unknown = JSON.parse(String(received.subarray(colon + 1, end)))
+      received = received.subarray(end)
       // The first frame is a greeting.
       if (Array.isArray(frame)) calls.get(frame[1])?.(frame[2], frame[3])
     }

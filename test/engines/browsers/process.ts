@@ -8,27 +8,27 @@ export interface Started {
   readonly child: ChildProcess
   readonly name: string
   /** Returns its error output. */
-  said(): string
+  output(): string
 }
 
 export function start(name: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Started {
   const options = { detached: true, env: { ...process.env, ...env } } as const
   const child = spawn(name, args, { ...options, stdio: ['ignore', 'ignore', 'pipe'] })
-  let said = ''
+  let output = ''
   child.stderr.on('data', (data) => {
-    said = `${said}${data}`.slice(-2000)
+    output = `${output}${data}`.slice(-2000)
   })
   child.on('error', (error) => {
-    said += String(error)
+    output += String(error)
   })
-  return { child, name, said: () => said }
+  return { child, name, output: () => output }
 }
 
 const TIMEOUT_MS = 90_000
 
 /** Retries until the process exits or the timeout expires. */
 export async function until<T>(started: Started, attempt: () => Promise<T>): Promise<T> {
-  const { child, name, said } = started
+  const { child, name, output } = started
   const began = performance.now()
   for (;;) {
     try {
@@ -36,7 +36,7 @@ export async function until<T>(started: Started, attempt: () => Promise<T>): Pro
     } catch (error) {
       if (child.exitCode !== null || child.pid === undefined || performance.now() - began > TIMEOUT_MS) {
         await end(started)
-        throw new Error(`${name} does not start: ${said() || error}`)
+        throw new Error(`${name} failed to start: ${output() || error}`)
       }
       await wait(50)
     }
@@ -48,9 +48,9 @@ export async function end({ child }: Started): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null) return
   const gone = once(child, 'exit')
   process.kill(-child.pid, 'SIGTERM')
-  const patience = setTimeout(() => process.kill(-(child.pid as number), 'SIGKILL'), 3000)
+  const killTimer = setTimeout(() => process.kill(-(child.pid as number), 'SIGKILL'), 3000)
   await gone
-  clearTimeout(patience)
+  clearTimeout(killTimer)
 }
 
 export async function freePort(): Promise<number> {

@@ -3,14 +3,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findProgram } from '../../../scripts/programs.mjs'
 import { PROTOCOL_LISTINGS } from '../../support/listings.ts'
 import { bundle } from '../bundle.ts'
-import { exitsOf, inBrief, toldDigests } from '../script-digests.ts'
+import { exitsOf, inBrief, listingDigests } from '../script-digests.ts'
 import type { Browser } from './browser.ts'
 import { startFirefox } from './firefox.ts'
 import { startWebKit } from './webkit.ts'
 
 declare global {
   interface Window {
-    toldInBrief(protocol: string, from: number, to: number): string
+    listingDigestsOf(protocol: string, from: number, to: number): string
     endsInBrief(from: number, to: number): string
   }
 }
@@ -28,7 +28,7 @@ const PART = 50
 const known = new Map<string, string>()
 function digestsHere(protocol: string, from: number, to: number): string {
   const key = `${protocol} ${from} ${to}`
-  const digests = known.get(key) ?? inBrief(toldDigests(protocol, from, to))
+  const digests = known.get(key) ?? inBrief(listingDigests(protocol, from, to))
   known.set(key, digests)
   return digests
 }
@@ -56,7 +56,7 @@ for (const { name, program, start } of ENGINES) {
     test.each(PROTOCOL_LISTINGS.map(({ protocol }) => protocol))('%s', async (protocol) => {
       for (let from = 0; from < FUZZ_RUNS; from += PART) {
         const to = Math.min(FUZZ_RUNS, from + PART)
-        const there = browser.run((...which) => window.toldInBrief(...which), protocol, from, to)
+        const there = browser.run((...which) => window.listingDigestsOf(...which), protocol, from, to)
         // Meanwhile, compute the same in Node.
         const here = digestsHere(protocol, from, to)
         expect(await there).toBe(here)

@@ -44,7 +44,7 @@ const ENGINES = [
 
 const ROUNDS = 12
 // These check each engine's real workers; scripts.test.ts compares many more runs in its JavaScript engine.
-const DRAWN = 12
+const CASES = 12
 const SHARDED = 4
 const KILLED = { nodes: 12, seed: 7, actions: [{ at: 20, kind: 'kill', node: 3 }] }
 const PLAN = {
@@ -154,9 +154,9 @@ for (const { name, program, start, documents } of ENGINES) {
       }
     })
 
-    test(`gives the same digest for ${DRAWN} random scenarios`, async () => {
+    test(`gives the same digest for ${CASES} random scenarios`, async () => {
       await openPage()
-      for (let number = 0; number < DRAWN; number++) {
+      for (let number = 0; number < CASES; number++) {
         const { scenario, rounds } = drawScenario(number)
         const wanted = digestOf(play(scenario, rounds))
         expect(await load(scenario, rounds), JSON.stringify({ number, rounds, scenario })).toBe(wanted)
@@ -323,7 +323,7 @@ for (const { name, program, start, documents } of ENGINES) {
       async (scenario) => {
         await openPage()
         await load(scenario, 1)
-        await expectAsInOneThread((wish) => browser.run(hearCrowd, wish))
+        await expectAsInOneThread((options) => browser.run(hearCrowd, options))
       },
     )
   })

@@ -28,8 +28,8 @@ function verdictOn(text: string, runs: number): ScriptCheckResult {
 }
 
 /** Returns the first of an exercise's test runs that violates an invariant. */
-function firstBreach(text: string, most = 100): number | null {
-  const order = { scenario: living(text), runs: most, hasTrueClocks: true }
+function firstViolation(text: string, maxRuns = 100): number | null {
+  const order = { scenario: living(text), runs: maxRuns, hasTrueClocks: true }
   for (const { runs, broken } of checkScriptInvariants(order)) if (broken.length > 0) return runs
   return null
 }
@@ -75,19 +75,19 @@ describe('checking a script against the invariants', () => {
     TIMEOUT_MS,
   )
 
-  const mistakes = [
+  const bugs = [
     ['an entry is written that is not there', 'memberList[self] = now()', 'memberList[99] = now()', 'alive'],
     [
-      'more are called than the fanout says',
+      'more members are contacted than the fanout',
       'selectRandomNode(fanout)',
       'selectRandomNode(2 * fanout)',
       'called',
     ],
     ['T_fail is forgotten', 'age <= tFailMs', 'true', 'aged'],
-    ['an old stamp is taken for news', 'list[id] > memberList[id]', 'list[id] !== ABSENT', 'forward'],
+    ['an old stamp replaces a newer one', 'list[id] > memberList[id]', 'list[id] !== ABSENT', 'forward'],
   ] as const
 
-  test.each(mistakes)(
+  test.each(bugs)(
     '%s: violates the expected invariant, and the reported run reproduces it',
     (_, from, to, invariant) => {
       const text = changed(from, to)
@@ -108,12 +108,12 @@ describe('checking a script against the invariants', () => {
   test.each(TASKS.map((task) => [task.name, task] as const))(
     'the bug in exercise “%s” is found, and the exercise has its messages',
     (name, task) => {
-      expect(TIMESTAMPS.split(task.right), 'what is replaced stands there once').toHaveLength(2)
+      expect(TIMESTAMPS.split(task.right), 'the replaced code occurs once').toHaveLength(2)
       const text = plantBug(TIMESTAMPS, task)
       expect(compile(text, findProtocol({ protocol: TASK_PROTOCOL }, LOCAL_REGISTRY)).ok).toBe(true)
-      expect(firstBreach(text)).not.toBeNull()
+      expect(firstViolation(text)).not.toBeNull()
       expect(enTasks).toHaveProperty(name)
-      expect(text, 'no gap says where something is missing').not.toMatch(/\{\n\s*\n|\n\s*\n\s+\S/)
+      expect(text, 'no gap marks the missing code').not.toMatch(/\{\n\s*\n|\n\s*\n\s+\S/)
     },
     TIMEOUT_MS,
   )
@@ -128,7 +128,7 @@ describe('checking a script against the invariants', () => {
       const task = TASKS.find((one) => one.name === name)
       const text = task ? plantBug(TIMESTAMPS, task) : ''
       expect(text).toContain(from)
-      expect(firstBreach(text.replace(from, to), IS_FULL ? 100 : 10)).toBeNull()
+      expect(firstViolation(text.replace(from, to), IS_FULL ? 100 : 10)).toBeNull()
     },
     TIMEOUT_MS,
   )

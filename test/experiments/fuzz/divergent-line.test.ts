@@ -10,7 +10,7 @@ import { TIMEOUT_MS } from '../../support/cases.ts'
 import { play, traceOf } from '../../support/play.ts'
 
 /** For each exercise, the line whose values reveal the bug: the faulty line, or where code is missing. */
-const TELLING = [
+const CASES = [
   ['mute', 'Gossip()'],
   ['unstamped', 'onAlarm()'],
   ['backward', 'const isNewer = list[id] < memberList[id]'],
@@ -22,7 +22,7 @@ const TELLING = [
   ['oversleeper', 'beliefs[id] = LIVE'],
 ] as const
 
-test.each(TELLING)(
+test.each(CASES)(
   'the failing run of exercise “%s” points to the line “%s”',
   (name, expected) => {
     const text = plantBug(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])

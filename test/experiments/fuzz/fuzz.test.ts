@@ -53,7 +53,7 @@ describe('the fuzzer', () => {
       { at: 51, kind: 'conflict', node: 1, other: 2 },
     ]
     const scenario = scenarioOf({ protocol: 'swim', nodes: 5, seed: 2_425_354_662, params, actions })
-    expect(checkFuzzCase({ scenario, rounds: 30 }, LOCAL_REGISTRY, INVARIANTS).breach).toBeNull()
+    expect(checkFuzzCase({ scenario, rounds: 30 }, LOCAL_REGISTRY, INVARIANTS).violation).toBeNull()
   })
 
   test('is deterministic', () => {
@@ -65,16 +65,16 @@ describe('the fuzzer', () => {
   test('fails on a violation, with a link to the round and a minimal set of faults', () => {
     const noCrash: Invariant = {
       name: 'no crash',
-      sentence: 'nobody crashes',
+      sentence: 'no node crashes',
       check({ scenario }) {
         const crash = scenario.actions.find(({ kind }) => kind === 'crash')
-        if (crash) throw new InvariantViolation('somebody crashed', crash.at)
+        if (crash) throw new InvariantViolation('a node crashed', crash.at)
       },
     }
     const report = runFuzzer(1, 20, LOCAL_REGISTRY, [noCrash])
     expect(fuzzPassed(report)).toBe(false)
     const [first] = report.broken
-    expect(first).toMatchObject({ law: 'no crash', message: 'somebody crashed', faults: 1 })
+    expect(first).toMatchObject({ law: 'no crash', message: 'a node crashed', faults: 1 })
     const opened = readFragment(first?.link ?? '', LOCAL_REGISTRY)
     if (!opened.ok) throw new Error('the link does not open')
     const { scenario, tick } = opened.value

@@ -44,11 +44,11 @@ describe('the datagrams of five Serf agents', () => {
 
   test('keep their content when re-encoded', () => {
     for (const datagram of DATAGRAMS) {
-      const said = partsIn(datagram)
-      const written = writeDatagrams(said.map(writePart), datagram[0] === 12)
+      const decoded = partsIn(datagram)
+      const written = writeDatagrams(decoded.map(writePart), datagram[0] === 12)
       expect(written).toHaveLength(1)
       // Serf's acks also carry network coordinates, which we ignore.
-      expect(partsIn(written[0] as Uint8Array)).toEqual(said)
+      expect(partsIn(written[0] as Uint8Array)).toEqual(decoded)
     }
   })
 

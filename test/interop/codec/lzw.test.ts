@@ -10,8 +10,8 @@ const names = readdirSync(folder)
   .filter((name) => name.endsWith('.lzw'))
   .map((name) => name.replace('.lzw', ''))
 
-const read = (bytes: Uint8Array, most = 1_000_000) => {
-  const text = decompress(bytes, most)
+const read = (bytes: Uint8Array, maxBytes = 1_000_000) => {
+  const text = decompress(bytes, maxBytes)
   return text.ok ? Uint8Array.from(text.value) : text.why
 }
 

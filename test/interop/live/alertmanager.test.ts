@@ -2,7 +2,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ALERTMANAGER, type Manager, startManager } from './support/alertmanager.ts'
 import {
   build,
-  doubts,
   endAll,
   freePorts,
   joinThrough,
@@ -10,8 +9,9 @@ import {
   type Ours,
   sleep,
   soon,
+  suspicions,
 } from './support/processes.ts'
-import { inCalm } from './support/stalls.ts'
+import { withoutStalls } from './support/stalls.ts'
 
 const QUIET_S = 10
 
@@ -41,14 +41,14 @@ describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two of our no
   afterAll(endAll)
 
   test(`suspect no member for ${QUIET_S} s, using the first manager’s protocol versions`, async () => {
-    const found = await inCalm(async () => {
+    const found = await withoutStalls(async () => {
       await whole()
       const fromMs = performance.now()
       await sleep(QUIET_S)
       const complains = ({ atMs, text }: Line) =>
         atMs >= fromMs && /level=(warn|error)|\[ERR\]|Refuting/.test(text)
       return {
-        ours: ours.flatMap((node) => doubts(node, fromMs)),
+        ours: ours.flatMap((node) => suspicions(node, fromMs)),
         theirs: managers.flatMap(({ lines }) => lines.filter(complains)),
       }
     })

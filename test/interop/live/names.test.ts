@@ -4,7 +4,7 @@ import { exitsOf } from '../../support/exits.ts'
 import { liveScenario } from './support/band.ts'
 import { endAll, endOf, soon } from './support/processes.ts'
 import { type Agent, SERF, startAgent } from './support/serf.ts'
-import { inCalm } from './support/stalls.ts'
+import { withoutStalls } from './support/stalls.ts'
 
 /** Slack for a busy machine and for a starting process's log, in seconds. */
 const SLACK_S = 1
@@ -24,7 +24,7 @@ describe.skipIf(SERF === undefined)('two Serf agents with the same name', () => 
 
   const started = async (name: string, through?: Agent): Promise<Agent> => {
     const agent = await startAgent(name, through)
-    await soon(() => expect(agent.said('agent: Serf agent starting|Serf agent running')).not.toEqual([]))
+    await soon(() => expect(agent.logLines('agent: Serf agent starting|Serf agent running')).not.toEqual([]))
     return agent
   }
 
@@ -32,7 +32,7 @@ describe.skipIf(SERF === undefined)('two Serf agents with the same name', () => 
     const first = await started('a0')
     const others = [await started('a1', first), await started('a2', first), await started('a3', first)]
     await soon(async () => expect(Object.keys(await first.members())).toHaveLength(4))
-    const { second, seconds } = await inCalm(async () => {
+    const { second, seconds } = await withoutStalls(async () => {
       const second = await started('a0', others[0])
       const beganMs = performance.now()
       await endOf(second)
@@ -43,7 +43,7 @@ describe.skipIf(SERF === undefined)('two Serf agents with the same name', () => 
     expect(ours).toHaveLength(1)
     expect(ours[0]?.node).toBe(4)
     expect(Math.abs(seconds - (ours[0]?.seconds ?? 0))).toBeLessThan(SLACK_S)
-    expect(second.said('minority in name conflict resolution')).toHaveLength(1)
+    expect(second.logLines('minority in name conflict resolution')).toHaveLength(1)
     expect(first.process.exitCode).toBeNull()
     for (const other of others) expect((await other.members()).a0).toBe('alive')
   })

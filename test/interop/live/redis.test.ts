@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { bandIn, liveScenario } from './support/band.ts'
 import { endOf, sleep, soon } from './support/processes.ts'
 import { endServers, REDIS, type Server, startCluster } from './support/redis.ts'
-import { inCalm } from './support/stalls.ts'
+import { withoutStalls } from './support/stalls.ts'
 
 const NODES = 6
 const NODE_TIMEOUT_MS = 2000
@@ -35,7 +35,7 @@ describe.skipIf(REDIS === undefined)(`${NODES} masters of a real Redis Cluster`,
       return since()
     }
     // PFAIL shows as `fail?` and FAIL as `fail`. A late poll sees only the latter.
-    const found = { doubted: await until(/fail/), condemned: await until(/fail$/) }
+    const found = { pfail: await until(/fail/), fail: await until(/fail$/) }
     await soon(async () => expect(await flags()).toEqual(Array(NODES - 1).fill('master,fail')))
     victim.kill('SIGCONT')
     await soon(async () => expect(await flags()).toEqual(Array(NODES - 1).fill('master')))
@@ -43,14 +43,14 @@ describe.skipIf(REDIS === undefined)(`${NODES} masters of a real Redis Cluster`,
   }
 
   test('mark a stopped node PFAIL and FAIL when ours would, and clear that when it resumes', async () => {
-    const found: { doubted: number; condemned: number }[] = []
-    for (const victim of servers.slice(0, TRIALS)) found.push(await inCalm(() => stopAndGoOn(victim)))
+    const found: { pfail: number; fail: number }[] = []
+    for (const victim of servers.slice(0, TRIALS)) found.push(await withoutStalls(() => stopAndGoOn(victim)))
     console.log({ found, band })
-    for (const { doubted, condemned } of found) {
-      expect(doubted).toBeGreaterThan(band.suspected.least - SLACK_S)
-      expect(doubted).toBeLessThan(band.suspected.most + SLACK_S)
-      expect(condemned).toBeGreaterThan(band.dead.least - SLACK_S)
-      expect(condemned).toBeLessThan(band.dead.most + SLACK_S)
+    for (const { pfail, fail } of found) {
+      expect(pfail).toBeGreaterThan(band.suspected.least - SLACK_S)
+      expect(pfail).toBeLessThan(band.suspected.most + SLACK_S)
+      expect(fail).toBeGreaterThan(band.dead.least - SLACK_S)
+      expect(fail).toBeLessThan(band.dead.most + SLACK_S)
     }
   })
 })
@@ -77,7 +77,7 @@ describe.skipIf(REDIS === undefined)('among four real masters', () => {
     await sleep((2 * NODE_TIMEOUT_MS) / 1000)
     await end(second)
     await soon(async () => expect(await first.flagsOf(second.port)).toBe('master,fail?'))
-    expect(third.saved(second.port), 'in its nodes.conf nobody is doubted').toBe('master')
+    expect(third.saved(second.port), 'its nodes.conf has no failure flag').toBe('master')
     const back = third.again()
     // If it were not healthy at once, the FAIL flag would last two more node timeouts.
     await soon(

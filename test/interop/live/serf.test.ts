@@ -2,7 +2,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bandOf } from './support/band.ts'
 import {
   build,
-  doubts,
   endAll,
   freePorts,
   joinThrough,
@@ -10,10 +9,11 @@ import {
   type Ours,
   sleep,
   soon,
+  suspicions,
   whenBelieved,
 } from './support/processes.ts'
 import { type Agent, SERF, startAgent } from './support/serf.ts'
-import { inCalm } from './support/stalls.ts'
+import { withoutStalls } from './support/stalls.ts'
 
 /** How long the cluster must run without a suspicion. */
 const QUIET_S = Number(process.env.QUIET_S ?? 60)
@@ -24,10 +24,10 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
   let agents: Agent[] = []
   let ours: Ours[] = []
   /** The members that were killed or stopped, and when. */
-  const struck: { readonly name: string; readonly atMs: number }[] = []
-  const strike = ({ name, kill }: Agent | Ours, signal: NodeJS.Signals) => {
+  const signalled: { readonly name: string; readonly atMs: number }[] = []
+  const signalNode = ({ name, kill }: Agent | Ours, signal: NodeJS.Signals) => {
     const atMs = performance.now()
-    struck.push({ name, atMs })
+    signalled.push({ name, atMs })
     kill(signal)
     return atMs
   }
@@ -67,8 +67,8 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
   }
 
   /** Whether a node removed a member directly from the live state. */
-  const saidGoodBye = ({ news }: Ours, name: string) =>
-    news.some(
+  const sawLeave = ({ events }: Ours, name: string) =>
+    events.some(
       (item) =>
         item.event === 'belief' && item.member === name && item.was === 'live' && item.belief === 'removed',
     )
@@ -76,7 +76,7 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
   beforeAll(async () => {
     await build()
     const first = await startAgent('a1')
-    await soon(() => expect(first.said('agent: Serf agent starting|Serf agent running')).not.toEqual([]))
+    await soon(() => expect(first.logLines('agent: Serf agent starting|Serf agent running')).not.toEqual([]))
     agents = [first, ...(await Promise.all(['a2', 'a3'].map((name) => startAgent(name, first))))]
     await whole()
     for (const name of ['ts1', 'ts2', 'ts3']) await join(name)
@@ -85,14 +85,14 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
   afterAll(endAll)
 
   test(`suspect no member for ${QUIET_S} s, and Serf logs no error about us`, async () => {
-    const found = await inCalm(async () => {
+    const found = await withoutStalls(async () => {
       await whole()
       const fromMs = performance.now()
       await sleep(QUIET_S)
       const warnings = /\[ERR\]|\[WARN\]|Suspect|Refuting|Failed ping/
       return {
-        ours: ours.flatMap((node) => doubts(node, fromMs)),
-        serf: agents.flatMap((agent) => agent.said(warnings, fromMs)),
+        ours: ours.flatMap((node) => suspicions(node, fromMs)),
+        serf: agents.flatMap((agent) => agent.logLines(warnings, fromMs)),
       }
     })
     expect(found).toEqual({ ours: [], serf: [] })
@@ -113,20 +113,20 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
       expect(await heldBySerf(node.name)).toEqual(['left', 'left'])
       for (const other of ours) expect(['removed', 'dead']).toContain(other.beliefs[node.name])
     })
-    expect(node.news.at(-1)?.event).toBe('left')
+    expect(node.events.at(-1)?.event).toBe('left')
     // Gossip may miss a node in a small cluster, which then declares the member dead, but this must be the
     // exception.
     for (const { name } of [agent, node])
-      expect(ours.filter((other) => saidGoodBye(other, name)).length).toBeGreaterThan(0)
+      expect(ours.filter((other) => sawLeave(other, name)).length).toBeGreaterThan(0)
     agents = [...agents, await startAgent(nextName('a'), agents[0])]
     await join(nextName('ts'))
     await whole()
   })
 
   test('declare a killed agent dead within the simulated detection time', async () => {
-    const found = await inCalm(async () => {
+    const found = await withoutStalls(async () => {
       const victim = agents.at(-1) as Agent
-      const killedMs = strike(victim, 'SIGKILL')
+      const killedMs = signalNode(victim, 'SIGKILL')
       agents = without(agents, victim)
       await soon(() => {
         for (const node of ours) expect(node.beliefs[victim.name]).toBe('dead')
@@ -148,12 +148,12 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
   }, 600_000)
 
   test('declare a killed node of ours failed within the same time', async () => {
-    const found = await inCalm(async () => {
+    const found = await withoutStalls(async () => {
       const victim = ours.at(-1) as Ours
-      const killedMs = strike(victim, 'SIGKILL')
+      const killedMs = signalNode(victim, 'SIGKILL')
       ours = without(ours, victim)
       const failures = () =>
-        agents.flatMap((agent) => agent.said(`EventMemberFailed: ${victim.name} `, killedMs)[0] ?? [])
+        agents.flatMap((agent) => agent.logLines(`EventMemberFailed: ${victim.name} `, killedMs)[0] ?? [])
       await soon(() => expect(failures()).toHaveLength(3))
       // The others learn of it shortly afterwards.
       await soon(async () => {
@@ -171,7 +171,7 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
   test('readmit a paused agent, and a paused node of ours', async () => {
     for (const victim of [agents.at(-1) as Agent, ours.at(-1) as Ours]) {
       const witnesses = without(ours, victim as Ours)
-      strike(victim, 'SIGSTOP')
+      signalNode(victim, 'SIGSTOP')
       await soon(() => {
         for (const node of witnesses) expect(node.beliefs[victim.name]).toBe('dead')
       })
@@ -184,8 +184,8 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
     for (const agent of agents) {
       const isExcused = ({ text, atMs }: Line) =>
         /Failed fallback ping|connection refused|timed? ?out/.test(text) ||
-        struck.some(({ name, atMs: struckMs }) => text.includes(`with ${name} `) && atMs >= struckMs)
-      const errors = agent.said(/\[ERR\]/).filter((line) => !isExcused(line))
+        signalled.some(({ name, atMs: signalledMs }) => text.includes(`with ${name} `) && atMs >= signalledMs)
+      const errors = agent.logLines(/\[ERR\]/).filter((line) => !isExcused(line))
       expect(errors).toEqual([])
     }
   })

@@ -49,7 +49,7 @@ describe('a custom protocol', () => {
       to === LIVE && alive.add(`${observer} ${subject}`)
     hear(engine.run(200), { judge })
     expect(engine.crashes).toEqual([])
-    expect(alive.size, 'all have heard of all').toBe(16)
+    expect(alive.size, 'all nodes know each other').toBe(16)
   })
 
   test.each([

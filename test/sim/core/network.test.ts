@@ -17,11 +17,11 @@ const networkOf = (...actions: readonly object[]) => {
 }
 /** Returns the fate of a message from node 0 to another node. */
 const judge = (tick: number, ...actions: readonly object[]) => networkOf(...actions).judge(1, 4, 0, tick)
-const usual = (tick: number, seq = 4) => latencyTicks(clean, 0, tick, 1, seq)
+const baseline = (tick: number, seq = 4) => latencyTicks(clean, 0, tick, 1, seq)
 
 describe('message latency', () => {
   test('stays within the bounds and takes every value between them', () => {
-    const seen = new Set(Array.from({ length: 200 }, (_, tick) => usual(tick)))
+    const seen = new Set(Array.from({ length: 200 }, (_, tick) => baseline(tick)))
     expect([...seen].sort()).toEqual([3, 4, 5, 6, 7, 8])
     const fixed = scenarioOf({ params: { latencyMinTicks: 5, latencyMaxTicks: 5 } })
     expect(latencyTicks(fixed, 0, 9, 1, 4)).toBe(5)
@@ -30,7 +30,7 @@ describe('message latency', () => {
   test('is drawn per message, keyed by sender, receiver, tick and sequence number', () => {
     const all = [0, 1, 2, 3].map((skip) =>
       Array.from({ length: 40 }, (_, i) => {
-        const [from, tick, to, seq] = [0, 1, 2, 3].map((place) => (place === skip ? 3 + i : 2)) as [
+        const [from, tick, to, seq] = [0, 1, 2, 3].map((index) => (index === skip ? 3 + i : 2)) as [
           number,
           number,
           number,
@@ -51,10 +51,15 @@ describe('the network', () => {
   const nothing = { lost: -1, copyTicks: -1, garbling: null }
 
   test('applies a fault to the messages sent while it is active', () => {
-    for (const tick of [9, 20]) expect(judge(tick, loss)).toEqual({ ...nothing, ticks: usual(tick) })
+    for (const tick of [9, 20]) expect(judge(tick, loss)).toEqual({ ...nothing, ticks: baseline(tick) })
     for (const tick of [10, 19])
-      expect(judge(tick, loss)).toEqual({ ...nothing, ticks: usual(tick), lost: faultReasonCode('loss') })
-    expect([9, 10, 19, 20].map((tick) => judge(tick, latency).ticks)).toEqual([usual(9), 50, 50, usual(20)])
+      expect(judge(tick, loss)).toEqual({ ...nothing, ticks: baseline(tick), lost: faultReasonCode('loss') })
+    expect([9, 10, 19, 20].map((tick) => judge(tick, latency).ticks)).toEqual([
+      baseline(9),
+      50,
+      50,
+      baseline(20),
+    ])
     expect([9, 10, 19, 20].map((tick) => judge(tick, garble).garbling !== null)).toEqual([
       false,
       true,
@@ -71,8 +76,8 @@ describe('the network', () => {
   test('applies link delays to a duplicate as to its original', () => {
     expect(judge(12, duplicates)).toEqual({
       ...nothing,
-      ticks: usual(12),
-      copyTicks: usual(12, 4 + LINK_COPY),
+      ticks: baseline(12),
+      copyTicks: baseline(12, 4 + LINK_COPY),
     })
     expect(judge(12, duplicates, latency)).toEqual({ ...nothing, ticks: 50, copyTicks: 50 })
   })
@@ -118,7 +123,7 @@ describe('the network', () => {
   test('neither duplicates nor corrupts a lost message', () => {
     expect(judge(12, duplicates, garble, loss)).toEqual({
       ...nothing,
-      ticks: usual(12),
+      ticks: baseline(12),
       lost: faultReasonCode('loss'),
     })
   })

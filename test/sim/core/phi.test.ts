@@ -31,7 +31,7 @@ const CASSANDRA: PhiRules = { ...PEKKO, form: 'cassandra', estimateMs: 2000, max
 const CHITCHAT: PhiRules = { ...PEKKO, form: 'chitchat', estimateMs: 5000, maxIntervalMs: 10_000 }
 
 /** A member with heartbeats at these times. */
-function heard(rules: PhiRules, ...times: number[]): Arrivals {
+function arrivalsAt(rules: PhiRules, ...times: number[]): Arrivals {
   const arrivals = emptyArrivals()
   for (const nowMs of times) recordArrival(arrivals, nowMs, rules)
   return arrivals
@@ -67,25 +67,25 @@ describe('in the form of Pekko, φ', () => {
   })
 
   test('convicts a steady member 4.523 s after its last heartbeat, and with an sd of 250 ms after 5.31 s', () => {
-    expect(goneAfter(heard(PEKKO, ...everySecond), PEKKO)).toBe(4523)
+    expect(goneAfter(arrivalsAt(PEKKO, ...everySecond), PEKKO)).toBe(4523)
     const unsteady = everySecond.map((ms, i) => ms + (i % 2 === 0 ? 125 : -125))
-    const arrivals = heard(PEKKO, ...unsteady)
+    const arrivals = arrivalsAt(PEKKO, ...unsteady)
     expect(sdMs(arrivals)).toBeCloseTo(250, 0)
     expect(Math.abs(goneAfter(arrivals, PEKKO) - 5310)).toBeLessThan(10)
   })
 
   test('is 0 before the first heartbeat, and infinite after a very long time', () => {
     expect(phiAt(emptyArrivals(), 5000, PEKKO)).toBe(0)
-    expect(phiAt(heard(PEKKO, ...everySecond), 1e9, PEKKO)).toBe(Number.POSITIVE_INFINITY)
+    expect(phiAt(arrivalsAt(PEKKO, ...everySecond), 1e9, PEKKO)).toBe(Number.POSITIVE_INFINITY)
   })
 
   test('uses the initial estimate after one heartbeat', () => {
-    expect(heard(PEKKO, 0).intervals).toEqual([750, 1250])
-    expect(heard({ ...PEKKO, estimateMs: 1001 }, 0).intervals).toEqual([751, 1251])
+    expect(arrivalsAt(PEKKO, 0).intervals).toEqual([750, 1250])
+    expect(arrivalsAt({ ...PEKKO, estimateMs: 1001 }, 0).intervals).toEqual([751, 1251])
   })
 
   test('does not record the interval of an outage', () => {
-    const arrivals = heard(PEKKO, 0, 1000, 2000)
+    const arrivals = arrivalsAt(PEKKO, 0, 1000, 2000)
     recordArrival(arrivals, 100_000, PEKKO)
     recordArrival(arrivals, 101_000, PEKKO)
     expect(arrivals.intervals).toEqual([750, 1250, 1000, 1000, 1000])
@@ -94,7 +94,7 @@ describe('in the form of Pekko, φ', () => {
 
 describe('in the form of Cassandra, φ', () => {
   test('is measured in means, and convicts after 18.42 of them', () => {
-    const arrivals = heard({ ...CASSANDRA, window: 1000 }, ...everySecond)
+    const arrivals = arrivalsAt({ ...CASSANDRA, window: 1000 }, ...everySecond)
     expect(meanMs(arrivals, CASSANDRA)).toBe(1000)
     expect(phiAt(arrivals, 1_199_000 + 5000, CASSANDRA)).toBe(5)
     expect(goneAfter(arrivals, CASSANDRA)).toBe(18_421)
@@ -102,7 +102,7 @@ describe('in the form of Cassandra, φ', () => {
   })
 
   test('starts with two intervals, and does not record overlong ones', () => {
-    const arrivals = heard(CASSANDRA, 0, 1000, 4001, 6001)
+    const arrivals = arrivalsAt(CASSANDRA, 0, 1000, 4001, 6001)
     expect(arrivals.intervals).toEqual([2000, 1000, 2000])
     expect(phiAt(emptyArrivals(), 5000, CASSANDRA)).toBeNull()
     expect(exceedsPhiThreshold(null, CASSANDRA)).toBe(false)
@@ -111,7 +111,7 @@ describe('in the form of Cassandra, φ', () => {
   // ArrivalWindowTest.testWithNanoTime
   test('matches Cassandra’s own test for a window of four', () => {
     const rules = { ...CASSANDRA, window: 4 }
-    const arrivals = heard(rules, 111, 222, 333, 444, 555)
+    const arrivals = arrivalsAt(rules, 111, 222, 333, 444, 555)
     expect(phiAt(arrivals, 666, rules)).toBeCloseTo(1, 2)
     expect(phiAt(arrivals, 3000, rules)).toBeCloseTo(22.03, 2)
   })
@@ -119,13 +119,13 @@ describe('in the form of Cassandra, φ', () => {
 
 describe('in the form of chitchat, φ', () => {
   test('is measured in smoothed means, and convicts after 8 of them', () => {
-    const arrivals = heard(CHITCHAT, 0, 1000, 3000)
+    const arrivals = arrivalsAt(CHITCHAT, 0, 1000, 3000)
     expect(meanMs(arrivals, CHITCHAT)).toBe((3000 + 5 * 5000) / 7)
     expect(goneAfter(arrivals, CHITCHAT)).toBe(32_001)
   })
 
   test('is null before the first interval, and the member counts as dead', () => {
-    const arrivals = heard(CHITCHAT, 0)
+    const arrivals = arrivalsAt(CHITCHAT, 0)
     expect(phiAt(arrivals, 1, CHITCHAT)).toBeNull()
     expect(exceedsPhiThreshold(null, CHITCHAT)).toBe(true)
     recordArrival(arrivals, 1000, CHITCHAT)
@@ -135,7 +135,7 @@ describe('in the form of chitchat, φ', () => {
   })
 
   test('does not record intervals over ten seconds', () =>
-    expect(heard(CHITCHAT, 0, 10_000, 20_001).intervals).toEqual([10_000]))
+    expect(arrivalsAt(CHITCHAT, 0, 10_000, 20_001).intervals).toEqual([10_000]))
 })
 
 describe('the sampling window', () => {
@@ -149,7 +149,7 @@ describe('the sampling window', () => {
 
   test('has a positive mean even if all heartbeats arrive at once', () => {
     const rules = { ...CASSANDRA, window: 2 }
-    expect(phiOf(1, meanMs(heard(rules, 5, 5, 5), rules), 0, rules)).toBeGreaterThan(0)
+    expect(phiOf(1, meanMs(arrivalsAt(rules, 5, 5, 5), rules), 0, rules)).toBeGreaterThan(0)
   })
 })
 

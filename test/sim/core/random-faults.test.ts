@@ -23,13 +23,13 @@ const tempest = fault({
 })
 const draw = (faults: readonly Fault[], seed = 1, count = 4000) =>
   randomFaults({ faults, nodes: 4, seed, from: 100, until: 140, count })
-const storm = draw([tempest])
-const all = (field: string) => storm.map((action) => action[field])
+const actions = draw([tempest])
+const all = (field: string) => actions.map((action) => action[field])
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i)
 const seen = (field: string) => [...new Set(all(field))].sort((a, b) => Number(a) - Number(b))
 /** Returns the percentage of actions in which a field has this value. */
 const percentOf = (field: string, value: unknown) =>
-  Math.round((100 * all(field).filter((one) => one === value).length) / storm.length)
+  Math.round((100 * all(field).filter((one) => one === value).length) / actions.length)
 
 describe('a random fault schedule', () => {
   test('is determined by its seed and sorted by tick', () => {
@@ -55,7 +55,7 @@ describe('a random fault schedule', () => {
       [percentOf('memory', true), percentOf('how', 'hard')].every((share) => Math.abs(share - 50) < 4),
     ).toBe(true)
     expect(seen('side')).toHaveLength(14)
-    expect(Math.abs(storm.length / 4000 - 14 / 16)).toBeLessThan(0.02)
+    expect(Math.abs(actions.length / 4000 - 14 / 16)).toBeLessThan(0.02)
     expect(Math.abs(percentOf('to', '') - 56), 'half, and those that name all or none').toBeLessThan(4)
   })
 

@@ -53,14 +53,14 @@ describe('the schedule of a scenario', () => {
 
 describe('the coordinator’s scheduled events', () => {
   test('include process and message faults, in action order', () => {
-    const incidents = scheduledEventsOf(
+    const events = scheduledEventsOf(
       planned([
         { at: 5, kind: 'loss' },
         { at: 6, kind: 'kill', node: 2 },
         { at: 6, kind: 'drop', from: 1, seq: 4 },
       ]),
     )
-    expect(incidents).toEqual([
+    expect(events).toEqual([
       { at: 6, kind: 'kill', change: { does: 'kill', node: 2 }, touch: null },
       { at: 6, kind: 'drop', change: null, touch: { does: 'drop', from: 1, seq: 4 } },
     ])

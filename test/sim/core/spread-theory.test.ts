@@ -155,7 +155,7 @@ describe('simulated nodes agree with the chain', () => {
     // If a spread takes only three or four rounds, no whole rounds cover 90 %; few trials cannot confirm it
     // either.
     const isNineInTen = trials >= 400 && Math.abs(band.coverage - 0.9) < 0.02
-    const [wanted, room] = isNineInTen ? [0.9, 0.05] : [band.coverage, 4 * noise]
+    const [wanted, tolerance] = isNineInTen ? [0.9, 0.05] : [band.coverage, 4 * noise]
     test(
       `${exchange}, ${nodes} nodes, fanout ${fanout}: ${trials} spreads take as long, and ${wanted.toFixed(3)} of them end in the band`,
       () => {
@@ -165,7 +165,7 @@ describe('simulated nodes agree with the chain', () => {
         expect(Math.abs(sum([...rounds]) / trials - mean)).toBeLessThanOrEqual((4 * sd) / Math.sqrt(trials))
         const inside = rounds.filter((count) => count >= band.from && count <= band.to).length / trials
         expect(Math.abs(inside - band.coverage)).toBeLessThanOrEqual(4 * noise)
-        expect(Math.abs(inside - wanted)).toBeLessThanOrEqual(room)
+        expect(Math.abs(inside - wanted)).toBeLessThanOrEqual(tolerance)
       },
       TIMEOUT_MS,
     )

@@ -20,7 +20,7 @@ test('the steady loss is the one that affects all links for the whole run', () =
 test('a new steady loss replaces the old one and keeps the other actions', () => {
   expect(withLoss([steady, ...others], 5)).toEqual([{ ...steady, percent: 5 }, ...others])
   expect(withLoss([...others, steady], 0)).toEqual(others)
-  expect(withLoss([null, 'kill'], 5), 'what is no action is left to whoever reads them').toEqual([
+  expect(withLoss([null, 'kill'], 5), 'invalid actions are left for the scenario reader').toEqual([
     { ...steady, percent: 5 },
     null,
     'kill',

@@ -38,9 +38,9 @@ function valuesOf(given: Record<string, unknown>): ParameterValues<typeof PARAME
 test('values are typed by their declared names and kinds', () => {
   const { periodMs, timeoutMs, exchange, snapshot } = valuesOf({ periodMs: 7 })
   const sum: number = periodMs + timeoutMs
-  const letter: 'push' | 'pull' = exchange
-  const kept: boolean = snapshot
-  expect([sum, letter, kept]).toEqual([21, 'push', false])
+  const mode: 'push' | 'pull' = exchange
+  const flag: boolean = snapshot
+  expect([sum, mode, flag]).toEqual([21, 'push', false])
 })
 
 test('a wrong name, kind or choice does not compile', () => {
@@ -80,8 +80,8 @@ test('a fault’s functions receive its declared fields', () => {
 
 test('a protocol receives its own settings and the shared ones', () => {
   const { env } = observer({ nodes: 2, params: { fanout: 2 } })
-  const told = ({ params }: Env<TimestampsSettings>): readonly number[] => [params.fanout, params.roundMs]
-  expect(told(env)).toEqual([2, 250])
+  const read = ({ params }: Env<TimestampsSettings>): readonly number[] => [params.fanout, params.roundMs]
+  expect(read(env)).toEqual([2, 250])
   // @ts-expect-error that setting belongs to another protocol
   expect(env.params.probeTimeoutMs).toBe(undefined)
   // @ts-expect-error some settings are missing

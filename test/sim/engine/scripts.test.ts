@@ -12,7 +12,7 @@ import { stubWorkers } from '../../support/threads.ts'
 
 const ROUNDS = IS_FULL ? 30 : 20
 const text = protocolListingOf('timestamps')?.text ?? ''
-const told = (changed: string, rest: object = {}): Scenario =>
+const scripted = (changed: string, rest: object = {}): Scenario =>
   scenarioOf({
     nodes: 6,
     seed: 3,
@@ -61,7 +61,7 @@ function onOneThread(scenario: Scenario) {
 
 describe('scripted nodes', () => {
   test('run the script instead of the protocol', async () => {
-    const changed = told(text.replace('return pick(callable(), count', 'return pick(callable(), 1'))
+    const changed = scripted(text.replace('return pick(callable(), count', 'return pick(callable(), 1'))
     const { chunks, crashes } = await inThreads(changed)
     expect(crashes).toEqual([])
     expect(digestOf(chunks)).toBe(digestOf(play(changed, ROUNDS)))
@@ -72,12 +72,12 @@ describe('scripted nodes', () => {
   })
 
   test('can be part of a cluster whose other nodes run the protocol', async () => {
-    const mixed = told(text, { code: { text, members: '0,3-4' } })
+    const mixed = scripted(text, { code: { text, members: '0,3-4' } })
     const { chunks, crashes } = await inThreads(mixed)
     expect(crashes).toEqual([])
     expect(digestOf(chunks)).toBe(digestOf(play(plain(mixed), ROUNDS)))
     const silent = text.replace('return found.length', 'return []\n  return found.length')
-    const sent = onOneThread(told(silent, { code: { text: silent, members: '0,3-4' } }))
+    const sent = onOneThread(scripted(silent, { code: { text: silent, members: '0,3-4' } }))
     expect(digestOf(sent.chunks)).not.toBe(digestOf(chunks))
   })
 
@@ -85,14 +85,14 @@ describe('scripted nodes', () => {
     ['later', broken('round > 9 && self !== 1')],
     ['in its first round', broken('self === 4')],
     ['when it starts', text.replace('function start() {', 'function start() {\n  if (self > 3) nodes[1]')],
-    ['when it goes on from what it knew', `${text}\nfunction resume() { nodes[1] }`],
+    ['when it restarts with its state', `${text}\nfunction resume() { nodes[1] }`],
     ['before it starts, for it is none', 'let memberList = 3 +'],
   ] as const
 
   test.each(endings)(
     'crash where the script fails %s while the others continue, in workers and on one thread alike',
     async (_, failing) => {
-      const scenario = told(failing)
+      const scenario = scripted(failing)
       const there = await inThreads(scenario)
       const here = onOneThread(scenario)
       expect(here.crashes.length).toBeGreaterThan(0)

@@ -7,18 +7,18 @@ import { digestOf, play, scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
 
 let stub: ReturnType<typeof stubWorkers>
-let heard: object[] = []
+let received: object[] = []
 
 beforeEach(() => {
   stub = stubWorkers()
-  heard = []
+  received = []
 })
 afterEach(() => stub.end())
 
 const open = (scenario: Scenario, shards?: number): Engine =>
   createWorkerEngine(
     scenario,
-    { crashed: (crash) => heard.push(crash), failed: (message) => heard.push({ message }) },
+    { crashed: (crash) => received.push(crash), failed: (message) => received.push({ message }) },
     shards,
   )
 
@@ -54,7 +54,7 @@ describe('the engine in threads', () => {
     const chunks = [...(await engine.advance(7)), ...(await engine.advance(20, true))]
     expect(chunks.map(({ round }) => round)).toEqual(Array.from({ length: 20 }, (_, round) => round))
     expect(chunks).toEqual(play(scenario, 20))
-    expect(heard).toEqual([])
+    expect(received).toEqual([])
   })
 
   test('forks at the present, in the past, and before a checkpoint', async () => {
@@ -91,10 +91,10 @@ describe('the engine in threads', () => {
     const lost = stub.workers.find(({ name }) => name === 'n2')
     lost?.onerror?.({ message: 'out of memory', preventDefault: () => undefined })
     const after = await engine.advance(20)
-    expect(heard).toEqual([{ nodes: [2], tick: 100, message: 'out of memory' }])
-    const said = withAction(calm, { at: 100, kind: 'crash', node: 2 })
-    expect([...before, ...after]).toEqual(play(said, 20))
-    const revived = withAction(said, { at: 230, kind: 'restart', node: 2, memory: true })
+    expect(received).toEqual([{ nodes: [2], tick: 100, message: 'out of memory' }])
+    const withFault = withAction(calm, { at: 100, kind: 'crash', node: 2 })
+    expect([...before, ...after]).toEqual(play(withFault, 20))
+    const revived = withAction(withFault, { at: 230, kind: 'restart', node: 2, memory: true })
     expect(await engine.fork(revived, 200)).toBe(20)
     expect(digestOf(await engine.advance(30))).toBe(digestOf(play(revived, 30)))
   })
@@ -106,8 +106,11 @@ describe('the engine in threads', () => {
     expect(stub.workers.map(({ name }) => name)).toEqual(['coordinator', 'n0–n2', 'n3–n5', 'n6–n7'])
     stub.workers[2]?.onerror?.({ message: 'out of memory', preventDefault: () => undefined })
     const after = await engine.advance(20)
-    expect(heard).toEqual([{ nodes: [3, 4, 5], tick: 100, message: 'out of memory' }])
-    const crashed = [3, 4, 5].reduce((said, node) => withAction(said, { at: 100, kind: 'crash', node }), calm)
+    expect(received).toEqual([{ nodes: [3, 4, 5], tick: 100, message: 'out of memory' }])
+    const crashed = [3, 4, 5].reduce(
+      (withFault, node) => withAction(withFault, { at: 100, kind: 'crash', node }),
+      calm,
+    )
     expect([...before, ...after]).toEqual(play(crashed, 20))
   })
 
@@ -124,6 +127,6 @@ describe('the engine in threads', () => {
   test('reports a request that fails', async () => {
     const engine = open(scenarioOf({ nodes: 3 }))
     await engine.fork({ ...scenarioOf({ nodes: 3 }), protocol: 'none' }, 0)
-    expect(heard).toEqual([{ message: expect.stringContaining('none') }])
+    expect(received).toEqual([{ message: expect.stringContaining('none') }])
   })
 })

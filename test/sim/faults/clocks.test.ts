@@ -111,10 +111,10 @@ describe('a clock that drifts', () => {
   test('has no effect at first, and acts like an offset once it has gained T_fail', () => {
     // It gains 100 ms a second: after 50 s it is 5 s ahead.
     const run = watch(cluster([{ at: AT, kind: 'drift', node: 3, ppt: 100 }]), SETTLED + 60 * 4)
-    const doubts = (round: number) =>
+    const suspicions = (round: number) =>
       Array.from(run.at(round).beliefs.slice(3 * NODES, 4 * NODES)).filter((belief) => belief !== LIVE).length
-    expect(doubts(SETTLED + 20 * 4)).toBe(0)
-    expect(doubts(SETTLED + 55 * 4)).toBe(NODES - 1)
+    expect(suspicions(SETTLED + 20 * 4)).toBe(0)
+    expect(suspicions(SETTLED + 55 * 4)).toBe(NODES - 1)
   })
 
   test('reads whole ms, and adds to other clock faults', () => {

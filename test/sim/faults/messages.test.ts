@@ -83,7 +83,7 @@ describe('an in-flight message', () => {
 })
 
 describe('a flipped bit', () => {
-  const heard = (bit: number) => {
+  const received = (bit: number) => {
     const stamps: number[] = []
     hear(play(cluster({ at: AT, kind: 'flip', ...name, subject: 2, bit }), 8), {
       learn: (_tick, _observer, subject, stamp, from, seq) =>
@@ -93,8 +93,8 @@ describe('a flipped bit', () => {
   }
 
   test('changes only that message', () => {
-    expect(heard(16)).toEqual([65_536])
-    expect(heard(40)).toEqual([1_099_511_627_776])
+    expect(received(16)).toEqual([65_536])
+    expect(received(40)).toEqual([1_099_511_627_776])
   })
 
   test('is the named bit, in any integer', () => {
@@ -105,9 +105,9 @@ describe('a flipped bit', () => {
   })
 
   test('has no effect if the message does not mention the member', () => {
-    const said = play(cluster({ at: AT, kind: 'flip', ...name, subject: 5, bit: 9 }), 3)
+    const chunks = play(cluster({ at: AT, kind: 'flip', ...name, subject: 5, bit: 9 }), 3)
     const stamps: number[] = []
-    hear(said, { learn: (_tick, _observer, subject, stamp) => subject === 5 && stamps.push(stamp) })
+    hear(chunks, { learn: (_tick, _observer, subject, stamp) => subject === 5 && stamps.push(stamp) })
     for (const stamp of some(stamps)) expect(stamp % 250).toBe(0)
   })
 })

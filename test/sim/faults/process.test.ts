@@ -208,13 +208,13 @@ describe('a process that leaves', () => {
       { at: AT, kind: 'restart', node: 5 },
     ])
     const chunks = createLocalEngine({ scenario, registry: farewell }).run(endTick(scenario, 30))
-    const said: number[][] = []
+    const events: number[][] = []
     const ends: number[] = []
     hear(chunks, {
-      send: (tick, from, _seq, to) => from === 3 && tick >= AT && said.push([tick, to]),
+      send: (tick, from, _seq, to) => from === 3 && tick >= AT && events.push([tick, to]),
       down: (tick, node) => node === 3 && ends.push(tick),
     })
-    expect(said).toEqual([[AT, 0]])
+    expect(events).toEqual([[AT, 0]])
     expect(ends).toEqual([AT])
   })
 
@@ -281,7 +281,7 @@ describe('a process that ends in the tick in which it starts', () => {
     { at: AT, kind: 'crash', node: 7 },
   ]
 
-  test('has a zero-length life and does nothing', () => {
+  test('has a zero-length lifetime and does nothing', () => {
     expect([...doingsOf(cluster(stillborn), 30, 7)]).toEqual([[AT, 'ux']])
   })
 

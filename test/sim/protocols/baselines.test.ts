@@ -11,7 +11,7 @@ import { watch } from '../../support/watch.ts'
 
 const NODES = 6
 /** All nodes have exchanged hellos. */
-const CALM_ROUND = 10
+const SETTLED_ROUND = 10
 
 const kind = (
   protocol: { readonly messageKinds: readonly { readonly name: string }[] },
@@ -24,7 +24,7 @@ const list = (entries: Readonly<Record<number, number>>, length = NODES): Float6
 function messagesOf(protocol: string): number {
   const scenario = scenarioOf({ protocol, nodes: NODES })
   let count = 0
-  hear(play(scenario, CALM_ROUND + 1).slice(CALM_ROUND), { send: () => count++ })
+  hear(play(scenario, SETTLED_ROUND + 1).slice(SETTLED_ROUND), { send: () => count++ })
   return count
 }
 
@@ -38,11 +38,14 @@ function beliefsAfter(
   rounds: number,
   others: readonly number[],
 ): number[] {
-  const at = CALM_ROUND * 10
+  const at = SETTLED_ROUND * 10
   const actions = killed.map((node) => ({ at, kind: 'kill', node }))
   const scenario = scenarioOf({ protocol, nodes: NODES, params: { tFailMs: 1000 }, actions })
   const frame = emptyFrame(NODES)
-  traceOf(scenario, play(scenario, CALM_ROUND + rounds)).seek(frame, endTick(scenario, CALM_ROUND + rounds))
+  traceOf(scenario, play(scenario, SETTLED_ROUND + rounds)).seek(
+    frame,
+    endTick(scenario, SETTLED_ROUND + rounds),
+  )
   return others.flatMap((observer) => killed.map((node) => frame.beliefs[observer * NODES + node] as number))
 }
 
@@ -189,7 +192,7 @@ describe('a ring', () => {
       body: Float64Array.of(ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, 1, 1, ABSENT),
     })
     one.state.beliefs.fill(LIVE)
-    expect(one.hear(3, kind(ring, 'hello'), list({ 3: 10 }, 8)), 'nobody is dead').toEqual([])
+    expect(one.hear(3, kind(ring, 'hello'), list({ 3: 10 }, 8)), 'no node is dead').toEqual([])
   })
 
   test('gives a new predecessor a full timeout, and does not extend an unchanged one’s', () => {
@@ -221,12 +224,12 @@ describe('a ring', () => {
   test('rejects a counter too far ahead of its clock', () => {
     const params = { maxFutureMs: 500 }
     const one = isolatedNode(ring, { nodes: 4, self: 2, clockMs: 50_000, params })
-    const said = (from: number, count: number) => {
+    const listFrom = (from: number, count: number) => {
       one.hear(from, kind(ring, 'beat'), list({ [from]: count }, 8))
       return one.state.stamps[from]
     }
-    expect([said(1, 50_501), said(1, 50_500)]).toEqual([ABSENT, 50_500])
-    const told = (count: number) => {
+    expect([listFrom(1, 50_501), listFrom(1, 50_500)]).toEqual([ABSENT, 50_500])
+    const afterGossip = (count: number) => {
       one.hear(
         1,
         kind(ring, 'gone'),
@@ -234,7 +237,7 @@ describe('a ring', () => {
       )
       return one.state.beliefs[0]
     }
-    expect([told(50_501), told(50_500)]).toEqual([LIVE, DEAD])
+    expect([afterGossip(50_501), afterGossip(50_500)]).toEqual([LIVE, DEAD])
   })
 
   test('restarted with memory sends a hello and gives its predecessor a full timeout', () => {
@@ -250,18 +253,18 @@ describe('a ring', () => {
 
   test('keeps the update with the higher counter, and dead on a tie', () => {
     const one = isolatedNode(ring, { nodes: 4, self: 0, clockMs: 50_000 })
-    const say = (name: string, count: number): number => {
+    const send = (name: string, count: number): number => {
       one.hear(3, kind(ring, name), Float64Array.of(ABSENT, ABSENT, count, ABSENT, ABSENT, ABSENT, 1, ABSENT))
       return one.state.beliefs[2] as number
     }
-    expect([say('gone', 5), say('back', 5), say('back', 6), say('gone', 5), say('gone', 6)]).toEqual([
+    expect([send('gone', 5), send('back', 5), send('back', 6), send('gone', 5), send('gone', 6)]).toEqual([
       DEAD,
       DEAD,
       LIVE,
       LIVE,
       DEAD,
     ])
-    expect(one.state.beliefs[1], 'of which nobody spoke').toBe(LIVE)
+    expect(one.state.beliefs[1], 'which no node mentioned').toBe(LIVE)
   })
 })
 
@@ -272,7 +275,7 @@ describe('a central monitor', () => {
   })
 
   test('leaves failures after its own undetected', () => {
-    const at = CALM_ROUND * 10
+    const at = SETTLED_ROUND * 10
     const actions = [
       { at, kind: 'kill', node: 0 },
       { at: at + 50, kind: 'kill', node: 4 },

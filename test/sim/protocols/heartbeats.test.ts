@@ -13,7 +13,7 @@ const node = (
 
 const list = (entries: Readonly<Record<number, number>>): Float64Array =>
   Float64Array.from({ length: 5 }, (_, member) => entries[member] ?? ABSENT)
-const hear = (one: IsolatedNode<HeartbeatState>, entries: Readonly<Record<number, number>>) =>
+const receive = (one: IsolatedNode<HeartbeatState>, entries: Readonly<Record<number, number>>) =>
   one.hear(1, 0, list(entries))
 
 /** Wakes the node between rounds. */
@@ -26,19 +26,19 @@ function wake(one: IsolatedNode<HeartbeatState>, clockMs: number): void {
 describe('a counter', () => {
   test('counts as a heartbeat only when it grows, timed by the receiver’s clock', () => {
     const one = node()
-    hear(one, { 1: 7, 2: 3 })
+    receive(one, { 1: 7, 2: 3 })
     one.at(102_000)
-    hear(one, { 1: 7, 2: 2, 3: 900 })
+    receive(one, { 1: 7, 2: 2, 3: 900 })
     expect([...one.state.stamps]).toEqual([0, 7, 3, 900, ABSENT])
     expect([...one.state.heardMs].slice(1, 4)).toEqual([100_000, 100_000, 102_000])
     one.at(103_000)
-    hear(one, { 2: 4 })
+    receive(one, { 2: 4 })
     expect(one.state.heardMs[2]).toBe(103_000)
   })
 
   test('of the node itself is never overwritten by others', () => {
     const one = node()
-    hear(one, { 0: 50 })
+    receive(one, { 0: 50 })
     expect(one.state.stamps[0]).toBe(0)
     one.tick()
     expect(one.state.stamps[0]).toBe(1)
@@ -53,7 +53,7 @@ describe('a counter', () => {
 describe('silence', () => {
   test('marks a member stale only after T_fail, and removes it only after T_cleanup', () => {
     const one = node()
-    hear(one, { 1: 7 })
+    receive(one, { 1: 7 })
     expect(one.state.wakeTick).toBeLessThanOrEqual(105_001)
     const beliefs = [105_000, 105_001, 110_000, 110_001].map((clockMs) => {
       wake(one, clockMs)
@@ -67,20 +67,20 @@ describe('silence', () => {
   test('wakes the node exactly at the timeout', () => {
     const one = node()
     one.state.roundTick = 200_000
-    hear(one, { 1: 7 })
+    receive(one, { 1: 7 })
     expect(one.state.wakeTick).toBe(105_001)
     wake(one, 105_001)
     one.state.roundTick = 200_000
     one.at(105_002)
-    hear(one, { 2: 1 })
+    receive(one, { 2: 1 })
     expect(one.state.wakeTick).toBe(110_001)
   })
 
   test('ends when the counter grows', () => {
     const one = node()
-    hear(one, { 1: 7 })
+    receive(one, { 1: 7 })
     wake(one, 106_000)
-    hear(one, { 1: 8 })
+    receive(one, { 1: 8 })
     expect(one.state.beliefs[1]).toBe(LIVE)
     wake(one, 111_000)
     expect(one.state.beliefs[1]).toBe(LIVE)
@@ -91,9 +91,9 @@ describe('a round', () => {
   /** Members 1 and 2 live, 3 failed. */
   const some = (params: Record<string, unknown> = {}): IsolatedNode<HeartbeatState> => {
     const one = node({ params })
-    hear(one, { 3: 30 })
+    receive(one, { 3: 30 })
     one.at(104_000)
-    hear(one, { 1: 10, 2: 20 })
+    receive(one, { 1: 10, 2: 20 })
     wake(one, 105_001)
     one.at(105_002)
     one.state.roundTick = 105_002
@@ -103,8 +103,8 @@ describe('a round', () => {
   test('omits failed members only with withhold', () => {
     const [message] = some().tick()
     expect(message).toMatchObject({ body: list({ 0: 1, 1: 10, 2: 20 }), bytes: 24 })
-    const [telling] = some({ withhold: false }).tick()
-    expect(telling).toMatchObject({ body: list({ 0: 1, 1: 10, 2: 20, 3: 30 }), bytes: 32 })
+    const [gossip] = some({ withhold: false }).tick()
+    expect(gossip).toMatchObject({ body: list({ 0: 1, 1: 10, 2: 20, 3: 30 }), bytes: 32 })
   })
 
   test('gossips to as many live members as the fanout', () => {
@@ -117,7 +117,7 @@ describe('a round', () => {
     }
   })
 
-  test('calls a seed when nobody is live', () => {
+  test('contacts a seed when no member is alive', () => {
     expect(
       node({ seeds: [4] })
         .tick()
@@ -128,12 +128,12 @@ describe('a round', () => {
 })
 
 test('the false positive probability matches the paper, and falls with T_fail and the fanout', () => {
-  const mistake = (params: Record<string, unknown>, nodes = 50): number => {
+  const timingOf = (params: Record<string, unknown>, nodes = 50): number => {
     const gossiping = heartbeats.gossipTiming?.(node({ params: { roundMs: 1000, ...params } }).env.params)
     return falsePositiveAfterRounds(nodes, gossiping?.fanout ?? 0, gossiping?.rounds ?? 0)
   }
-  expect(mistake({ tFailMs: 28_200 })).toBeCloseTo(1e-6, 7)
-  expect(mistake({ tFailMs: 20_900 })).toBeCloseTo(1e-3, 4)
-  expect(mistake({ tFailMs: 10_450, fanout: 2 })).toBe(mistake({ tFailMs: 20_900 }))
-  expect(mistake({ tFailMs: 1 })).toBe(1)
+  expect(timingOf({ tFailMs: 28_200 })).toBeCloseTo(1e-6, 7)
+  expect(timingOf({ tFailMs: 20_900 })).toBeCloseTo(1e-3, 4)
+  expect(timingOf({ tFailMs: 10_450, fanout: 2 })).toBe(timingOf({ tFailMs: 20_900 }))
+  expect(timingOf({ tFailMs: 1 })).toBe(1)
 })

@@ -29,7 +29,7 @@ const list = (entries: Readonly<Record<number, number>>): Float64Array =>
   Float64Array.from({ length: 4 }, (_, member) => entries[member] ?? ABSENT)
 
 /** Delivers one message per second that increments member 1's counter, and lets the node run its check. */
-function hearSeconds(one: IsolatedNode<PhiState>, seconds: number, kind = LIST): void {
+function receiveAtSeconds(one: IsolatedNode<PhiState>, seconds: number, kind = LIST): void {
   for (let second = 0; second < seconds; second++) {
     one.at(one.env.clockMs + 1000, 1000)
     const canReply = one.hear(1, kind, list({ 1: 1000 + one.env.clockMs / 1000 }))
@@ -55,19 +55,19 @@ describe('a steady member that falls silent', () => {
       ['cassandra', 19],
     ] as const) {
       const one = node({ params: { form, roundMs: 1000 } })
-      hearSeconds(one, 200)
+      receiveAtSeconds(one, 200)
       expect(one.state.beliefs[1]).toBe(LIVE)
       expect(secondsUntilGone(one), form).toBe(seconds)
     }
     const smoothed = node({ params: { form: 'chitchat', roundMs: 1000 } })
-    hearSeconds(smoothed, 201)
+    receiveAtSeconds(smoothed, 201)
     // A hundred intervals of a second and five of five make a mean of 1.19 s.
     expect(secondsUntilGone(smoothed)).toBe(10)
   })
 
   test('is live again at its next heartbeat', () => {
     const one = node({ params: { roundMs: 1000 } })
-    hearSeconds(one, 20)
+    receiveAtSeconds(one, 20)
     secondsUntilGone(one)
     one.hear(2, LIST, list({ 1: 5000 }))
     expect(one.state.beliefs[1]).toBe(LIVE)
@@ -75,7 +75,7 @@ describe('a steady member that falls silent', () => {
 
   test('is never forgotten, and is still gossiped', () => {
     const one = node({ params: { roundMs: 1000, exchange: 'push' }, seeds: [2] })
-    hearSeconds(one, 20)
+    receiveAtSeconds(one, 20)
     one.at(10_000_000)
     expect(one.tick()[0]).toMatchObject({ kind: LIST, bytes: 16 })
     expect(one.state.stamps[1]).not.toBe(ABSENT)
@@ -153,7 +153,7 @@ describe('in the forms of Cassandra and Pekko', () => {
     '%s: a node that was itself paused convicts no one for a while',
     (form) => {
       const one = node({ params: { form, roundMs: 1000 } })
-      hearSeconds(one, 200)
+      receiveAtSeconds(one, 200)
       one.at(one.env.clockMs + 60_000)
       one.tick()
       expect(one.state.beliefs[1]).toBe(LIVE)
@@ -164,7 +164,7 @@ describe('in the forms of Cassandra and Pekko', () => {
       one.tick()
       expect(one.state.beliefs[1]).toBe(STALE)
       const rash = node({ params: { form: 'chitchat', roundMs: 1000 } })
-      hearSeconds(rash, 20)
+      receiveAtSeconds(rash, 20)
       rash.at(rash.env.clockMs + 60_000)
       rash.tick()
       expect(rash.state.beliefs[1]).toBe(STALE)
@@ -173,7 +173,7 @@ describe('in the forms of Cassandra and Pekko', () => {
 
   test.each(['cassandra', 'pekko'])('%s: a leaving member is down at once, and stays down', (form) => {
     const one = node({ params: { form, roundMs: 1000 } })
-    hearSeconds(one, 20)
+    receiveAtSeconds(one, 20)
     one.hear(1, FAREWELL, list({ 1: 5000 }))
     one.hear(2, LIST, list({ 1: 4999 }))
     one.at(one.env.clockMs + 1000)
@@ -186,7 +186,7 @@ describe('a process restarted with memory', () => {
   const AWAY_MS = 60_000
   const again = (form: string) => {
     const one = node({ params: { form, roundMs: 1000 } })
-    hearSeconds(one, 200)
+    receiveAtSeconds(one, 200)
     return one
   }
   const resume = (one: IsolatedNode<PhiState, typeof phi.parameters>) => {
@@ -270,7 +270,7 @@ describe('in the form of chitchat', () => {
 
 test('the more failed members there are, the likelier a round contacts one', () => {
   const one = node({ params: { roundMs: 1000, exchange: 'push' }, seeds: [2] })
-  hearSeconds(one, 20)
+  receiveAtSeconds(one, 20)
   secondsUntilGone(one)
   // One of two is down and no other member is live, so it is contacted every second round.
   let called = 0

@@ -13,12 +13,12 @@ import { answer, type Master, masterOf, saying } from '../../support/redis-node.
 import { watch } from '../../support/watch.ts'
 
 const NODES = 6
-const CALM_ROUND = 15
+const SETTLED_ROUND = 15
 const TIMEOUT_MS = 2000
 
 /** Returns the belief matrix after the given rounds, for actions on a converged cluster. */
 function beliefsAfter(rounds: number, action: object): (observer: number, subject: number) => number {
-  const actions = [{ at: 10 * CALM_ROUND, ...action }]
+  const actions = [{ at: 10 * SETTLED_ROUND, ...action }]
   const scenario = scenarioOf({
     protocol: 'redis',
     nodes: NODES,
@@ -26,7 +26,7 @@ function beliefsAfter(rounds: number, action: object): (observer: number, subjec
     actions,
   })
   const frame = emptyFrame(NODES)
-  traceOf(scenario, play(scenario, CALM_ROUND + rounds)).seek(frame, 10 * (CALM_ROUND + rounds))
+  traceOf(scenario, play(scenario, SETTLED_ROUND + rounds)).seek(frame, 10 * (SETTLED_ROUND + rounds))
   return (observer, subject) => frame.beliefs[observer * NODES + subject] as number
 }
 

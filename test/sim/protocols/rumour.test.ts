@@ -42,20 +42,20 @@ function begin(one: IsolatedNode<RumourState>, tick: number): readonly Outgoing[
 /** Goes to a later tick of the same round. */
 const within = (one: IsolatedNode<RumourState>, tick: number): void => one.at(tick, ROUND - (tick % ROUND))
 
-const told = Float64Array.of(1)
+const body = Float64Array.of(1)
 const kinds = (sent: readonly Outgoing[]): number[] => sent.map(({ kind }) => kind)
 
-describe('a node that hears the rumour', () => {
+describe('a node that receives the rumour', () => {
   test('spreads it from the next round on', () => {
     const one = node({ exchange: 'push' })
     expect(one.state.wakeTick).toBe(NEVER)
     within(one, 103)
-    one.hear(2, RUMOUR, told)
+    one.hear(2, RUMOUR, body)
     expect([one.state.phase, one.state.wakeTick]).toEqual([INFECTIVE, 110])
-    expect(begin(one, 110)).toMatchObject([{ kind: RUMOUR, body: told }])
+    expect(begin(one, 110)).toMatchObject([{ kind: RUMOUR, body }])
     const asked = node({ exchange: 'pull' })
     within(asked, 103)
-    asked.hear(2, RUMOUR, told)
+    asked.hear(2, RUMOUR, body)
     expect(asked.hear(3, REQUEST, null)).toEqual([])
     begin(asked, 110)
     expect(kinds(asked.hear(3, REQUEST, null))).toEqual([RUMOUR])
@@ -64,21 +64,21 @@ describe('a node that hears the rumour', () => {
   test('reports whether it knew it at the round’s start, so two simultaneous contacts are both useful', () => {
     const one = node({ exchange: 'push' })
     within(one, 103)
-    expect(kinds(one.hear(2, RUMOUR, told))).toEqual([NEWS])
+    expect(kinds(one.hear(2, RUMOUR, body))).toEqual([NEWS])
     within(one, 104)
-    expect(kinds(one.hear(3, RUMOUR, told))).toEqual([NEWS])
+    expect(kinds(one.hear(3, RUMOUR, body))).toEqual([NEWS])
     begin(one, 110)
     within(one, 111)
-    expect(kinds(one.hear(4, RUMOUR, told))).toEqual([KNOWN])
+    expect(kinds(one.hear(4, RUMOUR, body))).toEqual([KNOWN])
     const blind = node({ exchange: 'push', feedback: false })
-    expect(blind.hear(2, RUMOUR, told)).toEqual([])
+    expect(blind.hear(2, RUMOUR, body)).toEqual([])
   })
 
   test('knew it all along if it is the origin', () => {
     const one = node({ exchange: 'push' }, { self: 0, clockMs: 0 })
     expect(one.state.phase).toBe(INFECTIVE)
     within(one, 1)
-    expect(kinds(one.hear(2, RUMOUR, told))).toEqual([KNOWN])
+    expect(kinds(one.hear(2, RUMOUR, body))).toEqual([KNOWN])
   })
 })
 
@@ -86,7 +86,7 @@ describe('interest', () => {
   /** A node that is spreading the rumour and has just begun a round. */
   function teller(params: Record<string, unknown>): IsolatedNode<RumourState> {
     const one = node({ exchange: 'push', ...params })
-    one.hear(2, RUMOUR, told)
+    one.hear(2, RUMOUR, body)
     begin(one, 110)
     return one
   }
@@ -130,7 +130,7 @@ describe('interest', () => {
     let lost = 0
     for (let trial = 0; trial < 900; trial++) {
       const one = node({ exchange: 'push', interest: 'coin', k: 3 })
-      one.hear(2, RUMOUR, told)
+      one.hear(2, RUMOUR, body)
       begin(one, 1000 + trial * 100)
       one.hear(3, KNOWN, null)
       begin(one, 1010 + trial * 100)
@@ -163,7 +163,7 @@ test('the member list shows the rumour at its origin, and the node’s own notes
   expect([...before.stamps]).toEqual(Array(5).fill(ABSENT))
   expect([...before.beliefs]).toEqual(Array(5).fill(LIVE))
   expect(before.notes?.[0]?.[1]).toBe(SUSCEPTIBLE)
-  one.hear(2, RUMOUR, told)
+  one.hear(2, RUMOUR, body)
   begin(one, 110)
   const after = rumour.members(one.state, one.env)
   expect([...after.stamps]).toEqual([1, ABSENT, ABSENT, ABSENT, ABSENT])

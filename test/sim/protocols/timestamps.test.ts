@@ -17,7 +17,7 @@ const list = (entries: Readonly<Record<number, number>>): Float64Array =>
   Float64Array.from({ length: 5 }, (_, member) => entries[member] ?? ABSENT)
 
 const tick = ({ state, env }: Observer) => timestamps.onTick(state, env)
-const hear = (one: Observer, kind: number, entries: Readonly<Record<number, number>>, from = 1) =>
+const receive = (one: Observer, kind: number, entries: Readonly<Record<number, number>>, from = 1) =>
   timestamps.onMessage(one.state, letter(from, 0, kind, list(entries)), one.env)
 const beliefs = ({ state }: Observer) => [...state.beliefs]
 
@@ -59,9 +59,9 @@ describe('older than', () => {
     const one = node({ knows: { 1: 96_000 } })
     tick(one)
     one.state.roundTick = 200_000
-    hear(one, PUSH, { 2: 99_000 })
+    receive(one, PUSH, { 2: 99_000 })
     expect(one.state.wakeTick).toBe(101_001)
-    hear(one, PUSH, { 3: 95_500 })
+    receive(one, PUSH, { 3: 95_500 })
     expect(one.state.wakeTick).toBe(100_501)
   })
 })
@@ -69,14 +69,14 @@ describe('older than', () => {
 describe('a received list', () => {
   test('is merged by maximum', () => {
     const one = node({ knows: { 1: 97_000, 2: 99_000 } })
-    hear(one, PUSH, { 1: 98_000, 2: 98_000, 3: 96_000 })
+    receive(one, PUSH, { 1: 98_000, 2: 98_000, 3: 96_000 })
     expect([...one.state.stamps]).toEqual([100_000, 98_000, 99_000, 96_000, ABSENT])
     expect(beliefs(one)).toEqual([LIVE, LIVE, LIVE, LIVE, UNKNOWN])
   })
 
   test('adds no entry that is stale by the receiver’s clock', () => {
     const one = node({ knows: { 1: 90_000 } })
-    hear(one, PUSH, { 1: 94_999, 2: 94_999, 3: 95_000 })
+    receive(one, PUSH, { 1: 94_999, 2: 94_999, 3: 95_000 })
     expect([...one.state.stamps]).toEqual([100_000, 90_000, ABSENT, 95_000, ABSENT])
   })
 
@@ -84,23 +84,23 @@ describe('a received list', () => {
     const one = node({ knows: { 1: 94_000 } })
     tick(one)
     expect(one.state.beliefs[1]).toBe(STALE)
-    hear(one, PUSH, { 1: 99_000 }, 2)
+    receive(one, PUSH, { 1: 99_000 }, 2)
     expect(one.state.beliefs[1]).toBe(LIVE)
   })
 
   test('never overwrites the node’s own entry', () => {
     const one = node()
-    hear(one, PUSH, { 0: 150_000 })
+    receive(one, PUSH, { 0: 150_000 })
     expect(one.state.stamps[0]).toBe(100_000)
     expect(one.state.beliefs[0]).toBe(LIVE)
   })
 
   test('may hold any future timestamp, unless the skew is limited', () => {
     const trusting = node()
-    hear(trusting, PUSH, { 1: 900_000 })
+    receive(trusting, PUSH, { 1: 900_000 })
     expect(trusting.state.stamps[1]).toBe(900_000)
     const wary = node({ params: { maxFutureMs: 2000 }, knows: { 1: 99_000 } })
-    hear(wary, PUSH, { 1: 102_001, 2: 102_000 })
+    receive(wary, PUSH, { 1: 102_001, 2: 102_000 })
     expect([...wary.state.stamps].slice(1, 3)).toEqual([99_000, 102_000])
   })
 })
@@ -136,7 +136,7 @@ describe('a round', () => {
     }
   })
 
-  test('calls a seed when nobody is live, where the original crashed', () => {
+  test('contacts a seed when no member is alive, where the original crashed', () => {
     const one = node({ knows: { 1: 94_000, 2: 94_000, 3: 94_000 }, seeds: [2] })
     expect(tick(one).map(({ to }) => to)).toEqual([2])
     expect(tick(node({ seeds: [] }))).toEqual([])
@@ -180,8 +180,8 @@ describe('an exchange', () => {
 
   test('is one message in push', () => {
     expect(timestamps.canReply(node({ params: { exchange: 'push' } }).env.params)).toBe(false)
-    expect(hear(node({ knows }), PUSH, { 1: 100_000 })).toEqual([])
-    expect(hear(node({ knows }), REPLY, { 1: 100_000 })).toEqual([])
+    expect(receive(node({ knows }), PUSH, { 1: 100_000 })).toEqual([])
+    expect(receive(node({ knows }), REPLY, { 1: 100_000 })).toEqual([])
   })
 
   test('is answered with the merged list in push-pull', () => {
@@ -189,7 +189,7 @@ describe('an exchange', () => {
     const one = node({ knows, params })
     expect(timestamps.canReply(one.env.params)).toBe(true)
     const list4 = { 1: 99_500, 3: 99_000 }
-    expect(hear(one, REQUEST, list4)).toEqual([
+    expect(receive(one, REQUEST, list4)).toEqual([
       { to: 1, kind: REPLY, body: list({ 0: 100_000, 1: 99_500, 2: 99_000, 3: 99_000 }), bytes: 32 },
     ])
     expect(tick(node({ knows, params }))[0]?.kind).toBe(REQUEST)
@@ -198,7 +198,7 @@ describe('an exchange', () => {
   test('is answered with the list from the round’s start if snapshot is on', () => {
     const one = node({ knows, params: { exchange: 'push-pull', snapshot: true } })
     tick(one)
-    expect(hear(one, REQUEST, { 1: 99_500, 3: 99_000 })).toMatchObject([
+    expect(receive(one, REQUEST, { 1: 99_500, 3: 99_000 })).toMatchObject([
       { to: 1, kind: REPLY, body: list({ 0: 100_000, ...knows }) },
     ])
     expect(one.state.stamps[3]).toBe(99_000)
@@ -208,20 +208,22 @@ describe('an exchange', () => {
     const params = { exchange: 'pull' }
     expect(tick(node({ knows, params }))[0]).toMatchObject({ kind: REQUEST, body: list({ 0: 100_000 }) })
     const friend = node({ knows, params })
-    hear(friend, REQUEST, { 1: 100_000 }, 1)
+    receive(friend, REQUEST, { 1: 100_000 }, 1)
     expect(friend.state.stamps[1]).toBe(98_000)
-    const stranger = node({ knows, params })
-    hear(stranger, REQUEST, { 3: 100_000 }, 3)
-    expect(stranger.state.stamps[3]).toBe(100_000)
+    const newcomer = node({ knows, params })
+    receive(newcomer, REQUEST, { 3: 100_000 }, 3)
+    expect(newcomer.state.stamps[3]).toBe(100_000)
     const feared = node({ knows: { 1: 94_000 }, params })
     tick(feared)
-    hear(feared, REQUEST, { 1: 100_000 }, 1)
+    receive(feared, REQUEST, { 1: 100_000 }, 1)
     expect(feared.state.beliefs[1]).toBe(LIVE)
   })
 
   test('omits stale members from a reply too', () => {
     const one = node({ knows: { 1: 94_000, 2: 99_000 }, params: { exchange: 'pull' } })
-    expect(hear(one, REQUEST, { 2: 100_000 }, 2)).toMatchObject([{ body: list({ 0: 100_000, 2: 99_000 }) }])
+    expect(receive(one, REQUEST, { 2: 100_000 }, 2)).toMatchObject([
+      { body: list({ 0: 100_000, 2: 99_000 }) },
+    ])
   })
 })
 

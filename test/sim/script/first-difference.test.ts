@@ -4,7 +4,7 @@ import { firstDifference, type RecordedCall, replayCall } from '../../../src/sim
 import { HEAD } from '../../support/diagnostics.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 
-const TOLD = [
+const SCRIPT = [
   'let first = 0',
   'let second = 0',
   'function start() {',
@@ -12,7 +12,7 @@ const TOLD = [
   '  second = first + 1',
   '}',
 ]
-const WITH_REMARK = ['// A remark.', ...TOLD]
+const WITH_REMARK = ['// A remark.', ...SCRIPT]
 
 /** Returns what runs when a node starts with these lines. */
 function started(lines: readonly string[]): RecordedCall {
@@ -36,19 +36,19 @@ function divergentLine(lines: readonly string[], others: readonly string[]): str
 }
 
 test('equivalent scripts do not diverge, wherever either has an extra line', () => {
-  expect(divergentLine(TOLD, TOLD)).toBe(null)
-  expect(divergentLine(WITH_REMARK, TOLD)).toBe(null)
-  expect(divergentLine(TOLD, WITH_REMARK)).toBe(null)
-  expect(divergentLine(TOLD.toSpliced(4, 0, '  // A remark.'), TOLD)).toBe(null)
+  expect(divergentLine(SCRIPT, SCRIPT)).toBe(null)
+  expect(divergentLine(WITH_REMARK, SCRIPT)).toBe(null)
+  expect(divergentLine(SCRIPT, WITH_REMARK)).toBe(null)
+  expect(divergentLine(SCRIPT.toSpliced(4, 0, '  // A remark.'), SCRIPT)).toBe(null)
 })
 
 test('a changed line is found below an added or a removed line', () => {
   const changed = '  second = first + 2'
-  expect(divergentLine(WITH_REMARK.with(5, changed), TOLD)).toBe(changed)
-  expect(divergentLine(TOLD.with(4, changed), WITH_REMARK)).toBe(changed)
+  expect(divergentLine(WITH_REMARK.with(5, changed), SCRIPT)).toBe(changed)
+  expect(divergentLine(SCRIPT.with(4, changed), WITH_REMARK)).toBe(changed)
 })
 
 test('scripts diverge at a line that only one of them has', () => {
-  expect(divergentLine(TOLD.toSpliced(3, 0, '  second = 7'), TOLD)).toBe('  second = 7')
-  expect(divergentLine(TOLD.toSpliced(3, 1), TOLD)).toBe('  second = first + 1')
+  expect(divergentLine(SCRIPT.toSpliced(3, 0, '  second = 7'), SCRIPT)).toBe('  second = 7')
+  expect(divergentLine(SCRIPT.toSpliced(3, 1), SCRIPT)).toBe('  second = first + 1')
 })

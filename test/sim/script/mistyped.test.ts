@@ -29,12 +29,12 @@ test(
   () => {
     const ends = new Map<string, number>()
     for (let number = 0; number < share(TEXTS); number++) {
-      const told = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
-      if (told === undefined) return
-      const text = mistype(told.text, createRng(number, 0, 0, 'mistakes'))
+      const listing = PROTOCOL_LISTINGS[number % PROTOCOL_LISTINGS.length]
+      if (listing === undefined) return
+      const text = mistype(listing.text, createRng(number, 0, 0, 'mistakes'))
       let end = 'none'
       try {
-        live(text, findProtocol(told, LOCAL_REGISTRY))
+        live(text, findProtocol(listing, LOCAL_REGISTRY))
       } catch (error) {
         const diagnostic = unpackDiagnostic(String(error))
         if (diagnostic === null) throw new Error(`text ${number}: ${error}\n${text}`)

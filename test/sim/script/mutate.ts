@@ -31,7 +31,7 @@ const KINDS: readonly { readonly like: RegExp; readonly others: readonly string[
 /** Returns the script with one to three mutations. */
 export function mistype(text: string, rng: Rng): string {
   let changed = text
-  for (let mistakes = 1 + rng.below(3); mistakes > 0; mistakes--)
+  for (let edits = 1 + rng.below(3); edits > 0; edits--)
     changed = rng.below(3) === 0 ? misplaceLine(changed, rng) : exchangeWord(changed, rng)
   // Occasionally make a typo that cannot compile.
   return rng.below(20) === 0 ? changed.slice(0, rng.below(changed.length)) : changed
@@ -40,17 +40,17 @@ export function mistype(text: string, rng: Rng): string {
 function exchangeWord(text: string, rng: Rng): string {
   const words: readonly string[] = text.match(WORD) ?? []
   const kind = any(KINDS, rng)
-  const places = words.flatMap((word, at) => (kind.like.test(word) && !KEYWORDS.test(word) ? [at] : []))
-  if (places.length === 0) return text
-  const other = rng.below(3) === 0 ? any(kind.others, rng) : (words[any(places, rng)] as string)
-  return words.with(any(places, rng), other).join('')
+  const positions = words.flatMap((word, at) => (kind.like.test(word) && !KEYWORDS.test(word) ? [at] : []))
+  if (positions.length === 0) return text
+  const other = rng.below(3) === 0 ? any(kind.others, rng) : (words[any(positions, rng)] as string)
+  return words.with(any(positions, rng), other).join('')
 }
 
 /** Delete, duplicate or move a line. */
 function misplaceLine(text: string, rng: Rng): string {
   const lines = text.split('\n')
-  const places = lines.flatMap((line, at) => (/[{}]/.test(line) ? [] : [at]))
-  const [one, other] = [any(places, rng), any(places, rng)]
+  const positions = lines.flatMap((line, at) => (/[{}]/.test(line) ? [] : [at]))
+  const [one, other] = [any(positions, rng), any(positions, rng)]
   const line = lines[one] as string
   const way = rng.below(3)
   if (way === 0) lines.splice(one, 1)

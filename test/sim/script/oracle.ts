@@ -9,10 +9,10 @@ import { exp, ln, log10 } from '../../../src/sim/core/math.ts'
 import type { Env } from '../../../src/sim/core/protocol.ts'
 import { pickSome, type Rng } from '../../../src/sim/core/rng.ts'
 
-export type Kept = Record<string, unknown>
+export type Globals = Record<string, unknown>
 
 /** A function call and its arguments. */
-export interface Asked {
+export interface HookCall {
   readonly name: string
   readonly values: readonly unknown[]
   /** Whether it is called only once the tick stored in the program's `wake` is reached. */
@@ -23,11 +23,11 @@ export interface Asked {
 export interface Watched {
   readonly lines: readonly {
     readonly line: number
-    readonly locals: Kept
-    readonly kept: Kept
+    readonly locals: Globals
+    readonly kept: Globals
     readonly answer?: unknown
   }[]
-  readonly kept: Kept
+  readonly kept: Globals
   readonly sent: readonly { readonly to: number; readonly kind: number; readonly body: unknown }[]
 }
 
@@ -152,8 +152,8 @@ function declared(node: AnyNode): string[] {
 /** Calls a script's functions in order, starting from the program's saved state. */
 export function watchCall(
   text: string,
-  asked: readonly Asked[],
-  before: Kept,
+  hookCalls: readonly HookCall[],
+  before: Globals,
   env: Env,
   kinds: readonly string[],
 ): Watched {
@@ -205,7 +205,7 @@ export function watchCall(
     send: (to: number, kind: string, body: unknown) =>
       sent.push({ to, kind: kinds.indexOf(kind), body: structuredClone(body) }),
 
-    __note: (line: number, locals: Kept, kept: Kept, rest: { answer?: unknown } = {}) =>
+    __note: (line: number, locals: Globals, kept: Globals, rest: { answer?: unknown } = {}) =>
       lines.push(structuredClone({ line, locals, kept, ...rest })),
     *__through(list: readonly unknown[], look: (item: unknown) => void) {
       for (const item of list) {
@@ -215,7 +215,7 @@ export function watchCall(
     },
     __before: structuredClone(before),
     __call(its: Record<string, (...values: readonly unknown[]) => unknown>, rings: () => boolean) {
-      for (const { name, values, isLater } of asked) {
+      for (const { name, values, isLater } of hookCalls) {
         if (name === 'onWake' && !rings() && isLater) continue
         streams = new Map()
         its[name]?.(...values)
@@ -235,7 +235,7 @@ export function watchCall(
     })
     return ${all}`
   // Evaluating is safe here: the scripts are our own, and only tests run them this way.
-  const told = Object.entries(given).filter(([name]) => !globals.includes(name))
-  const run = new Function(...told.map(([name]) => name), body)
-  return { kept: run(...told.map(([, value]) => value)), lines, sent }
+  const entries = Object.entries(given).filter(([name]) => !globals.includes(name))
+  const run = new Function(...entries.map(([name]) => name), body)
+  return { kept: run(...entries.map(([, value]) => value)), lines, sent }
 }

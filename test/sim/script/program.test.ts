@@ -58,12 +58,12 @@ describe('a program', () => {
   })
 
   test('cannot mutate its seeds, received messages or sent messages', () => {
-    const said = Float64Array.of(0, 10, 10, 10)
+    const list = Float64Array.of(0, 10, 10, 10)
     const text = `${HEAD}
       function onMessage(from, kind, list) { list[1] = 5; send(1, 'push', list); list[2] = 6 }
       function start() { seeds[0] = 3 }`
     expect(diagnosticsOf(text)).toEqual([])
-    expect(said).toEqual(Float64Array.of(0, 10, 10, 10))
+    expect(list).toEqual(Float64Array.of(0, 10, 10, 10))
   })
 })
 

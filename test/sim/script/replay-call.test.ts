@@ -15,7 +15,7 @@ import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
 import { HEAD } from '../../support/diagnostics.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { drawListingCase, PROTOCOL_LISTINGS, programOf } from '../../support/listings.ts'
-import { type Asked, type Kept, type Watched, watchCall } from './oracle.ts'
+import { type Globals, type HookCall, type Watched, watchCall } from './oracle.ts'
 
 interface Both {
   readonly followed: ReplayedCall
@@ -25,13 +25,13 @@ interface Both {
 /**
  * Returns the script functions that a node call invokes, given its state, as the language's README specifies.
  */
-function askedBy(
+function hookCallsOf(
   call: Invocation,
   { roundTick }: ScriptState,
-  kept: Kept,
+  kept: Globals,
   env: Env,
   kinds: readonly string[],
-): Asked[] {
+): HookCall[] {
   if (call.does === 'message') {
     const { from, kind, body } = call.message
     return [{ name: 'onMessage', values: [from, kinds[kind], body] }]
@@ -54,21 +54,21 @@ function askedBy(
 const STRIDE = IS_FULL ? 7 : 50
 
 /** Replays a sample of a fuzzed run's messages and rounds, in our interpreter and as native JavaScript. */
-function followStorm(told: ProtocolListing, number: number): readonly Both[] {
-  const protocol = findProtocol(told, LOCAL_REGISTRY)
-  const program = programOf(told.text, protocol)
+function followFuzzCase(listing: ProtocolListing, number: number): readonly Both[] {
+  const protocol = findProtocol(listing, LOCAL_REGISTRY)
+  const program = programOf(listing.text, protocol)
   const kinds = protocol.messageKinds.map(({ name }) => name)
-  const { scenario, rounds } = drawListingCase(told, 17, number)
+  const { scenario, rounds } = drawListingCase(listing, 17, number)
   const both: Both[] = []
-  let heard = 0
+  let received = 0
   const listening = interceptCalls(scriptProtocol(program, protocol), (call, state, env) => {
-    if (state === null || !['tick', 'message'].includes(call.does) || heard++ % STRIDE > 0) return
-    const followed = replayCall(told.text, protocol, call, structuredClone(state), env)
+    if (state === null || !['tick', 'message'].includes(call.does) || received++ % STRIDE > 0) return
+    const followed = replayCall(listing.text, protocol, call, structuredClone(state), env)
     const kept = structuredClone(
       Object.fromEntries(program.names.map((name, slot) => [name, state.globals[slot]])),
     )
-    const asked = askedBy(call, state, kept, env, kinds)
-    both.push({ followed, watched: watchCall(told.text, asked, kept, env, kinds) })
+    const hookCalls = hookCallsOf(call, state, kept, env, kinds)
+    both.push({ followed, watched: watchCall(listing.text, hookCalls, kept, env, kinds) })
   })
   const registry = { ...LOCAL_REGISTRY, protocols: [listening] }
   createLocalEngine({ scenario, registry }).run(rounds * scenario.params.ticksPerRound)
@@ -79,12 +79,12 @@ const recordOf = (named: readonly { readonly name: string; readonly value: unkno
   Object.fromEntries(named.map(({ name, value }) => [name, value]))
 
 describe('a replayed call', () => {
-  test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
+  test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
     '%s: has the same lines, values and messages as native JavaScript execution',
-    (_, told) => {
+    (_, listing) => {
       let calls = 0
       for (let number = 0; calls < share(1000); number++)
-        for (const { followed, watched } of followStorm(told, number)) {
+        for (const { followed, watched } of followFuzzCase(listing, number)) {
           calls++
           const { steps, globals, isWhole, diagnostic } = followed
           expect({ isWhole, diagnostic }).toEqual({ isWhole: true, diagnostic: null })

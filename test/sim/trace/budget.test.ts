@@ -35,7 +35,7 @@ describe('a trace with a small budget', () => {
     const expected = emptyFrame(scenario.nodes)
     const frame = emptyFrame(scenario.nodes)
     for (const round of [10, 37, 100, 255]) {
-      expect(bringBack(trace, { from: round, to: round + 1 }), `round ${round} was let go`).toBe(true)
+      expect(bringBack(trace, { from: round, to: round + 1 }), `round ${round} was evicted`).toBe(true)
       whole.seek(expected, (round + 1) * 10)
       trace.seek(frame, (round + 1) * 10)
       expect(frameDigest(frame)).toBe(frameDigest(expected))
@@ -56,7 +56,7 @@ describe('a trace with a small budget', () => {
 
   test('refuses to fold over an evicted round', () => {
     const trace = traceOf(scenario, chunks, BUDGET_BYTES)
-    expect(() => trace.seek(emptyFrame(scenario.nodes), 95)).toThrow('let go')
+    expect(() => trace.seek(emptyFrame(scenario.nodes), 95)).toThrow('evicted')
   })
 
   test('detects a replayed round that differs', () => {

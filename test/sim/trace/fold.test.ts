@@ -47,7 +47,7 @@ function insistOn(
   fresh.close()
   const answer = fold.upTo(round)
   if (answer === null) {
-    expect(now, `nothing is said of the rounds before ${round}`).toBeNull()
+    expect(now, `no result for the rounds before ${round}`).toBeNull()
     return
   }
   const { from, rows } = answer
@@ -112,7 +112,7 @@ describe('a fold', () => {
   test('that is behind reads rounds before their eviction, and so keeps the beginning', () => {
     const { subject, fold, trace } = begunAt(3, 5)
     subject.apply({ does: 'append', rounds: 140 })
-    expect(trace.holds(100), 'much was let go').toBe(false)
+    expect(trace.holds(100), 'much was evicted').toBe(false)
     expect(fold.upTo(145)?.from).toBe(0)
     insistOn(fold, earliest, subject, 145)
   })
@@ -128,7 +128,7 @@ describe('a fold', () => {
     })
     fold.upTo(3)
     subject.apply({ does: 'append', rounds: 150 })
-    expect(trace.holds(50), 'some was let go').toBe(false)
+    expect(trace.holds(50), 'some was evicted').toBe(false)
     expect(alone).toEqual([])
   })
 

@@ -4,13 +4,17 @@ import { type EventListener, readEvents } from '../../../src/sim/trace/reader.ts
 import { WRITTEN_BYTES, wordsBy } from '../../support/handwritten-trace.ts'
 
 /** Returns the events that a listener receives, as name and values, without the trailing `at`. */
-function heardIn(words: Uint32Array, events: readonly string[], rest: Partial<EventListener> = {}): string[] {
+function eventsIn(
+  words: Uint32Array,
+  events: readonly string[],
+  rest: Partial<EventListener> = {},
+): string[] {
   const heard: string[] = []
-  const hear =
+  const record =
     (event: string) =>
     (...values: readonly unknown[]) =>
       heard.push([event, ...values.slice(0, -1)].join(' '))
-  readEvents(words, { ...Object.fromEntries(events.map((event) => [event, hear(event)])), ...rest })
+  readEvents(words, { ...Object.fromEntries(events.map((event) => [event, record(event)])), ...rest })
   return heard
 }
 
@@ -44,7 +48,7 @@ const words = wordsBy((pen) => {
 
 describe('the reader of a round', () => {
   test('reports each event with its tick, actor and causing message', () => {
-    expect(heardIn(words, ALL)).toEqual([
+    expect(eventsIn(words, ALL)).toEqual([
       'up 20 1',
       'learn 20 1 1 -7 -1 -1',
       `send 20 1 5 2 24 3 ${WRITTEN_BYTES} false`,
@@ -67,14 +71,14 @@ describe('the reader of a round', () => {
 
   test('omits learn, judge and note events about other members when filtered', () => {
     const events = ['learn', 'judge', 'note', 'wake']
-    expect(heardIn(words, events, { about: 0 })).toEqual(['wake 29 1', 'learn 29 1 0 9 -1 -1'])
-    expect(heardIn(words, events, { about: 1 })).toHaveLength(5)
+    expect(eventsIn(words, events, { about: 0 })).toEqual(['wake 29 1', 'learn 29 1 0 9 -1 -1'])
+    expect(eventsIn(words, events, { about: 1 })).toHaveLength(5)
   })
 
   test('stops before a tick when the listener returns false', () => {
     const ticks: number[] = []
     const tick = (now: number) => ticks.push(now) < 3
-    expect(heardIn(words, ['up', 'moved', 'deliver'], { tick })).toEqual(['up 20 1', 'moved 22 1 5 2 29'])
+    expect(eventsIn(words, ['up', 'moved', 'deliver'], { tick })).toEqual(['up 20 1', 'moved 22 1 5 2 29'])
     expect(ticks).toEqual([20, 22, 29])
   })
 })

@@ -7,7 +7,7 @@ import { CASES } from '../../support/cases.ts'
 import { budgets, createTraceUnderTest, operations, SMALL_BUDGET } from '../../support/trace-operations.ts'
 
 /** An index that counts how often it reads. */
-function countingIndex(rounds: number, most: number) {
+function countingIndex(rounds: number, max: number) {
   const subject = createTraceUnderTest(1_000_000)
   subject.apply({ does: 'append', rounds })
   let reads = 0
@@ -15,7 +15,7 @@ function countingIndex(rounds: number, most: number) {
     reads++
     return words.length
   }
-  return { index: createRoundIndex(subject.trace, read, most), reads: () => reads, subject }
+  return { index: createRoundIndex(subject.trace, read, max), reads: () => reads, subject }
 }
 
 describe('an index of rounds', () => {

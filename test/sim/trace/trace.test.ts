@@ -210,7 +210,7 @@ describe('a trace of forty rounds', () => {
 
   test('cannot show an evicted round, and notifies when it is replayed', () => {
     const { trace, chunks, readFor } = open(100)
-    expect(() => readFor(0, 5)).toThrow('round 0 has been let go')
+    expect(() => readFor(0, 5)).toThrow('round 0 has been evicted')
     const restore = vi.fn()
     trace.listen({ restore })
     trace.restore(chunks.slice(0, 2), { from: 0, to: 2 })

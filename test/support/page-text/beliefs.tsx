@@ -68,7 +68,7 @@ const cells: TextCheck = {
     const { nodes } = run.frame
     const styles = new Uint8Array(nodes * nodes)
     const names = Array.from({ length: nodes }, (_, node) => `n${node}`)
-    const wish = {
+    const options = {
       sort: 'id',
       names,
       active: null,
@@ -76,8 +76,8 @@ const cells: TextCheck = {
       focused: false,
       otherRun: null,
     } as const
-    const room = { width: 600, height: 600, scale: 1, textScale: 1, coarse: false }
-    fillStyles(readMatrix(run, wish, matrixGeometry(nodes, room)), styles)
+    const viewport = { width: 600, height: 600, scale: 1, textScale: 1, coarse: false }
+    fillStyles(readMatrix(run, options, matrixGeometry(nodes, viewport)), styles)
     return [...styles].map((style) => {
       if (style === SELF_CELL) return 'self'
       return style === EMPTY_CELL ? 'nothing' : (BELIEFS[beliefOfStyle(style) as number] as string)

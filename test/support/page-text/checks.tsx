@@ -63,8 +63,8 @@ function figuresOf(witness: Witness, run: Run, words: Messages): readonly string
   )
   const across = alarms.filter(({ observer, subject }) => sides[observer] !== sides[subject]).length
   const unnoticed = witness.nodes.filter((node) => {
-    const [, live = 0, ...doubts] = witness.opinionsOf(node)
-    return witness.truth[node] === 'down' && live > 0 && sum(doubts) === 0
+    const [, live = 0, ...suspects] = witness.opinionsOf(node)
+    return witness.truth[node] === 'down' && live > 0 && sum(suspects) === 0
   }).length
   // A node measures silence with its monotonic clock.
   const clock = (observer: number) =>
@@ -125,8 +125,8 @@ function noticesOf(witness: Witness, run: Run, words: Messages): readonly string
   const alarms = witness.nodes.flatMap((node) => {
     if (witness.truth[node] !== 'up') return []
     const doubters = witness.pairs().filter(({ subject, belief }) => subject === node && belief > 1)
-    const heard = doubters.filter(({ observer }) => sides[observer] === sides[node])
-    return heard.length > 0 ? [truth.alarm(node, doubters.length)] : []
+    const informed = doubters.filter(({ observer }) => sides[observer] === sides[node])
+    return informed.length > 0 ? [truth.alarm(node, doubters.length)] : []
   })
   return [...silent, ...alarms].slice(0, 4)
 }
@@ -163,12 +163,12 @@ function conditionOf(witness: Witness, run: Run, words: Messages): string {
 /** Returns the sizes of the groups of running nodes that have all given up on each other. */
 function splitBy(witness: Witness): number[] {
   const group = witness.nodes.map((node) => (witness.truth[node] === 'down' ? -1 : node))
-  const doubts = (a: number, b: number): boolean => (witness.beliefs[a]?.[b] as number) > 1
+  const suspects = (a: number, b: number): boolean => (witness.beliefs[a]?.[b] as number) > 1
   for (const _ of witness.nodes)
     for (const a of witness.nodes)
       for (const b of witness.nodes) {
         const [one, other] = [group[a] as number, group[b] as number]
-        if (one < 0 || other < 0 || one === other || (doubts(a, b) && doubts(b, a))) continue
+        if (one < 0 || other < 0 || one === other || (suspects(a, b) && suspects(b, a))) continue
         group.forEach((each, node) => {
           if (each === Math.max(one, other)) group[node] = Math.min(one, other)
         })
@@ -178,7 +178,7 @@ function splitBy(witness: Witness): number[] {
 }
 
 const acked: TextCheck = {
-  name: 'who has not answered for longest',
+  name: 'the longest silence',
   says: (run, words) =>
     run.protocol.stamp === 'incarnation'
       ? textsOf(<LastAcked run={run} />, words, /<dd>(.*?)(?:<button.*?)?<\/dd>/g)
@@ -216,7 +216,7 @@ const counts: TextCheck = {
 }
 
 const labels: TextCheck = {
-  name: 'what a node is called to those who do not see it',
+  name: 'a node’s accessible name',
   says: (run, words) =>
     witnessNodes(run).map((node) => nodeAccessibleName(run, node, words).split('; ')[1] ?? ''),
   should: (witness, run, words) =>
@@ -233,7 +233,7 @@ function witnessNodes({ frame }: Run): readonly number[] {
   return Array.from({ length: frame.nodes }, (_, node) => node)
 }
 
-const mistakes: TextCheck = {
+const falsePositives: TextCheck = {
   name: 'about how many an observer is mistaken',
   says: (run, words) =>
     textsOf(<ObserverBanner run={run} observer={0} />, words, /<\/strong>(.*?)(?:<span|<\/p>)/g),
@@ -250,7 +250,7 @@ const mistakes: TextCheck = {
 }
 
 const outages: TextCheck = {
-  name: 'who noticed when',
+  name: 'detection times',
   says(run, words) {
     const { frame, trace } = run
     const part = (
@@ -284,9 +284,9 @@ const outages: TextCheck = {
         const observers = sum(opinions)
         if (noticed.length === 0)
           return spread.unnoticed(`n${node}`, observers, after(endTick ?? run.frame.tick), about)
-        const said = spread.noticed(`n${node}`, noticed.length, observers, delaysOf(noticed), about)
-        if (lost.length === 0 || !run.protocol.beliefs.includes(4)) return said
-        return `${said} ${spread.declared(lost.length, delaysOf(lost))}`
+        const expected = spread.noticed(`n${node}`, noticed.length, observers, delaysOf(noticed), about)
+        if (lost.length === 0 || !run.protocol.beliefs.includes(4)) return expected
+        return `${expected} ${spread.declared(lost.length, delaysOf(lost))}`
       })
       .map(plain),
 }
@@ -322,7 +322,7 @@ const believed: TextCheck = {
   },
 }
 
-const news: TextCheck = {
+const eventLog: TextCheck = {
   name: 'what happened',
   says: (run, words) =>
     textsOf(
@@ -350,8 +350,8 @@ const marks: TextCheck = {
     ).map(({ tick, text }) => `${tick}: ${text}`),
   should(witness, run, words) {
     // Marks omit details, so only check that each matches something that happened.
-    const said = marksByWitness(witness, run, words)
-    return marks.says(run, words).filter((mark) => said.has(mark))
+    const expected = marksByWitness(witness, run, words)
+    return marks.says(run, words).filter((mark) => expected.has(mark))
   },
 }
 
@@ -385,10 +385,10 @@ export const TEXT_CHECKS: readonly TextCheck[] = [
   acked,
   counts,
   labels,
-  mistakes,
+  falsePositives,
   outages,
   believed,
-  news,
+  eventLog,
   marks,
   followed,
   ...CELLS,

@@ -67,8 +67,8 @@ export function factsOf(
     const isSo = (end: number): boolean => what === 'agreed' && tick < end && end < untilTick
     return ends.filter(isSo).map((end) => ({ ...fact, tick: end }))
   })
-  const told = witness.facts.filter(({ what, tick }) => what !== 'agreed' || isWhole(tick))
-  return [...late, ...told].sort((a, b) => a.tick - b.tick)
+  const facts = witness.facts.filter(({ what, tick }) => what !== 'agreed' || isWhole(tick))
+  return [...late, ...facts].sort((a, b) => a.tick - b.tick)
 }
 
 /** Returns what the timeline may show: one mark per group of events. */
@@ -142,7 +142,7 @@ function starsOf(facts: readonly Passing[]): readonly (readonly Passing[])[] {
   const groups: (readonly Passing[])[] = []
   let rest = facts
   for (let i = 0; i < 2 && rest.length > 0; i++) {
-    const [byNode, byObserver] = [mostOften(rest, 'node'), mostOften(rest, 'observer')]
+    const [byNode, byObserver] = [mostFrequent(rest, 'node'), mostFrequent(rest, 'observer')]
     const isIn = (one: Passing): boolean =>
       byNode.count >= byObserver.count ? one.node === byNode.value : one.observer === byObserver.value
     groups.push(rest.filter(isIn))
@@ -152,7 +152,7 @@ function starsOf(facts: readonly Passing[]): readonly (readonly Passing[])[] {
 }
 
 /** Returns the most common value and its count. The first wins a tie. */
-function mostOften(facts: readonly Passing[], field: 'node' | 'observer') {
+function mostFrequent(facts: readonly Passing[], field: 'node' | 'observer') {
   const counts = new Map<number, number>()
   for (const fact of facts) counts.set(fact[field], (counts.get(fact[field]) ?? 0) + 1)
   const count = Math.max(...counts.values())

@@ -26,7 +26,7 @@ export interface DispatchOptions {
 /** Creates a dispatcher, which one node or all nodes may use. */
 export function createDispatch({ protocol, nodes, world, put }: DispatchOptions): Dispatch {
   return (from, seq, { to, kind, body: original, bytes, transport = 'datagram' }, sentTick) => {
-    if (!(to >= 0 && to < nodes) || to === from) throw new Error(`a message to node ${to} cannot be`)
+    if (!(to >= 0 && to < nodes) || to === from) throw new Error(`invalid message to node ${to}`)
     const { network } = world.schedule
     const { ticks, lost, copyTicks, garbling } = network.judge(from, to, seq, kind, sentTick, transport)
     const body = garbling === null ? original : corruptRandomStamp(protocol, original, nodes, garbling)

@@ -54,7 +54,7 @@ export function createNodeRecorder(node: number, nodes: number): NodeRecorder {
     writtenTick = tick
   }
   const compare = (members: Members): void =>
-    writer.fill(diff.mostWords(members), (words, at) => diff.compare(members, words, at))
+    writer.fill(diff.maxWords(members), (words, at) => diff.compare(members, words, at))
 
   return {
     began(tick, members) {
@@ -98,7 +98,7 @@ export function createNodeRecorder(node: number, nodes: number): NodeRecorder {
  */
 export interface MemberDiff {
   /** The maximum number of words that one comparison writes. */
-  mostWords(members: Members): number
+  maxWords(members: Members): number
   /** Writes the events starting at `at` and returns the end offset. */
   compare(members: Members, words: Uint32Array, at: number): number
 }
@@ -114,7 +114,7 @@ export function createMemberDiff(nodes: number): MemberDiff {
   const notes: Int32Array[] = []
 
   return {
-    mostWords: (members) => nodes * (LEARN_AND_JUDGE_WORDS + NOTE_WORDS * (members.notes?.length ?? 0)),
+    maxWords: (members) => nodes * (LEARN_AND_JUDGE_WORDS + NOTE_WORDS * (members.notes?.length ?? 0)),
 
     compare(members, words, start) {
       let at = compareLists(stamps, beliefs, members, words, start)

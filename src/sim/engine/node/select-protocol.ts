@@ -24,7 +24,7 @@ export function protocolForNode(
     const protocol = findProtocol(scenario, registry)
     return scenario.code ? guardMixedCluster(protocol) : protocol
   }
-  if (registry.compile === undefined) throw new Error('nobody here knows the language of the text')
+  if (registry.compile === undefined) throw new Error('the script compiler has not been loaded')
   return registry.compile(text, scenarioDeclaration(scenario, registry))
 }
 

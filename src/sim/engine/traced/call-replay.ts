@@ -60,7 +60,7 @@ export function createCallReplay(scenario: Scenario, { compile, ...registry }: E
   const notify: CallListener = (call, state, env) => listener?.(call, state, env)
   const observed: EngineRegistry = {
     ...registry,
-    ...(compile && { compile: (text, told) => interceptCalls(compile(text, told), notify) }),
+    ...(compile && { compile: (text, declaration) => interceptCalls(compile(text, declaration), notify) }),
   }
   const open = (from?: Checkpoint): LocalEngine =>
     createLocalEngine({ scenario, registry: observed, records: false, from })

@@ -141,9 +141,9 @@ export function createCoordinator({
         ...opens.map(({ node }) => node),
       ])
       lost = []
-      for (const account of reports) {
-        accounting.record(account)
-        unreported.delete(account.node)
+      for (const report of reports) {
+        accounting.record(report)
+        unreported.delete(report.node)
       }
       for (const node of unreported) roster.bringDown(node, CRASHED, start)
       for (const { node, leaves } of opens) if (leaves && !unreported.has(node)) roster.markDown(node, start)
@@ -159,7 +159,7 @@ export function createCoordinator({
     takeChunks: () => writer.takeChunks(),
 
     snapshot() {
-      if (now % ticksPerRound !== 0) throw new Error('a checkpoint is taken between two rounds')
+      if (now % ticksPerRound !== 0) throw new Error('a checkpoint can be taken only between two rounds')
       return structuredClone({ now, digest: writer.digest, nodes, traffic: traffic.snapshot() })
     },
   }
@@ -169,7 +169,7 @@ export function createCoordinator({
 
 export interface MessageAccounting {
   /** Records a node's sent messages and its next wake tick. */
-  record(account: WindowReport): void
+  record(report: WindowReport): void
   /** Resolves the messages that were due in a window: read, dropped or still waiting. */
   closeWindow(window: TickWindow): void
 }

@@ -44,7 +44,7 @@ export function createScheduledEvents(
 ): ScheduledEvents {
   const { nodes, pauses } = roster
   const injectMessageFault = createMessageFaultInjector(roster, traffic, writer)
-  const incidents = createEventQueue(scheduledEventsOf(schedule), firstTick)
+  const events = createEventQueue(scheduledEventsOf(schedule), firstTick)
   const clockChanges = createEventQueue(clockChangesOf(schedule), firstTick)
   return {
     nextTick() {
@@ -52,15 +52,15 @@ export function createScheduledEvents(
         (first, { up, quitTick }) => (up ? Math.min(first, quitTick) : first),
         NEVER,
       )
-      return Math.min(incidents.nextTick, clockChanges.nextTick, pauses.nextEnd(), nextQuit)
+      return Math.min(events.nextTick, clockChanges.nextTick, pauses.nextEnd(), nextQuit)
     },
     applyDue(now) {
       pauses.endDue(now)
       roster.quitDue(now)
       for (let turn = clockChanges.take(now); turn !== null; turn = clockChanges.take(now))
         roster.wake(turn.node, now)
-      for (let incident = incidents.take(now); incident !== null; incident = incidents.take(now)) {
-        const { change, touch, kind } = incident
+      for (let event = events.take(now); event !== null; event = events.take(now)) {
+        const { change, touch, kind } = event
         if (touch) injectMessageFault(touch, faultReasonCode(kind), now)
         const opening = change ? applyProcessChange(roster, change, now) : null
         if (opening !== null) return opening
@@ -76,8 +76,8 @@ export function createScheduledEvents(
 export function applyProcessChange(roster: Roster, change: ProcessChange, tick: number): NodeOpening | null {
   const { pauses, end, startProcess } = roster
   const { node } = change
-  const account = roster.nodes[node] as NodeStatus
-  const { up } = account
+  const status = roster.nodes[node] as NodeStatus
+  const { up } = status
   const isFrozen = pauses.isFrozen(node)
   switch (change.does) {
     case 'kill':
@@ -90,7 +90,7 @@ export function applyProcessChange(roster: Roster, change: ProcessChange, tick: 
       break
     case 'pose':
       if (up) end(node, KILLED, tick)
-      account.identity = change.as
+      status.identity = change.as
       startProcess(node, tick)
       break
     case 'join':

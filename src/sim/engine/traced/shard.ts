@@ -78,7 +78,7 @@ export function createShard({
   }
   const running = (node: number): Host => {
     const host = hosts[node]
-    if (!host) throw new Error(`n${node} is to run, and has ended`)
+    if (!host) throw new Error(`n${node} is scheduled to run, but has ended`)
     return host
   }
 

@@ -39,10 +39,10 @@ export function clusterCron(state: RedisState, env: RedisEnv): Outgoing[] {
 /** Sends the round's random ping. */
 export function pingRandomNode(state: RedisState, env: RedisEnv): Outgoing[] {
   const { answeredMs, pingedMs } = state
-  const asked = pickSome(listedPeers(state, env.self), CANDIDATES, env.rng('ping')).filter(
+  const candidates = pickSome(listedPeers(state, env.self), CANDIDATES, env.rng('ping')).filter(
     (member) => pingedMs[member] === ABSENT,
   )
-  const [first, ...others] = asked
+  const [first, ...others] = candidates
   if (first === undefined) return []
   const since = (member: number): number => answeredMs[member] as number
   return [

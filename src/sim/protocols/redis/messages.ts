@@ -44,11 +44,11 @@ export interface RedisBody {
 export function heartbeatMessage(state: RedisState, to: number, kind: number, env: RedisEnv): Outgoing {
   const others = listedPeers(state, env.self)
   const unflagged = others.filter((member) => state.beliefs[member] !== SUSPECT)
-  const wanted = Math.min(
+  const count = Math.min(
     Math.max(MIN_GOSSIP_ENTRIES, Math.floor((others.length + 1) / SHARE)),
     others.length - 1,
   )
-  const some = pickSome(unflagged, Math.max(0, wanted), env.rng(`news for ${to}`))
+  const some = pickSome(unflagged, Math.max(0, count), env.rng(`news for ${to}`))
   const flagged = others.filter((member) => state.beliefs[member] === SUSPECT)
   const entries = [...some, ...flagged].map((member) => entryOf(state, member))
   const bytes = HEADER_BYTES + ENTRY_BYTES * entries.length

@@ -35,9 +35,9 @@ export function groupEvents(
   let minor: MinorEvent[] = []
   const close = (): void => {
     const recoveries = minor.filter(({ kind }) => kind === 'recovered')
-    const doubts = minor.filter(({ kind }) => kind !== 'recovered')
-    const apart = new Set(doubts.filter(isCutOff))
-    const alarms = doubts.filter((item) => !apart.has(item))
+    const suspicions = minor.filter(({ kind }) => kind !== 'recovered')
+    const apart = new Set(suspicions.filter(isCutOff))
+    const alarms = suspicions.filter((item) => !apart.has(item))
     // Sort by index, since many events can share a tick.
     const indexOf = ([first]: MinorLine): number => minor.indexOf(first)
     const grouped = [[...apart], alarms, recoveries].flatMap(group)
@@ -77,13 +77,13 @@ function group(items: readonly MinorEvent[]): readonly MinorLine[] {
 
 /** Returns the most frequent subject or observer; the first on a tie. */
 function mostShared(items: readonly MinorEvent[]): { whose: 'node' | 'observer'; node: number } {
-  let most = { whose: 'node' as 'node' | 'observer', node: -1, count: 0 }
+  let best = { whose: 'node' as 'node' | 'observer', node: -1, count: 0 }
   for (const whose of ['node', 'observer'] as const) {
     const counts = new Map<number, number>()
     for (const item of items) counts.set(item[whose], (counts.get(item[whose]) ?? 0) + 1)
-    for (const [node, count] of counts) if (count > most.count) most = { whose, node, count }
+    for (const [node, count] of counts) if (count > best.count) best = { whose, node, count }
   }
-  return most
+  return best
 }
 
 function lineOf(items: readonly MinorEvent[]): readonly MinorLine[] {

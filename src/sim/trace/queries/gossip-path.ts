@@ -73,7 +73,7 @@ function pathBefore(
     // A member may create a new stamp in response to a message, and is still its origin.
     const { from, seq, tick } = learned
     if (node === subject || from < 0) return result('whole', tick)
-    const sent = findSent(trace, from, seq, learned.place)
+    const sent = findSent(trace, from, seq, learned.offset)
     const hop = { from, to: node, seq, deliveredTick: tick }
     node = from
     if (sent === EVICTED || sent === null) {
@@ -81,6 +81,6 @@ function pathBefore(
       return result(sent ?? 'unexplained', -1)
     }
     hops.push({ ...hop, kind: sent.kind, sentTick: sent.tick })
-    offset = sent.place
+    offset = sent.offset
   }
 }

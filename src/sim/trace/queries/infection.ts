@@ -30,7 +30,7 @@ export function spreadOf(trace: Trace, member: number, stamp: number, tick: numb
     return { infections: Array.from({ length: trace.nodes }, () => null), first: null, whole: false }
   const now = eventOffsetAt(trace, tick)
   const infections = state.byNode.map((intervals) => {
-    const interval = intervals.findLast(({ infection }) => isOffsetBefore(infection.place, now))
+    const interval = intervals.findLast(({ infection }) => isOffsetBefore(infection.offset, now))
     return interval && !(interval.until && isOffsetBefore(interval.until, now)) ? interval.infection : null
   })
   return { infections, first: state.whole ? firstOf(infections) : null, whole: state.whole }
@@ -57,7 +57,7 @@ export function infectionIntervalsOf(
 ): readonly InfectionInterval[] {
   const now = eventOffsetAt(trace, tick)
   const intervals = stateAt(trace, member, stamp, tick)?.byNode.flat() ?? []
-  return intervals.filter(({ infection }) => isOffsetBefore(infection.place, now))
+  return intervals.filter(({ infection }) => isOffsetBefore(infection.offset, now))
 }
 
 /** The page follows only one or two stamps at a time. */
@@ -100,7 +100,7 @@ export interface Infection {
   readonly hops: number | null
   /** The stamp received, which may be newer than the one queried. */
   readonly stamp: number
-  readonly place: EventOffset
+  readonly offset: EventOffset
 }
 
 /** The interval during which a node had the stamp. */
@@ -134,7 +134,7 @@ export function infectionFoldRules(
     round: (intervals, words, round) => readRound(trace, intervals, words, round, member, stamp),
     rewind({ byNode }, round) {
       for (const intervals of byNode) {
-        while ((intervals.at(-1)?.infection.place.round ?? -1) >= round) intervals.pop()
+        while ((intervals.at(-1)?.infection.offset.round ?? -1) >= round) intervals.pop()
         const last = intervals.at(-1)
         if (last?.until && last.until.round >= round) {
           last.until = null
@@ -163,10 +163,14 @@ function beginBefore(trace: Trace, member: number, stamp: number, first: number,
   }
   const byNode: OpenInterval[][] = Array.from({ length: nodes }, () => [])
   for (const node of holders) {
-    const place = { round: round - 1, at: 0 }
+    const offset = { round: round - 1, at: 0 }
     const hops = node === member ? 0 : null
     const unknown = { tick: -1, from: -1, seq: -1, kind: -1, sentTick: -1, parent: null }
-    byNode[node]?.push({ infection: { ...unknown, node, stamp, hops, place }, untilTick: NEVER, until: null })
+    byNode[node]?.push({
+      infection: { ...unknown, node, stamp, hops, offset },
+      untilTick: NEVER,
+      until: null,
+    })
   }
   const whole = holders.length === 0
   return { round, late: !whole, state: { byNode, whole } }
@@ -192,7 +196,7 @@ function readRound(
     down: (tick, node, _reason, at) => end(node, tick, at),
     learn(tick, node, _member, learned, from, seq, at) {
       if (learned < stamp || byNode[node]?.at(-1)?.until === null) return
-      const cause = { node, tick, from, seq, stamp: learned, place: { round, at } }
+      const cause = { node, tick, from, seq, stamp: learned, offset: { round, at } }
       const infection = infectionOf(trace, byNode, cause, member)
       byNode[node]?.push({ infection, untilTick: NEVER, until: null })
     },
@@ -202,7 +206,7 @@ function readRound(
   })
 }
 
-type Cause = Pick<Infection, 'node' | 'tick' | 'from' | 'seq' | 'stamp' | 'place'>
+type Cause = Pick<Infection, 'node' | 'tick' | 'from' | 'seq' | 'stamp' | 'offset'>
 
 /** Links an infection to its message and to the sender's infection at the time of sending. */
 function infectionOf(
@@ -211,13 +215,13 @@ function infectionOf(
   cause: Cause,
   member: number,
 ): Infection {
-  const { node, from, seq, place } = cause
+  const { node, from, seq, offset } = cause
   const alone = { ...cause, from: -1, seq: -1, kind: -1, sentTick: -1, parent: null }
   if (node === member) return { ...alone, hops: 0 }
   if (from < 0) return { ...alone, hops: null }
-  const sent = findSent(trace, from, seq, place)
+  const sent = findSent(trace, from, seq, offset)
   if (sent === null || sent === EVICTED) return { ...cause, kind: -1, sentTick: -1, parent: null, hops: null }
-  const interval = byNode[from]?.findLast(({ infection }) => isOffsetBefore(infection.place, sent.place))
+  const interval = byNode[from]?.findLast(({ infection }) => isOffsetBefore(infection.offset, sent.offset))
   const parent = interval?.infection ?? null
   const hops = parent?.hops == null ? null : parent.hops + 1
   return { ...cause, kind: sent.kind, sentTick: sent.tick, parent, hops }

@@ -9,7 +9,7 @@ import type { Trace } from '../trace.ts'
 /** How a node got a stamp. */
 export interface Learned {
   readonly tick: number
-  readonly place: EventOffset
+  readonly offset: EventOffset
   /** `from` and `seq` identify the message that carried it; −1 if there was none. */
   readonly from: number
   readonly seq: number
@@ -18,7 +18,7 @@ export interface Learned {
 /** How a message was sent. */
 export interface Sending {
   readonly tick: number
-  readonly place: EventOffset
+  readonly offset: EventOffset
   /** An index into the protocol's kinds of messages. */
   readonly kind: number
 }
@@ -44,7 +44,7 @@ export function findLearned(
       {
         about: subject,
         learn(tick, _observer, _subject, value, from, seq, at) {
-          if (value === stamp) learned.push({ tick, place: { round, at }, from, seq })
+          if (value === stamp) learned.push({ tick, offset: { round, at }, from, seq })
         },
       },
       step,
@@ -68,7 +68,7 @@ export function findSent(
       words,
       {
         send(tick, _from, other, _to, _dueTick, kind, _bytes, _isStream, at) {
-          if (originalSeq(other) === original) sent.push({ tick, place: { round, at }, kind })
+          if (originalSeq(other) === original) sent.push({ tick, offset: { round, at }, kind })
           else if (originalSeq(other) < original) earlier = true
         },
       },

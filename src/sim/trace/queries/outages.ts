@@ -36,18 +36,16 @@ export function outagesAt(trace: Trace, position: number): readonly Outage[] {
   const state = outages(trace).upTo(Math.floor(position / trace.ticksPerRound) + 1)
   if (state === null) return []
   const now = eventOffsetAt(trace, position)
-  const isPast = (place: EventOffset): boolean => isOffsetBefore(place, now)
+  const isPast = (offset: EventOffset): boolean => isOffsetBefore(offset, now)
   return state.all
     .filter(({ begin, tick, end }) => isPast(begin) && end?.tick !== tick)
     .map(({ node, tick, end, doubts, losses }) => {
-      const ended = end !== null && isPast(end.place) ? end : null
-      const asked = ended?.place ?? now
+      const ended = end !== null && isPast(end.offset) ? end : null
+      const at = ended?.offset ?? now
       const holding = (intervals: readonly BeliefInterval[]): ReadonlyMap<number, number> =>
         new Map(
           intervals
-            .filter(
-              ({ from, until }) => isOffsetBefore(from, asked) && !(until && isOffsetBefore(until, asked)),
-            )
+            .filter(({ from, until }) => isOffsetBefore(from, at) && !(until && isOffsetBefore(until, at)))
             .sort((a, b) => a.sinceTick - b.sinceTick)
             .map(({ observer, sinceTick }) => [observer, sinceTick]),
         )
@@ -74,7 +72,7 @@ interface Recorded {
   readonly node: number
   readonly tick: number
   readonly begin: EventOffset
-  end: { readonly tick: number; readonly place: EventOffset; readonly notice: DetectionCounts } | null
+  end: { readonly tick: number; readonly offset: EventOffset; readonly notice: DetectionCounts } | null
   /** The intervals of detection, and of holding the node dead. */
   readonly doubts: BeliefInterval[]
   readonly losses: BeliefInterval[]
@@ -95,7 +93,7 @@ const outages = perTrace((trace) => {
     start: (first) => ({ round: first, late: first > 0, state: { frame: beliefsAt(first), all: [] } }),
     round: readRound,
     rewind(state, round) {
-      const remains = (place: EventOffset): boolean => place.round < round
+      const remains = (offset: EventOffset): boolean => offset.round < round
       const left = (intervals: readonly BeliefInterval[]): BeliefInterval[] =>
         intervals
           .filter(({ from }) => remains(from))
@@ -105,7 +103,7 @@ const outages = perTrace((trace) => {
         .filter(({ begin }) => remains(begin))
         .map((one) => ({
           ...one,
-          end: one.end && remains(one.end.place) ? one.end : null,
+          end: one.end && remains(one.end.offset) ? one.end : null,
           doubts: left(one.doubts),
           losses: left(one.losses),
         }))
@@ -121,7 +119,7 @@ function readRound({ frame, all }: State, words: Uint32Array, round: number): vo
     { node, doubts, losses }: Recorded,
     observer: number,
     tickOf: (known: readonly BeliefInterval[]) => number,
-    place: EventOffset,
+    offset: EventOffset,
   ): void => {
     const belief = beliefs[observer * nodes + node] as number
     const isObserver = observer !== node && isRunning(frame, observer)
@@ -132,21 +130,21 @@ function readRound({ frame, all }: State, words: Uint32Array, round: number): vo
       const last = known.findLast((one) => one.observer === observer)
       const isHeld = last !== undefined && last.until === null
       if (isHeld === (isObserver && holdsBelief)) continue
-      if (isHeld) last.until = place
-      else known.push({ observer, sinceTick: tickOf(known), from: place, until: null })
+      if (isHeld) last.until = offset
+      else known.push({ observer, sinceTick: tickOf(known), from: offset, until: null })
     }
   }
-  const beginOutage = (tick: number, node: number, place: EventOffset): void => {
-    for (const one of open.values()) update(one, node, () => tick, place)
+  const beginOutage = (tick: number, node: number, offset: EventOffset): void => {
+    for (const one of open.values()) update(one, node, () => tick, offset)
     if (open.has(node)) return
-    const outage: Recorded = { node, tick, begin: place, end: null, doubts: [], losses: [] }
+    const outage: Recorded = { node, tick, begin: offset, end: null, doubts: [], losses: [] }
     all.push(outage)
     open.set(node, outage)
-    for (let observer = 0; observer < nodes; observer++) update(outage, observer, () => tick, place)
+    for (let observer = 0; observer < nodes; observer++) update(outage, observer, () => tick, offset)
   }
-  const endOutage = (tick: number, node: number, place: EventOffset): void => {
+  const endOutage = (tick: number, node: number, offset: EventOffset): void => {
     const outage = open.get(node)
-    if (outage) outage.end = { tick, place, notice: detectionCountsOf(frame, node) }
+    if (outage) outage.end = { tick, offset, notice: detectionCountsOf(frame, node) }
     open.delete(node)
   }
   readEvents(words, {

@@ -7,10 +7,10 @@ import { cutSides } from './partitions.ts'
  * Returns a function that gives the sides at the end of a tick, using the events to tell which nodes were up.
  */
 export function cutSidesIn(
-  news: readonly ClusterEvent[],
+  events: readonly ClusterEvent[],
   schedule: FaultSchedule,
 ): (tick: number) => Int32Array {
-  const lives = news.filter((item) => item.kind === 'down' || item.kind === 'up')
+  const transitions = events.filter((item) => item.kind === 'down' || item.kind === 'up')
   // Many events share a tick.
   const known = new Map<number, Int32Array>()
   return (tick) => {
@@ -21,7 +21,7 @@ export function cutSidesIn(
   function upAfter(tick: number): Uint8Array {
     const up = new Uint8Array(schedule.scenario.nodes).fill(1)
     for (const node of schedule.absent) up[node] = 0
-    for (const { tick: at, node, kind } of lives) if (at <= tick) up[node] = Number(kind === 'up')
+    for (const { tick: at, node, kind } of transitions) if (at <= tick) up[node] = Number(kind === 'up')
     return up
   }
 }

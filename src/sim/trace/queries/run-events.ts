@@ -33,8 +33,8 @@ function eventsUnder(
       ? healed.filter((tick) => item.tick < tick && tick < item.untilTick).map((tick) => ({ ...item, tick }))
       : [],
   )
-  const kept = events.filter((item) => item.kind !== 'agreed' || !isCut(item.tick))
-  return late.length === 0 ? kept : [...late, ...kept].sort((a, b) => a.tick - b.tick)
+  const remaining = events.filter((item) => item.kind !== 'agreed' || !isCut(item.tick))
+  return late.length === 0 ? remaining : [...late, ...remaining].sort((a, b) => a.tick - b.tick)
 }
 
 /** Returns a memoised reader for use on every frame. It recomputes when the trace or the schedule changes. */
@@ -42,13 +42,13 @@ export function createRunEventReader(
   trace: Trace,
   protocol: Pick<Declaration, 'beliefs'>,
 ): (schedule: FaultSchedule) => readonly ClusterEvent[] {
-  let known: { readonly schedule: FaultSchedule; readonly news: readonly ClusterEvent[] } | null = null
+  let known: { readonly schedule: FaultSchedule; readonly events: readonly ClusterEvent[] } | null = null
   const forget = (): void => {
     known = null
   }
   trace.listen({ append: forget, cut: forget })
   return (schedule) => {
-    if (known?.schedule !== schedule) known = { schedule, news: eventsUnder(trace, schedule, protocol) }
-    return known.news
+    if (known?.schedule !== schedule) known = { schedule, events: eventsUnder(trace, schedule, protocol) }
+    return known.events
   }
 }

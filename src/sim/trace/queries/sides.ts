@@ -11,7 +11,7 @@ export const NO_SIDE = -1
  */
 export function believedSidesOf({ nodes, up, beliefs }: Frame): Int32Array {
   const sides = new Int32Array(nodes).fill(NO_SIDE)
-  const doubts = (observer: number, subject: number): boolean =>
+  const suspects = (observer: number, subject: number): boolean =>
     isSuspectedOrFailed(beliefs[observer * nodes + subject] as number)
   const queue = new Int32Array(nodes)
   let side = 0
@@ -24,7 +24,7 @@ export function believedSidesOf({ nodes, up, beliefs }: Frame): Int32Array {
       const node = queue[at] as number
       for (let other = 0; other < nodes; other++) {
         if (up[other] !== 1 || sides[other] !== NO_SIDE) continue
-        if (doubts(node, other) && doubts(other, node)) continue
+        if (suspects(node, other) && suspects(other, node)) continue
         sides[other] = side
         queue[end++] = other
       }

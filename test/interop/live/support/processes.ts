@@ -60,9 +60,9 @@ export async function freePorts(count: number): Promise<number[]> {
 /** Whether a local port is free. */
 export function isFree(port: number): Promise<boolean> {
   const server = createServer()
-  return new Promise((tell) => {
-    server.once('error', () => tell(false))
-    server.listen(port, '127.0.0.1', () => server.close(() => tell(true)))
+  return new Promise((resolve) => {
+    server.once('error', () => resolve(false))
+    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)))
   })
 }
 
@@ -73,7 +73,7 @@ export function soon(claim: () => void | Promise<void>, seconds = 30): Promise<v
 
 /** One of our nodes, in a process of its own. */
 export interface Ours extends Talker {
-  readonly news: readonly (AgentEvent & { readonly heardMs: number })[]
+  readonly events: readonly (AgentEvent & { readonly heardMs: number })[]
   /** Its latest belief about each known member. */
   readonly beliefs: Readonly<Record<string, string>>
 }
@@ -91,14 +91,14 @@ export function joinThrough(port: number, name: string, at: number, flags: reado
   const talker = talk(name, process.execPath, [LIVE, ...words, ...flags])
   return {
     ...talker,
-    get news() {
+    get events() {
       return talker.lines
         .filter(({ text }) => text.startsWith('{'))
         .map(({ atMs, text }) => ({ heardMs: atMs, ...(JSON.parse(text) as AgentEvent) }))
     },
     get beliefs() {
       return Object.fromEntries(
-        this.news.flatMap((item) => (item.event === 'belief' ? [[item.member, item.belief]] : [])),
+        this.events.flatMap((item) => (item.event === 'belief' ? [[item.member, item.belief]] : [])),
       )
     },
   }
@@ -107,8 +107,8 @@ export function joinThrough(port: number, name: string, at: number, flags: reado
 /**
  * Returns when a node first held a belief about a member, at or after a given time, or NaN if it never did.
  */
-export function whenBelieved({ news }: Ours, member: string, belief: string, fromMs: number): number {
-  const found = news.find(
+export function whenBelieved({ events }: Ours, member: string, belief: string, fromMs: number): number {
+  const found = events.find(
     (item) =>
       item.event === 'belief' && item.member === member && item.belief === belief && item.heardMs >= fromMs,
   )
@@ -116,8 +116,8 @@ export function whenBelieved({ news }: Ours, member: string, belief: string, fro
 }
 
 /** Returns all reports of a suspicion from a given time on. */
-export function doubts({ news }: Ours, fromMs: number): readonly AgentEvent[] {
-  return news.filter(
+export function suspicions({ events }: Ours, fromMs: number): readonly AgentEvent[] {
+  return events.filter(
     (item) =>
       item.heardMs >= fromMs &&
       (item.event === 'refuted' || (item.event === 'belief' && ['suspect', 'dead'].includes(item.belief))),

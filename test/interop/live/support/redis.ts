@@ -64,7 +64,7 @@ export async function startCluster(servers: number, nodeTimeoutMs: number): Prom
     // The majority counts only masters known to serve slots. Until then, a single one could flag FAIL.
     for (const server of all)
       if (!(await server.ask('CLUSTER', 'INFO')).includes(`cluster_size:${servers}`))
-        throw new Error('they do not know yet who serves slots')
+        throw new Error('the slots have not been assigned yet')
   })
   return all
 }

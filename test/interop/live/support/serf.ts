@@ -16,7 +16,7 @@ export interface Agent extends Talker {
   /** Leaves gracefully. */
   leave(): Promise<void>
   /** Returns the log lines that contain the given text. */
-  said(words: string | RegExp, fromMs?: number): readonly Line[]
+  logLines(words: string | RegExp, fromMs?: number): readonly Line[]
 }
 
 /** Starts an agent, alone or joining another's cluster. */
@@ -55,7 +55,7 @@ export async function startAgent(
     async leave() {
       await ask('leave')
     },
-    said: (words, fromMs = 0) =>
+    logLines: (words, fromMs = 0) =>
       talker.lines.filter(({ atMs, text }) => atMs >= fromMs && new RegExp(words).test(text)),
   }
 }

@@ -21,23 +21,23 @@ function watched(nodes: number) {
       beliefs: Uint8Array.from(beliefs),
       notes: notes?.map((values) => Int32Array.from(values)),
     }
-    const words = new Uint32Array(diff.mostWords(members))
-    return said(words.subarray(0, diff.compare(members, words, 0)))
+    const words = new Uint32Array(diff.maxWords(members))
+    return describeEvents(words.subarray(0, diff.compare(members, words, 0)))
   }
 }
 
 /** Formats the encoded events as text. */
-function said(words: Uint32Array): string[] {
+function describeEvents(words: Uint32Array): string[] {
   const events: string[] = []
   for (let at = 0; at < words.length; ) {
     const [head = 0, a = 0, b = 0] = words.subarray(at)
     const detail = eventDetail(head)
-    const told: Readonly<Record<number, string>> = {
+    const names: Readonly<Record<number, string>> = {
       [LEARN]: `learn ${eventNode(head)} ${fromWords(a, b)}`,
       [JUDGE]: `judge ${eventNode(head)} ${detail & 15} ${detail >> 4}`,
       [NOTE]: `note ${eventNode(head)} ${detail} ${a | 0}`,
     }
-    events.push(told[eventKind(head)] ?? `kind ${eventKind(head)}`)
+    events.push(names[eventKind(head)] ?? `kind ${eventKind(head)}`)
     at += EVENT_WORDS[eventKind(head)] ?? 1
   }
   return events
@@ -93,7 +93,7 @@ test.each([0, 2])('a fully changed list with %i notes fills exactly the words it
   const notes = Array.from({ length: count }, () => Int32Array.of(7))
   const members = { stamps: Float64Array.of(5), beliefs: Uint8Array.of(LIVE), ...(count > 0 && { notes }) }
   const diff = createMemberDiff(1)
-  const words = new Uint32Array(diff.mostWords(members))
+  const words = new Uint32Array(diff.maxWords(members))
   diff.compare(members, words, 0)
   expect(words).toEqual(
     wordsBy((pen) =>

@@ -30,12 +30,12 @@ const remove = at(9, 'remove', { node: 2, by: 0 })
 
 test.each<[string, Scene, string]>([
   [
-    'is told of the time before each thing that it does, and at the end',
+    'gets the elapsed time before each handler call, and at the end',
     { wakes: [4] },
     '3 rests, 4 wakes, 29 rests',
   ],
   [
-    'is told of no time between two ticks in a row',
+    'gets no elapsed time between consecutive ticks',
     { wakes: [1, 2, 29] },
     '1 wakes, 2 wakes, 28 rests, 29 wakes',
   ],
@@ -46,12 +46,12 @@ test.each<[string, Scene, string]>([
     '3 rests, 4 reads #0, 4 wakes, 29 rests',
   ],
   [
-    'goes on after a pause with overdue timers first',
+    'fires overdue timers first when it resumes',
     { wakes: [5], sends: [4], actions: [pause] },
     '10 wakes, 10 reads #0, 10 rests, 29 rests',
   ],
   [
-    'takes a timer for overdue that is due as it goes on',
+    'treats a timer that is due as it resumes as overdue',
     { wakes: [10], sends: [8], actions: [pause] },
     '10 wakes, 10 reads #0, 10 rests, 29 rests',
   ],
@@ -77,7 +77,7 @@ test.each<[string, Scene, string]>([
     '10 rests, 15 reads #0, 15 wakes, 25 rests',
   ],
   [
-    'that is slow is told of no time between two of its ticks',
+    'that is slow gets no elapsed time between two of its ticks',
     { wakes: [5, 6], actions: [slow] },
     '5 wakes, 10 wakes, 25 rests',
   ],
@@ -91,14 +91,14 @@ test.each<[string, Scene, string]>([
     { sends: [7], actions: [join] },
     '9 joins n2, 9 reads #0, 9 wakes, 29 rests',
   ],
-  ['removes whom it is told to, and wakes then', { actions: [remove] }, '9 removes n2, 9 wakes, 29 rests'],
+  ['removes a member on command, and then wakes', { actions: [remove] }, '9 removes n2, 9 wakes, 29 rests'],
   [
     'that knows no such command only wakes',
     { actions: [remove], protocol: { onRemove: undefined } },
     '9 wakes, 29 rests',
   ],
   [
-    'that needs no time is told none',
+    'that does not use elapsed time gets none',
     { sends: [4], actions: [pause], protocol: { elapse: undefined } },
     '10 reads #0',
   ],
@@ -149,7 +149,9 @@ test.each([
 
 test.each([-1, 0, 3, Number.NaN])('n0 of three cannot send to node %d', (to) => {
   const onLeave = () => [{ to, kind: 0, body: null, bytes: 1 }]
-  expect(() => act({ actions: [at(9, 'leave')], protocol: { onLeave } })).toThrow(`to node ${to} cannot be`)
+  expect(() => act({ actions: [at(9, 'leave')], protocol: { onLeave } })).toThrow(
+    `invalid message to node ${to}`,
+  )
 })
 
 test('the trace records all that a process does, replies included, from the tick it joins', () => {

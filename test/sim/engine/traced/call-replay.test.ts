@@ -36,15 +36,15 @@ function allCalls(): readonly Call[] {
 }
 
 describe('a replayed run', () => {
-  const told = findProtocol(scenario, LOCAL_REGISTRY)
-  const protocol = scriptProtocol(programOf(TIMESTAMPS, told), told)
+  const declaration = findProtocol(scenario, LOCAL_REGISTRY)
+  const protocol = scriptProtocol(programOf(TIMESTAMPS, declaration), declaration)
   const replay = createCallReplay({ ...scenario, code: { text: TIMESTAMPS, members: '' } }, LOCAL_REGISTRY)
 
   test('reaches every call of the trace in any order, with the node’s state at the time', () => {
     const calls = allCalls()
     expect(calls.length).toBeGreaterThan(400)
-    const asked = pickSome(calls, Math.max(5, share(250)), createRng(7, 0, 0, 'calls'))
-    for (const call of asked) {
+    const sampled = pickSome(calls, Math.max(5, share(250)), createRng(7, 0, 0, 'calls'))
+    for (const call of sampled) {
       const frame = trace.firstFrame()
       const before = callBefore(trace, call, call.node)
       trace.seek(frame, before?.position ?? 0)

@@ -9,12 +9,12 @@ import { act } from '../../../support/scripted-nodes.ts'
 
 const { faults } = LOCAL_REGISTRY
 
-function conduct(raw: object, canReply = false) {
+function coordinatorOf(raw: object, canReply = false) {
   return createCoordinator({ scenario: scenarioOf(raw), faults, canReply })
 }
 
 /** A report of a node that did nothing but wake. */
-function account(node: number, wakeTick: number, posted: readonly number[] = [], at?: number): WindowReport {
+function reportOf(node: number, wakeTick: number, posted: readonly number[] = [], at?: number): WindowReport {
   const words = at === undefined ? [] : [headWord(TICK, 0, 0), at, headWord(WAKE, node, 0)]
   return {
     node,
@@ -30,7 +30,7 @@ const three = { nodes: 3, params: { latencyMinTicks: 3, latencyMaxTicks: 3 } }
 
 describe('a window', () => {
   test('ends before any message sent in it can arrive', () => {
-    const coordinator = conduct(three)
+    const coordinator = coordinatorOf(three)
     expect(coordinator.plan(100)).toEqual({
       from: 0,
       until: 3,
@@ -41,9 +41,9 @@ describe('a window', () => {
   })
 
   test('is longer when no node can send, and opens only nodes with work', () => {
-    const coordinator = conduct(three)
+    const coordinator = coordinatorOf(three)
     const first = coordinator.plan(100)
-    if (first) coordinator.settle(first, [account(0, 10, [1, 5]), account(1, 20), account(2, 30)])
+    if (first) coordinator.settle(first, [reportOf(0, 10, [1, 5]), reportOf(1, 20), reportOf(2, 30)])
     expect(coordinator.plan(100)).toMatchObject({
       from: 3,
       until: 13,
@@ -52,41 +52,44 @@ describe('a window', () => {
   })
 
   test('is shorter when receivers may reply', () => {
-    const coordinator = conduct(three, true)
+    const coordinator = coordinatorOf(three, true)
     const first = coordinator.plan(100)
-    if (first) coordinator.settle(first, [account(0, 10, [1, 5]), account(1, 20), account(2, 30)])
+    if (first) coordinator.settle(first, [reportOf(0, 10, [1, 5]), reportOf(1, 20), reportOf(2, 30)])
     expect(coordinator.plan(100)).toMatchObject({ from: 3, until: 8, opens: [{ node: 1 }] })
   })
 
   test('ends at the limit, with no window after it', () => {
-    const coordinator = conduct(three)
+    const coordinator = coordinatorOf(three)
     const window = coordinator.plan(2)
     expect(window?.until).toBe(2)
     if (window)
       coordinator.settle(
         window,
-        [0, 1, 2].map((node) => account(node, 10)),
+        [0, 1, 2].map((node) => reportOf(node, 10)),
       )
     expect(coordinator.plan(2)).toBe(null)
   })
 
   test('ends at an action, which then runs first', () => {
-    const coordinator = conduct({ ...three, actions: [{ at: 2, kind: 'kill', node: 1 }] })
+    const coordinator = coordinatorOf({ ...three, actions: [{ at: 2, kind: 'kill', node: 1 }] })
     const first = coordinator.plan(100)
     expect(first?.until).toBe(2)
     if (first)
       coordinator.settle(
         first,
-        [0, 1, 2].map((node) => account(node, 10)),
+        [0, 1, 2].map((node) => reportOf(node, 10)),
       )
     expect(coordinator.plan(100)).toMatchObject({ from: 2, downs: [{ node: 1, crash: false }] })
     expect(coordinator.isUp(1)).toBe(false)
   })
 
   test('skips a paused node and opens it when it resumes', () => {
-    const coordinator = conduct({ ...three, actions: [{ at: 2, kind: 'freeze', node: 1, forTicks: 10 }] })
+    const coordinator = coordinatorOf({
+      ...three,
+      actions: [{ at: 2, kind: 'freeze', node: 1, forTicks: 10 }],
+    })
     const first = coordinator.plan(100)
-    if (first) coordinator.settle(first, [account(0, 100), account(1, 5), account(2, 100)])
+    if (first) coordinator.settle(first, [reportOf(0, 100), reportOf(1, 5), reportOf(2, 100)])
     const pause = coordinator.plan(100)
     expect(pause).toMatchObject({ from: 2, until: 12, opens: [] })
     if (pause) coordinator.settle(pause, [])
@@ -98,12 +101,12 @@ describe('a window', () => {
   })
 
   test('is skipped when no node will ever act', () => {
-    const coordinator = conduct(three)
+    const coordinator = coordinatorOf(three)
     const first = coordinator.plan(100)
     if (first)
       coordinator.settle(
         first,
-        [0, 1, 2].map((node) => account(node, NEVER)),
+        [0, 1, 2].map((node) => reportOf(node, NEVER)),
       )
     expect(coordinator.plan(100)).toMatchObject({ from: 3, until: 100, opens: [] })
   })
@@ -111,7 +114,7 @@ describe('a window', () => {
 
 describe('several actions at one tick', () => {
   const at = (...kinds: string[]) => kinds.map((kind) => ({ at: 0, kind, node: 1 }))
-  const planned = (...kinds: string[]) => conduct({ ...three, actions: at(...kinds) }).plan(10)
+  const planned = (...kinds: string[]) => coordinatorOf({ ...three, actions: at(...kinds) }).plan(10)
   const startsOf1 = (...kinds: string[]) => planned(...kinds)?.starts.filter(({ node }) => node === 1).length
 
   test('take effect in order', () => {
@@ -122,7 +125,7 @@ describe('several actions at one tick', () => {
   })
 
   test('do not kill a node that is already down', () => {
-    const coordinator = conduct({
+    const coordinator = coordinatorOf({
       ...three,
       actions: at('kill', 'kill', 'crash').map((one) => ({ ...one, at: 2 })),
     })
@@ -130,7 +133,7 @@ describe('several actions at one tick', () => {
     if (first)
       coordinator.settle(
         first,
-        [0, 1, 2].map((node) => account(node, 10)),
+        [0, 1, 2].map((node) => reportOf(node, 10)),
       )
     expect(coordinator.plan(100)?.downs).toEqual([{ node: 1, crash: false }])
   })
@@ -146,12 +149,12 @@ describe('a message in flight to a node that dies', () => {
       { at: 4, kind: 'kill', node: 1 },
       { at: 6, kind: 'restart', node: 1 },
     ]
-    const coordinator = conduct({ ...three, actions })
+    const coordinator = coordinatorOf({ ...three, actions })
     const wakes = new Map([[0, 100]])
     for (let window = coordinator.plan(20); window !== null; window = coordinator.plan(20)) {
       const { from, opens } = window
       const reports = opens.map(({ node }) =>
-        account(node, wakes.get(node) ?? 100, from === 0 && node === 0 ? [1, 9] : []),
+        reportOf(node, wakes.get(node) ?? 100, from === 0 && node === 0 ? [1, 9] : []),
       )
       coordinator.settle(window, reports)
     }
@@ -165,9 +168,9 @@ describe('a message in flight to a node that dies', () => {
 
 describe('a node that does not report', () => {
   test('has crashed at the window’s start', () => {
-    const coordinator = conduct(three)
+    const coordinator = coordinatorOf(three)
     const window = coordinator.plan(10)
-    if (window) coordinator.settle(window, [account(0, 10), account(2, 10)])
+    if (window) coordinator.settle(window, [reportOf(0, 10), reportOf(2, 10)])
     expect([0, 1, 2].map((node) => coordinator.isUp(node))).toEqual([true, false, true])
     const next = coordinator.plan(10)
     if (next) coordinator.settle(next, [])
@@ -178,13 +181,13 @@ describe('a node that does not report', () => {
 })
 
 test('the streams of a node lost just before a checkpoint are also dropped after resuming from it', () => {
-  const first = conduct(three)
+  const first = coordinatorOf(three)
   const settle = (...reports: readonly WindowReport[]) => {
     const window = first.plan(10)
     if (window) first.settle(window, reports)
   }
-  settle(account(0, 100), account(1, 5, [packPosting(0, -1, false, true), 15]), account(2, 100))
-  settle(account(1, 8))
+  settle(reportOf(0, 100), reportOf(1, 5, [packPosting(0, -1, false, true), 15]), reportOf(2, 100))
+  settle(reportOf(1, 8))
   settle()
   expect([first.now, first.isUp(1)]).toEqual([10, false])
   const from = first.snapshot()
@@ -202,12 +205,12 @@ test('the streams of a node lost just before a checkpoint are also dropped after
 
 describe('rounds', () => {
   test('each get a chunk once complete, even if empty', () => {
-    const coordinator = conduct(three)
+    const coordinator = coordinatorOf(three)
     const first = coordinator.plan(35)
     if (first)
       coordinator.settle(
         first,
-        [0, 1, 2].map((node) => account(node, NEVER, [], 0)),
+        [0, 1, 2].map((node) => reportOf(node, NEVER, [], 0)),
       )
     expect(coordinator.takeChunks()).toEqual([])
     const second = coordinator.plan(35)
@@ -223,10 +226,10 @@ describe('rounds', () => {
 })
 
 test('checkpoints are taken only between rounds', () => {
-  const coordinator = conduct(three)
+  const coordinator = coordinatorOf(three)
   expect(coordinator.snapshot().now).toBe(0)
   const window = coordinator.plan(100)
-  if (window) coordinator.settle(window, [account(0, 10), account(1, 10), account(2, 10)])
+  if (window) coordinator.settle(window, [reportOf(0, 10), reportOf(1, 10), reportOf(2, 10)])
   expect(coordinator.now).toBe(3)
   expect(() => coordinator.snapshot()).toThrow('between two rounds')
 })
@@ -239,18 +242,18 @@ describe('a window in which n0 is slow', () => {
     posted: readonly number[],
     canReply: boolean,
   ) => {
-    const coordinator = conduct(
+    const coordinator = coordinatorOf(
       { ...three, actions: [{ at: 0, kind: 'slow', node: 0, every: 10 }, ...actions] },
       canReply,
     )
-    const said: string[] = []
-    for (let window = coordinator.plan(30); window && said.length < 9; window = coordinator.plan(30)) {
+    const lines: string[] = []
+    for (let window = coordinator.plan(30); window && lines.length < 9; window = coordinator.plan(30)) {
       const { from, until, opens } = window
-      said.push([`${from}–${until}`, ...opens.map(({ node }) => `n${node}`)].join(' '))
-      const first = [account(0, wakeTick), account(1, NEVER, posted), account(2, NEVER)]
-      coordinator.settle(window, from === 0 ? first : opens.map(({ node }) => account(node, NEVER)))
+      lines.push([`${from}–${until}`, ...opens.map(({ node }) => `n${node}`)].join(' '))
+      const first = [reportOf(0, wakeTick), reportOf(1, NEVER, posted), reportOf(2, NEVER)]
+      coordinator.settle(window, from === 0 ? first : opens.map(({ node }) => reportOf(node, NEVER)))
     }
-    return said.slice(1).join(', ')
+    return lines.slice(1).join(', ')
   }
   const kill = (at: number) => ({ at, kind: 'kill', node: 2 })
 
@@ -273,7 +276,7 @@ describe('a window in which n0 is slow', () => {
     ],
     ['ends before its answer to what waits can arrive', [], NEVER, [0, 5], true, '3–8, 8–13 n0, 13–30'],
     [
-      'ends before what it says after a pause can arrive',
+      'ends before a resumed node’s messages can arrive',
       [{ at: 3, kind: 'freeze', node: 0, forTicks: 2 }],
       NEVER,
       [],
@@ -302,7 +305,7 @@ describe('a window in which n0 is slow', () => {
 })
 
 test('a lost node crashes once, unless it was down, and its next process runs', () => {
-  const coordinator = conduct({
+  const coordinator = coordinatorOf({
     ...three,
     actions: [
       { at: 0, kind: 'kill', node: 2 },
@@ -314,7 +317,7 @@ test('a lost node crashes once, unless it was down, and its next process runs', 
   for (let window = coordinator.plan(10); window; window = coordinator.plan(10))
     coordinator.settle(
       window,
-      window.opens.map(({ node }) => account(node, NEVER)),
+      window.opens.map(({ node }) => reportOf(node, NEVER)),
     )
   const downs: number[] = []
   hear(coordinator.takeChunks(), { down: (_, node) => downs.push(node) })

@@ -16,21 +16,21 @@ function failing(scene: Scene, tick: number, message: string, members = '') {
     if (env.nodeIndex === 0 && env.tick === tick) throw new Error(message)
     return list(state, env)
   }
-  const tell = vi.fn(() => protocol as never)
+  const compile = vi.fn(() => protocol as never)
   const options = {
     scenario: { ...scenario, code: { text: '', members } },
-    registry: { ...registry, compile: tell },
+    registry: { ...registry, compile },
   }
-  return { ...options, tell, plain: scenario, engine: createLocalEngine(options) }
+  return { ...options, compile, plain: scenario, engine: createLocalEngine(options) }
 }
 
 describe('with scripted nodes', () => {
   test('a script error crashes the node at the window’s start, with its earlier state', () => {
-    const { engine, tell } = failing({ wakes: [1, 25] }, 25, OWN)
+    const { engine, compile } = failing({ wakes: [1, 25] }, 25, OWN)
     engine.run(40)
     expect(engine.crashes).toEqual([{ nodes: [0], tick: 20, message: `Error: ${OWN}`, recurs: true }])
     expect([engine.hosts[0], engine.memories]).toMatchObject([null, [{ woke: 1 }, null, null]])
-    expect(tell, 'the text is read once for all').toHaveBeenCalledTimes(1)
+    expect(compile, 'the script is compiled once for all nodes').toHaveBeenCalledTimes(1)
   })
 
   test('a node that fails on start keeps its predecessor’s state and can restart', () => {
@@ -72,7 +72,7 @@ describe('with scripted nodes', () => {
     expect([scenario, plain].map((one) => canReplyIn(one, registry))).toEqual([true, false])
     expect(() =>
       createLocalEngine({ scenario, registry: { ...registry, compile: undefined } }).run(1),
-    ).toThrow('knows the language')
+    ).toThrow('compiler has not been loaded')
   })
 })
 

@@ -13,7 +13,7 @@ test.each<[string, Scene, string, string]>([
   ['is lost when its receiver ends as it is due', { actions: [kill(4)] }, '', '4 n0 killed, 4 #0 lost'],
   ['is read when its receiver ends a tick later', { actions: [kill(5)] }, '4 reads #0', '5 n0 killed'],
   [
-    'to nobody is not for who starts meanwhile',
+    'to a stopped node is not delivered to a process that starts meanwhile',
     { actions: [kill(1), at(3, 'restart')] },
     '3 starts',
     '1 n0 killed, 3 n0 up, 4 #0 lost',
@@ -40,13 +40,13 @@ test.each<[string, Scene, string, string]>([
     'that is due by the end of a pause is read then by a slow receiver, and a later one is not',
     { sends: [2, 4, 5], actions: [slow, pause, kill(9)] },
     '6 reads #0, 6 reads #1',
-    '3 n0 stops, 6 n0 goes on, 9 n0 killed, 9 #2 lost',
+    '3 n0 stops, 6 n0 resumes, 9 n0 killed, 9 #2 lost',
   ],
   [
     'waits on when a pause begins as another ends',
     { actions: [pause, at(6, 'freeze'), kill(9)] },
     '',
-    '3 n0 stops, 6 n0 goes on, 6 n0 stops, 9 n0 killed, 9 #0 lost',
+    '3 n0 stops, 6 n0 resumes, 6 n0 stops, 9 n0 killed, 9 #0 lost',
   ],
   [
     'waits on at a slow receiver that only obeys',

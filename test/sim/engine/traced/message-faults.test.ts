@@ -53,7 +53,7 @@ test.each<[string, Scene, string, string]>([
     'to a frozen node is dropped without waking it',
     { wakes: [3], actions: [at(1, 'freeze', { forTicks: 8 }), touch('drop')] },
     '9 wakes',
-    '1 n0 stops, 3 #0 lost, 9 n0 goes on',
+    '1 n0 stops, 3 #0 lost, 9 n0 resumes',
   ],
 ])('a message %s', (_, scene, deeds, fates) => {
   const played = act({ sends: [2], ...scene })

@@ -60,20 +60,20 @@ describe('a pause', () => {
     const writer = createTraceWriter(10)
     const orders = createNodeOrders()
     const accounts = initialNodeStatuses(3)
-    const told = (): string[] => {
+    const recorded = (): string[] => {
       const events: string[] = []
       writer.enqueue([], 100)
       hear(writer.takeChunks(), {
         froze: (tick, node) => events.push(`${tick} froze ${node}`),
-        goesOn: (tick, node) => events.push(`${tick} goes on ${node}`),
+        goesOn: (tick, node) => events.push(`${tick} resumes ${node}`),
       })
       return events
     }
-    return { orders, accounts, pauses: createPauses(accounts, orders, writer), told, writer }
+    return { orders, accounts, pauses: createPauses(accounts, orders, writer), recorded, writer }
   }
 
   test('lasts until its tick, and pausing again replaces that tick', () => {
-    const { pauses, orders, told } = open()
+    const { pauses, orders, recorded } = open()
     expect(pauses.nextEnd()).toBe(NEVER)
     pauses.freeze(1, 30, 5)
     pauses.freeze(2, 20, 6)
@@ -86,7 +86,7 @@ describe('a pause', () => {
     expect([pauses.isFrozen(1), pauses.isFrozen(2), orders.isThawed(1)]).toEqual([false, true, true])
     pauses.freeze(1, 50, 30)
     expect(orders.isThawed(1), 'it is stopped before it has gone on').toBe(false)
-    expect(told()).toEqual(['5 froze 1', '6 froze 2', '30 goes on 1', '30 froze 1'])
+    expect(recorded()).toEqual(['5 froze 1', '6 froze 2', '30 resumes 1', '30 froze 1'])
   })
 
   test('ends with its node, and follows a changed scenario', () => {

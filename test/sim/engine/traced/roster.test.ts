@@ -15,7 +15,7 @@ function open() {
   for (const node of [0, 1, 2]) roster.startProcess(node, 0)
   roster.orders.takeProcesses()
   roster.orders.clear()
-  const told = (): string[] => {
+  const recorded = (): string[] => {
     const events: string[] = []
     writer.enqueue([], 100)
     hear(writer.takeChunks(), {
@@ -25,12 +25,12 @@ function open() {
     })
     return events
   }
-  return { roster, traffic, told }
+  return { roster, traffic, recorded }
 }
 
 describe('the roster', () => {
-  test('ends and starts processes, counting each life, even one of zero length', () => {
-    const { roster, told } = open()
+  test('ends and starts processes, counting each lifetime, even one of zero length', () => {
+    const { roster, recorded } = open()
     for (const tick of [5, 6]) applyProcessChange(roster, { does: 'kill', node: 1 }, tick)
     expect([roster.nodes[1]?.up, roster.isAlive(1, 1), roster.isAlive(0, 1)]).toEqual([false, false, true])
     applyProcessChange(roster, { does: 'restart', node: 1, memory: true }, 7)
@@ -42,24 +42,24 @@ describe('the roster', () => {
     applyProcessChange(roster, { does: 'restart', node: 0, memory: false }, 8)
     applyProcessChange(roster, { does: 'crash', node: 0 }, 8)
     expect(roster.orders.takeProcesses()).toEqual({ downs: [{ node: 0, crash: false }], starts: [] })
-    expect(told()).toEqual([`5 down 1 ${KILLED}`, `8 down 0 ${KILLED}`, '8 up 0', `8 down 0 ${CRASHED}`])
+    expect(recorded()).toEqual([`5 down 1 ${KILLED}`, `8 down 0 ${KILLED}`, '8 up 0', `8 down 0 ${CRASHED}`])
   })
 
   test('ends a quitting node once, at its quit tick', () => {
-    const { roster, told } = open()
+    const { roster, recorded } = open()
     const [node] = roster.nodes
     if (node) node.quitTick = 6
     for (const tick of [5, 6, 7]) roster.quitDue(tick)
     expect(roster.nodes.map(({ up }) => up)).toEqual([false, true, true])
-    expect(told()).toEqual([`6 down 0 ${QUIT}`])
+    expect(recorded()).toEqual([`6 down 0 ${QUIT}`])
   })
 
   test('drops a process’s waiting messages and sent streams when it ends', () => {
-    const { roster, traffic, told } = open()
+    const { roster, traffic, recorded } = open()
     traffic.wait({ from: 0, seq: 3, to: 2, life: 1, isStream: 0 }, 4)
     traffic.post(9, { from: 2, seq: 0, to: 0, life: 1, isStream: 1 })
     applyProcessChange(roster, { does: 'kill', node: 2 }, 5)
-    expect(told()).toEqual([`5 down 2 ${KILLED}`, `5 drop 0/3 2 ${GONE}`, `5 drop 2/0 0 ${GONE}`])
+    expect(recorded()).toEqual([`5 down 2 ${KILLED}`, `5 drop 0/3 2 ${GONE}`, `5 drop 2/0 0 ${GONE}`])
     expect(roster.opening(0).edits).toEqual([{ from: 2, seq: 0, does: 'drop' }])
   })
 

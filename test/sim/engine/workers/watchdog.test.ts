@@ -50,51 +50,51 @@ describe('the watchdog', () => {
 
 describe('pending requests', () => {
   const open = (gone: readonly number[] = []) => {
-    const told: string[] = []
+    const calls: string[] = []
     const requests = createPendingRequests({
       timeoutMs: 1000,
       isThere: (shard) => !gone.includes(shard),
       onTimeout(shards) {
-        told.push(`silent: ${shards}`)
+        calls.push(`silent: ${shards}`)
         shards.forEach(requests.settle)
       },
-      onComplete: () => told.push('over'),
+      onComplete: () => calls.push('over'),
     })
-    const ask = (atOnce: number) => requests.ask([0, 1, 2, 3], atOnce, (shard) => told.push(`ask ${shard}`))
-    return { requests, told, ask }
+    const ask = (atOnce: number) => requests.ask([0, 1, 2, 3], atOnce, (shard) => calls.push(`ask ${shard}`))
+    return { requests, calls, ask }
   }
 
   test('are sent with limited concurrency, the next after each response', async () => {
-    const { requests, told, ask } = open([1])
+    const { requests, calls, ask } = open([1])
     const asked = ask(2)
-    expect([requests.isPending(), ...told]).toEqual([true, 'ask 0', 'ask 2'])
+    expect([requests.isPending(), ...calls]).toEqual([true, 'ask 0', 'ask 2'])
     requests.settle(2)
     requests.settle(2)
-    expect(told.slice(2)).toEqual(['ask 3'])
+    expect(calls.slice(2)).toEqual(['ask 3'])
     requests.settle(0)
     expect(requests.isPending()).toBe(true)
     requests.settle(3)
-    expect([requests.isPending(), ...told.slice(3)]).toEqual([false, 'over'])
+    expect([requests.isPending(), ...calls.slice(3)]).toEqual([false, 'over'])
     await asked
     vi.advanceTimersByTime(100_000)
-    expect(told).toHaveLength(4)
+    expect(calls).toHaveLength(4)
   })
 
   test('give up on shards that time out, and continue without them', async () => {
-    const { told, ask, requests } = open()
+    const { calls, ask, requests } = open()
     const asked = ask(3)
     requests.settle(1)
     vi.advanceTimersByTime(60_000)
     await asked
-    expect(told).toEqual(['ask 0', 'ask 1', 'ask 2', 'ask 3', 'silent: 0,2,3', 'over'])
+    expect(calls).toEqual(['ask 0', 'ask 1', 'ask 2', 'ask 3', 'silent: 0,2,3', 'over'])
   })
 
   test('give up on all shards in turn if none responds', async () => {
-    const { told, ask } = open()
+    const { calls, ask } = open()
     const asked = ask(2)
     vi.advanceTimersByTime(60_000)
     await asked
-    expect(told).toEqual(['ask 0', 'ask 1', 'silent: 0,1', 'ask 2', 'ask 3', 'silent: 2,3', 'over'])
+    expect(calls).toEqual(['ask 0', 'ask 1', 'silent: 0,1', 'ask 2', 'ask 3', 'silent: 2,3', 'over'])
   })
 
   test('reject their promise on failure', async () => {
@@ -106,20 +106,20 @@ describe('pending requests', () => {
   })
 
   test('resolve at once if there are no shards', async () => {
-    const { told, ask, requests } = open([0, 1, 2, 3])
+    const { calls, ask, requests } = open([0, 1, 2, 3])
     await ask(2)
-    expect([requests.isPending(), told, vi.getTimerCount()]).toEqual([false, [], 0])
+    expect([requests.isPending(), calls, vi.getTimerCount()]).toEqual([false, [], 0])
   })
 })
 
 test('a heartbeat is sent at once and then every five seconds', () => {
-  const say = vi.fn()
-  startHeartbeat(say)
-  expect(say).toHaveBeenCalledTimes(1)
+  const send = vi.fn()
+  startHeartbeat(send)
+  expect(send).toHaveBeenCalledTimes(1)
   vi.advanceTimersByTime(4999)
-  expect(say).toHaveBeenCalledTimes(1)
+  expect(send).toHaveBeenCalledTimes(1)
   vi.advanceTimersByTime(10_001)
-  expect(say).toHaveBeenCalledTimes(4)
+  expect(send).toHaveBeenCalledTimes(4)
 })
 
 test('the watchdog accepts a response in the grace period, as after the machine sleeps', () => {

@@ -18,7 +18,7 @@ describe('a dead member in chitchat', () => {
     return one
   }
   /** Returns what the node gossips about the member at a given time after its death. */
-  const saidAfter = (ms: number) => {
+  const gossipedAfter = (ms: number) => {
     const one = observer()
     one.at(100_000 + ms)
     const list = one.tick()[0]?.body as Float64Array | undefined
@@ -26,7 +26,7 @@ describe('a dead member in chitchat', () => {
   }
 
   test('is gossiped only during the first half of the grace period', () => {
-    expect([saidAfter(GRACE_MS / 2), saidAfter(GRACE_MS / 2 + 1)]).toEqual([7, ABSENT])
+    expect([gossipedAfter(GRACE_MS / 2), gossipedAfter(GRACE_MS / 2 + 1)]).toEqual([7, ABSENT])
   })
 
   test('is forgotten when the grace period ends', () => {

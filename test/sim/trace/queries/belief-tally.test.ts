@@ -25,7 +25,7 @@ test('a tally continues from a frame without mutating it', () => {
   noteDown(tally, 2)
   noteBelief(tally, 0, 3, LIVE, DEAD)
   expect(frame).toEqual(fourLive())
-  expect([...tally.beliefs].slice(8, 12), 'who has ended believes nothing').toEqual(Array(4).fill(UNKNOWN))
+  expect([...tally.beliefs].slice(8, 12), 'a stopped node has no beliefs').toEqual(Array(4).fill(UNKNOWN))
 })
 
 test('a belief is shared only if all running nodes hold it', () => {
@@ -49,5 +49,5 @@ test('convergence ends with the first wrong belief and returns when the last is 
   noteBelief(tally, 1, 3, DEAD, LIVE)
   expect(updateAgreed(tally)).toBe('begun')
   noteFrozen(tally, 2, true)
-  expect(updateAgreed(tally), 'nobody knows whether the frozen goes on').toBe('over')
+  expect(updateAgreed(tally), 'it is unknown whether the paused node will resume').toBe('over')
 })

@@ -22,15 +22,15 @@ const scenario = scenarioOf({
 })
 const chunks = play(scenario, 80)
 
-function newsIn(raw: object, rounds: number): readonly ClusterEvent[] {
+function eventsIn(raw: object, rounds: number): readonly ClusterEvent[] {
   const one = scenarioOf(raw)
   return clusterEventsOf(traceOf(one, play(one, rounds)))
 }
 
 describe('the events', () => {
   test('of a failure are: down, first and full detection, first and full removal, restart', () => {
-    const news = clusterEventsOf(traceOf(scenario, chunks))
-    const lines = news.flatMap((item) => (item.kind === 'agreed' ? [] : [`${item.kind} ${item.node}`]))
+    const events = clusterEventsOf(traceOf(scenario, chunks))
+    const lines = events.flatMap((item) => (item.kind === 'agreed' ? [] : [`${item.kind} ${item.node}`]))
     expect(lines).toEqual([
       'down 3',
       'first-noticed 3',
@@ -40,7 +40,7 @@ describe('the events', () => {
       'up 3',
       ...Array.from({ length: 7 }, () => 'recovered 3'),
     ])
-    const [down, first, all, , , up] = news.filter(({ kind }) => kind !== 'agreed')
+    const [down, first, all, , , up] = events.filter(({ kind }) => kind !== 'agreed')
     expect([down?.tick, up?.tick]).toEqual([100, 500])
     expect(first?.tick).toBeGreaterThan(100)
     expect(all?.tick).toBeGreaterThanOrEqual(first?.tick as number)
@@ -49,15 +49,15 @@ describe('the events', () => {
   })
 
   test('report a false positive and its recovery', () => {
-    const news = newsIn({ nodes: 12, params: { tFailMs: 1500 } }, 60)
-    const alarms = news.filter(({ kind }) => kind === 'false-alarm')
+    const events = eventsIn({ nodes: 12, params: { tFailMs: 1500 } }, 60)
+    const alarms = events.filter(({ kind }) => kind === 'false-alarm')
     expect(alarms.length).toBeGreaterThan(10)
-    expect(news.some(({ kind }) => kind === 'recovered')).toBe(true)
+    expect(events.some(({ kind }) => kind === 'recovered')).toBe(true)
   })
 
   test('of a quiet cluster are only its convergence', () => {
-    const news = newsIn({ nodes: 8 }, 60)
-    expect(news.map(({ kind }) => kind)).toEqual(['agreed'])
+    const events = eventsIn({ nodes: 8 }, 60)
+    expect(events.map(({ kind }) => kind)).toEqual(['agreed'])
     const quiet = scenarioOf({ nodes: 8 })
     const trace = traceOf(quiet, play(quiet, 60))
     const frame = emptyFrame(8)
@@ -65,7 +65,7 @@ describe('the events', () => {
       trace.seek(frame, tick)
       return isConverged(frame)
     }
-    const tick = news[0]?.tick as number
+    const tick = events[0]?.tick as number
     expect([agreedBefore(tick), agreedBefore(tick + 1)]).toEqual([false, true])
   })
 
@@ -81,14 +81,16 @@ describe('the events', () => {
     const one = scenarioOf(raw)
     const watch = createDeathWatch(emptyFrame(one.nodes))
     for (const { words } of play(one, 60)) watch.read(words)
-    const news = newsIn(raw, 60)
+    const events = eventsIn(raw, 60)
     expect(watch.falseAlarms).toBeGreaterThan(0)
     expect(watch.deaths).toMatchObject([
       { firstSuspicionTick: expect.any(Number), allSuspicionTick: expect.any(Number) },
     ])
-    expect(watch.falseAlarms).toBe(news.filter(({ kind }) => kind === 'false-alarm').length)
-    expect(watch.deaths[0]?.firstSuspicionTick).toBe(news.find(({ kind }) => kind === 'first-noticed')?.tick)
-    expect(watch.deaths[0]?.allSuspicionTick).toBe(news.find(({ kind }) => kind === 'all-noticed')?.tick)
+    expect(watch.falseAlarms).toBe(events.filter(({ kind }) => kind === 'false-alarm').length)
+    expect(watch.deaths[0]?.firstSuspicionTick).toBe(
+      events.find(({ kind }) => kind === 'first-noticed')?.tick,
+    )
+    expect(watch.deaths[0]?.allSuspicionTick).toBe(events.find(({ kind }) => kind === 'all-noticed')?.tick)
   })
 
   test('are the same in batches, at once, and after a cut', () => {
@@ -142,19 +144,19 @@ test('excess false positives displace only older false positives', () => {
     pen.tick(0).up(0).up(1).up(2).tick(1).down(1).up(1).wake(0)
     for (let times = 0; times < 10_001; times++) pen.judge(2, LIVE, SUSPECT).judge(2, SUSPECT, LIVE)
   })
-  const news = clusterEventsOf(trace)
-  expect(news.slice(0, 2).map(({ kind, tick }) => `${tick} ${kind}`)).toEqual(['1 down', '1 up'])
-  expect(news.slice(2).every(({ kind }) => kind === 'false-alarm' || kind === 'recovered')).toBe(true)
-  expect(Math.abs(news.length - 10_000)).toBeLessThan(5)
+  const events = clusterEventsOf(trace)
+  expect(events.slice(0, 2).map(({ kind, tick }) => `${tick} ${kind}`)).toEqual(['1 down', '1 up'])
+  expect(events.slice(2).every(({ kind }) => kind === 'false-alarm' || kind === 'recovered')).toBe(true)
+  expect(Math.abs(events.length - 10_000)).toBeLessThan(5)
 })
 
 /** A trace with the listed belief changes, one per tick. */
-function traceSaying(
+function traceWith(
   nodes: number,
-  said: readonly (readonly [observer: number, node: number, from: number, to: number] | 'kill 2')[],
+  changes: readonly (readonly [observer: number, node: number, from: number, to: number] | 'kill 2')[],
 ): Trace {
   const writer = createEventWriter()
-  said.forEach((one, tick) => {
+  changes.forEach((one, tick) => {
     writer.write2(headWord(TICK, 0, 0), tick)
     if (one === 'kill 2') writer.write1(headWord(DOWN, 2, 0))
     else {
@@ -163,21 +165,21 @@ function traceSaying(
       writer.write1(headWord(JUDGE, node, from + 16 * to))
     }
   })
-  const trace = createTrace({ nodes, ticksPerRound: said.length })
+  const trace = createTrace({ nodes, ticksPerRound: changes.length })
   trace.append({ round: 0, words: writer.take(), digest: EMPTY_DIGEST })
   return trace
 }
 
 describe('the events of a protocol with suspicion', () => {
-  const told = (said: Parameters<typeof traceSaying>[1]) => {
-    return clusterEventsOf(traceSaying(3, said)).map((item) =>
+  const eventsAfter = (changes: Parameters<typeof traceWith>[1]) => {
+    return clusterEventsOf(traceWith(3, changes)).map((item) =>
       'to' in item ? `${item.kind} ${item.to === null ? 'mixed' : BELIEFS[item.to]}` : item.kind,
     )
   }
 
   test('name the first to suspect a dead node, the first to declare it dead, and the full detection', () => {
     expect(
-      told([
+      eventsAfter([
         [0, 2, UNKNOWN, LIVE],
         [1, 2, UNKNOWN, LIVE],
         'kill 2',
@@ -190,7 +192,13 @@ describe('the events of a protocol with suspicion', () => {
 
   test('do not report simultaneous stages twice', () => {
     expect(
-      told([[0, 2, UNKNOWN, LIVE], [1, 2, UNKNOWN, LIVE], 'kill 2', [0, 2, LIVE, DEAD], [1, 2, LIVE, DEAD]]),
+      eventsAfter([
+        [0, 2, UNKNOWN, LIVE],
+        [1, 2, UNKNOWN, LIVE],
+        'kill 2',
+        [0, 2, LIVE, DEAD],
+        [1, 2, LIVE, DEAD],
+      ]),
     ).toEqual(['down', 'first-noticed dead', 'all-noticed dead'])
   })
 
@@ -201,6 +209,10 @@ describe('the events of a protocol with suspicion', () => {
       [1, 2, SUSPECT, DEAD],
     ] as const
     const expected = ['false-alarm suspect', 'declared dead']
-    expect(told([...wolf, [0, 2, DEAD, LIVE], ...wolf])).toEqual([...expected, 'recovered live', ...expected])
+    expect(eventsAfter([...wolf, [0, 2, DEAD, LIVE], ...wolf])).toEqual([
+      ...expected,
+      'recovered live',
+      ...expected,
+    ])
   })
 })

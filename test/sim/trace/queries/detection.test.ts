@@ -60,14 +60,14 @@ test('a cluster has converged when some node runs and every running node is righ
   const dead = frameOf(DEAD, UNKNOWN)
   expect(isConverged(dead)).toBe(false)
   dead.up[2] = 0
-  expect(isConverged(dead), 'who never heard of it has nothing to notice').toBe(true)
+  expect(isConverged(dead), 'a node that never knew it has nothing to detect').toBe(true)
   dead.up[0] = 0
   dead.beliefs.set([REMOVED], 1)
   dead.beliefs.set([DEAD], 3)
-  expect(isConverged(dead), 'whoever has ended believes nothing').toBe(true)
+  expect(isConverged(dead), 'a stopped node has no beliefs').toBe(true)
   dead.up.fill(0)
   dead.beliefs.fill(DEAD)
-  expect(isConverged(dead), 'nobody is there').toBe(false)
+  expect(isConverged(dead), 'no node is running').toBe(false)
 })
 
 test('a cluster has not converged while a node is paused, even if all believe it dead', () => {
@@ -93,9 +93,9 @@ test('an outage is detected by those that suspect the node at a position, or did
     pen.tick(3).down(2).tick(5).wake(0).judge(2, LIVE, SUSPECT).tick(7).wake(1).judge(2, LIVE, DEAD)
     pen.tick(8).wake(0).judge(2, SUSPECT, LIVE).tick(9).up(2)
   })
-  const told = (position: number) =>
+  const outagesOf = (position: number) =>
     outagesAt(trace, position).map(({ node, tick, endTick, noticed }) => [node, tick, endTick, [...noticed]])
-  expect([3, 4, 6, 8, 9, 10].map(told)).toEqual([
+  expect([3, 4, 6, 8, 9, 10].map(outagesOf)).toEqual([
     [],
     [[2, 3, null, []]],
     [[2, 3, null, [[0, 5]]]],
@@ -118,8 +118,8 @@ test('an outage is detected by those that suspect the node at a position, or did
 test('a node that is paused as it starts is out until it resumes', () => {
   const scenario = scenarioOf({ nodes: 3, actions: [{ at: 0, kind: 'freeze', node: 0, forTicks: 30 }] })
   const trace = traceOf(scenario, play(scenario, 5))
-  const told = (tick: number) =>
+  const outagesOf = (tick: number) =>
     outagesAt(trace, tick).map(({ node, tick, endTick }) => [node, tick, endTick])
-  expect(told(20)).toEqual([[0, 0, null]])
-  expect(told(40)).toEqual([[0, 0, 30]])
+  expect(outagesOf(20)).toEqual([[0, 0, null]])
+  expect(outagesOf(40)).toEqual([[0, 0, 30]])
 })

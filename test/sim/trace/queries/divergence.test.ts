@@ -41,10 +41,10 @@ test('a node that picks another peer is named', () => {
     return found
   })
   const first = sends[0]?.findIndex((sent, i) => sent !== sends[1]?.[i]) ?? -1
-  const said = [divergence?.first, divergence?.second].map(
+  const lines = [divergence?.first, divergence?.second].map(
     (sent) => `${divergence?.tick}: ${sent?.node} → ${sent?.other}`,
   )
-  expect(said).toEqual(sends.map((found) => found[first]))
+  expect(lines).toEqual(sends.map((found) => found[first]))
 })
 
 describe('where no event can be named', () => {

@@ -8,9 +8,11 @@ const alarms = (...pairs: readonly (readonly [observer: number, node: number])[]
   pairs.map(([observer, node]) => ({ kind: 'false-alarm', tick: 5, observer, node, to: SUSPECT }))
 
 test('false positives of one tick keep their order', () => {
-  const news = alarms([3, 1], [0, 2], [1, 2], [4, 1], [5, 2])
-  expect(groupEvents(news).map((line) => line.map((item) => news.indexOf(item as ClusterEvent)))).toEqual([
-    [0, 3],
-    [1, 2, 4],
-  ])
+  const events = alarms([3, 1], [0, 2], [1, 2], [4, 1], [5, 2])
+  expect(groupEvents(events).map((line) => line.map((item) => events.indexOf(item as ClusterEvent)))).toEqual(
+    [
+      [0, 3],
+      [1, 2, 4],
+    ],
+  )
 })

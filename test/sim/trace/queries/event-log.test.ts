@@ -30,7 +30,7 @@ const [down, froze, goesOn] = [
 const after = (steps: readonly Step[]) =>
   traceBy(begin, (pen) => steps.map((step, i) => step(pen.tick(10 + i))))
 
-const said = (trace: Trace): string =>
+const describeEvents = (trace: Trace): string =>
   clusterEventsOf(trace)
     .map((item) => {
       if (item.kind === 'agreed')
@@ -47,17 +47,17 @@ const stages = [suspects(1), suspects(2), buries(1), buries(2)]
 
 test.each<[string, readonly Step[], string]>([
   [
-    'a death is told stage by stage',
+    'a failure is reported stage by stage',
     [down, ...stages],
     '10 down, 11 first-noticed, 12 all-noticed, 13 declared, 14 all-declared, 14– agreed',
   ],
   [
-    'who is frozen is declared dead wrongly',
+    'a paused node is declared dead wrongly',
     [froze, ...stages],
     '10 froze, 11 first-noticed, 12 all-noticed, 13 declared wrongly, 14 all-declared wrongly',
   ],
   [
-    'all have noticed when the last believer ends',
+    'all have detected it when the last node that believed it alive stops',
     [down, holds(1, LIVE, DEAD), (pen) => pen.down(2)],
     '10 down, 11 first-noticed, 12 down, 12 all-noticed',
   ],
@@ -67,53 +67,53 @@ test.each<[string, readonly Step[], string]>([
     '10 froze, 11 first-noticed, 12 all-noticed',
   ],
   [
-    'a doubt from before a death is not told again',
+    'a suspicion from before a failure is not reported again',
     [suspects(1), down, suspects(2)],
     '10 false-alarm, 11 down, 12 all-noticed',
   ],
   [
-    'a pause that nobody noticed ends in agreement',
+    'an undetected pause ends in agreement',
     [froze, goesOn, froze],
     '10 froze, 11 goes-on, 11–12 agreed, 12 froze',
   ],
   [
-    'who comes back unnoticed agrees as it starts',
+    'an undetected restart converges as the node starts',
     [down, (pen) => comeUp(pen, 0)],
     '10 down, 11 up, 11– agreed',
   ],
-  ['who runs is declared dead once', stages, '10 false-alarm, 11 false-alarm, 12 declared wrongly'],
+  ['a running node is declared dead once', stages, '10 false-alarm, 11 false-alarm, 12 declared wrongly'],
   [
-    'who has recovered can be declared dead again',
+    'a recovered node can be declared dead again',
     [...stages.slice(0, 3), holds(1, DEAD, LIVE), buries(2)],
     '10 false-alarm, 11 false-alarm, 12 declared wrongly, 13 recovered, 14 declared wrongly',
   ],
   [
-    'who has come back can be declared dead again',
+    'a restarted node can be declared dead again',
     [down, ...stages.slice(0, 3), (pen) => comeUp(pen, 0), buries(2)],
     '10 down, 11 first-noticed, 12 all-noticed, 13 declared, 14 up, 15 declared wrongly',
   ],
   [
-    'who has gone on can be declared dead again',
+    'a resumed node can be declared dead again',
     [froze, ...stages.slice(0, 3), goesOn, buries(2)],
     '10 froze, 11 first-noticed, 12 all-noticed, 13 declared wrongly, 14 goes-on, 15 declared wrongly',
   ],
   [
-    'to remove who was held dead is no news',
+    'removing a dead member is not an event',
     [holds(1, LIVE, DEAD), holds(1, DEAD, REMOVED)],
     '10 false-alarm',
   ],
   [
-    'to forget somebody, and to hear a doubt first, are no alarms',
+    'forgetting a member, or first learning of it as suspected, is not a false positive',
     [holds(1, LIVE, UNKNOWN), holds(1, UNKNOWN, SUSPECT)],
     '',
   ],
   [
-    'what a frozen node judges, or a node of itself, is no news',
+    'a paused node’s belief changes, and a node’s about itself, are not events',
     [(pen) => pen.froze(1), suspects(1), suspects(0)],
     '10 froze',
   ],
   [
-    'an agreement is told before what ends it',
+    'convergence is reported before the event that ends it',
     [suspects(1), holds(1, SUSPECT, LIVE), down],
     '10 false-alarm, 11 recovered, 11–12 agreed, 12 down',
   ],
@@ -123,7 +123,7 @@ test.each<[string, readonly Step[], string]>([
     '10 down, 11 first-noticed, 12 all-noticed, 12–13 agreed, 13 up',
   ],
   [
-    'nobody agrees in the middle of a step',
+    'convergence is not reported in the middle of a step',
     [suspects(1), (pen) => pen.wake(1).judge(0, SUSPECT, LIVE).judge(2, LIVE, SUSPECT)],
     '10 false-alarm, 11 recovered, 11 false-alarm',
   ],
@@ -132,8 +132,8 @@ test.each<[string, readonly Step[], string]>([
     [suspects(1), (pen) => [holds(1, SUSPECT, LIVE)(pen), suspects(2)(pen)]],
     '10 false-alarm, 11 recovered, 11–11 agreed, 11 false-alarm',
   ],
-])('%s', (_, steps, news) => {
-  expect(said(after(steps))).toBe(['0–10 agreed', news].filter(Boolean).join(', '))
+])('%s', (_, steps, events) => {
+  expect(describeEvents(after(steps))).toBe(['0–10 agreed', events].filter(Boolean).join(', '))
 })
 
 test('convergence is reopened when the event that ended it is cut off, and only that one', () => {
@@ -148,27 +148,27 @@ test('convergence is reopened when the event that ended it is cut off, and only 
 })
 
 test('a node that comes up at tick 1 is reported as joining', () => {
-  expect(said(traceBy((pen) => pen.tick(1).up(0)))).toBe('1 up')
+  expect(describeEvents(traceBy((pen) => pen.tick(1).up(0)))).toBe('1 up')
 })
 
 test('beyond twenty thousand events, the false positives of the older half are dropped', () => {
   const flapping = (count: number) => (pen: Pen) => {
     for (let i = 0; i < count; i++) (i % 2 === 0 ? suspects(1) : holds(1, SUSPECT, LIVE))(pen)
   }
-  const kept = [19_999, 20_001].map((count) => clusterEventsOf(after([flapping(count)])))
-  expect(kept.map((news) => [news.length, news[0]?.kind])).toEqual([
+  const logs = [19_999, 20_001].map((count) => clusterEventsOf(after([flapping(count)])))
+  expect(logs.map((events) => [events.length, events[0]?.kind])).toEqual([
     [20_000, 'agreed'],
     [10_001, 'agreed'],
   ])
 })
 
 test('events of a discarded future are reported again in the new one', () => {
-  const doubt = (pen: Pen) => stages.map((step) => step(pen.tick(10)))
-  const trace = traceBy(begin, doubt)
-  const first = said(trace)
+  const suspect = (pen: Pen) => stages.map((step) => step(pen.tick(10)))
+  const trace = traceBy(begin, suspect)
+  const first = describeEvents(trace)
   trace.cut(1)
-  trace.append({ round: 1, words: wordsBy(doubt), digest: EMPTY_DIGEST })
-  expect(said(trace)).toBe(first)
+  trace.append({ round: 1, words: wordsBy(suspect), digest: EMPTY_DIGEST })
+  expect(describeEvents(trace)).toBe(first)
   expect(clusterEventsOf(trace).at(-1)).toMatchObject({ kind: 'declared', stages: 0b10 })
 })
 

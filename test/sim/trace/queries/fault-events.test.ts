@@ -8,7 +8,7 @@ import {
   mergeFaultEvents,
 } from '../../../../src/sim/trace/queries/event-groups.ts'
 
-const newsOf = (...actions: Action[]): string[] =>
+const eventsOf = (...actions: Action[]): string[] =>
   faultEventsOf(activeFaultsOf(actions, FAULTS)).map(
     ({ kind, tick, activeFault }) =>
       `${tick} ${activeFault.action.kind}${kind === 'fault-begun' ? '' : ' over'}`,
@@ -18,25 +18,25 @@ const everyone = { from: '', to: '' }
 
 describe('fault events', () => {
   test('mark when a fault begins and when it expires', () => {
-    expect(newsOf({ at: 30, kind: 'partition', members: '0-2', forTicks: 50 })).toEqual([
+    expect(eventsOf({ at: 30, kind: 'partition', members: '0-2', forTicks: 50 })).toEqual([
       '30 partition',
       '80 partition over',
     ])
-    expect(newsOf({ at: 30, kind: 'slow', node: 1, every: 10, forTicks: 0 })).toEqual(['30 slow'])
+    expect(eventsOf({ at: 30, kind: 'slow', node: 1, every: 10, forTicks: 0 })).toEqual(['30 slow'])
   })
 
   test('have no end event if another action ends the fault', () => {
     const loss = { at: 10, kind: 'loss', percent: 20, ...everyone, forTicks: 90 }
-    expect(newsOf(loss, { at: 40, kind: 'heal' })).toEqual(['10 loss', '40 heal'])
+    expect(eventsOf(loss, { at: 40, kind: 'heal' })).toEqual(['10 loss', '40 heal'])
     const offset = { at: 10, kind: 'offset', node: 1, aheadMs: 500, forTicks: 0 }
-    expect(newsOf(offset, { at: 40, kind: 'sync', node: 1 })).toEqual(['10 offset', '40 sync'])
+    expect(eventsOf(offset, { at: 40, kind: 'sync', node: 1 })).toEqual(['10 offset', '40 sync'])
   })
 
   test('are in tick order, with ends before starts', () => {
     const long = { at: 10, kind: 'swizzle', percent: 50, forTicks: 50 }
     const brief = { at: 20, kind: 'cut', from: 1, to: 2, forTicks: 10 }
     const last = { at: 30, kind: 'region', members: '0-2', minTicks: 9, maxTicks: 9, forTicks: 0 }
-    expect(newsOf(long, brief, last)).toEqual([
+    expect(eventsOf(long, brief, last)).toEqual([
       '10 swizzle',
       '20 cut',
       '30 cut over',
@@ -47,7 +47,7 @@ describe('fault events', () => {
 
   test('do not repeat the trace’s process and message faults', () => {
     expect(
-      newsOf(
+      eventsOf(
         { at: 1, kind: 'kill', node: 1 },
         { at: 2, kind: 'freeze', node: 2, forTicks: 9 },
         { at: 3, kind: 'drop', from: 0, seq: 4 },
@@ -59,8 +59,8 @@ describe('fault events', () => {
     const faults = faultEventsOf(
       activeFaultsOf([{ at: 5, kind: 'partition', members: '0-2', forTicks: 4 }], FAULTS),
     )
-    const news = [1, 5, 7, 12].map((tick) => ({ kind: 'agreed', tick }) as const)
-    expect(mergeFaultEvents(faults, news).map(({ kind, tick }) => `${tick} ${kind}`)).toEqual([
+    const events = [1, 5, 7, 12].map((tick) => ({ kind: 'agreed', tick }) as const)
+    expect(mergeFaultEvents(faults, events).map(({ kind, tick }) => `${tick} ${kind}`)).toEqual([
       '1 agreed',
       '5 fault-begun',
       '5 agreed',
@@ -68,7 +68,7 @@ describe('fault events', () => {
       '9 fault-over',
       '12 agreed',
     ])
-    expect(mergeFaultEvents([], news)).toBe(news)
+    expect(mergeFaultEvents([], events)).toBe(events)
   })
 })
 

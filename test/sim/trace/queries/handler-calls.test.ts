@@ -30,9 +30,9 @@ test('a node is called when it starts, wakes, receives or crashes, but not when 
   ])
   expect(calls.findLast(({ node }) => node === 1)?.kind).toBe('down')
   expect(calls.slice(0, 3).map(({ kind, node }) => `${kind} ${node}`)).toEqual(['up 0', 'wake 0', 'up 1'])
-  const heard = calls.filter(({ kind }) => kind === 'deliver')
-  expect(heard.length).toBeGreaterThan(5)
-  for (const { from, seq } of heard) expect([from >= 0, seq >= 0]).toEqual([true, true])
+  const received = calls.filter(({ kind }) => kind === 'deliver')
+  expect(received.length).toBeGreaterThan(5)
+  for (const { from, seq } of received) expect([from >= 0, seq >= 0]).toEqual([true, true])
 })
 
 test('calls divide their tick evenly and are found by position and by id', () => {

@@ -64,8 +64,8 @@ describe('a message', () => {
     const copies = windowOf([{ at, kind: 'duplicate', from, seq, ticks: 5 }]).filter(
       (flight) => flight.from === from && flight.sentTick === sentTick && flight.to === to,
     )
-    const told = copies.map((flight) => [flight.bornTick, dueAt(flight, at + 1)])
-    expect(told).toEqual([
+    const actual = copies.map((flight) => [flight.bornTick, dueAt(flight, at + 1)])
+    expect(actual).toEqual([
       [sentTick, sentTick + 8],
       [at, sentTick + 13],
     ])

@@ -64,7 +64,7 @@ test('infections before the first round in memory have no known cause, except th
     kind: -1,
     sentTick: -1,
     parent: null,
-    place: { round: 15, at: 0 },
+    offset: { round: 15, at: 0 },
   }
   const byNode = [[{ infection: { ...unknown, hops: null } }], [{ infection: { ...unknown, hops: 0 } }], []]
   expect(open().rules.start(16, 50)).toMatchObject({

@@ -13,9 +13,9 @@ const later = { round: 1, at: 0 }
 
 describe('a backward search finds', () => {
   test('the sending of a message, also from its duplicate', () => {
-    const sent = { tick: 0, place: { round: 0, at: 6 }, kind: 2 }
+    const sent = { tick: 0, offset: { round: 0, at: 6 }, kind: 2 }
     expect([findSent(trace, 0, 0, later), findSent(trace, 0, LINK_COPY, later)]).toEqual([sent, sent])
-    expect(findSent(trace, 0, 1, later)).toEqual({ tick: 0, place: { round: 0, at: 10 }, kind: 0 })
+    expect(findSent(trace, 0, 1, later)).toEqual({ tick: 0, offset: { round: 0, at: 10 }, kind: 0 })
   })
 
   test('no message that has not been sent', () => {
@@ -23,8 +23,8 @@ describe('a backward search finds', () => {
     expect(findSent(trace, 0, 0, { round: 0, at: 6 })).toBeNull()
   })
 
-  test('how a node learned a stamp in its current life', () => {
-    const learned = { tick: 12, place: { round: 1, at: 5 }, from: 0, seq: 0 }
+  test('how a node learned a stamp since it last started', () => {
+    const learned = { tick: 12, offset: { round: 1, at: 5 }, from: 0, seq: 0 }
     expect(findLearned(trace, 1, 0, 5, { round: 1, at: 10 })).toEqual(learned)
     expect(findLearned(trace, 1, 0, 6, { round: 1, at: 10 }), 'another stamp').toBeNull()
     expect(findLearned(trace, 1, 0, 5, { round: 1, at: 12 }), 'that was its former self').toBeNull()
@@ -49,13 +49,13 @@ test('a node’s steps are its own actions, each ending at the next step of any 
 })
 
 test('offsets are ordered by round and then by word', () => {
-  const places = [
+  const offsets = [
     [0, 9],
     [1, 2],
     [1, 3],
   ].map(([round = 0, at = 0]) => ({ round, at }))
-  const told = places.map((one) => places.map((other) => isOffsetBefore(one, other)))
-  expect(told).toEqual([
+  const actual = offsets.map((one) => offsets.map((other) => isOffsetBefore(one, other)))
+  expect(actual).toEqual([
     [false, true, true],
     [false, false, true],
     [false, false, false],

@@ -10,16 +10,16 @@ import { play, traceOf } from '../../../support/play.ts'
 import { cases } from '../../../support/scenarios.ts'
 
 /** A frame of nodes that believe each other live, except as listed. */
-function frameOf(nodes: number, said: readonly (readonly [number, number, number])[] = []): Frame {
+function frameOf(nodes: number, changes: readonly (readonly [number, number, number])[] = []): Frame {
   const frame = emptyFrame(nodes)
   frame.beliefs.fill(LIVE)
   frame.stamps.fill(0)
-  for (const [observer, subject, belief] of said) frame.beliefs[observer * nodes + subject] = belief
+  for (const [observer, subject, belief] of changes) frame.beliefs[observer * nodes + subject] = belief
   return frame
 }
 
 /** The two sides suspect each other. */
-function doubtsBetween(a: readonly number[], b: readonly number[]): [number, number, number][] {
+function suspicionsBetween(a: readonly number[], b: readonly number[]): [number, number, number][] {
   return a.flatMap((one) =>
     b.flatMap((other): [number, number, number][] => [
       [one, other, STALE],
@@ -64,18 +64,18 @@ describe('a cluster is', () => {
     ])
     expect(lastUnknownPair(two)).toBe(null)
     two.up[3] = 0
-    expect(lastUnknownPair(two), 'of one that is down nobody need know').toEqual([0, 1])
+    expect(lastUnknownPair(two), 'a stopped node need not be known').toEqual([0, 1])
   })
 
   test('healing when there is a false positive but no partition', () => {
     expect(conditionOf(frameOf(4, [[0, 1, STALE]]))).toBe('healing')
-    expect(conditionOf(frameOf(4, doubtsBetween([0], [1])))).toBe('healing')
+    expect(conditionOf(frameOf(4, suspicionsBetween([0], [1])))).toBe('healing')
   })
 
   test('split when its sides have declared each other dead, even one node against the rest', () => {
-    expect(conditionOf(frameOf(5, doubtsBetween([0, 3], [1, 2, 4])))).toBe('split')
-    expect(conditionOf(frameOf(5, doubtsBetween([4], [0, 1, 2, 3])))).toBe('split')
-    const [, ...allButOne] = doubtsBetween([0, 3], [1, 2, 4])
+    expect(conditionOf(frameOf(5, suspicionsBetween([0, 3], [1, 2, 4])))).toBe('split')
+    expect(conditionOf(frameOf(5, suspicionsBetween([4], [0, 1, 2, 3])))).toBe('split')
+    const [, ...allButOne] = suspicionsBetween([0, 3], [1, 2, 4])
     expect(conditionOf(frameOf(5, allButOne)), 'one still hopes').toBe('healing')
   })
 
@@ -103,7 +103,7 @@ describe('a cluster is', () => {
   })
 })
 
-test('a failure is undetected while nobody suspects it and somebody believes it live', () => {
+test('a failure is undetected while no node suspects it and one believes it alive', () => {
   const frame = frameOf(3)
   frame.up[2] = 0
   expect(metricsOf(frame)).toMatchObject({
@@ -114,7 +114,7 @@ test('a failure is undetected while nobody suspects it and somebody believes it 
   frame.beliefs[2] = SUSPECT
   expect(metricsOf(frame)).toMatchObject({ unnoticed: 0, silent: [{ node: 2, detected: 1, observers: 2 }] })
   frame.beliefs.fill(UNKNOWN)
-  expect(metricsOf(frame), 'of whom nobody has ever heard').toMatchObject({
+  expect(metricsOf(frame), 'that no node has ever known').toMatchObject({
     unnoticed: 0,
     silent: [{ node: 2, detected: 0, unaware: 2 }],
   })
@@ -140,7 +140,7 @@ test('false positives are counted by pair, ignoring the beliefs of dead nodes', 
 })
 
 test('the sides are those of the nodes that are up, in the order of their first members', () => {
-  const frame = frameOf(6, doubtsBetween([0, 4], [1, 2, 5]))
+  const frame = frameOf(6, suspicionsBetween([0, 4], [1, 2, 5]))
   frame.up[3] = 0
   expect([...believedSidesOf(frame)]).toEqual([0, 1, 1, NO_SIDE, 0, 1])
   expect(sideSizes(believedSidesOf(frame))).toEqual([2, 3])
@@ -178,13 +178,13 @@ describe('in any scenario', () => {
           trace.seek(frame, tick)
           return metricsOf(frame).condition === 'converged'
         }
-        const told = new Set(
+        const reported = new Set(
           clusterEventsOf(trace).flatMap(({ kind, tick }) => (kind === 'agreed' ? [tick] : [])),
         )
         const end = Math.min(trace.rounds * trace.ticksPerRound, MAX_TICKS)
         for (let tick = 0; tick < end; tick++) {
-          if (isConverged(tick + 1) && !isConverged(tick)) expect(told.has(tick), `at ${tick}`).toBe(true)
-          if (!told.has(tick)) continue
+          if (isConverged(tick + 1) && !isConverged(tick)) expect(reported.has(tick), `at ${tick}`).toBe(true)
+          if (!reported.has(tick)) continue
           agreements++
           // It may last for only part of a tick.
           const parts = Array.from({ length: PARTS }, (_, part) => isConverged(tick + (part + 1) / PARTS))
@@ -212,5 +212,5 @@ test('a false positive across a cut is counted separately and raises no alarm', 
     alarms: [{ node: 3, detected: 2 }],
   })
   frame.frozen[1] = 1
-  expect(metricsOf(frame, cut), 'who is frozen raises none').toMatchObject({ acrossCut: 2 })
+  expect(metricsOf(frame, cut), 'a paused node raises none').toMatchObject({ acrossCut: 2 })
 })

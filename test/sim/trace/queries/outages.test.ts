@@ -18,7 +18,7 @@ const holds =
   (observer: number, from: number, to: number): Step =>
   (pen) =>
     pen.wake(observer).judge(0, from, to)
-const doubts = (observer: number) => holds(observer, LIVE, SUSPECT)
+const suspects = (observer: number) => holds(observer, LIVE, SUSPECT)
 const does =
   (what: 'down' | 'up' | 'froze' | 'goesOn', node: number): Step =>
   (pen) =>
@@ -39,13 +39,21 @@ const after = (steps: readonly Step[]) => goOn(traceBy(), [begin, ...steps])
 const [death, pause, end] = [does('down', 0), does('froze', 1), does('goesOn', 1)] as const
 
 test.each([
-  ['at once by who doubted before, but for the node itself', [doubts(0), doubts(1), death], 'n1 30'],
-  ['not by who is frozen', [death, doubts(1), pause], ''],
-  ['when it first was, by who was frozen since', [death, doubts(1), doubts(2), pause, end], 'n1 20, n2 30'],
-  ['as it goes on, by who doubted before both', [doubts(1), pause, death, end], 'n1 40'],
   [
-    'anew by who believed in between',
-    [death, doubts(1), holds(1, SUSPECT, LIVE), doubts(1), pause, end],
+    'at once by nodes that already suspected it, except the node itself',
+    [suspects(0), suspects(1), death],
+    'n1 30',
+  ],
+  ['not by a paused node', [death, suspects(1), pause], ''],
+  [
+    'at the first time, by a node that has paused since',
+    [death, suspects(1), suspects(2), pause, end],
+    'n1 20, n2 30',
+  ],
+  ['on resuming, by a node that suspected it before both', [suspects(1), pause, death, end], 'n1 40'],
+  [
+    'again by a node that believed it alive in between',
+    [death, suspects(1), holds(1, SUSPECT, LIVE), suspects(1), pause, end],
     'n1 40',
   ],
 ])('an outage is detected %s', (_, steps, noticed) => {
@@ -62,14 +70,14 @@ test('a node that fails again has another outage, in the same round or a later o
   ])
 })
 
-const told = (trace: Trace) => [outagesAt(trace, 999), roundStatsBefore(trace, 99)]
+const outagesOf = (trace: Trace) => [outagesAt(trace, 999), roundStatsBefore(trace, 99)]
 
 test.each([0, 1, 2, 3, 4, 5, 6, 7])(
   'outages and statistics retain nothing from a cut after %i steps',
   (count) => {
     const steps = [
       death,
-      doubts(1),
+      suspects(1),
       holds(2, LIVE, DEAD),
       pause,
       end,
@@ -79,12 +87,12 @@ test.each([0, 1, 2, 3, 4, 5, 6, 7])(
     ]
     const next = [does('froze', 2), does('down', 1)]
     const trace = after(steps)
-    told(trace)
+    outagesOf(trace)
     trace.cut(count + 1)
     goOn(trace, next)
     const fresh = after([...steps.slice(0, count), ...next])
     expect(frameAt(trace, 10 * count + 10)).toEqual(frameAt(fresh, 10 * count + 10))
-    expect(told(trace)).toEqual(told(fresh))
+    expect(outagesOf(trace)).toEqual(outagesOf(fresh))
   },
 )
 
@@ -106,5 +114,5 @@ test('outages and statistics start with the rounds in memory, and are complete o
   expect(roundStatsBefore(trace, 60)).toEqual(roundStatsBefore(whole, 60).slice(trace.heldFrom(60)))
   expect(roundStatsBefore(trace, 59).at(-1)?.round).toBe(58)
   trace.restore(chunks, { from: 0, to: 60 })
-  expect(told(trace)).toEqual(told(whole))
+  expect(outagesOf(trace)).toEqual(outagesOf(whole))
 })

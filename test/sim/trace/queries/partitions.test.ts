@@ -88,15 +88,15 @@ test('a partitioned cluster converges when the cut ends, if it still agrees, in 
     (pen) => pen.tick(17).down(2),
     (pen) => pen.tick(25).down(1),
   )
-  const toldUnder = (forTicks: number) =>
+  const eventsUnder = (forTicks: number) =>
     createRunEventReader(
       trace,
       timestampsDeclaration,
     )(planUnder({ at: 0, kind: 'partition', members: '0', forTicks })).map(
       ({ kind, tick }) => `${tick} ${kind}`,
     )
-  expect(toldUnder(12)).toEqual(['12 agreed', '17 down', '25 down'])
-  expect(toldUnder(17), 'by then somebody had died').toEqual(['17 down', '25 down'])
+  expect(eventsUnder(12)).toEqual(['12 agreed', '17 down', '25 down'])
+  expect(eventsUnder(17), 'a node had died by then').toEqual(['17 down', '25 down'])
 })
 
 test('faults that only delay, or only affect streams, cut nothing', () => {
@@ -123,21 +123,21 @@ describe('convergence at tick 5', () => {
   test.each([
     ['once when a cut ends just then', [cut(0, 5)], [5]],
     ['again after a cut of a single tick', [cut(7, 8)], [5, 8]],
-    ['not again when losses end that parted nobody', [loss], [5]],
+    ['not again when a loss that caused no partition ends', [loss], [5]],
     ['when the last cut ends', [loss, cut(0, 9)], [9]],
     ['not before the end of the cut is settled', [cut(0, 10)], []],
   ])('is reported %s', (_, actions, ticks) => {
-    const news = createRunEventReader(agreeing(), timestampsDeclaration)(planUnder(...actions))
-    expect(news.map(({ tick }) => tick)).toEqual(ticks)
+    const events = createRunEventReader(agreeing(), timestampsDeclaration)(planUnder(...actions))
+    expect(events.map(({ tick }) => tick)).toEqual(ticks)
   })
 
   test('is recomputed only for a new round or schedule, and never for protocols without failure detection', () => {
     const trace = agreeing()
-    const tell = createRunEventReader(trace, timestampsDeclaration)
+    const readEventsUnder = createRunEventReader(trace, timestampsDeclaration)
     const schedule = planUnder(cut(0, 10))
-    expect(tell(schedule)).toBe(tell(schedule))
+    expect(readEventsUnder(schedule)).toBe(readEventsUnder(schedule))
     trace.append({ round: 1, words: wordsBy((pen) => pen.tick(15).down(2)), digest: EMPTY_DIGEST })
-    expect([schedule, planUnder()].map((one) => tell(one).at(-2)?.tick)).toEqual([10, 5])
+    expect([schedule, planUnder()].map((one) => readEventsUnder(one).at(-2)?.tick)).toEqual([10, 5])
     expect(createRunEventReader(trace, { beliefs: [LIVE] })(schedule)).toMatchObject([{ kind: 'down' }])
   })
 })

@@ -28,7 +28,7 @@ const nodes = Array.from({ length: NODES }, (_, node) => node)
  * Covers every lifecycle: frozen from the start, killed while frozen, restarted, left alone, partitioned and
  * healed.
  */
-const LIVES = [
+const ACTIONS = [
   { at: 0, kind: 'freeze', node: 4, forTicks: 35 },
   { at: 62, kind: 'kill', node: 1 },
   { at: 90, kind: 'freeze', node: 2, forTicks: 90 },
@@ -43,8 +43,8 @@ const stormy = (seed: number) =>
   randomFaults({ faults: FAULTS, nodes: NODES, seed, from: 0, until: 9 * ROUNDS, count: 14 })
 
 const RUNS = [
-  { protocol: 'timestamps', params: { tFailMs: 1000, tCleanupMs: 2000 }, actions: LIVES },
-  { protocol: 'swim', params: { suspicionMult: 2 }, actions: LIVES },
+  { protocol: 'timestamps', params: { tFailMs: 1000, tCleanupMs: 2000 }, actions: ACTIONS },
+  { protocol: 'swim', params: { suspicionMult: 2 }, actions: ACTIONS },
   { protocol: 'swim', params: { dialect: 'serf', suspicionMult: 1 }, actions: stormy(1) },
   { protocol: 'heartbeats', params: { tFailMs: 1200 }, actions: stormy(2) },
   { protocol: 'rumour', params: {}, actions: stormy(3) },
@@ -54,7 +54,7 @@ const RUNS = [
 const lineOf = ({ tick, what, node, observer, to, untilTick }: Fact): string =>
   `${tick} ${what} ${[node, observer, to, untilTick].join(' ')}`
 
-const lineOfNews = (item: ClusterEvent): string => {
+const lineOfEvent = (item: ClusterEvent): string => {
   const { kind, ...rest } = item
   const isWrong = 'wrongly' in item && item.wrongly && kind === 'declared'
   const what = isWrong ? 'wrongly-declared' : kind === 'froze' ? 'frozen' : kind
@@ -124,7 +124,7 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
       witness.read(chunk.words)
       const tick = trace.rounds * ticksPerRound
       trace.seek(frame, tick)
-      expect(clusterEventsOf(trace).map(lineOfNews).join('\n')).toBe(witness.facts.map(lineOf).join('\n'))
+      expect(clusterEventsOf(trace).map(lineOfEvent).join('\n')).toBe(witness.facts.map(lineOf).join('\n'))
       outages.push(silencesOf(witness))
       expect(outagesIn(trace, tick)).toEqual(outages.at(-1))
       const { round, doubts, ...figures } = roundStatsBefore(trace, trace.rounds).at(-1) ?? { round: -1 }
@@ -135,8 +135,8 @@ describe.each(RUNS)('of a run of $protocol, $params', (scenario) => {
     })
     expect(roundStatsBefore(trace, 7).map(({ round }) => round)).toEqual([0, 1, 2, 3, 4, 5, 6])
     // The witness is slow to compute partitions.
-    const told = factsOf(witness, { schedule, protocol, frame })
-    expect(createRunEventReader(trace, protocol)(schedule).map(lineOfNews)).toEqual(told.map(lineOf))
+    const actual = factsOf(witness, { schedule, protocol, frame })
+    expect(createRunEventReader(trace, protocol)(schedule).map(lineOfEvent)).toEqual(actual.map(lineOf))
     const alarms = witness.facts.filter(({ what }) => what === 'false-alarm').length
     expect(roundStatsBefore(trace, ROUNDS).reduce((sum, { doubts }) => sum + doubts, 0)).toBe(alarms)
   })

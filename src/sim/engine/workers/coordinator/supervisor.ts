@@ -89,7 +89,7 @@ export function createSupervisor({
     },
     onComplete: losses.flush,
   })
-  const ask: Supervisor['ask'] = (asked, send) => requests.ask([...asked], concurrency, send)
+  const ask: Supervisor['ask'] = (shards, send) => requests.ask([...shards], concurrency, send)
   const lifecycle = createLifecycle({ placement, workers, requests, losses, ask })
   return {
     workers,

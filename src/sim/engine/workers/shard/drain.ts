@@ -12,7 +12,7 @@ export interface Drain {
 }
 
 /** The query and its reply: the only strings sent between peers. */
-export const DRAIN_MESSAGES = { question: 'all came?', answer: 'all came' } as const
+export const DRAIN_MESSAGES = { request: 'drain', response: 'drained' } as const
 
 export function createDrain(): Drain {
   const pending = new Set<number>()

@@ -35,14 +35,14 @@ export function createGate<Block>(): Gate<Block> {
     if (waiting === null || handed + arrived.length < waiting.expect) return
     const { expect, window, run } = waiting
     const due: Block[] = []
-    const later: Arrived<Block>[] = []
+    const deferred: Arrived<Block>[] = []
     for (let i = 0; i < arrived.length; i++) {
       const one = arrived[i] as Arrived<Block>
       if (one.window < window) due.push(one.block)
-      else later.push(one)
+      else deferred.push(one)
     }
     if (handed + due.length < expect) return
-    arrived = later
+    arrived = deferred
     handed += due.length
     waiting = null
     run(due)

@@ -21,8 +21,8 @@ export function createPeers(onBlock: (window: number, block: MessageBlock) => vo
 
   const listen = (peer: number, port: MessagePort): void => {
     port.onmessage = ({ data }: MessageEvent<FromPeer>) => {
-      if (data === DRAIN_MESSAGES.question) port.postMessage(DRAIN_MESSAGES.answer)
-      else if (data === DRAIN_MESSAGES.answer) drain.settle(peer)
+      if (data === DRAIN_MESSAGES.request) port.postMessage(DRAIN_MESSAGES.response)
+      else if (data === DRAIN_MESSAGES.response) drain.settle(peer)
       else onBlock(blockWindow(data), data)
     }
   }
@@ -53,7 +53,7 @@ export function createPeers(onBlock: (window: number, block: MessageBlock) => vo
     whenDrained(peers, done) {
       drain.ask(
         peers.filter((peer) => ports.has(peer)),
-        (peer) => ports.get(peer)?.postMessage(DRAIN_MESSAGES.question),
+        (peer) => ports.get(peer)?.postMessage(DRAIN_MESSAGES.request),
         done,
       )
     },

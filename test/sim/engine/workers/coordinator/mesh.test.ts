@@ -14,7 +14,7 @@ import type { FromShard, ToShard } from '../../../../../src/sim/engine/workers/t
 import { scenarioOf } from '../../../../support/play.ts'
 
 /** The messages that a shard can receive. A plain work order is an array of numbers. */
-type Told = Extract<ToShard, { readonly type: string }>['type']
+type CommandType = Extract<ToShard, { readonly type: string }>['type']
 
 /** A stub worker that records what it receives and sends what the test tells it to. */
 class Dummy {
@@ -36,7 +36,7 @@ class Dummy {
   throws(message: string | undefined): void {
     this.onerror?.({ message, preventDefault: () => undefined })
   }
-  counts(type: Told): number {
+  counts(type: CommandType): number {
     return this.told.filter((message) => ('type' in message ? message.type : 'open') === type).length
   }
 }
@@ -84,7 +84,7 @@ const report = (...nodes: readonly number[]) =>
     createBufferPool<Uint32Array>(Uint32Array),
   )
 const says = (node: number): void => dummies[node]?.says(report(node))
-const asked = (type: Told): number => dummies.filter((dummy) => dummy.counts(type) > 0).length
+const asked = (type: CommandType): number => dummies.filter((dummy) => dummy.counts(type) > 0).length
 
 describe('a mesh', () => {
   test('ignores further messages from a lost node', async () => {
@@ -107,7 +107,7 @@ describe('a mesh', () => {
   })
 
   test.each([
-    ['never says a word', () => vi.advanceTimersByTimeAsync(60_000)],
+    ['never responds', () => vi.advanceTimersByTimeAsync(60_000)],
     ['has no script', () => dummies[5]?.throws(undefined)],
   ])('fails to start if a node %s, and reports no crash', async (_, wait) => {
     const { mesh, losses } = open()

@@ -9,8 +9,8 @@ function dialled() {
   const posted: unknown[] = []
   const ends = [0, 1, 2].map(() => new MessageChannel().port1)
   const dials = createPortRelay((shard, message, along = []) => {
-    const said = 'type' in message ? message : { work: unpackWork(message), callers: callersIn(message) }
-    posted.push({ shard, ...said, ends: along.map((end) => ends.indexOf(end)) })
+    const summary = 'type' in message ? message : { work: unpackWork(message), callers: callersIn(message) }
+    posted.push({ shard, ...summary, ends: along.map((end) => ends.indexOf(end)) })
   })
   for (const [i, end] of ends.entries()) dials.add(i === 1 ? 9 : 8, i === 2 ? 2 : 1, end)
   return { dials, posted }

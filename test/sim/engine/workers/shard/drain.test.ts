@@ -22,23 +22,26 @@ test('a drain completes once when every peer has replied or ended, and at once w
 })
 
 test('a process reports its final state only after its peers have received its messages', async () => {
-  const said: FromShard[] = []
-  const thread: Thread<ToShard, FromShard> = { onmessage: null, postMessage: (message) => said.push(message) }
-  const tell = (data: ToShard, ports: readonly MessagePort[] = []) =>
+  const posted: FromShard[] = []
+  const thread: Thread<ToShard, FromShard> = {
+    onmessage: null,
+    postMessage: (message) => posted.push(message),
+  }
+  const post = (data: ToShard, ports: readonly MessagePort[] = []) =>
     thread.onmessage?.({ data, ports } as MessageEvent<ToShard>)
   const { port1: peer, port2 } = new MessageChannel()
-  const heard: unknown[] = []
-  peer.onmessage = ({ data }) => heard.push(data)
+  const received: unknown[] = []
+  peer.onmessage = ({ data }) => received.push(data)
   runShard(thread, () => LOCAL_REGISTRY)
-  tell({ type: 'begin', scenario: scenarioOf({ nodes: 3 }), shards: 3 })
+  post({ type: 'begin', scenario: scenarioOf({ nodes: 3 }), shards: 3 })
   const starts = [{ start: { node: 0, tick: 0, firstSeq: 0 }, memory: null }]
-  tell({ type: 'open', window: 1, expect: 0, from: 0, until: 0, starts, opens: [] })
-  expect(said.splice(0)).toEqual([expect.any(Uint32Array)])
-  tell({ type: 'dialled', callers: [1] }, [port2])
-  tell({ type: 'end', nodes: [0], peers: [0, 1, 2] })
-  await vi.waitFor(() => expect(heard).toEqual([DRAIN_MESSAGES.question]))
-  expect(said).toEqual([])
-  peer.postMessage(DRAIN_MESSAGES.answer)
-  await vi.waitFor(() => expect(said).toMatchObject([{ type: 'memories' }]))
+  post({ type: 'open', window: 1, expect: 0, from: 0, until: 0, starts, opens: [] })
+  expect(posted.splice(0)).toEqual([expect.any(Uint32Array)])
+  post({ type: 'dialled', callers: [1] }, [port2])
+  post({ type: 'end', nodes: [0], peers: [0, 1, 2] })
+  await vi.waitFor(() => expect(received).toEqual([DRAIN_MESSAGES.request]))
+  expect(posted).toEqual([])
+  peer.postMessage(DRAIN_MESSAGES.response)
+  await vi.waitFor(() => expect(posted).toMatchObject([{ type: 'memories' }]))
   peer.close()
 })

@@ -21,15 +21,15 @@ import { CASES } from '../../../../support/cases.ts'
 import { scenarioOf } from '../../../../support/play.ts'
 
 test('reports round-trip through a reused buffer', () => {
-  const room = createBufferPool<Uint32Array>(Uint32Array)
+  const pool = createBufferPool<Uint32Array>(Uint32Array)
   const words = fc.array(fc.nat(), { maxLength: 6 }).map((list) => Uint32Array.from(list))
   const [tick, node] = [fc.nat(), fc.nat()]
   const ticks = { wakeTick: tick, sendTick: tick, quitTick: tick }
-  const account = fc.record({ node, ...ticks, posted: words, words })
+  const report = fc.record({ node, ...ticks, posted: words, words })
   const call = fc.record({ shard: fc.nat(MAXIMUM_MEMBERS), isFirst: fc.boolean() })
   fc.assert(
-    fc.property(fc.array(account), fc.array(call), (accounts, calls) => {
-      expect(unpackReports(packReports(accounts, calls, room))).toEqual({ accounts, calls })
+    fc.property(fc.array(report), fc.array(call), (reports, calls) => {
+      expect(unpackReports(packReports(reports, calls, pool))).toEqual({ reports, calls })
     }),
     { numRuns: CASES.plain },
   )
@@ -47,7 +47,7 @@ test('a plain work order is packed as numbers and round-trips', () => {
 })
 
 test('messages round-trip through a block, whatever their bodies', () => {
-  const room = createBufferPool<Float64Array>(Float64Array)
+  const pool = createBufferPool<Float64Array>(Float64Array)
   const body = fc.oneof(
     fc.array(fc.double()).map((list) => Float64Array.from(list)),
     fc.constantFrom(null, { news: [1, 2] }, 'text'),
@@ -66,7 +66,7 @@ test('messages round-trip through a block, whatever their bodies', () => {
   })
   fc.assert(
     fc.property(fc.nat(), fc.array(message), (window, messages) => {
-      const block = packBlock(window, messages, room)
+      const block = packBlock(window, messages, pool)
       expect([blockWindow(block), unpackBlock(block)]).toEqual([window, messages])
     }),
     { numRuns: CASES.plain },
@@ -134,12 +134,12 @@ test('lists travel in one row and are copied out unless there is only one', () =
 })
 
 test('reports of similar length reuse the same buffer', () => {
-  const room = createBufferPool<Uint32Array>(Uint32Array)
+  const pool = createBufferPool<Uint32Array>(Uint32Array)
   const [one, other, long] = [0, 247, 248].map((length) =>
     packReports(
       [{ node: 0, posted: [], wakeTick: 0, sendTick: 0, quitTick: 0, words: new Uint32Array(length) }],
       [],
-      room,
+      pool,
     ),
   )
   expect([one === other, one?.length, long?.length]).toEqual([true, 256, 512])

@@ -91,7 +91,7 @@ describe('a shard', () => {
     const { thread, peer } = open({ wakes: [0] })
     thread.says({ type: 'dialled', callers: [1] }, [peer])
     thread.says({ type: 'end', nodes: [0, 2], peers: [1] })
-    expect([peer.told, thread.told.length]).toEqual([[DRAIN_MESSAGES.question], 1])
+    expect([peer.told, thread.told.length]).toEqual([[DRAIN_MESSAGES.request], 1])
     thread.says({ type: 'hangup', peer: 1 })
     const memories = new Map([
       [0, expect.objectContaining({ woke: 1 })],
@@ -124,7 +124,7 @@ describe('a shard', () => {
     expect(thread.told[0]).toEqual({ type: 'threw', node: 0, message: 'Error: oops' })
     expect(report().reports).toMatchObject([{ node: 1 }])
     thread.says([2, 0, 1, 5, 1, 0])
-    expect(thread.told.at(-2)).toMatchObject({ message: 'Error: n0 is to run, and has ended' })
+    expect(thread.told.at(-2)).toMatchObject({ message: 'Error: n0 is scheduled to run, but has ended' })
   })
 
   test('throws when it is told to crash', () => {
