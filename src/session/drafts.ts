@@ -8,6 +8,9 @@ const MAX_IMPORTED_DRAFTS = 20
 
 type Drafts = Readonly<Record<string, string>>
 
+/** While storage is blocked or full, the drafts last until the page is closed. */
+let unstoredDrafts: Drafts | null = null
+
 /**
  * Returns the draft based on `origin`, or null. For a built-in listing, `origin` is the protocol's name,
  * since the listing may change; for any other script it is the source itself.
@@ -24,10 +27,12 @@ export function saveDraft(origin: string, text: string | null): void {
   const isForeign = ([began]: readonly [string, string]): boolean => began.includes('\n')
   const foreign = drafts.filter(isForeign).slice(-MAX_IMPORTED_DRAFTS)
   const own = drafts.filter((draft) => !isForeign(draft))
+  const all = Object.fromEntries([...own, ...foreign])
   try {
-    localStorage.setItem(DRAFTS_KEY, JSON.stringify(Object.fromEntries([...own, ...foreign])))
+    localStorage.setItem(DRAFTS_KEY, JSON.stringify(all))
+    unstoredDrafts = null
   } catch {
-    // Without storage, the draft lasts until the page is closed.
+    unstoredDrafts = all
   }
 }
 
@@ -42,6 +47,7 @@ export function settleDraft(protocol: string, origin: string, text: string): voi
 }
 
 function readDrafts(): Drafts {
+  if (unstoredDrafts) return unstoredDrafts
   try {
     const stored: unknown = JSON.parse(localStorage.getItem(DRAFTS_KEY) ?? '{}')
     const texts = Object.entries(Object(stored)).filter(([, text]) => typeof text === 'string')

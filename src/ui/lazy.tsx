@@ -14,12 +14,13 @@ const loaders: (() => Promise<void>)[] = []
 export function lazy<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   Fallback?: ComponentType,
+  { prefetch = true } = {},
 ): ComponentType<Props> {
   let Component: ComponentType<Props> | null = null
   const loadComponent = async (): Promise<void> => {
     Component ??= await load()
   }
-  loaders.push(loadComponent)
+  if (prefetch) loaders.push(loadComponent)
   return function Lazy(props: Props) {
     const { language, later: loading } = useMessages()
     const messages = getAllMessages(language)

@@ -20,7 +20,7 @@ test("stepping through a message line by line produces the node's actual member 
   await expect(caption).toHaveText(/^n\d+ reads a message from n\d+$/)
   const text = page.getByRole('group', { name: 'The protocol as it runs, line by line' })
   await text.focus()
-  const said = page.locator('.code-now')
+  const said = page.locator('.code-step-summary')
   await expect(said).toContainText(`Line ${lineOf("kind === 'request'")}, in onMessage`)
   await expect(said).toContainText("const asks = kind === 'request'")
   await expect(said).toContainText(/asks = (true|false)/)
@@ -40,10 +40,10 @@ test('after following the first call by keyboard, the keys step from line to lin
   await openPage(page)
   await showView(page, 'code')
   await page.getByRole('button', { name: 'Step through the first call' }).press('Enter')
-  await expect(page.locator('.code-now')).toContainText('Line ')
-  const before = await page.locator('.code-now').textContent()
+  await expect(page.locator('.code-step-summary')).toContainText('Line ')
+  const before = await page.locator('.code-step-summary').textContent()
   await page.keyboard.press('ArrowDown')
-  await expect(page.locator('.code-now')).not.toHaveText(before ?? '')
+  await expect(page.locator('.code-step-summary')).not.toHaveText(before ?? '')
 })
 
 test('a word in the code shows its explanation on hover and by keyboard', async ({ page }) => {
@@ -53,7 +53,7 @@ test('a word in the code shows its explanation on hover and by keyboard', async 
   await page.locator('.code-text').focus()
   await page.keyboard.press('ArrowRight')
   await page.getByText('Names on this line').click()
-  await expect(page.locator('.code-line-words')).toContainText('The member list: for each member')
+  await expect(page.locator('.code-line-help')).toContainText('The member list: for each member')
 })
 
 test('the keys step into the next call and back, and the whole page shows the same moment', async ({
@@ -69,7 +69,7 @@ test('the keys step into the next call and back, and the whole page shows the sa
   const lit = page.locator('.code-text [aria-current=step]')
   await expect(lit).toContainText('memberList[self] = max(now(), memberList[self])')
   await page.keyboard.press('Shift+ArrowDown')
-  await expect(page.locator('.code-now')).toContainText('alarm = Infinity')
+  await expect(page.locator('.code-step-summary')).toContainText('alarm = Infinity')
   await page.keyboard.press('Home')
   await page.keyboard.press('ArrowUp')
   await expect(caption).toHaveText(first)
@@ -83,7 +83,7 @@ test('clicking a line, or choosing its number by keyboard, jumps to its next exe
   page,
 }) => {
   await openCode(page)
-  const said = page.locator('.code-now')
+  const said = page.locator('.code-step-summary')
   const caption = page.locator('.code-bar strong')
   const line = (piece: string) => page.locator(`.code-text [data-line="${lineOf(piece)}"]`)
   await line('beliefs[id] = isLive').click()
@@ -131,8 +131,8 @@ test('the original code and its bugs are shown beside the script, with no axe vi
   expect(await violations(page)).toEqual([])
   await page.getByRole('button', { name: 'The original in Go' }).click()
   const original = page.locator('.code-original', { hasText: 'Receive(list MemberList)' })
-  await expect(original.locator('.mistaken')).toContainText('delete(members, n.ID)')
-  await expect(original.locator('.mistaken')).toContainText('deletes itself')
+  await expect(original.locator('.buggy')).toContainText('delete(members, n.ID)')
+  await expect(original.locator('.buggy')).toContainText('deletes itself')
   expect(await violations(page)).toEqual([])
   await call(page, 'load', { params: { snapshot: true } })
   await expect(page.getByText('The script does not model: Snapshot replies')).toBeVisible()
@@ -217,7 +217,9 @@ test('an exercise provides a buggy script and detects when it is fixed', async (
   await page.getByRole('button', { name: 'Back to reading' }).click()
   await expect(page.getByText('does not include your latest edits')).toBeVisible()
   await page.getByRole('button', { name: 'Continue editing' }).click()
-  await expect(editor).toHaveValue(TIMESTAMPS)
+  await expect(editor).toContainText('age <= tFailMs')
+  const drafts = await page.evaluate(() => localStorage.getItem('gossip-playground-texts'))
+  expect(Object.values(JSON.parse(drafts ?? ''))).toEqual([TIMESTAMPS])
   // The script was never run manually: the tests use the editor's contents.
   await page.getByRole('button', { name: 'Run tests' }).click()
   await expect(page.getByText('Fixed: every invariant holds')).toBeVisible({ timeout: 90_000 })
@@ -244,7 +246,7 @@ test('the view links to the exercises, and an invalid script gets a diagnostic, 
   )
   await page.getByRole('textbox', { name: 'Script editor' }).focus()
   for (let line = 1; line < 9; line++) await page.keyboard.press('ArrowDown')
-  const here = page.locator('.code-editor .here .line-number')
+  const here = page.locator('.cm-lineNumbers .cm-activeLineGutter')
   await expect(here).toHaveText('9')
   await page.getByRole('button', { name: 'Ten small tasks' }).click()
   await tasks.getByRole('link', { name: /^Fanout has no effect/ }).click()
@@ -267,7 +269,7 @@ test('on a laptop an exercise leaves room for the code and its explanation', asy
 
 test('the editor opens at the line that was being followed', async ({ page }) => {
   await openCode(page)
-  const said = await page.locator('.code-now').textContent()
+  const said = await page.locator('.code-step-summary').textContent()
   const line = /Line (\d+)/.exec(said ?? '')?.[1]
   await page.getByRole('button', { name: 'Edit the code' }).click()
   await expect(page.getByRole('textbox', { name: 'Script editor' })).toBeFocused()
@@ -290,7 +292,7 @@ test("a wrong script is tested, its divergence is shown, and the user's run can 
     'Next with the built-in protocol: n0 hears of n1.',
   )
   await expect(page.locator('.code-bar strong'), 'the responsible call').toContainText('n0 reads a message')
-  const said = page.locator('.code-now')
+  const said = page.locator('.code-step-summary')
   await expect(said, 'the responsible line').toContainText(`Line ${lineOf('const isNewer')}, in Receive`)
   await expect(said).toContainText('isNewer = ')
   const nodes = async () => (await call(page, 'state')).nodes.length

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { serve } from '../../scripts/serve.mjs'
 import { openExperimentForm, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
+import { expectWorkingEditor } from './editor.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -35,6 +36,7 @@ test('after one visit the whole page works without its server', async ({ page })
     await showView(page, view)
     await expect(page.getByRole('tabpanel').locator('canvas, svg, table, figure, form').first()).toBeVisible()
   }
+  await expectWorkingEditor(page)
   await switchToChinese(page)
   await expect(page.getByRole('tab').first()).toHaveText(/\p{Script=Han}/u)
   for (const button of ['.chip', '.share']) {

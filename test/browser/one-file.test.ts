@@ -6,6 +6,7 @@ import { inProject } from '../../scripts/project.mjs'
 import { scenarioOf } from '../support/play.ts'
 import { digestFromStart } from '../support/small-run.ts'
 import { showView, switchToChinese, VIEW_NAMES } from './controls.ts'
+import { expectWorkingEditor } from './editor.ts'
 import { expect, test } from './fixture.ts'
 
 const ROUNDS = 15
@@ -71,6 +72,7 @@ for (const { where, open } of places)
         frame.getByRole('tabpanel').locator('canvas, svg, table, figure, form').first(),
       ).toBeVisible()
     }
+    await expectWorkingEditor(frame)
     await switchToChinese(frame)
     await expect(frame.getByRole('tab').first()).toHaveText(/\p{Script=Han}/u)
     expect(await frame.evaluate(() => window.violations)).toEqual([])

@@ -50,14 +50,21 @@ test('each protocol’s draft is kept until it is discarded', () => {
   expect([...kept.keys()]).toEqual([KEY])
 })
 
-test('stored values that are not strings are ignored, and missing storage is harmless', () => {
+test('stored values that are not strings are ignored', () => {
   for (const strange of ['{"swim":7,"phi":"two"}', '7', 'no json', '["a"]', 'null']) {
     kept.set(KEY, strange)
     expect([readDraft('swim'), readDraft('toString')]).toEqual([null, null])
   }
   kept.set(KEY, '{"swim":7,"phi":"two"}')
   expect(readDraft('phi')).toBe('two')
+})
+
+test('without storage a draft stays in memory, and is stored once that works again', () => {
+  const storage = localStorage
   vi.stubGlobal('localStorage', undefined)
   saveDraft('swim', 'one')
-  expect(readDraft('swim')).toBe(null)
+  expect(readDraft('swim')).toBe('one')
+  vi.stubGlobal('localStorage', storage)
+  saveDraft('phi', 'two')
+  expect(JSON.parse(kept.get(KEY) ?? '')).toEqual({ swim: 'one', phi: 'two' })
 })

@@ -77,6 +77,15 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'locales',
     'react',
     'd3',
+    '@codemirror/autocomplete',
+    '@codemirror/commands',
+    '@codemirror/lang-javascript',
+    '@codemirror/language',
+    '@codemirror/lint',
+    '@codemirror/search',
+    '@codemirror/state',
+    '@codemirror/view',
+    '@lezer/highlight',
   ],
   // Everything but the engine: the shell never sees a thread.
   app: [

@@ -80,8 +80,8 @@ const CLICKER = /^Page(Up|Down)$/
 /** In an open lesson, the clicker steps through the lesson. */
 const LESSON_STEPPER = '[data-led]'
 
-/** Text inputs keep all keys. */
-const TEXT_INPUT = 'textarea, [contenteditable], input:not([type=range], [type=checkbox], [type=radio])'
+/** Text inputs keep all keys. One in a shadow root is hidden from the window, so its host is marked. */
+const TEXT_INPUT = 'textarea, [data-text-input], input:not([type=range], [type=checkbox], [type=radio])'
 
 /** Elements that the user clicks and then navigates or edits by keyboard keep those keys. */
 const NAVIGABLE = '[data-walked]'

@@ -40,7 +40,7 @@ export function Notices({ run }: Props) {
         <Notice
           text={
             diagnostic
-              ? words.codeView.endedBy(crash.nodes[0] ?? 0, words.code.diagnostic(diagnostic))
+              ? words.codeView.crashedBecause(crash.nodes[0] ?? 0, words.code.diagnostic(diagnostic))
               : words.acting.crashNotice(crash.nodes, crash.message)
           }
           label={words.dismiss}
@@ -61,6 +61,10 @@ function CustomScriptNotice({ run }: { readonly run: Run }) {
   if (isShown && seen !== text) setSeen(text)
   if (text === undefined || isShown || seen === text) return null
   return (
-    <Notice text={codeView.otherText} label={codeView.showText} act={() => showView(run.viewState, 'code')} />
+    <Notice
+      text={codeView.customScriptNotice}
+      label={codeView.showScript}
+      act={() => showView(run.viewState, 'code')}
+    />
   )
 }

@@ -8,10 +8,13 @@ import { type ProtocolListing, protocolListingOf } from '../../sim/script/listin
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useRun } from '../use-run.ts'
-import { ScriptDebugger } from './reading/debugger.tsx'
+import { ScriptDebugger } from './debugger/debugger.tsx'
 import './code.css'
 
-const EditPane = lazy(async () => (await import('./editor/edit-pane.tsx')).EditPane)
+/** CodeMirror is as large as the opening page, and most visitors never edit. */
+const EditPane = lazy(async () => (await import('./editor/edit-pane.tsx')).EditPane, undefined, {
+  prefetch: false,
+})
 
 interface Props {
   readonly run: Run
@@ -25,19 +28,19 @@ export function CodeView({ run }: Props) {
   const [cursor, setCursor] = useState({ line: 1, from: '', text: '' })
   const text = listingFor(scenario)
   // Drafts are keyed by the original source, so another script or another run has its own.
-  const began = scenario.code?.text ?? scenario.protocol
+  const draftKey = scenario.code?.text ?? scenario.protocol
   if (isEditing) {
     const close = (): void => setEditing(false)
     // Keep the line when the edited script is run and edited again. Another script starts at line 1.
-    const line = began === cursor.from || began === cursor.text ? cursor.line : 1
-    const moveTo = (to: number, source: string): void => setCursor({ line: to, from: began, text: source })
-    return <EditPane key={began} run={run} began={began} line={line} moveTo={moveTo} close={close} />
+    const line = draftKey === cursor.from || draftKey === cursor.text ? cursor.line : 1
+    const moveTo = (to: number, source: string): void => setCursor({ line: to, from: draftKey, text: source })
+    return <EditPane key={draftKey} run={run} draftKey={draftKey} line={line} moveTo={moveTo} close={close} />
   }
   const edit = (from: number): void => {
-    setCursor({ line: from, from: began, text: began })
+    setCursor({ line: from, from: draftKey, text: draftKey })
     setEditing(true)
   }
-  const draft = readDraft(began)
+  const draft = readDraft(draftKey)
   return text === null ? (
     <NoListing scenario={scenario} edit={() => edit(1)} />
   ) : (
@@ -53,17 +56,17 @@ interface NoListingProps {
 /** Explains why there is no listing, and offers to write a script. */
 function NoListing({ scenario, edit }: NoListingProps) {
   const { codeView, format, parameters, protocolNames } = useMessages()
-  const teaching = protocolListingOf(scenario.protocol)
+  const listing = protocolListingOf(scenario.protocol)
   return (
-    <div className="code-untold">
+    <div className="code-missing">
       <p>
-        {teaching
-          ? codeView.leavesOut(
+        {listing
+          ? codeView.notModelled(
               format.list(
-                unsupportedParameters(scenario, teaching).map((name) => parameterLabel(parameters, name)),
+                unsupportedParameters(scenario, listing).map((name) => parameterLabel(parameters, name)),
               ),
             )
-          : codeView.untold(protocolName(protocolNames, scenario.protocol))}
+          : codeView.noScript(protocolName(protocolNames, scenario.protocol))}
       </p>
       <button type="button" onClick={edit}>
         {codeView.writeOwn}
@@ -75,8 +78,8 @@ function NoListing({ scenario, edit }: NoListingProps) {
 /** Returns the scenario's custom script or its protocol's listing. Null if no listing matches. */
 function listingFor(scenario: Scenario): string | null {
   if (scenario.code) return scenario.code.text
-  const teaching = protocolListingOf(scenario.protocol)
-  return teaching && unsupportedParameters(scenario, teaching).length === 0 ? teaching.text : null
+  const listing = protocolListingOf(scenario.protocol)
+  return listing && unsupportedParameters(scenario, listing).length === 0 ? listing.text : null
 }
 
 /** Returns the parameters that the scenario sets but the listing does not model. */

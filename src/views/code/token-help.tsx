@@ -16,12 +16,12 @@ interface Props {
 
 /** Lists the meanings of a line's tokens, for keyboard and touch users. */
 export function LineGlossary({ line, params }: Props) {
-  const words = useMessages()
-  const meanings = meaningsIn(line, params, words)
+  const messages = useMessages()
+  const meanings = helpForLine(line, params, messages)
   return (
-    <details className="code-line-words">
-      <summary>{words.codeView.wordsOfLine}</summary>
-      {meanings.length === 0 && <p className="note">{words.codeView.noWords}</p>}
+    <details className="code-line-help">
+      <summary>{messages.codeView.namesOnLine}</summary>
+      {meanings.length === 0 && <p className="note">{messages.codeView.noNames}</p>}
       <dl className="code-names">
         {meanings.map(({ written, means }) => (
           <div key={written}>
@@ -43,7 +43,7 @@ interface HoveredToken {
 
 interface TokenTooltip {
   /** Event handlers for the element around the code. */
-  readonly pointing: {
+  readonly handlers: {
     onPointerMove(event: PointerEvent): void
     onPointerDown(event: PointerEvent): void
     onPointerLeave(): void
@@ -54,19 +54,17 @@ interface TokenTooltip {
 
 /** Shows the meaning of the hovered token. `LineGlossary` offers the same to keyboard users. */
 export function useTokenTooltip(params: Params): TokenTooltip {
-  const words = useMessages()
+  const messages = useMessages()
   const [hovered, setHovered] = useState<HoveredToken | null>(null)
   const box = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     if (hovered && box.current) showTooltip(box.current, hovered.word.getBoundingClientRect())
     else box.current?.togglePopover(false)
   }, [hovered])
-  const updateHover = ({ clientX, clientY }: PointerEvent): void => {
-    // The editor's textarea may cover the tokens.
-    const under = document.elementsFromPoint(clientX, clientY)
-    const word = under.find((element) => element.matches('.code-text code span'))
+  const updateHover = ({ target }: PointerEvent): void => {
+    const word = target instanceof Element && target.matches('code span') ? target : undefined
     if (word === hovered?.word) return
-    const meaning = word ? meaningOf(word.textContent ?? '', params, words) : null
+    const meaning = word ? helpFor(word.textContent ?? '', params, messages) : null
     setHovered(word && meaning ? { word, meaning } : null)
   }
   const tip = (
@@ -77,7 +75,7 @@ export function useTokenTooltip(params: Params): TokenTooltip {
     </div>
   )
   return {
-    pointing: {
+    handlers: {
       onPointerMove: updateHover,
       onPointerDown: updateHover,
       onPointerLeave: () => setHovered(null),
@@ -89,19 +87,19 @@ export function useTokenTooltip(params: Params): TokenTooltip {
 /**
  * Returns a token's meaning, or null for names that the script defines. `params` are the run's parameters.
  */
-export function meaningOf(word: string, params: Params, words: Messages): ReferenceEntry | null {
-  const { codeNames, codeWords, format, parameters } = words
+export function helpFor(word: string, params: Params, messages: Messages): ReferenceEntry | null {
+  const { codeNames, codeWords, format, parameters } = messages
   for (const table of [codeNames, codeWords])
     if (Object.hasOwn(table, word)) return (table[word] as ReferenceEntry) ?? null
   const value = Object.hasOwn(params, word) ? params[word] : undefined
   if (value === undefined) return null
   const { label = word, hint = '' } = (Object.hasOwn(parameters, word) && parameters[word]) || {}
   const written = `${word} = ${typeof value === 'number' ? format.number(value) : value}`
-  return { written, means: words.codeView.setting(label, hint) }
+  return { written, means: messages.codeView.setting(label, hint) }
 }
 
 /** Returns the meanings of a line's distinct tokens, in order. */
-export function meaningsIn(line: string, params: Params, words: Messages): readonly ReferenceEntry[] {
+export function helpForLine(line: string, params: Params, messages: Messages): readonly ReferenceEntry[] {
   const found = new Set(tokenizeLine(line).map(({ text }) => text))
-  return [...found].flatMap((word) => meaningOf(word, params, words) ?? [])
+  return [...found].flatMap((word) => helpFor(word, params, messages) ?? [])
 }

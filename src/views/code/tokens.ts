@@ -1,4 +1,4 @@
-/** A tokenizer for syntax highlighting, used for both the scripts and the Go listing. */
+/** Splits a line of a script or of the Go listing into tokens, to highlight and explain them. */
 
 export type TokenKind = 'keyword' | 'function' | 'number' | 'string' | 'comment' | 'word' | 'plain'
 
@@ -7,29 +7,10 @@ export interface Token {
   readonly text: string
 }
 
-const KEYWORDS = new Set([
-  'const',
-  'let',
-  'function',
-  'return',
-  'if',
-  'else',
-  'for',
-  'of',
-  'while',
-  'break',
-  'continue',
-  'true',
-  'false',
-  'null',
-  'func',
-  'range',
-  'var',
-  'type',
-  'struct',
-  'map',
-  'nil',
-])
+export const SCRIPT_KEYWORDS: readonly string[] =
+  'const let function return if else for of while break continue true false null'.split(' ')
+
+const KEYWORDS = new Set([...SCRIPT_KEYWORDS, 'func', 'range', 'var', 'type', 'struct', 'map', 'nil'])
 
 /**
  * Matches a comment, a string, a number, an identifier (noting a following parenthesis), an operator, or

@@ -28,6 +28,7 @@ export interface Browser {
   ): Promise<Awaited<Answer>>
   /** Presses keys in sequence with native events. A name such as `ArrowRight` is one key. */
   press(...keys: readonly (keyof typeof KEYS | (string & {}))[]): Promise<void>
+  pressWithControl(key: string): Promise<void>
   /** Clicks the first element that matches a selector. */
   click(selector: string): Promise<void>
   close(): Promise<void>
@@ -35,6 +36,7 @@ export interface Browser {
 
 /** The WebDriver code points of non-printing keys. */
 const KEYS = { ArrowLeft: '\ue012', ArrowRight: '\ue014', Escape: '\ue00c', Enter: '\ue007', Tab: '\ue004' }
+const CONTROL = '\ue009'
 
 /** The timeout for a page to respond. */
 const TIMEOUT_MS = 120_000
@@ -61,6 +63,11 @@ export async function steer(send: Send, close: () => Promise<void>): Promise<Bro
       const values = keys.map((key) => (KEYS as Readonly<Record<string, string>>)[key] ?? key)
       const actions = values.flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })))
       await act({ type: 'key', id: 'keyboard', actions })
+    },
+    async pressWithControl(key) {
+      const down = [CONTROL, key].map((value) => ({ type: 'keyDown', value }))
+      const up = [key, CONTROL].map((value) => ({ type: 'keyUp', value }))
+      await act({ type: 'key', id: 'keyboard', actions: [...down, ...up] })
     },
     async click(selector) {
       const at = await run((wanted) => {

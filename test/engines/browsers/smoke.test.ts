@@ -231,34 +231,38 @@ for (const { name, program, start, documents } of ENGINES) {
       await browser.resize(1280, 900)
     })
 
-    test("keeps the editor's caret aligned with the text, also in wrapped lines", async () => {
+    test('edits a script, with wrapped lines, indentation, completion, diagnostics and undo', async () => {
       await openPage()
       await browser.resize(500, 900)
       await browser.click('.more-views')
       await browser.click('.views-menu button:nth-child(3)')
       await soon(() => see('.code-text li'))
       await browser.click('.code-bar > .quiet:not(.round)')
-      await soon(() => see('textarea'))
-      const heights = () =>
+      const editor = () =>
         browser.run(() => {
-          const field = document.querySelector('textarea')
-          const lines = field?.parentElement?.querySelector('ol')
-          if (!field || !lines) throw new Error('there is no text')
-          return { field: field.scrollHeight, lines: lines.scrollHeight, rows: lines.children.length }
+          const root = document.querySelector('.code-editor')?.shadowRoot
+          const all = (selector: string) => [...(root?.querySelectorAll(selector) ?? [])]
+          const heights = all('.cm-line').map(({ clientHeight }) => clientHeight)
+          return {
+            isFocused: root?.activeElement?.matches('.cm-content') ?? false,
+            wraps: Math.max(...heights) > Math.min(...heights),
+            lines: all('.cm-line').map(({ textContent }) => textContent),
+            suggestion: all('[role=option][aria-selected]')[0]?.textContent,
+            errors: all('.cm-lintRange-error').length,
+          }
         })
-      const { field, lines, rows } = await heights()
-      expect(field).toBe(lines)
-      expect(lines, 'some lines wrap').toBeGreaterThan(24 * rows)
-      await browser.run(() => {
-        const text = document.querySelector('textarea')
-        text?.focus()
-        text?.setSelectionRange(0, 0)
-      })
-      await browser.press('a', 'Enter', 'Tab', 'b')
-      const written = () => browser.run(() => document.querySelector('textarea')?.value.slice(0, 5))
-      expect(await written()).toBe('a\n  b')
-      await browser.run(() => document.execCommand('undo'))
-      expect(await written()).not.toBe('a\n  b')
+      await soon(async () =>
+        expect(await editor()).toMatchObject({ isFocused: true, wraps: true, errors: 0 }),
+      )
+      const { lines } = await editor()
+      await browser.press('@', 'Enter', 'Tab', ...'perM')
+      await soon(async () => expect((await editor()).suggestion).toBe('perMember'))
+      expect(await editor()).toMatchObject({ errors: 1 })
+      expect((await editor()).lines.slice(0, 2)).toEqual(['@', `  perM${lines[0]}`])
+      await browser.pressWithControl('z')
+      expect((await editor()).lines[1]).not.toContain(`perM${lines[0]}`)
+      await browser.press('Escape', 'Tab')
+      expect((await editor()).isFocused).toBe(false)
       await browser.resize(1280, 900)
     })
 

@@ -1,5 +1,5 @@
 /** The form that declares a custom protocol's stamp kind, message kinds and parameters. */
-import { useId, useState } from 'react'
+import { useId, useMemo, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import {
   type CustomDeclaration,
@@ -14,21 +14,21 @@ import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../number-field.tsx'
 
 interface Props {
-  readonly typed: DeclarationDraft
-  readonly problem: InputError | null
-  change(typed: DeclarationDraft): void
+  readonly draft: DeclarationDraft
+  readonly error: InputError | null
+  change(draft: DeclarationDraft): void
 }
 
 const NUMBERS = ['default', 'minimum', 'maximum'] as const
 
 /** Edits a custom protocol's declaration: its stamp kind, message kinds and parameters. */
-export function DeclarationForm({ typed, problem, change }: Props) {
+export function DeclarationForm({ draft, error, change }: Props) {
   const { codeView, problems } = useMessages()
   const { declaring } = codeView
   const id = useId()
-  const { settings } = typed
+  const { settings } = draft
   const set = (at: number, part: Partial<CustomSetting>): void =>
-    change({ ...typed, settings: settings.map((one, i) => (i === at ? { ...one, ...part } : one)) })
+    change({ ...draft, settings: settings.map((one, i) => (i === at ? { ...one, ...part } : one)) })
   return (
     <details className="code-declaration" open>
       <summary>{declaring.heading}</summary>
@@ -36,15 +36,15 @@ export function DeclarationForm({ typed, problem, change }: Props) {
       <input
         type="text"
         id={`${id}-messages`}
-        value={typed.messages}
-        onChange={({ target }) => change({ ...typed, messages: target.value })}
+        value={draft.messages}
+        onChange={({ target }) => change({ ...draft, messages: target.value })}
       />
       <label htmlFor={`${id}-stamp`}>{declaring.holds}</label>
       <select
         id={`${id}-stamp`}
-        value={typed.stamp}
+        value={draft.stamp}
         onChange={({ target }) =>
-          change({ ...typed, stamp: target.value === 'heartbeat' ? 'heartbeat' : 'timestamp' })
+          change({ ...draft, stamp: target.value === 'heartbeat' ? 'heartbeat' : 'timestamp' })
         }
       >
         <option value="timestamp">{declaring.timestamps}</option>
@@ -76,7 +76,7 @@ export function DeclarationForm({ typed, problem, change }: Props) {
           <button
             type="button"
             className="quiet"
-            onClick={() => change({ ...typed, settings: settings.filter((_, i) => i !== at) })}
+            onClick={() => change({ ...draft, settings: settings.filter((_, i) => i !== at) })}
           >
             {declaring.remove}
           </button>
@@ -85,13 +85,11 @@ export function DeclarationForm({ typed, problem, change }: Props) {
       <button
         type="button"
         disabled={settings.length >= MAX_SETTINGS}
-        onClick={() => change({ ...typed, settings: [...settings, NEW_SETTING] })}
+        onClick={() => change({ ...draft, settings: [...settings, NEW_SETTING] })}
       >
         {declaring.add}
       </button>
-      <div aria-live="polite">
-        {problem && <p className="refused">{problems[problem.code](problem.values)}</p>}
-      </div>
+      <div aria-live="polite">{error && <p className="refused">{problems[error.code](error.values)}</p>}</div>
     </details>
   )
 }
@@ -126,24 +124,25 @@ export interface DeclarationEditor {
   readonly declares: CustomDeclaration | undefined
   readonly draft: DeclarationDraft | null
   /** The form's validation error. Until it is fixed, the last valid declaration applies. */
-  readonly problem: InputError | null
-  change(typed: DeclarationDraft): void
+  readonly error: InputError | null
+  change(draft: DeclarationDraft): void
 }
 
 /** Holds the declaration form's state and the last valid declaration. */
 export function useDeclarationEditor(run: Run): DeclarationEditor {
   const [declares, setDeclares] = useState(() => run.store.get().scenario.code?.declares)
-  const [typed, setTyped] = useState(() => declares && toDeclarationDraft(declares))
-  const [problem, setProblem] = useState<InputError | null>(null)
+  const [draft, setDraft] = useState(() => declares && toDeclarationDraft(declares))
+  const [error, setError] = useState<InputError | null>(null)
+  const custom = useMemo(() => declares && customDeclarationOf(declares), [declares])
   return {
     declares,
-    draft: typed ?? null,
-    problem,
-    protocol: declares ? customDeclarationOf(declares) : run.protocol,
+    draft: draft ?? null,
+    error,
+    protocol: custom ?? run.protocol,
     change(next) {
-      setTyped(next)
+      setDraft(next)
       const read = parseDeclarationDraft(next)
-      setProblem(read.ok ? null : read.problem)
+      setError(read.ok ? null : read.problem)
       if (read.ok) setDeclares(read.value)
     },
   }

@@ -2,7 +2,7 @@
  * The script editor's pane: the editor, its diagnostics, the API reference and the buttons that replace the
  * script.
  */
-import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { readDraft, saveDraft, saveOwnCode, settleDraft } from '../../../session/drafts.ts'
 import type { Run } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
@@ -14,11 +14,11 @@ import { useRun } from '../../use-run.ts'
 import { InlineCode } from '../inline-code.tsx'
 import { TasksButton } from '../tasks-button.tsx'
 import { LineGlossary } from '../token-help.tsx'
+import { CodeEditor, type EditorCommands } from './code-editor.tsx'
 import { BLANK_SCRIPT, savedOrBlankScript } from './custom-script.ts'
 import { DeclarationForm, useDeclarationEditor } from './declaration-form.tsx'
 import { RunScriptForm } from './run-script-form.tsx'
-import { applyEdit, focusAt, moveCaret, TextEditor } from './text-editor.tsx'
-import './editing.css'
+import './edit-pane.css'
 
 interface Props {
   readonly run: Run
@@ -26,7 +26,7 @@ interface Props {
    * The draft's key: the custom source being edited, or the name of the protocol whose listing is being
    * edited.
    */
-  readonly began: string
+  readonly draftKey: string
   /** The cursor's line (1-based). */
   readonly line: number
   /** Reports the cursor's line and the current source. */
@@ -36,26 +36,19 @@ interface Props {
 }
 
 /** Edits, checks and runs the protocol's script. The draft persists when the user leaves the view. */
-export function EditPane({ run, began, line, moveTo, close }: Props) {
+export function EditPane({ run, draftKey, line, moveTo, close }: Props) {
   const { codeView } = useMessages()
   const params = useRun(run, ({ scenario }) => scenario.params)
-  const declaring = useDeclarationEditor(run)
-  const { protocol, declares } = declaring
-  const field = useRef<HTMLTextAreaElement>(null)
-  const [kept] = useState(() => readDraft(began))
-  const original = began === protocol.name ? (protocolListingOf(began)?.text ?? BLANK_SCRIPT) : began
-  const [text, setText] = useState(kept ?? original)
+  const declaration = useDeclarationEditor(run)
+  const { protocol, declares } = declaration
+  const editor = useRef<EditorCommands>(null)
+  const [savedDraft] = useState(() => readDraft(draftKey))
+  const original = draftKey === protocol.name ? (protocolListingOf(draftKey)?.text ?? BLANK_SCRIPT) : draftKey
+  const [text, setText] = useState(savedDraft ?? original)
   const change = (source: string): void => {
     setText(source)
-    saveDraft(began, source === original ? null : source)
+    saveDraft(draftKey, source === original ? null : source)
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the initial line applies only on mount.
-  useEffect(() => {
-    if (!field.current) return
-    // The button that opened the editor has unmounted and lost the focus. Do not steal focus from elsewhere.
-    if (document.activeElement === document.body) field.current.focus({ preventScroll: true })
-    moveCaret(field.current, { line, column: 1 })
-  }, [])
   useEffect(() => {
     if (declares) saveOwnCode({ text, members: '', declares })
   }, [text, declares])
@@ -64,53 +57,53 @@ export function EditPane({ run, began, line, moveTo, close }: Props) {
     return compiled.ok ? [] : compiled.diagnostics
   }, [text, protocol])
   const done = (): void => {
-    settleDraft(protocol.name, began, text)
+    settleDraft(protocol.name, draftKey, text)
     close()
   }
   return (
-    <section className="code editing">
+    <section className="code">
       <div className="code-bar">
         <p>
-          <strong>{codeView.yourText}</strong>
+          <strong>{codeView.editorHeading}</strong>
         </p>
+        <button type="button" className="quiet" onClick={() => editor.current?.openSearch()}>
+          {codeView.find}
+        </button>
         <button type="button" className="quiet" onClick={close}>
-          {codeView.read}
+          {codeView.closeEditor}
         </button>
         <TasksButton />
       </div>
-      <TextEditor
-        text={text}
+      <CodeEditor
+        ref={editor}
+        initialSource={text}
+        initialLine={line}
+        protocol={protocol}
         params={params}
         diagnostics={diagnostics}
-        field={field}
-        change={change}
-        label={codeView.editor}
-        cursor={line}
-        moveCursor={(to) => moveTo(to, field.current?.value ?? text)}
+        onChange={change}
+        onCursorMove={moveTo}
       />
       <div className="code-aside">
-        <DiagnosticList
-          diagnostics={diagnostics}
-          goTo={(diagnostic) => field.current && focusAt(field.current, diagnostic)}
-        />
+        <DiagnosticList diagnostics={diagnostics} goTo={(diagnostic) => editor.current?.goTo(diagnostic)} />
         <RunScriptForm
           run={run}
           code={{ text, ...(declares && { declares }) }}
-          isWrong={diagnostics.length > 0 || declaring.problem !== null}
+          hasErrors={diagnostics.length > 0 || declaration.error !== null}
           done={done}
         />
-        {declaring.draft && (
-          <DeclarationForm typed={declaring.draft} problem={declaring.problem} change={declaring.change} />
+        {declaration.draft && (
+          <DeclarationForm draft={declaration.draft} error={declaration.error} change={declaration.change} />
         )}
         <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={params} />
         <ApiReference kinds={protocol.messageKinds.map(({ name }) => name)} />
         <ScriptPresets
           run={run}
-          field={field}
           text={text}
           original={original}
-          kept={kept}
-          isOwn={protocol.name === CUSTOM_PROTOCOL}
+          savedDraft={savedDraft}
+          isCustom={protocol.name === CUSTOM_PROTOCOL}
+          replace={(source) => editor.current?.replace(source)}
         />
         <p className="note">{codeView.editorKeys}</p>
       </div>
@@ -147,8 +140,8 @@ function ApiReference({ kinds }: { readonly kinds: readonly string[] }) {
   const { codeNames, codeView } = useMessages()
   return (
     <details>
-      <summary>{codeView.names}</summary>
-      <p className="note">{codeView.namesGiven(kinds.map((kind) => `'${kind}'`).join(', '))}</p>
+      <summary>{codeView.reference}</summary>
+      <p className="note">{codeView.referenceIntro(kinds.map((kind) => `'${kind}'`).join(', '))}</p>
       <dl className="code-names">
         {Object.entries(codeNames).map(([name, entry]) => (
           <div key={name}>
@@ -165,43 +158,40 @@ function ApiReference({ kinds }: { readonly kinds: readonly string[] }) {
 
 interface ScriptPresetsProps {
   readonly run: Run
-  readonly field: RefObject<HTMLTextAreaElement | null>
   readonly text: string
   /** The source before any edits. */
   readonly original: string
   /** The draft saved earlier, if any. */
-  readonly kept: string | null
+  readonly savedDraft: string | null
   /** Whether the protocol is already a custom one. */
-  readonly isOwn: boolean
+  readonly isCustom: boolean
+  replace(source: string): void
 }
 
 /**
  * Buttons that replace the source with the original, the saved draft or a blank script. Each can be undone.
  */
-function ScriptPresets({ run, field, text, original, kept, isOwn }: ScriptPresetsProps) {
+function ScriptPresets({ run, text, original, savedDraft, isCustom, replace }: ScriptPresetsProps) {
   const { codeView } = useMessages()
-  const others = [
-    { label: codeView.takeBack, other: original },
-    { label: codeView.bringBack, other: kept ?? original },
-    { label: codeView.blank, other: BLANK_SCRIPT },
-  ].filter(({ other }, i, all) => other !== text && all.findIndex((one) => one.other === other) === i)
-  const replace = (other: string): void => {
-    if (field.current) applyEdit(field.current, { text: other, from: 0, to: text.length, chosen: [0, 0] })
-  }
-  const makeOwn = (): void => {
+  const presets = [
+    { label: codeView.discardChanges, source: original },
+    { label: codeView.restoreDraft, source: savedDraft ?? original },
+    { label: codeView.blank, source: BLANK_SCRIPT },
+  ].filter(({ source }, i, all) => source !== text && all.findIndex((one) => one.source === source) === i)
+  const createProtocol = (): void => {
     const { nodes, seed, actions } = run.store.get().scenario
     void run.load({ protocol: CUSTOM_PROTOCOL, nodes, seed, actions, code: savedOrBlankScript() })
   }
   return (
-    <p className="code-others">
-      {others.map(({ label, other }) => (
-        <button key={label} type="button" className="quiet" onClick={() => replace(other)}>
+    <p className="code-presets">
+      {presets.map(({ label, source }) => (
+        <button key={label} type="button" className="quiet" onClick={() => replace(source)}>
           {label}
         </button>
       ))}
-      {!isOwn && (
-        <button type="button" className="quiet" onClick={makeOwn}>
-          {codeView.makeOwn}
+      {!isCustom && (
+        <button type="button" className="quiet" onClick={createProtocol}>
+          {codeView.createProtocol}
         </button>
       )}
     </p>

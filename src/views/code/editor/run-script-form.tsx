@@ -24,13 +24,13 @@ interface Props {
   readonly run: Run
   /** The source and, for a custom protocol, its declaration. */
   readonly code: Omit<Code, 'members'>
-  readonly isWrong: boolean
+  readonly hasErrors: boolean
   /** Called once the script is running. */
   done(): void
 }
 
 /** Reruns the scenario with the script on all nodes or on the selected one, as a new branch. */
-export function RunScriptForm({ run, code, isWrong, done }: Props) {
+export function RunScriptForm({ run, code, hasErrors, done }: Props) {
   const { codeView } = useMessages()
   const id = useId()
   const selected = useViewState(run, (viewState) => viewState.selected)
@@ -62,7 +62,7 @@ export function RunScriptForm({ run, code, isWrong, done }: Props) {
           {selected === null ? codeView.selectFirst : codeView.onlyNode(nodeName(selected))}
         </option>
       </select>
-      <button type="submit" className="prime" disabled={isWrong}>
+      <button type="submit" className="prime" disabled={hasErrors}>
         {codeView.runThis}
       </button>
     </form>

@@ -9,12 +9,12 @@ import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useRun } from '../../use-run.ts'
 import { InlineCode } from '../inline-code.tsx'
-import { useScrollIntoView } from '../scroll-into-view.ts'
 import { TasksButton } from '../tasks-button.tsx'
 import { LineGlossary } from '../token-help.tsx'
-import { describeCall, formatScriptValue } from './format.ts'
+import { describeCall, formatScriptValue } from './format-value.ts'
 import { ORIGINAL, ORIGINAL_OF } from './go-original.ts'
 import { Listing } from './listing.tsx'
+import { useScrollIntoView } from './scroll-into-view.ts'
 import { stepEffects } from './step-effects.ts'
 import { CallBar, StepBar } from './toolbars.tsx'
 import { useCall, useCallReplay } from './use-call.ts'
@@ -34,27 +34,27 @@ interface Props {
 export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
   const { codeView } = useMessages()
   const calls = useCall(run)
-  const following = useCallReplay(run, text, calls.call)
-  const { shown } = following
-  const walk = useStepper(run, following, calls)
+  const replay = useCallReplay(run, text, calls.call)
+  const { shown } = replay
+  const stepper = useStepper(run, replay, calls)
   const scenario = useRun(run, (state) => state.scenario)
   // Next to an edited script, the Go would look like a target to reach.
   const hasOriginal = scenario.protocol === ORIGINAL_OF && !scenario.code
   const [showsOriginal, showOriginal] = useState(false)
   const followed = calls.call === null ? null : (shown?.followed ?? null)
   const steps = followed?.steps ?? []
-  const line = steps[walk.at]?.line ?? 1
+  const line = steps[stepper.at]?.line ?? 1
   const withOriginal = hasOriginal && showsOriginal
   const lines = useRef<HTMLDivElement>(null)
   const aside = useRef<HTMLDivElement>(null)
-  useScrollIntoView(aside, '.pointed', steps[walk.at])
+  useScrollIntoView(aside, '.current-member', steps[stepper.at])
   /** Replaying a distant call takes a moment. */
   const isLoading = calls.call !== null && shown?.call.position !== calls.call.position
   return (
     <section className={withOriginal ? 'code with-original' : 'code'} aria-busy={isLoading}>
       <CallBar run={run} calls={calls} shown={shown?.call ?? null} toLines={() => lines.current?.focus()}>
         <button type="button" className="quiet" onClick={() => edit(line)}>
-          {hasDraft ? codeView.goOn : codeView.change}
+          {hasDraft ? codeView.continueEditing : codeView.edit}
         </button>
         {hasOriginal && (
           <button
@@ -68,31 +68,33 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
         )}
         <TasksButton />
       </CallBar>
-      {(hasDraft || walk.missed !== null) && (
-        <p className="code-unrun" role="status">
-          {walk.missed === null ? codeView.unrun : codeView.missed(walk.missed)}
+      {(hasDraft || stepper.missed !== null) && (
+        <p className="code-status" role="status">
+          {stepper.missed === null ? codeView.draftNotRunning : codeView.lineNotReached(stepper.missed)}
         </p>
       )}
       <Listing
         text={text}
         steps={steps}
-        walk={walk}
+        stepper={stepper}
         params={scenario.params}
         rule={protocolListingOf(scenario.protocol)?.rule}
         original={withOriginal ? ORIGINAL : []}
-        place={lines}
+        ref={lines}
       />
       {shown && followed && steps.length > 0 && (
         <>
           <div className="code-aside" ref={aside}>
-            <StepSummary text={text} followed={followed} at={walk.at} next={calls.next} />
+            <StepSummary text={text} followed={followed} at={stepper.at} next={calls.next} />
             <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={scenario.params} />
-            {!withOriginal && <Variables followed={followed} at={walk.at} node={shown.call.node} />}
+            {!withOriginal && <Variables followed={followed} at={stepper.at} node={shown.call.node} />}
           </div>
-          <StepBar walk={walk} steps={steps.length} />
+          <StepBar stepper={stepper} steps={steps.length} />
         </>
       )}
-      {shown && calls.call && steps.length === 0 && <p className="note code-silent">{codeView.silent}</p>}
+      {shown && calls.call && steps.length === 0 && (
+        <p className="note code-no-steps">{codeView.noLinesRan}</p>
+      )}
     </section>
   )
 }
@@ -107,30 +109,30 @@ interface StepSummaryProps {
 
 /** Describes the effects of the current line, in a live region. */
 function StepSummary({ text, followed, at, next }: StepSummaryProps) {
-  const words = useMessages()
-  const { codeView } = words
+  const messages = useMessages()
+  const { codeView } = messages
   const { steps, diagnostic, isWhole } = followed
   const step = steps[at] as LineStep
   const caller = steps[step.caller]
-  const { named, kept, rng, sent, calls, ends } = stepEffects(followed, at)
-  const assigned = [...named, ...kept]
+  const { localChanges, stateChanges, rng, sent, calls, ends } = stepEffects(followed, at)
+  const assigned = [...localChanges, ...stateChanges]
   const effects = [
-    ...(step.answer === undefined ? [] : [codeView.answered(formatScriptValue(step.answer, '', words))]),
-    ...rng.map(({ result, sides }) => codeView.threw(result, sides)),
-    ...(sent.length > 0 ? [codeView.sends(words.format.list(sent.map(({ to }) => nodeName(to))))] : []),
+    ...(step.answer === undefined ? [] : [codeView.returned(formatScriptValue(step.answer, '', messages))]),
+    ...rng.map(({ result, sides }) => codeView.randomDraw(result, sides)),
+    ...(sent.length > 0 ? [codeView.sends(messages.format.list(sent.map(({ to }) => nodeName(to))))] : []),
     ...(calls === null ? [] : [codeView.thenCalls(calls)]),
     ...(ends && step.routine !== '' ? [codeView.ends(step.routine)] : []),
   ]
   const isLast = at === steps.length - 1
   return (
-    <div className="code-now" aria-live="polite">
+    <div className="code-step-summary" aria-live="polite">
       <h2>{codeView.lineOf(step.line, step.routine)}</h2>
       <code className="unseen">{text.slice(step.start, step.end)}</code>
       <ul>
         {assigned.map(({ path, value }) => (
           <li key={path}>
             <code>
-              {path} = <b>{formatScriptValue(value, path, words)}</b>
+              {path} = <b>{formatScriptValue(value, path, messages)}</b>
             </code>
           </li>
         ))}
@@ -141,14 +143,14 @@ function StepSummary({ text, followed, at, next }: StepSummaryProps) {
       </ul>
       {isLast && diagnostic && (
         <p className="refused">
-          <InlineCode>{words.code.diagnostic(diagnostic)}</InlineCode>
+          <InlineCode>{messages.code.diagnostic(diagnostic)}</InlineCode>
         </p>
       )}
-      {isLast && !isWhole && <p className="note">{codeView.cut(steps.length)}</p>}
+      {isLast && !isWhole && <p className="note">{codeView.truncated(steps.length)}</p>}
       <p className="note">
         {caller ? codeView.calledFrom(caller.line, caller.routine) : codeView.calledOutside}
       </p>
-      {isLast && next && <p className="note">{codeView.next(describeCall(next, words))}</p>}
+      {isLast && next && <p className="note">{codeView.next(describeCall(next, messages))}</p>}
     </div>
   )
 }

@@ -1,39 +1,31 @@
 /** Renders syntax-highlighted lines of code. */
 import { memo } from 'react'
-import { tokenizeLine } from './tokens.ts'
+import { tokenizeLine } from '../tokens.ts'
 
 interface Props {
   readonly number: number
   readonly text: string
   /** The highlighted range, in characters. Empty if `from` equals `to`. */
-  readonly from?: number
-  readonly to?: number
-  /** The accessible name of the line number's button. If omitted, the number is not a button. */
-  readonly runs?: string
+  readonly from: number
+  readonly to: number
+  /** The accessible name of the line number's button. */
+  readonly label: string
   /** Whether the line number is in the tab order. */
-  readonly isEntry?: boolean
-  /** The highlight's style. */
-  readonly mark?: 'runs' | 'wrong'
+  readonly isTabStop: boolean
 }
 
 /** A line of code with its line number. */
 export const CodeLine = memo(function CodeLine(props: Props) {
-  const { number, text, from = 0, to = 0, mark, runs, isEntry = false } = props
+  const { number, text, from, to, label, isTabStop } = props
   return (
     <>
-      {runs === undefined ? (
-        <span className="line-number" aria-hidden="true">
-          {number}
-        </span>
-      ) : (
-        <button type="button" className="line-number" aria-label={runs} tabIndex={isEntry ? 0 : -1}>
-          {number}
-        </button>
-      )}
+      <button type="button" className="line-number" aria-label={label} tabIndex={isTabStop ? 0 : -1}>
+        {number}
+      </button>
       <code>
         <HighlightedCode text={text.slice(0, from)} />
         {to > from && (
-          <mark className={mark}>
+          <mark>
             <HighlightedCode text={text.slice(from, to)} />
           </mark>
         )}

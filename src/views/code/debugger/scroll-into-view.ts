@@ -20,7 +20,7 @@ const MARGIN_LINES = 6
  * Scrolls only `box`, not its ancestors: on a phone the page itself would move and could not be scrolled
  * back.
  */
-export function scrollWithin(box: HTMLElement, element: Element): void {
+function scrollWithin(box: HTMLElement, element: Element): void {
   const bounds = box.getBoundingClientRect()
   const { top, bottom, height } = element.getBoundingClientRect()
   const margin = Math.min(MARGIN_LINES * height, (bounds.height - height) / 2)

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { enBuiltins, enKeywords } from '../../../../src/locales/en/code-reference.ts'
-import { enLazy } from '../../../../src/locales/en-lazy.ts'
-import { BELIEFS } from '../../../../src/sim/core/belief.ts'
-import { findProtocol } from '../../../../src/sim/core/protocol.ts'
-import { readScenario } from '../../../../src/sim/core/scenario.ts'
-import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
-import { BUILTINS } from '../../../../src/sim/script/builtins.ts'
-import { PROTOCOL_LISTINGS } from '../../../../src/sim/script/listings/registry.ts'
-import { METHODS } from '../../../../src/sim/script/member-access.ts'
-import { HOOKS, predefinedNames, SPECIAL_GLOBALS } from '../../../../src/sim/script/script-api.ts'
-import { meaningOf, meaningsIn } from '../../../../src/views/code/token-help.tsx'
+import { enBuiltins, enKeywords } from '../../../src/locales/en/code-reference.ts'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { BELIEFS } from '../../../src/sim/core/belief.ts'
+import { findProtocol } from '../../../src/sim/core/protocol.ts'
+import { readScenario } from '../../../src/sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { BUILTINS } from '../../../src/sim/script/builtins.ts'
+import { PROTOCOL_LISTINGS } from '../../../src/sim/script/listings/registry.ts'
+import { METHODS } from '../../../src/sim/script/member-access.ts'
+import { HOOKS, predefinedNames, SPECIAL_GLOBALS } from '../../../src/sim/script/script-api.ts'
+import { helpFor, helpForLine } from '../../../src/views/code/token-help.tsx'
 
 test('the reference documents exactly the functions of the language', () => {
   expect(Object.keys(enBuiltins).sort()).toEqual([...Object.keys(BUILTINS), ...Object.keys(HOOKS)].sort())
@@ -21,7 +21,7 @@ test('list methods, shared variables and beliefs are documented too', () => {
     expect(enKeywords).toHaveProperty(name)
 })
 
-test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
+test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
   '%s: every predefined name has a tooltip',
   (protocol, { text }) => {
     const read = readScenario({ protocol }, LOCAL_REGISTRY)
@@ -29,13 +29,13 @@ test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
     const given = predefinedNames(findProtocol({ protocol }, LOCAL_REGISTRY))
     for (const name of given.keys())
       if (new RegExp(`\\b${name}\\b`).test(text))
-        expect(meaningOf(name, read.value.params, enLazy)?.means, name).toBeTruthy()
+        expect(helpFor(name, read.value.params, enLazy)?.means, name).toBeTruthy()
   },
 )
 
 test('a line lists each of its names once, and parameters with their values', () => {
   const line = "  if (age > tFailMs && age > tFailMs) memberList[id] = 'self' // now"
-  expect(meaningsIn(line, { tFailMs: 2000 }, enLazy).map(({ written }) => written)).toEqual([
+  expect(helpForLine(line, { tFailMs: 2000 }, enLazy).map(({ written }) => written)).toEqual([
     'tFailMs = 2,000',
     'a && b',
     'memberList',

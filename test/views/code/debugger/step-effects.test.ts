@@ -5,21 +5,21 @@ import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { TIMESTAMPS } from '../../../../src/sim/script/listings/timestamps.ts'
 import { type ReplayedCall, replayCall } from '../../../../src/sim/script/replay-call.ts'
 import { scriptProtocol } from '../../../../src/sim/script/script-protocol.ts'
-import { findChangingStep, stepEffects } from '../../../../src/views/code/reading/step-effects.ts'
+import { findChangingStep, stepEffects } from '../../../../src/views/code/debugger/step-effects.ts'
 import { isolatedNode } from '../../../support/isolated-node.ts'
 import { programOf } from '../../../support/listings.ts'
 
-const told = findProtocol({ protocol: 'timestamps' }, LOCAL_REGISTRY)
+const protocol = findProtocol({ protocol: 'timestamps' }, LOCAL_REGISTRY)
 
 /** The first of three nodes hears from the second for the first time. */
 function firstMessage(): ReplayedCall {
-  const { state, env } = isolatedNode(scriptProtocol(programOf(TIMESTAMPS, told), told), {
+  const { state, env } = isolatedNode(scriptProtocol(programOf(TIMESTAMPS, protocol), protocol), {
     nodes: 3,
     clockMs: 1000,
   })
   const body = Float64Array.of(ABSENT, 900, ABSENT)
   const message = { from: 1, to: 0, kind: 0, body, bytes: 0, seq: 0, sentTick: 0, dueTick: 0 }
-  return replayCall(TIMESTAMPS, told, { does: 'message', message }, state, env)
+  return replayCall(TIMESTAMPS, protocol, { does: 'message', message }, state, env)
 }
 
 const followed = firstMessage()
@@ -37,10 +37,12 @@ describe('the steps of a call', () => {
   test('show the effects of a line: variables, state entries and the function it calls', () => {
     const outcomes = steps.map((_, at) => ({ code: codeOf(at), ...stepEffects(followed, at) }))
     const of = (code: string) => outcomes.filter((one) => one.code.startsWith(code))
-    expect(of('const isNewer').map(({ named }) => named)).toEqual(
+    expect(of('const isNewer').map(({ localChanges }) => localChanges)).toEqual(
       [false, true, false].map((value) => [{ path: 'isNewer', value }]),
     )
-    expect(of('memberList[id] =').map(({ kept }) => kept)).toEqual([[{ path: 'memberList[1]', value: 900 }]])
+    expect(of('memberList[id] =').map(({ stateChanges }) => stateChanges)).toEqual([
+      [{ path: 'memberList[1]', value: 900 }],
+    ])
     expect(outcomes.flatMap(({ calls }) => calls ?? [])).toEqual(['Receive'])
     expect(outcomes.filter(({ ends }) => ends).length).toBe(2)
   })

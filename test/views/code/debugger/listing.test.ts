@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { PROTOCOL_LISTINGS } from '../../../../src/sim/script/listings/registry.ts'
-import { ORIGINAL } from '../../../../src/views/code/reading/go-original.ts'
-import { isHelperBlock, splitIntoBlocks } from '../../../../src/views/code/reading/listing.tsx'
+import { ORIGINAL } from '../../../../src/views/code/debugger/go-original.ts'
+import { isHelperBlock, splitIntoBlocks } from '../../../../src/views/code/debugger/listing.tsx'
 import { tokenizeLine } from '../../../../src/views/code/tokens.ts'
 
 const texts = PROTOCOL_LISTINGS.map(({ protocol, text }) => [protocol, text] as const)
@@ -20,7 +20,7 @@ test.each(texts)(
   },
 )
 
-test.each(PROTOCOL_LISTINGS.map((told) => [told.protocol, told] as const))(
+test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
   '%s: the part shown first has at most eighty lines and includes its functions',
   (_, { text, rule = [] }) => {
     const blocks = splitIntoBlocks(text)

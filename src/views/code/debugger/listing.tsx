@@ -5,12 +5,12 @@ import { type KeyboardEvent, type MouseEvent, type RefObject, useId, useMemo, us
 import type { Params } from '../../../sim/core/parameter.ts'
 import type { LineStep } from '../../../sim/script/line-recorder.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { CodeLine, HighlightedCode } from '../code-line.tsx'
-import { useScrollIntoView } from '../scroll-into-view.ts'
 import { useTokenTooltip } from '../token-help.tsx'
+import { CodeLine, HighlightedCode } from './code-line.tsx'
 import type { OriginalPart } from './go-original.ts'
+import { useScrollIntoView } from './scroll-into-view.ts'
 import type { Stepper } from './use-stepper.ts'
-import './original.css'
+import './go-original.css'
 
 interface Props {
   readonly text: string
@@ -18,41 +18,41 @@ interface Props {
   readonly params: Params
   /** The steps that the call executed. Empty if no call is shown. */
   readonly steps: readonly LineStep[]
-  readonly walk: Stepper
+  readonly stepper: Stepper
   /** The protocol's main functions. The others start folded. If undefined, none are folded. */
   readonly rule: readonly string[] | undefined
   /** The Go functions to show alongside. Empty unless requested. */
   readonly original: readonly OriginalPart[]
   /** The listing's element. While it has the focus, the keys step through the lines. */
-  readonly place: RefObject<HTMLDivElement | null>
+  readonly ref: RefObject<HTMLDivElement | null>
 }
 
 /** Renders the script function by function, highlighting the current line. */
-export function Listing({ text, params, steps, walk, rule, original, place }: Props) {
+export function Listing({ text, params, steps, stepper, rule, original, ref }: Props) {
   const { codeView } = useMessages()
   const keys = useId()
-  const { pointing, tip } = useTokenTooltip(params)
+  const { handlers, tip } = useTokenTooltip(params)
   const blocks = useMemo(() => splitIntoBlocks(text), [text])
   const ran = useMemo(() => new Set(steps.map(({ line }) => line)), [steps])
-  const step = steps[walk.at] ?? null
-  useScrollIntoView(place, '[aria-current]', `${step?.line} ${original.length}`)
+  const step = steps[stepper.at] ?? null
+  useScrollIntoView(ref, '[aria-current]', `${step?.line} ${original.length}`)
   return (
     // biome-ignore lint/a11y/useSemanticElements: a code listing is not a form.
     <div
       className="code-text"
-      ref={place}
+      ref={ref}
       data-walked
       role="group"
       aria-label={codeView.lines}
       aria-describedby={keys}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys step through the lines.
       tabIndex={0}
-      onKeyDown={(event) => moveBetweenLineNumbers(event) || walk.onKeyDown(event)}
+      onKeyDown={(event) => moveBetweenLineNumbers(event) || stepper.onKeyDown(event)}
       onClick={(event) => {
         const line = lineClicked(event)
-        if (line !== null) walk.run(line)
+        if (line !== null) stepper.run(line)
       }}
-      {...pointing}
+      {...handlers}
     >
       <p className="unseen" id={keys}>
         {codeView.keys}
@@ -127,8 +127,8 @@ function Lines({ block: { lines }, isFolded, step, ran }: LinesProps) {
             <CodeLine
               number={number}
               text={text}
-              runs={codeView.runsNext(number)}
-              isEntry={number === (step?.line ?? 1)}
+              label={codeView.runToLine(number)}
+              isTabStop={number === (step?.line ?? 1)}
               from={current ? Math.max(0, current.start - start) : 0}
               to={current ? Math.min(text.length, current.end - start) : 0}
             />
@@ -150,20 +150,20 @@ function Lines({ block: { lines }, isFolded, step, ran }: LinesProps) {
 }
 
 /** A function of the original Go program, with each bug explained below its line. */
-function GoListing({ part: { scriptFunction, lines, mistakes } }: { readonly part: OriginalPart }) {
+function GoListing({ part: { scriptFunction, lines, bugs } }: { readonly part: OriginalPart }) {
   const { codeView } = useMessages()
   return (
     <ol className="code-original">
       {scriptFunction === '' && <li className="note">{codeView.originalNote}</li>}
       {lines.map((text, line) => {
-        const mistake = mistakes.find((one) => one.line === line)
+        const bug = bugs.find((one) => one.line === line)
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change.
-          <li key={line} className={mistake ? 'mistaken' : undefined}>
+          <li key={line} className={bug ? 'buggy' : undefined}>
             <code>
               <HighlightedCode text={text} />
             </code>
-            {mistake && <p>{codeView.mistakes[mistake.what]}</p>}
+            {bug && <p>{codeView.bugs[bug.what]}</p>}
           </li>
         )
       })}

@@ -6,7 +6,7 @@ import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { runTimeBase } from '../../actual-state.ts'
-import { describeCall } from './format.ts'
+import { describeCall } from './format-value.ts'
 import type { CallNavigation } from './use-call.ts'
 import type { Stepper } from './use-stepper.ts'
 
@@ -22,8 +22,8 @@ interface Props {
 
 /** Shows the current call, with buttons for the previous and next one. */
 export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, toLines, children }: Props) {
-  const words = useMessages()
-  const { codeView, transport } = words
+  const messages = useMessages()
+  const { codeView, transport } = messages
   const call = current && (shown ?? current)
   const begin = (): void => {
     // The button is about to unmount, which would lose the focus.
@@ -32,11 +32,11 @@ export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, t
   }
   return (
     <div className="code-bar">
-      <RoundButton icon="back" label={codeView.lastCall} disabled={!call} onClick={() => void go(-1)} />
+      <RoundButton icon="back" label={codeView.previousCall} disabled={!call} onClick={() => void go(-1)} />
       <RoundButton icon="step" label={codeView.nextCall} disabled={isPlaying} onClick={() => void go(1)} />
       {call ? (
         <p>
-          <strong>{describeCall(call, words)}</strong>{' '}
+          <strong>{describeCall(call, messages)}</strong>{' '}
           <span className="note">
             {transport.positionOf(roundOf(call.tick, runTimeBase(run)), clockAt(call.tick, runTimeBase(run)))}
           </span>
@@ -54,29 +54,29 @@ export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, t
 }
 
 interface StepBarProps {
-  readonly walk: Stepper
+  readonly stepper: Stepper
   readonly steps: number
 }
 
 /** Shows the position within the call, with controls to step between lines. */
-export function StepBar({ walk, steps }: StepBarProps) {
+export function StepBar({ stepper, steps }: StepBarProps) {
   const { codeView } = useMessages()
-  const positionLabel = codeView.stepOf(walk.at + 1, steps)
+  const positionLabel = codeView.stepOf(stepper.at + 1, steps)
   return (
     <div className="code-steps">
-      <RoundButton icon="up" label={codeView.lastLine} onClick={() => walk.line(-1)} />
-      <RoundButton icon="down" label={codeView.nextLine} onClick={() => walk.line(1)} />
+      <RoundButton icon="up" label={codeView.previousLine} onClick={() => stepper.line(-1)} />
+      <RoundButton icon="down" label={codeView.nextLine} onClick={() => stepper.line(1)} />
       <input
         type="range"
         min={0}
         max={steps - 1}
-        value={walk.at}
+        value={stepper.at}
         aria-label={codeView.step}
         aria-valuetext={positionLabel}
-        onChange={({ currentTarget }) => walk.goTo(currentTarget.valueAsNumber)}
+        onChange={({ currentTarget }) => stepper.goTo(currentTarget.valueAsNumber)}
       />
       <span className="note figure">{positionLabel}</span>
-      <button type="button" title={codeView.nextChangeTitle} onClick={() => walk.change(1)}>
+      <button type="button" title={codeView.nextChangeTitle} onClick={() => stepper.change(1)}>
         {codeView.nextChange}
       </button>
     </div>

@@ -4,7 +4,7 @@ import { nodeName } from '../../../locales/node-name.ts'
 import type { LineStep, NamedValue } from '../../../sim/script/line-recorder.ts'
 import type { ReplayedCall } from '../../../sim/script/replay-call.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { formatScriptValue } from './format.ts'
+import { formatScriptValue } from './format-value.ts'
 import { type Assignment, stepEffects } from './step-effects.ts'
 
 interface Props {
@@ -18,16 +18,16 @@ export function Variables({ followed, at, node }: Props) {
   const { codeView } = useMessages()
   const { steps } = followed
   const step = steps[at] as LineStep
-  const { named, kept: changes } = stepEffects(followed, at)
-  const locals = applyAssignments(step.locals, named)
+  const { localChanges, stateChanges: changes } = stepEffects(followed, at)
+  const locals = applyAssignments(step.locals, localChanges)
   const state = steps[at + 1]?.globals ?? followed.globals
   const tables = [...state, ...locals].filter(({ value }) => value instanceof Float64Array)
   return (
     <div className="code-values">
       {locals.length > 0 && (
-        <VariableList heading={codeView.inFunction(step.routine)} names={locals} changes={named} />
+        <VariableList heading={codeView.inFunction(step.routine)} names={locals} changes={localChanges} />
       )}
-      <VariableList heading={codeView.keeps(node)} names={state} changes={changes} />
+      <VariableList heading={codeView.nodeState(node)} names={state} changes={changes} />
       <PerMemberTable tables={tables} changes={changes} pointers={locals} />
     </div>
   )
@@ -40,7 +40,7 @@ interface VariableListProps {
 }
 
 function VariableList({ heading, names, changes }: VariableListProps) {
-  const words = useMessages()
+  const messages = useMessages()
   const single = names.filter(({ value }) => !(value instanceof Float64Array))
   if (single.length === 0) return null
   return (
@@ -52,7 +52,7 @@ function VariableList({ heading, names, changes }: VariableListProps) {
             <dt>
               <code>{name}</code>
             </dt>
-            <dd className="figure">{formatScriptValue(value, name, words)}</dd>
+            <dd className="figure">{formatScriptValue(value, name, messages)}</dd>
           </div>
         ))}
       </dl>
@@ -83,7 +83,7 @@ const MEMBER_NAMES = new Set(['id', 'member', 'node', 'from'])
 
 /** Shows a node's per-member arrays side by side, one row per member. */
 function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
-  const words = useMessages()
+  const messages = useMessages()
   const members = Math.max(0, ...tables.map(({ value }) => (value as Float64Array).length))
   if (members === 0) return null
   const pointed = pointers.filter(({ name, value }) => MEMBER_NAMES.has(name) && typeof value === 'number')
@@ -91,7 +91,7 @@ function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
     <table>
       <thead>
         <tr>
-          <th scope="col">{words.codeView.member}</th>
+          <th scope="col">{messages.codeView.member}</th>
           {tables.map(({ name }) => (
             <th key={name} scope="col" className="figure">
               <code>{name}</code>
@@ -103,7 +103,7 @@ function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
         {Array.from({ length: members }, (_, member) => {
           const names = pointed.filter(({ value }) => value === member).map(({ name }) => name)
           return (
-            <tr key={nodeName(member)} className={names.length > 0 ? 'pointed' : undefined}>
+            <tr key={nodeName(member)} className={names.length > 0 ? 'current-member' : undefined}>
               <th scope="row">
                 {nodeName(member)} {names.length > 0 && <code>{names.join(', ')}</code>}
               </th>
@@ -112,7 +112,7 @@ function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
                 const isChanged = changes.some((one) => one.path === path || one.path === name)
                 return (
                   <td key={name} className={isChanged ? 'figure changed' : 'figure'}>
-                    {formatScriptValue((value as Float64Array)[member], path, words)}
+                    {formatScriptValue((value as Float64Array)[member], path, messages)}
                   </td>
                 )
               })}

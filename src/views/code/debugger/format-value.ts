@@ -12,9 +12,9 @@ const MAX_ENTRIES = 8
 const BELIEFS_NAME = /^beliefs\b/
 
 /** Formats a value compactly. `path` is the variable or element that holds it. */
-export function formatScriptValue(value: Value | undefined, path: string, words: Messages): string {
-  const { number } = words.format
-  if (value === undefined) return words.codeView.gone
+export function formatScriptValue(value: Value | undefined, path: string, messages: Messages): string {
+  const { number } = messages.format
+  if (value === undefined) return messages.codeView.deleted
   if (typeof value === 'number') {
     const belief = BELIEFS_NAME.test(path) ? BELIEFS[value] : undefined
     if (belief !== undefined) return belief.toUpperCase()
@@ -23,8 +23,8 @@ export function formatScriptValue(value: Value | undefined, path: string, words:
   }
   if (typeof value === 'string') return `'${value}'`
   if (typeof value !== 'object' || value === null) return String(value)
-  const inside = (entry: Value): string => formatScriptValue(entry, '', words)
-  if (value instanceof Float64Array) return words.codeView.perMember(value.length)
+  const inside = (entry: Value): string => formatScriptValue(entry, '', messages)
+  if (value instanceof Float64Array) return messages.codeView.perMember(value.length)
   if (Array.isArray(value)) {
     const shown = value.slice(0, MAX_ENTRIES).map(inside)
     return `[${[...shown, ...(value.length > MAX_ENTRIES ? ['…'] : [])].join(', ')}]`
@@ -37,6 +37,6 @@ export function formatScriptValue(value: Value | undefined, path: string, words:
 /** Describes a handler call in a few words. */
 export function describeCall({ kind, node, from }: Call, { codeView }: Messages): string {
   if (kind === 'deliver') return codeView.reads(node, from)
-  if (kind === 'down') return codeView.ended(node)
+  if (kind === 'down') return codeView.crashes(node)
   return kind === 'up' ? codeView.starts(node) : codeView.wakes(node)
 }

@@ -6,9 +6,9 @@ import type { Value } from '../../../sim/script/value.ts'
 
 export interface StepEffects {
   /** Assignments to local variables. */
-  readonly named: readonly Assignment[]
+  readonly localChanges: readonly Assignment[]
   /** Changes to the node's state. */
-  readonly kept: readonly Assignment[]
+  readonly stateChanges: readonly Assignment[]
   readonly rng: LineStep['rng']
   readonly sent: LineStep['sent']
   /** The script function that the line calls, or null. */
@@ -28,8 +28,9 @@ export function stepEffects({ steps }: ReplayedCall, at: number): StepEffects {
   const after = steps.find((candidate, i) => i > at && isOfSameCall(candidate, step))
   const follows = steps[at + 1]
   return {
-    named: after === undefined ? [] : after.locals.filter((local) => isNew(local, step.locals)).map(assigned),
-    kept: step.changes.map(({ path, after: value }) => ({ path, value })),
+    localChanges:
+      after === undefined ? [] : after.locals.filter((local) => isNew(local, step.locals)).map(assigned),
+    stateChanges: step.changes.map(({ path, after: value }) => ({ path, value })),
     rng: step.rng,
     sent: step.sent,
     calls: follows?.caller === at ? follows.routine : null,
@@ -48,8 +49,10 @@ export function findChangingStep(followed: ReplayedCall, at: number, direction: 
 function changesSomething(followed: ReplayedCall, at: number): boolean {
   const { changes, sent, locals } = followed.steps[at] as LineStep
   if (changes.length + sent.length > 0) return true
-  const { named } = stepEffects(followed, at)
-  return named.some(({ path, value }) => value instanceof Object && locals.some(({ name }) => name === path))
+  const { localChanges } = stepEffects(followed, at)
+  return localChanges.some(
+    ({ path, value }) => value instanceof Object && locals.some(({ name }) => name === path),
+  )
 }
 
 /** Compares the routine too, because consecutive top-level handlers both have no caller. */

@@ -9,7 +9,7 @@ export interface OriginalPart {
   readonly scriptFunction: string
   readonly lines: readonly string[]
   /** Its bugs, by 0-based line. */
-  readonly mistakes: readonly { readonly line: number; readonly what: OriginalBug }[]
+  readonly bugs: readonly { readonly line: number; readonly what: OriginalBug }[]
 }
 
 /** The original's bugs. Their descriptions are in `locales`. */
@@ -93,6 +93,6 @@ export const ORIGINAL: readonly OriginalPart[] = [
   part('FindNodeByID', FIND),
 ]
 
-function part(scriptFunction: string, text: string, ...mistakes: OriginalPart['mistakes']): OriginalPart {
-  return { scriptFunction, lines: text.replaceAll('\t', '  ').split('\n'), mistakes }
+function part(scriptFunction: string, text: string, ...bugs: OriginalPart['bugs']): OriginalPart {
+  return { scriptFunction, lines: text.replaceAll('\t', '  ').split('\n'), bugs }
 }

@@ -1,0 +1,106 @@
+/** The script editor: CodeMirror as a React component. */
+import { isolateHistory } from '@codemirror/commands'
+import { setDiagnostics } from '@codemirror/lint'
+import { openSearchPanel } from '@codemirror/search'
+import { Compartment } from '@codemirror/state'
+import { EditorView } from '@codemirror/view'
+import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
+import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
+import type { Params } from '../../../sim/core/parameter.ts'
+import type { Declaration } from '../../../sim/core/protocol.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { EDITING, translatedInterface } from './extensions.ts'
+import { languageSupport, offsetOf, type SourcePosition, toEditorDiagnostic } from './language-support.ts'
+
+/** Each command also focuses the editor. */
+export interface EditorCommands {
+  goTo(position: SourcePosition): void
+  /** Replaces the whole script, as one undo step. */
+  replace(source: string): void
+  openSearch(): void
+}
+
+interface Props {
+  readonly ref: Ref<EditorCommands>
+  /** From then on the editor owns the source and the cursor, and reports their changes. */
+  readonly initialSource: string
+  /** 1-based. */
+  readonly initialLine: number
+  /** The declaration and parameters whose names the script can use. */
+  readonly protocol: Declaration
+  readonly params: Params
+  readonly diagnostics: readonly Diagnostic[]
+  onChange(source: string): void
+  onCursorMove(line: number, source: string): void
+}
+
+/** The extensions that depend on props. */
+const configuration = new Compartment()
+
+export function CodeEditor(props: Props) {
+  const { ref, protocol, params, diagnostics } = props
+  const messages = useMessages()
+  const host = useRef<HTMLDivElement>(null)
+  const [view, setView] = useState<EditorView | null>(null)
+  const latest = useRef(props)
+  latest.current = props
+
+  useLayoutEffect(() => {
+    if (!host.current) return
+    const created = createView(host.current, () => latest.current)
+    // The button that opened the editor has unmounted and lost the focus. Do not steal focus from elsewhere.
+    if (document.activeElement === document.body) created.focus()
+    setView(created)
+    return () => created.destroy()
+  }, [])
+  useLayoutEffect(() => {
+    const extensions = [translatedInterface(messages), languageSupport({ protocol, params, messages })]
+    view?.dispatch({ effects: configuration.reconfigure(extensions) })
+  }, [view, protocol, params, messages])
+  useEffect(() => {
+    if (!view) return
+    const marks = diagnostics.map((diagnostic) => toEditorDiagnostic(view.state.doc, diagnostic, messages))
+    view.dispatch(setDiagnostics(view.state, marks))
+  }, [view, diagnostics, messages])
+  useImperativeHandle(
+    ref,
+    () => ({
+      goTo(position) {
+        view?.dispatch({ selection: { anchor: offsetOf(view.state.doc, position) }, scrollIntoView: true })
+        view?.focus()
+      },
+      replace(source) {
+        view?.dispatch({
+          changes: { from: 0, to: view.state.doc.length, insert: source },
+          selection: { anchor: 0 },
+          scrollIntoView: true,
+          annotations: isolateHistory.of('full'),
+        })
+        view?.focus()
+      },
+      openSearch: () => view && openSearchPanel(view),
+    }),
+    [view],
+  )
+  return <div ref={host} className="code-editor" data-text-input />
+}
+
+/**
+ * Mounts the editor in a shadow root. There CodeMirror adopts a constructed style sheet; in the document it
+ * would add a style element, which the content security policy forbids.
+ */
+function createView(host: HTMLElement, props: () => Props): EditorView {
+  const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
+  const listener = EditorView.updateListener.of(({ state, docChanged, selectionSet }) => {
+    if (!docChanged && !selectionSet) return
+    const source = state.doc.toString()
+    if (docChanged) props().onChange(source)
+    props().onCursorMove(state.doc.lineAt(state.selection.main.head).number, source)
+  })
+  const { initialSource, initialLine } = props()
+  const extensions = [configuration.of([]), EDITING, listener]
+  const view = new EditorView({ root, parent: root, doc: initialSource, extensions })
+  const anchor = offsetOf(view.state.doc, { line: initialLine, column: 1 })
+  view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) })
+  return view
+}

@@ -1,0 +1,91 @@
+/** The editor's general features and their keys: undo, indentation, search and the completion list. */
+import {
+  acceptCompletion,
+  autocompletion,
+  closeCompletion,
+  selectedCompletion,
+} from '@codemirror/autocomplete'
+import { defaultKeymap, history, historyKeymap, indentWithTab, simplifySelection } from '@codemirror/commands'
+import { bracketMatching, indentOnInput } from '@codemirror/language'
+import { lintGutter, nextDiagnostic, previousDiagnostic } from '@codemirror/lint'
+import { closeSearchPanel, search, searchKeymap } from '@codemirror/search'
+import { EditorState, type Extension, Prec } from '@codemirror/state'
+import {
+  EditorView,
+  highlightActiveLine,
+  highlightActiveLineGutter,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+  tooltips,
+} from '@codemirror/view'
+import type { Messages } from '../../../locales/index.ts'
+import { THEME } from './theme.ts'
+
+/**
+ * Closes whatever is open, and lets the next Tab move the focus. CodeMirror does that only for two seconds,
+ * and only if there was nothing to close.
+ */
+function releaseTab(view: EditorView): boolean {
+  if (!closeCompletion(view) && !closeSearchPanel(view)) simplifySelection(view)
+  view.setTabFocusMode(Number.POSITIVE_INFINITY)
+  return true
+}
+
+/** Closes the completion list if its selected name is already typed in full, so that Enter starts a line. */
+function dismissFinishedCompletion(view: EditorView): boolean {
+  const { state } = view
+  const word = state.wordAt(state.selection.main.head)
+  if (word && selectedCompletion(state)?.label === state.sliceDoc(word.from, word.to)) closeCompletion(view)
+  return false
+}
+
+export const EDITING: Extension = [
+  // These must see their keys before the completion list does.
+  Prec.highest(
+    keymap.of([
+      { key: 'Escape', run: releaseTab },
+      { key: 'Enter', run: dismissFinishedCompletion },
+      { key: 'Tab', run: acceptCompletion },
+    ]),
+  ),
+  autocompletion({ icons: false }),
+  keymap.of([
+    ...searchKeymap,
+    ...historyKeymap,
+    ...defaultKeymap,
+    indentWithTab,
+    { key: 'F8', run: nextDiagnostic, shift: previousDiagnostic },
+  ]),
+  EditorView.domEventHandlers({
+    blur: (_, view) => view.setTabFocusMode(false),
+    // The page opens a dropped file. CodeMirror would also paste it into the script.
+    drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length),
+  }),
+  history(),
+  search({ top: true }),
+  indentOnInput(),
+  bracketMatching(),
+  lintGutter(),
+  lineNumbers(),
+  highlightActiveLine(),
+  highlightActiveLineGutter(),
+  highlightSpecialChars(),
+  // The view clips anything outside it.
+  tooltips({ tooltipSpace: (view) => view.dom.getBoundingClientRect() }),
+  EditorView.lineWrapping,
+  THEME,
+]
+
+/** The editor's accessible name and description, and CodeMirror's own labels and announcements. */
+export function translatedInterface({ codeView }: Messages): Extension {
+  return [
+    EditorState.phrases.of(codeView.editorPhrases),
+    EditorView.contentAttributes.of({
+      'aria-label': codeView.editor,
+      'aria-description': codeView.editorKeys,
+      // Accessibility checkers do not count editable content as focusable inside a scrolling region.
+      tabindex: '0',
+    }),
+  ]
+}
