@@ -8,12 +8,15 @@
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
  *     npm run bench -- --only crowd-page                                a large cluster on the page
  *     npm run bench -- --only crowd-shards --cases 4096 its rounds and its memory in one, two and four workers
+ *     npm run bench -- --only crowd-merge --repeats 15  a round of timestamps against the bare SIMD merge loop
+ *     npm run bench -- --only crowd-halves --size 2000 --repeats 30     memberlist, partitioned into halves
  *     npm run bench -- --only texts --repeats 0         time to open a link with a script, without frame rates
  *     npm run bench -- --only frames --views matrix --repeats 3
  *     npm run bench -- --only soak --rounds 100000      never part of all, because it takes hours
  */
 import { parseArgs } from 'node:util'
 import { benchCrowd, NODES } from './crowd/crowd.ts'
+import { benchHalves, benchMergeLoop } from './crowd/lower-bounds.ts'
 import { benchCrowdPage } from './crowd/page.ts'
 import { benchCrowdShards } from './crowd/shards.ts'
 import { measureSwim } from './crowd/swim.ts'
@@ -34,6 +37,7 @@ const { values } = parseArgs({
     only: { type: 'string', default: 'size,limits,lab,sweep,crowd,fleet,frames,recording,texts,twins' },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },
+    size: { type: 'string', default: String(NODES) },
     rounds: { type: 'string', default: '10000' },
     views: { type: 'string', default: '' },
     cases: { type: 'string', default: '' },
@@ -49,9 +53,12 @@ const parts: Readonly<Record<string, () => unknown>> = {
     benchEngine(Number(values.repeats), values.nodes.split(',').map(Number), values.brief, values.engine),
   crowd: async () => ({
     ...(await benchCrowd(Number(values.repeats))),
+    merge: benchMergeLoop(NODES, Number(values.repeats)),
     page: await benchCrowdPage(url),
     shards: await benchCrowdShards(url, values.cases),
   }),
+  'crowd-merge': () => benchMergeLoop(Number(values.size), Number(values.repeats)),
+  'crowd-halves': () => benchHalves(Number(values.size), Number(values.repeats)),
   'crowd-page': () => benchCrowdPage(url),
   'crowd-shards': () => benchCrowdShards(url, values.cases),
   'crowd-paper': () => measureSwim(NODES, 'paper', Number(values.repeats)),

@@ -1,4 +1,5 @@
 import type { Params } from '../../../src/sim/core/parameter.ts'
+import type { Message } from '../../../src/sim/core/protocol.ts'
 import { type Action, readScenario } from '../../../src/sim/core/scenario.ts'
 import { createCrowdEngine } from '../../../src/sim/engine/fast/large-cluster.ts'
 import { type RoundSends, readRoundSample } from '../../../src/sim/engine/fast/round-sample.ts'
@@ -15,14 +16,16 @@ export function openCrowd(
   protocol: string,
   params: Params,
   actions: readonly Action[] = [],
+  onSend?: (message: Message, isLost: boolean) => void,
 ): Crowd {
   const raw = { protocol, nodes, params, actions }
   const read = readScenario(raw, { ...LOCAL_REGISTRY, maximumNodes: nodes })
   if (!read.ok) throw new Error(read.problem.code)
   let heard: RoundSends
-  const engine = createCrowdEngine(read.value, LOCAL_REGISTRY, ({ from, to }, isLost) => {
-    heard.calls.push(from, to)
+  const engine = createCrowdEngine(read.value, LOCAL_REGISTRY, (message, isLost) => {
+    heard.calls.push(message.from, message.to)
     heard.lost.push(Number(isLost))
+    onSend?.(message, isLost)
   })
   let round = 0
   return {
