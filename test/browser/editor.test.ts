@@ -60,21 +60,23 @@ test('the editor completes and explains built-in names, and marks errors in plac
   )
   expect(await violations(page)).toEqual([])
   await page.keyboard.press('Enter')
-  await page.keyboard.type('(ABSNT)\nlet beliefs = memberList')
+  await page.keyboard.type('(0)\nlet beliefs = memberList')
   await expect(page.getByRole('option', { name: 'memberList', selected: true })).toBeVisible()
   await page.keyboard.press('Enter')
   expect(await lines(page), 'Enter after a whole name starts a line').toEqual([
-    'let memberList = perMember(ABSNT)',
+    'let memberList = perMember(0)',
     'let beliefs = memberList',
     '',
   ])
 
+  await page.keyboard.type('let last = ABSNT ')
   const error = page.locator('.cm-lintRange-error')
   await expect(error).toHaveText('ABSNT')
-  await error.hover()
-  await expect(page.locator('.cm-diagnostic')).toContainText('Did you mean ABSENT?')
   await page.locator('.cm-content').getByText('perMember').hover()
   await expect(page.locator('.cm-help')).toContainText('perMember(value)')
+  await page.mouse.move(0, 0)
+  await error.hover()
+  await expect(page.locator('.cm-diagnostic')).toContainText('Did you mean ABSENT?')
   await page.keyboard.press('F8')
   await page.keyboard.type('0')
   await expect(error).toHaveCount(0)
@@ -98,6 +100,19 @@ test('search and replace are translated, and can be undone', async ({ page }) =>
   await expect(page.getByRole('textbox', { name: '代码编辑器' })).toBeFocused()
   await page.keyboard.press('ControlOrMeta+z')
   await expect(editor).toHaveText('// one two one')
+})
+
+test('an input method replaces the selection', async ({ page, context }) => {
+  const editor = await startTyping(page)
+  const session = await context.newCDPSession(page)
+  for (const text of ['x', 'xin'])
+    await session.send('Input.imeSetComposition', {
+      text,
+      selectionStart: text.length,
+      selectionEnd: text.length,
+    })
+  await session.send('Input.insertText', { text: '心跳' })
+  await expect(editor).toHaveText('心跳')
 })
 
 test('a draft survives a reload, and discarding it can be undone', async ({ page }) => {

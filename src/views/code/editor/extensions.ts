@@ -40,6 +40,16 @@ function dismissFinishedCompletion(view: EditorView): boolean {
   return false
 }
 
+/**
+ * Replaces the selection without the browser's help. Chromium would give the new text the old one's style,
+ * in a style attribute, which the content security policy forbids.
+ */
+function typeOverSelection(view: EditorView, text: string): boolean {
+  if (view.state.selection.main.empty) return false
+  view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true })
+  return true
+}
+
 export const EDITING: Extension = [
   // These must see their keys before the completion list does.
   Prec.highest(
@@ -58,6 +68,9 @@ export const EDITING: Extension = [
     { key: 'F8', run: nextDiagnostic, shift: previousDiagnostic },
   ]),
   EditorView.domEventHandlers({
+    beforeinput: ({ inputType, data }, view) =>
+      inputType === 'insertText' && data !== null && typeOverSelection(view, data),
+    compositionstart: (_, view) => void typeOverSelection(view, ''),
     blur: (_, view) => view.setTabFocusMode(false),
     // The page opens a dropped file. CodeMirror would also paste it into the script.
     drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length),
