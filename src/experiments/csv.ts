@@ -4,9 +4,9 @@ export type CsvValue = string | number | boolean | null
 
 /** The signs that start a formula, also in their full-width forms. */
 const FORMULA_SIGN = '[=+@\\uff1d\\uff0b\\uff20\\uff0d-]'
-const FORMULA = new RegExp(`^\\s*${FORMULA_SIGN}`)
+const FORMULA = new RegExp(`^[\\s"]*${FORMULA_SIGN}`)
 /** A cell may start after any of these characters, depending on the reader's list separator. */
-const FORMULA_INSIDE = new RegExp(`(?<=[,;"] {0,99})${FORMULA_SIGN}`, 'g')
+const FORMULA_INSIDE = new RegExp(`${FORMULA_SIGN}(?<=[,;"]\\s*.)`, 'g')
 /** A name such as 007, 1-2 or 5%, which a spreadsheet would turn into a number or a date. */
 const NUMBER_LIKE = /^\s*\d[\d\s.,:/%e+-]*$/i
 

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { type LinkKind, readLink, writeLink } from '../../src/session/share/link.ts'
 import { violations } from './axe.ts'
+import { showPage } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const linkTo = (kind: LinkKind, content: object): string => writeLink(kind, JSON.stringify(content))
@@ -32,7 +33,9 @@ const PLAN = linkTo('plan', {
 
 async function saved(page: Page, name: string): Promise<string> {
   const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save or share' }).click()
   await page.getByRole('button', { name }).click()
+  await page.keyboard.press('Escape')
   return readFile(await (await download).path(), 'utf8')
 }
 
@@ -68,7 +71,7 @@ test('a number field shows its reading, asks when there are two, and never guess
 test('a question’s number is explained instead of rounded', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 3)
-  await page.getByRole('button', { name: 'Learn' }).click()
+  await showPage(page, 'lessons')
   await page.getByText('Create a question').click()
   const before = page.getByLabel('Ask this many rounds earlier')
   for (const text of ['2.5', '2,5']) {
@@ -110,10 +113,8 @@ test('a forwarded lesson opens without its query, also in an open page', async (
   await page.goto(`/?utm_source=chat${encodeURIComponent(LESSON)}`)
   await expect(page.locator('.lesson h2')).toHaveText('Größe?')
   await openPage(page, '/')
-  await expect(async () => {
-    await page.evaluate((hash) => location.assign(hash), `#${encodeURIComponent(LESSON.slice(1))}.`)
-    await expect(page.locator('.lesson h2')).toHaveText('Größe?')
-  }).toPass()
+  await page.evaluate((hash) => location.assign(hash), `#${encodeURIComponent(LESSON.slice(1))}.`)
+  await expect(page.locator('.lesson h2')).toHaveText('Größe?')
 })
 
 test('an open page takes a pasted link, and keeps its run if the link is cut short', async ({ page }) => {
