@@ -1,7 +1,6 @@
 /** The root component: the header, the page that the address names, and the open dialog. */
 import { Activity, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Run } from '../session/session.ts'
-import { dialogOf } from '../session/share/link.ts'
 import { DialogLoading } from '../ui/dialog.tsx'
 import { lazy } from '../ui/lazy.tsx'
 import { useMessages } from '../ui/messages.ts'
@@ -42,9 +41,7 @@ const openTasks = (): void => navigate({ page: 'lessons', at: 'tasks' })
 /** Lays out the current page and tracks which dialog is open. */
 export function App({ run }: Props) {
   const words = useMessages()
-  const [open, setOpen] = useState<OpenDialog | null>(() =>
-    dialogOf(location.hash) === 'crowd' ? 'crowd' : null,
-  )
+  const [open, setOpen] = useState<OpenDialog | null>(null)
   const page = useStore(route, (state) => state.page)
   const lesson = useStore(route, (state) => state.lesson)
   const navigations = useStore(route, (state) => state.navigations)

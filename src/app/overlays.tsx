@@ -2,7 +2,6 @@
 
 import { useEffect } from 'react'
 import type { Run } from '../session/session.ts'
-import { dialogOf } from '../session/share/link.ts'
 import { showView } from '../session/view-state.ts'
 import { Dialog, DialogLoading } from '../ui/dialog.tsx'
 import { lazy } from '../ui/lazy.tsx'
@@ -47,11 +46,6 @@ export function Overlays({ run, open, cut, close }: Props) {
     if (navigations > 0) closeShare()
   }, [navigations])
   useEffect(() => experimentRequest.watch(() => void openRequestedExperiment(run)), [run])
-  /** Closes a dialog that has its own URL fragment. */
-  const closeLinked = (): void => {
-    if (dialogOf(location.hash)) history.replaceState(history.state, '', location.pathname + location.search)
-    close()
-  }
   return (
     <>
       <Notices run={run} />
@@ -64,7 +58,7 @@ export function Overlays({ run, open, cut, close }: Props) {
       <Dialog heading={shareHeading} open={subject !== null} className="tall" close={closeShare}>
         {subject !== null && <Share run={run} subject={subject} close={closeShare} />}
       </Dialog>
-      <Dialog heading={dialogs.crowd} open={open === 'crowd'} close={closeLinked} className="tall vast">
+      <Dialog heading={dialogs.crowd} open={open === 'crowd'} close={close} className="tall vast">
         <Crowd run={run} />
       </Dialog>
       <Dialog heading={dialogs.help} open={open === 'help'} className="tall" close={close}>

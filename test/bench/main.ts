@@ -6,7 +6,7 @@
  *     npm run bench -- --only fleet --nodes 12,64 --repeats 9
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief     a quarter of the rounds, in a minute
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
- *     npm run bench -- --only crowd-page                                a large cluster on the page
+ *     npm run bench -- --only crowd-page                                the page from 5 nodes to 10,000
  *     npm run bench -- --only crowd-shards --cases 4096 its rounds and its memory in one, two and four workers
  *     npm run bench -- --only crowd-merge --repeats 15  a round of timestamps against the bare SIMD merge loop
  *     npm run bench -- --only crowd-halves --size 2000 --repeats 30     memberlist, partitioned into halves

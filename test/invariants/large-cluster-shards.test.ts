@@ -1,7 +1,7 @@
 /** A large cluster reports the same messages, losses and beliefs for any number of shards. */
 import { deepStrictEqual } from 'node:assert'
 import { describe, test } from 'vitest'
-import { firstUnshardableAction, shardsFor } from '../../src/session/crowd/shards.ts'
+import { shardsFor } from '../../src/session/samples/runner.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
@@ -34,9 +34,7 @@ async function agree(scenario: Scenario, rounds: number, ...shardCounts: number[
 }
 
 function expectAgreement({ scenario, rounds }: Case): Promise<void> {
-  const actions = scenario.actions.filter(
-    (action) => firstUnshardableAction({ ...scenario, actions: [action] }) === null,
-  )
+  const actions = scenario.actions.filter((action) => shardsFor({ ...scenario, actions: [action] }, 2) === 2)
   return agree({ ...scenario, actions }, rounds, 2 + (scenario.seed % 3))
 }
 

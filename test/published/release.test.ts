@@ -14,7 +14,6 @@ import { readCustomLesson, readCustomLessonFragment } from '../../src/app/lesson
 import { completedLessons } from '../../src/app/lessons/progress.ts'
 import { openPreferences } from '../../src/app/preferences.ts'
 import { simulate } from '../../src/index.ts'
-import { readCrowd } from '../../src/session/crowd/link.ts'
 import { readDraft, readOwnCode } from '../../src/session/drafts.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
 import { readFragment, readLink } from '../../src/session/share/link.ts'
@@ -43,7 +42,15 @@ describe('links and files', () => {
 
   test('#crowd= opens', () => {
     const { fragment, value } = release.crowdLink
-    expect(readCrowd(fragment, CROWD_REGISTRY)).toMatchObject({ ok: true, value })
+    const { scenario, member, close } = value.view
+    expect(readFragment(fragment, CROWD_REGISTRY)).toMatchObject({
+      ok: true,
+      value: {
+        scenario,
+        tick: value.round * scenario.params.ticksPerRound,
+        looks: { focus: member, selected: close, followed: { member, round: 4 } },
+      },
+    })
   })
 
   test('#plan= opens', () => {

@@ -1,6 +1,6 @@
 /** Links that reach a page that is already open, through the address bar or the clipboard. */
 import type { Run } from '../../session/session.ts'
-import { linkKindOf, readFragment, readLink, writeLink } from '../../session/share/link.ts'
+import { isRunFragment, linkKindOf, readFragment, readLink, writeLink } from '../../session/share/link.ts'
 import { isSessionEntry, navigate, readRoute } from '../route.ts'
 
 /**
@@ -9,11 +9,9 @@ import { isSessionEntry, navigate, readRoute } from '../route.ts'
  */
 export function openPastedLinks(run: Run, reload: () => void): void {
   addEventListener('hashchange', ({ oldURL }) => {
-    const kind = linkKindOf(location.hash)
     // The router opens plans and lessons.
-    if (isSessionEntry() || (kind !== 'run' && kind !== 'crowd')) return
-    const read = kind === 'run' ? readFragment(location.hash, run.loadRegistry) : readLink(location.hash)
-    if (run.reportError<unknown>(read).ok) reload()
+    if (isSessionEntry() || !isRunFragment(location.hash)) return
+    if (run.reportError(readFragment(location.hash, run.loadRegistry)).ok) reload()
     else history.replaceState(history.state, '', oldURL)
   })
   addEventListener('paste', ({ target, clipboardData }) => {
@@ -24,7 +22,6 @@ export function openPastedLinks(run: Run, reload: () => void): void {
     const link = run.reportError(readLink(text))
     if (!link.ok) return
     const fragment = writeLink(kind, JSON.stringify(link.value))
-    if (kind === 'crowd') location.assign(fragment)
-    else navigate({ ...readRoute({ search: '', hash: fragment }), fragment })
+    navigate({ ...readRoute({ search: '', hash: fragment }), fragment })
   })
 }

@@ -1,6 +1,6 @@
 /** Keeps the page's URL in step with the run. */
 import type { Run } from '../../session/session.ts'
-import { dialogOf, isRunFragment, readFragment } from '../../session/share/link.ts'
+import { isRunFragment, readFragment } from '../../session/share/link.ts'
 import { isSessionEntry, route, runFragment, storeRunFragment } from '../route.ts'
 import type { SessionRestore } from './session-restore.ts'
 
@@ -13,8 +13,6 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestor
   const write = (): void => {
     // The history entry keeps the run to return to after a lesson.
     if (route.get().lesson !== null) return
-    // A large cluster has its own URL while its dialog is open.
-    if (dialogOf(location.hash) === 'crowd') return
     // Until the run is restored, only the URL knows its destination.
     if (!isRestored()) {
       schedule()

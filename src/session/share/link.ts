@@ -6,7 +6,7 @@
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { readSpeed, writeSpeed } from '../player/player-state.ts'
-import { compactViewState, readViewState, type ViewState } from '../view-state.ts'
+import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
 
 /** A link's contents. */
 export interface SharedRun {
@@ -28,7 +28,7 @@ export const MAXIMUM_CHARACTERS = 200_000
 /** Escapes and line breaks make a link longer on its way, so this much is read. */
 const MAX_FORWARDED_CHARACTERS = 10 * MAXIMUM_CHARACTERS
 
-/** A run, an experiment's plan, a custom lesson or a large cluster. */
+/** A run, an experiment's plan, a custom lesson, or a run in the format that large clusters used to have. */
 export type LinkKind = 'run' | 'plan' | 'ask' | 'crowd'
 
 const LINK = /#(?:[^#]*?[&?/!])?(run|plan|ask|crowd)=(?:3D)?|#(run|plan|ask|crowd)\W*$/i
@@ -137,21 +137,38 @@ export function writeFragment(
   return writeLink('run', JSON.stringify(compact))
 }
 
-/** Whether a fragment has a run's prefix. */
+/** Whether a fragment holds a run. */
 export function isRunFragment(fragment: string): boolean {
-  return linkKindOf(fragment) === 'run'
-}
-
-/** Returns the dialog that a fragment's prefix selects, or null. */
-export function dialogOf(fragment: string): 'measure' | 'crowd' | null {
   const kind = linkKindOf(fragment)
-  return kind === 'plan' ? 'measure' : kind === 'crowd' ? kind : null
+  return kind === 'run' || kind === 'crowd'
 }
 
 /** Parses a run's fragment. Never throws. */
 export function readFragment(fragment: string, registry: Registry): Result<SharedRun> {
   const raw = readLink(fragment)
-  return raw.ok ? readShared(raw.value, registry) : raw
+  if (!raw.ok) return raw
+  return (linkKindOf(fragment) === 'crowd' ? readCrowdLink : readShared)(raw.value, registry)
+}
+
+/** The 16-bit timestamps of a large cluster run out after this many rounds. */
+const MAX_CROWD_ROUNDS = 65_536
+
+/** Reads the links that large clusters used to have. A mark is a round at which the user followed an update. */
+function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result<SharedRun> {
+  const read = readScenario(raw.scenario, registry)
+  if (!read.ok) return read
+  const scenario = read.value
+  const roundIn = (value: unknown): number => readNode(value, MAX_CROWD_ROUNDS) ?? 0
+  const round = roundIn(raw.round)
+  const member = readNode(raw.member, scenario.nodes) ?? 0
+  const marks = Array.isArray(raw.marks) ? raw.marks.map(roundIn) : []
+  const mark = marks.reduce((last, one) => (one < round ? Math.max(last, one) : last), 0)
+  const looks: Partial<ViewState> = {
+    focus: member,
+    selected: readNode(raw.close, scenario.nodes) ?? null,
+    followed: mark > 0 ? { member, stamp: 0, next: true, round: mark } : null,
+  }
+  return ok({ scenario, tick: round * scenario.params.ticksPerRound, looks, digest: null })
 }
 
 /** Reads the fields common to links and files. */

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import type { Browser } from '@playwright/test'
-import { estimateMegabytes } from '../../../src/app/playground/crowd/sizes.ts'
+import { estimateMegabytes } from '../../../src/session/samples/limits.ts'
 import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { launchBrowser } from '../browser.ts'
@@ -69,7 +69,8 @@ async function measure(url: string, scenario: Scenario, shards: number) {
   }
 }
 
-async function megabytesIn(browser: Browser): Promise<number> {
+/** Returns the resident memory of all of the browser's pages. */
+export async function megabytesIn(browser: Browser): Promise<number> {
   const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo')
   const pages = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id)
   const kibibytes = execFileSync('ps', ['-o', 'rss=', '-p', pages.join()], { encoding: 'utf8' }).split('\n')

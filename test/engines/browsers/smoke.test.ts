@@ -8,10 +8,9 @@ import { generateFuzzCase } from '../../../src/experiments/fuzz/fuzz-case.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { MENU_VIEWS, VIEW_NAMES } from '../../browser/controls.ts'
 import { cli } from '../../support/cli.ts'
-import { CROWDS, expectAsInOneThread } from '../../support/crowd-agreement.ts'
-import { hearCrowd } from '../../support/crowd-in-page.ts'
 import { drawScenario } from '../../support/numbered-scenarios.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
+import { expectAsInOneThread, LARGE_SCENARIOS, recordResponses } from '../../support/worker-agreement.ts'
 import type { Browser } from './browser.ts'
 import { startFirefox } from './firefox.ts'
 import { serveWatched } from './site.ts'
@@ -92,7 +91,8 @@ for (const { name, program, start, documents } of ENGINES) {
         expect(
           await browser.run(
             (page) =>
-              location.search === page && document.querySelector('.position b, .content > h2') !== null,
+              location.search.split('&')[0] === page &&
+              document.querySelector('.position b, .content > h2') !== null,
             `?load=${pages}`,
           ),
         ).toBe(true),
@@ -322,12 +322,13 @@ for (const { name, program, start, documents } of ENGINES) {
       expect(await digest()).toBe(expected(KILLED, ROUNDS + 4))
     })
 
-    test.each(CROWDS)(
+    test.each(LARGE_SCENARIOS)(
       'a large cluster of $protocol gives the same result in one to four workers as in Node',
-      async (scenario) => {
-        await openPage()
-        await load(scenario, 1)
-        await expectAsInOneThread((options) => browser.run(hearCrowd, options))
+      async (raw) => {
+        await expectAsInOneThread(async (workers, rounds) => {
+          await openPage(`&workers=${workers}`)
+          return browser.run(recordResponses, { raw, rounds })
+        })
       },
     )
   })

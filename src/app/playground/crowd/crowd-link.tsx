@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import { type CrowdState, crowd, type RoundSample } from '../../../session/crowd/crowd.ts'
 import { readCrowd, type SharedCrowd, writeCrowd } from '../../../session/crowd/link.ts'
 import { sameScenario } from '../../../session/equality.ts'
-import { dialogOf } from '../../../session/share/link.ts'
+import { linkKindOf } from '../../../session/share/link.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
@@ -23,7 +23,7 @@ export function crowdUrl(view: CrowdState, { round }: RoundSample): string {
 
 /** Reads the large cluster in the page's URL; null if there is none. */
 export function crowdInUrl(): ReturnType<typeof readCrowd> | null {
-  return dialogOf(location.hash) === 'crowd' ? readCrowd(location.hash, REGISTRY) : null
+  return linkKindOf(location.hash) === 'crowd' ? readCrowd(location.hash, REGISTRY) : null
 }
 
 /** Opens a large cluster from a link. */

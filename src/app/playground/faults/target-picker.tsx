@@ -1,16 +1,15 @@
 /** Picks a fault's target with form controls, for users without a pointer. */
 import '../../../ui/form.css'
 import './target-picker.css'
-import { useId, useState } from 'react'
+import { useId } from 'react'
 import { kindName } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
-import { readNode } from '../../../session/view-state.ts'
 import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { messagesInFlight } from '../../../views/messages-in-flight.ts'
+import { NumberField } from '../../../views/number-field.tsx'
 import { useRefresh } from '../../../views/use-refresh.ts'
-import { parseDraftNumber } from '../settings/settings-draft.ts'
 import type { FaultContext, InjectionTarget } from './fault-choices.ts'
 import { MAX_LISTED } from './fault-field.tsx'
 
@@ -123,23 +122,15 @@ interface NodeNumberProps {
 
 /** Takes a node by its number. Text that names no node leaves the target as it is. */
 function NodeNumber({ label, nodes, value, except, change }: NodeNumberProps) {
-  const [typed, setTyped] = useState<string | null>(null)
-  const nodeIn = (text: string): number | undefined =>
-    parseDraftNumber(text) === except ? undefined : readNode(parseDraftNumber(text), nodes)
+  const id = useId()
   return (
-    <label>
+    <label htmlFor={id}>
       {label}
-      <input
-        inputMode="numeric"
-        size={6}
-        value={typed ?? value}
-        aria-invalid={typed !== null && nodeIn(typed) === undefined}
-        onBlur={() => setTyped(null)}
-        onChange={({ target }) => {
-          const node = nodeIn(target.value)
-          setTyped(target.value)
-          if (node !== undefined) change(node)
-        }}
+      <NumberField
+        id={id}
+        spec={{ unit: 'member', minimum: 0, maximum: nodes - 1 }}
+        value={value}
+        change={(node) => node >= 0 && node !== except && change(node)}
       />
     </label>
   )
