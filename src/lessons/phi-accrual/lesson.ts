@@ -49,7 +49,7 @@ export const lesson: Lesson = {
   questions: [
     { ...detector('all-to-all', FIXED), claim: { minPercent: 100, holds: ([how]) => how === CONTINUES } },
     {
-      ...detector('phi', { carrier: 'direct', pauseMs: 0 }),
+      ...detector('phi', { carrier: 'direct', monitors: 0, pauseMs: 0 }),
       claim: { minPercent: 95, holds: ([how]) => how === ADAPTS },
     },
   ],

@@ -32,6 +32,8 @@ export const enMessageKinds: ByName<string> = {
   farewell: 'leave notice',
   echo: 'echo',
   'echo-reply': 'echo reply',
+  'beat-request': 'heartbeat request',
+  'beat-reply': 'heartbeat reply',
   removal: 'removal notice',
   ping: 'ping',
   'ping-req': 'ping request (ping-req)',

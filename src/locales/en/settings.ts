@@ -126,7 +126,11 @@ export const enParameters: ByName<ParameterText> = {
   },
   carrier: {
     label: 'Heartbeats sent',
-    hint: 'In gossiped lists of counters, or directly to every node each round.',
+    hint: 'In gossiped lists of counters, or directly each round.',
+  },
+  monitors: {
+    label: 'Monitors per member',
+    hint: 'As in Pekko, each node requests heartbeats from this many members and gossips which are unreachable. With 0, every node sends its heartbeat to all.',
   },
   threshold: { label: 'φ threshold', hint: 'A member is marked stale when φ reaches this value.' },
   window: { label: 'Window', hint: 'The number of recent intervals used to compute φ.' },

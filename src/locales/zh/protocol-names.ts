@@ -33,6 +33,8 @@ export const zhMessageKinds: ByName<string> = {
   farewell: '离开通知',
   echo: '回声',
   'echo-reply': '回声应答',
+  'beat-request': '心跳请求',
+  'beat-reply': '心跳应答',
   removal: '移除通知',
   ping: 'ping',
   'ping-req': '间接探测请求（ping-req）',

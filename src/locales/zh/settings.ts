@@ -95,7 +95,11 @@ export const zhParameters: ByName<ParameterText> = {
     label: '实现版本',
     hint: 'Pekko 假设间隔服从正态分布，Cassandra 与 chitchat 假设服从指数分布。',
   },
-  carrier: { label: '心跳发送方式', hint: '随 Gossip 计数列表传播，或每轮直接发给所有节点。' },
+  carrier: { label: '心跳发送方式', hint: '随 Gossip 计数列表传播，或每轮直接发送。' },
+  monitors: {
+    label: '每个成员的监控者数',
+    hint: '与 Pekko 相同：每个节点向这么多个成员请求心跳，并通过 Gossip 传播不可达的成员。设为 0 时，每个节点向所有节点发送心跳。',
+  },
   threshold: { label: 'φ 的阈值', hint: 'φ 达到此值时，成员标记为过期。' },
   window: { label: '窗口', hint: '计算 φ 所用的最近间隔数。' },
   estimateMs: { label: '初始估计', hint: '尚无测量值时假定的间隔；chitchat 将它计为五个。' },

@@ -5,9 +5,8 @@
  * - By gossip (Cassandra, chitchat). Lists are exchanged with random members, and a counter that grew counts
  *   as an arrival, so φ learns gossip's irregular intervals. With Cassandra's probability, a round also
  *   contacts a failed member.
- * - Directly (Pekko), to every known member each round; gossip then only spreads membership. Pekko has at
- *   most nine monitors per member and gossips their findings. That is not modelled: everyone monitors
- *   everyone.
+ * - Directly, to every known member each round; gossip then only spreads membership. With Pekko's formula
+ *   and any `monitors`, this selects Pekko's whole cluster protocol, which is in phi/pekko.ts.
  *
  * φ depends on the time, so a node exposes the mean and sd of the intervals instead. It evaluates φ once per
  * round, like the real systems' periodic tasks, and on each arrival. phi/state.ts covers how failed members
@@ -15,9 +14,10 @@
  * for old heartbeats. Cassandra rejects a generation more than a year ahead unless the member is unknown:
  * such a member is admitted and then convicted, because its later heartbeats are rejected.
  *
- * In the Cassandra and Pekko forms, a node that was paused for more than five rounds convicts no one for five
- * rounds, and a leaving node says so. In Cassandra's, a member is live only after answering an echo. In
- * chitchat's, the first counter seen is not an arrival, and a failed member's window is cleared.
+ * Except in chitchat's form, a leaving node says so, and as in Cassandra a node that was paused for more than
+ * five rounds convicts no one for five rounds. In Cassandra's form, a member is live only after answering an
+ * echo. In chitchat's, the first counter seen is not an arrival, and a failed member's window is cleared.
+ * Cassandra and Pekko's cluster use TCP, and chitchat uses UDP.
  *
  * Assumes that the normal heartbeat interval is short enough to be recorded.
  *
@@ -25,24 +25,19 @@
  */
 
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
+import type { Params } from '../core/parameter.ts'
 import { exceedsPhiThreshold } from '../core/phi.ts'
-import type { Declaration, Outgoing, Protocol } from '../core/protocol.ts'
+import type { Declaration, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
 import { pickSome } from '../core/rng.ts'
 import { stampEntries } from '../core/round-details.ts'
 import { maxAcceptedStamp } from './parts/max-skew.ts'
 import { gossipCandidates, pickPartners } from './parts/partners.ts'
-import {
-  type Arrivals,
-  clearIntervals,
-  mayConvict,
-  meanMs,
-  phiAt,
-  recordArrival,
-  sdMs,
-} from './phi/arrivals.ts'
+import { type Arrivals, clearIntervals, mayConvict, phiAt, recordArrival } from './phi/arrivals.ts'
 import {
   BEAT,
+  BEAT_REPLY,
+  BEAT_REQUEST,
   directHeartbeats,
   ECHO,
   ECHO_REPLY,
@@ -56,21 +51,22 @@ import {
   REQUEST,
   removalsFor,
 } from './phi/messages.ts'
+import { initialPekkoState, type PekkoGossip, pekkoReceive, pekkoRound, unreachableIn } from './phi/pekko.ts'
 import {
   applyTombstone,
   convict,
   forgetAfterGrace,
   initialPhiState,
+  isPekkoCluster,
   isQuarantined,
   isRemoved,
   isTombstoned,
   PHI_SETTINGS,
   type PhiEnv,
   type PhiState,
+  updateNotes,
 } from './phi/state.ts'
 
-const US_PER_MS = 1000
-const MAX_NOTE = 2_147_483_647
 /** Cassandra's five seconds, at its one gossip a second. */
 const MAX_LOCAL_PAUSE_ROUNDS = 5
 
@@ -95,19 +91,24 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
       ? err('intervals-too-long', { name: 'maxIntervalMs', neededMs: roundMs }).problem
       : null,
   removes: ({ form }) => form === 'cassandra',
-  canReply: ({ exchange, form }) => exchange === 'push-pull' || form === 'cassandra',
-  kindsUnder: ({ carrier, exchange, form }) => [
+  streams: usesTcp,
+  canReply: (params) => params.exchange === 'push-pull' || usesTcp(params),
+  kindsUnder: ({ carrier, exchange, form, monitors }) => [
     ...(exchange === 'push-pull' ? [REQUEST, REPLY] : [LIST]),
-    ...(carrier === 'direct' ? [BEAT] : []),
+    ...(carrier === 'direct' && !isPekkoCluster({ form, carrier, monitors }) ? [BEAT] : []),
     ...(form === 'chitchat' ? [] : [FAREWELL]),
     ...(form === 'cassandra' ? [ECHO, ECHO_REPLY, REMOVAL] : []),
+    ...(isPekkoCluster({ form, carrier, monitors }) ? [BEAT_REQUEST, BEAT_REPLY] : []),
   ],
 }
 
 export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
   ...phiDeclaration,
 
-  start: initialPhiState,
+  start: (env) => ({
+    ...initialPhiState(env),
+    ...(isPekkoCluster(env.params) && { pekko: initialPekkoState(env) }),
+  }),
 
   resume(memory, env) {
     // The downtime does not count as anyone's silence.
@@ -135,47 +136,20 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
     state.roundTick = env.nextRoundTick
     scheduleWake(state)
     state.stamps[env.self] = (state.stamps[env.self] as number) + 1
+    if (state.pekko) return byTransport(pekkoRound(state, state.pekko, env), env)
     checkMembers(state, env)
-    return sendRound(state, env)
+    return byTransport(sendRound(state, env), env)
   },
 
-  onMessage(state, message, env) {
-    const { form, carrier } = env.params
-    const { from, kind } = message
-    const list = message.body as Float64Array
-    if (kind === ECHO) return [echoTo(from, ECHO_REPLY)]
-    if (kind === ECHO_REPLY && state.stamps[from] !== ABSENT) state.beliefs[from] = LIVE
-    if (kind === REMOVAL) {
-      applyRemovals(state, list, env)
-      return []
-    }
-    const newest = maxAcceptedStamp(env.params, env)
-    const replies: Outgoing[] = []
-    let isOutdated = false
-    for (let member = 0; member < list.length; member++) {
-      const count = list[member] as number
-      if (isTombstoned(state, member, count)) {
-        isOutdated = true
-        continue
-      }
-      const isUnknown = state.stamps[member] === ABSENT
-      const isAcceptable = count <= newest || (form === 'cassandra' && isUnknown)
-      const grown = count > (state.stamps[member] as number) && isAcceptable
-      // With direct heartbeats, a gossiped counter only introduces a member.
-      const counts = carrier === 'gossip' || kind === BEAT || kind === FAREWELL
-      if (member === env.self || !grown || !(counts || isUnknown)) continue
-      if (isQuarantined(state, member, env)) continue
-      recordHeartbeat(state, member, count, env)
-      if (form === 'cassandra' && state.beliefs[member] !== LIVE) replies.push(echoTo(member, ECHO))
-    }
-    // Ignore the leave message if a newer process is known.
-    if (kind === FAREWELL && list[from] === state.stamps[from]) convict(state, from, env)
-    if (isOutdated) replies.push(removalsFor(from, state))
-    return kind === REQUEST ? [...replies, listFor(from, REPLY, state, env)] : replies
-  },
+  onMessage: (state, message, env) =>
+    byTransport(
+      state.pekko ? pekkoReceive(state, state.pekko, message, env) : receive(state, message, env),
+      env,
+    ),
 
   onLeave(state, env) {
     if (env.params.form === 'chitchat') return []
+    // The real systems wait until this is delivered. A simulated stream would end with the process.
     return directHeartbeats(state, env).map((beat) => ({ ...beat, kind: FAREWELL }))
   },
 
@@ -186,12 +160,60 @@ export const phi: Protocol<PhiState, typeof PHI_SETTINGS> = {
     return []
   },
 
-  entries: (body, kind) =>
-    stampEntries(body as Float64Array).map((entry) =>
-      kind === REMOVAL ? { ...entry, belief: REMOVED } : entry,
-    ),
+  entries(body, kind) {
+    if (body instanceof Float64Array)
+      return stampEntries(body).map((entry) => (kind === REMOVAL ? { ...entry, belief: REMOVED } : entry))
+    const { counters, records } = body as PekkoGossip
+    const unreachable = unreachableIn(records)
+    return stampEntries(counters).map((entry) =>
+      unreachable.has(entry.member) ? { ...entry, belief: STALE } : entry,
+    )
+  },
 
   members: (state) => state,
+}
+
+function usesTcp(params: Params): boolean {
+  return params.form === 'cassandra' || isPekkoCluster(params)
+}
+
+function byTransport(outgoing: readonly Outgoing[], { params }: PhiEnv): readonly Outgoing[] {
+  return usesTcp(params) ? outgoing.map((message) => ({ ...message, transport: 'stream' })) : outgoing
+}
+
+function receive(state: PhiState, message: Message, env: PhiEnv): Outgoing[] {
+  const { form, carrier } = env.params
+  const { from, kind } = message
+  const list = message.body as Float64Array
+  if (kind === ECHO) return [echoTo(from, ECHO_REPLY)]
+  if (kind === ECHO_REPLY && state.stamps[from] !== ABSENT) state.beliefs[from] = LIVE
+  if (kind === REMOVAL) {
+    applyRemovals(state, list, env)
+    return []
+  }
+  const newest = maxAcceptedStamp(env.params, env)
+  const replies: Outgoing[] = []
+  let isOutdated = false
+  for (let member = 0; member < list.length; member++) {
+    const count = list[member] as number
+    if (isTombstoned(state, member, count)) {
+      isOutdated = true
+      continue
+    }
+    const isUnknown = state.stamps[member] === ABSENT
+    const isAcceptable = count <= newest || (form === 'cassandra' && isUnknown)
+    const grown = count > (state.stamps[member] as number) && isAcceptable
+    // With direct heartbeats, a gossiped counter only introduces a member.
+    const counts = carrier === 'gossip' || kind === BEAT || kind === FAREWELL
+    if (member === env.self || !grown || !(counts || isUnknown)) continue
+    if (isQuarantined(state, member, env)) continue
+    recordHeartbeat(state, member, count, env)
+    if (form === 'cassandra' && state.beliefs[member] !== LIVE) replies.push(echoTo(member, ECHO))
+  }
+  // Ignore the leave message if a newer process is known.
+  if (kind === FAREWELL && list[from] === state.stamps[from]) convict(state, from, env)
+  if (isOutdated) replies.push(removalsFor(from, state))
+  return kind === REQUEST ? [...replies, listFor(from, REPLY, state, env)] : replies
 }
 
 /** The node only acts unprompted once per round. */
@@ -227,13 +249,6 @@ function evaluatePhi(state: PhiState, member: number, env: PhiEnv): void {
   }
   // In Cassandra only an echo reply makes a member live.
   else if (form !== 'cassandra') state.beliefs[member] = LIVE
-}
-
-function updateNotes({ arrivals, notes }: PhiState, member: number, { params }: PhiEnv): void {
-  const of = arrivals[member] as Arrivals
-  const inUs = (ms: number): number => Math.min(MAX_NOTE, Math.floor(ms * US_PER_MS + 0.5))
-  notes[0][member] = inUs(meanMs(of, params))
-  if (params.form === 'pekko') notes[1][member] = inUs(sdMs(of))
 }
 
 /** Evaluates φ for all members, unless the node itself was just paused. */

@@ -35,7 +35,8 @@ export function phiDuring(
   clock: ObserverClock,
 ): number | null {
   const [meanUs, sdUs] = notes
-  if (meanUs === undefined || sdUs === undefined) return null
+  // The mean is zero for a member that the observer does not monitor.
+  if (meanUs === undefined || meanUs === 0 || sdUs === undefined) return null
   const elapsedMs = clock.at(tick) - clock.at(heardTick)
   const phi = phiOf(elapsedMs, meanUs / US_PER_MS, sdUs / US_PER_MS, rules)
   return phi === null ? null : Math.max(0, scaledPhi(phi, rules.form))

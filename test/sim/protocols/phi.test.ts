@@ -117,7 +117,7 @@ describe('a node’s notes', () => {
 })
 
 describe('direct heartbeats', () => {
-  const params = { carrier: 'direct', exchange: 'push', roundMs: 1000 }
+  const params = { carrier: 'direct', monitors: 0, exchange: 'push', roundMs: 1000 }
 
   test('go to every known member, alongside the membership gossip', () => {
     const one = node({ params })

@@ -14,6 +14,8 @@ export const FAREWELL = 4
 export const ECHO = 5
 export const ECHO_REPLY = 6
 export const REMOVAL = 7
+export const BEAT_REQUEST = 8
+export const BEAT_REPLY = 9
 
 export const PHI_MESSAGES: readonly MessageKind[] = [
   { name: 'push', shape: 'letter', letter: 'L' },
@@ -24,6 +26,8 @@ export const PHI_MESSAGES: readonly MessageKind[] = [
   { name: 'echo', shape: 'ask', letter: 'E' },
   { name: 'echo-reply', shape: 'answer', letter: 'O' },
   { name: 'removal', shape: 'letter', letter: 'R' },
+  { name: 'beat-request', shape: 'ask', letter: 'H' },
+  { name: 'beat-reply', shape: 'answer', letter: 'P' },
 ]
 
 const NOTHING = new Float64Array(0)
@@ -41,12 +45,19 @@ export function listFor(to: number, kind: number, state: PhiState, env: PhiEnv):
   return { to, kind, body, bytes: bytesOf(body) }
 }
 
-/** Builds a direct heartbeat to every known member. */
-export function directHeartbeats({ stamps }: PhiState, env: PhiEnv): Outgoing[] {
+/** Builds a message that carries only the sender's counter. */
+export function ownCounterFor(to: number, kind: number, { stamps }: PhiState, { self }: PhiEnv): Outgoing {
   const body = new Float64Array(stamps.length).fill(ABSENT)
-  body[env.self] = stamps[env.self] as number
+  body[self] = stamps[self] as number
+  return { to, kind, body, bytes: BYTES_PER_ENTRY }
+}
+
+/** Builds a direct heartbeat to every known member. */
+export function directHeartbeats(state: PhiState, env: PhiEnv): Outgoing[] {
+  const { stamps } = state
+  const beat = ownCounterFor(env.self, BEAT, state, env)
   const known = [...stamps.keys()].filter((member) => member !== env.self && stamps[member] !== ABSENT)
-  return known.map((to) => ({ to, kind: BEAT, body, bytes: BYTES_PER_ENTRY }))
+  return known.map((to) => ({ ...beat, to }))
 }
 
 /** Builds the tombstone list for a node that still gossips a removed member. */

@@ -8,7 +8,7 @@ import { choice, number, type Params, valueIn } from '../../core/parameter.ts'
 import { FORM, PHI_BOUNDS } from '../../core/phi.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { MAX_FUTURE } from '../parts/max-skew.ts'
-import { type Arrivals, emptyArrivals, type LocalPause } from './arrivals.ts'
+import { type Arrivals, emptyArrivals, type LocalPause, meanMs, sdMs } from './arrivals.ts'
 
 export type PhiEnv = Env<PhiSettings>
 
@@ -28,6 +28,27 @@ export interface PhiState extends NodeState, LocalPause {
    */
   readonly removals: Float64Array
   readonly removedMs: Float64Array
+  /** Only in a Pekko cluster. */
+  readonly pekko?: PekkoState
+}
+
+/** The members that one observer cannot reach. */
+export interface ReachabilityRecord {
+  /** Only the observer raises it, so the higher version is the newer record. */
+  readonly version: number
+  readonly unreachable: readonly number[]
+}
+
+/** The state that a Pekko node has beyond φ's. Arrays are by member index. */
+export interface PekkoState {
+  /** Each observer's newest known record. Records are replaced, never changed. */
+  readonly records: (ReachabilityRecord | null)[]
+  /** 1 for the members that this node monitors. */
+  readonly monitored: Uint8Array
+  /** The counter in the last heartbeat reply to each member. */
+  readonly answered: Float64Array
+  /** The counter with which each member left, or ABSENT. */
+  readonly leftAt: Float64Array
 }
 
 /** Returns the state of a node that knows only itself. */
@@ -53,6 +74,17 @@ export function initialPhiState(env: PhiEnv): PhiState {
   return state
 }
 
+const US_PER_MS = 1000
+const MAX_NOTE = 2_147_483_647
+
+/** Publishes the mean and the sd of a member's intervals. */
+export function updateNotes({ arrivals, notes }: PhiState, member: number, { params }: PhiEnv): void {
+  const of = arrivals[member] as Arrivals
+  const inUs = (ms: number): number => Math.min(MAX_NOTE, Math.floor(ms * US_PER_MS + 0.5))
+  notes[0][member] = inUs(meanMs(of, params))
+  if (params.form === 'pekko') notes[1][member] = inUs(sdMs(of))
+}
+
 // The parameters of the φ accrual protocol.
 
 const YEAR_MS = 31_536_000_000
@@ -69,6 +101,14 @@ export const PHI_SETTINGS = [
     default: (earlier: Params) => (valueIn(earlier, FORM) === 'cassandra' ? YEAR_MS : 0),
     maximum: YEAR_MS,
   },
+  // Pekko's monitored-by-nr-of-members. With 0, every node sends its heartbeat to all, as in the paper.
+  number('monitors', {
+    unit: 'count',
+    default: (earlier) => (isDirectPekko(earlier) ? 9 : 0),
+    minimum: 0,
+    maximum: 256,
+    applies: isDirectPekko,
+  }),
   // chitchat: the grace period for dead members.
   number('graceMs', {
     unit: 'ms',
@@ -90,6 +130,15 @@ export const PHI_SETTINGS = [
 ]
 
 type PhiSettings = SettingsOf<typeof PHI_SETTINGS>
+
+/** Whether the settings select Pekko's cluster protocol, and not only its formula. */
+export function isPekkoCluster(params: Params): boolean {
+  return isDirectPekko(params) && params.monitors !== 0
+}
+
+function isDirectPekko({ form, carrier }: Params): boolean {
+  return form === 'pekko' && carrier === 'direct'
+}
 
 // How failed members are removed.
 //

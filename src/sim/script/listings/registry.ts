@@ -44,7 +44,7 @@ export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
     },
     rule: ['pingSomebody', 'lookAtTimes', 'onMessage'],
   },
-  { protocol: 'phi', text: PHI, without: { form: 'pekko', maxFutureMs: 0 } },
+  { protocol: 'phi', text: PHI, without: { form: 'pekko', monitors: 0, maxFutureMs: 0 } },
   {
     protocol: 'redis',
     text: REDIS,
