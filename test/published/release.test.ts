@@ -127,7 +127,9 @@ describe('commands', () => {
       if (line.startsWith('merge')) writeFileSync(join(folder, 'results.jsonl'), release.results)
       const result = await run(line)
       expect(result.code, result.stderr).toBe(code)
-      expect(JSON.parse(result.stdout)).toMatchObject({ ...report, rules: RULES_EDITION })
+      // Merged results keep the edition under which they were measured.
+      const rules = line.startsWith('merge') ? 4 : RULES_EDITION
+      expect(JSON.parse(result.stdout)).toMatchObject({ ...report, rules })
     },
   )
 

@@ -1,4 +1,6 @@
 /** The progress bar and controls of an experiment. */
+import { editionOf } from '../../experiments/sweep/table.ts'
+import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { updateRoute } from '../route.ts'
@@ -12,7 +14,7 @@ interface Props {
 }
 
 /** Shows the progress and the time left. Every button keeps its place from the first run to the last. */
-export function ExperimentProgress({ progress: { plan, text, done, state, leftMs } }: Props) {
+export function ExperimentProgress({ progress: { plan, text, found, done, state, leftMs } }: Props) {
   const { measure } = useMessages()
   const all = runsOf(plan)
   const isRunning = state === 'running'
@@ -50,6 +52,14 @@ export function ExperimentProgress({ progress: { plan, text, done, state, leftMs
       <button type="button" aria-haspopup="dialog" onClick={() => shareRequest.set({ subject: 'page' })}>
         {measure.share}
       </button>
+      {editionOf(found) !== RULES_EDITION && (
+        <p className="refused">
+          {measure.olderRules}{' '}
+          <button type="button" onClick={measurement.resume}>
+            {measure.rerun}
+          </button>
+        </p>
+      )}
       {state === 'failed' && (
         <p className="refused" role="alert">
           {measure.failed}

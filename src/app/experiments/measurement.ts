@@ -12,7 +12,9 @@ import {
 } from '../../experiments/sweep/batches.ts'
 import type { BlockResult } from '../../experiments/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { editionOf } from '../../experiments/sweep/table.ts'
 import { createStore, type Watched } from '../../session/store.ts'
+import { RULES_EDITION } from '../../sim/core/digest.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { updateRoute } from '../route.ts'
 import { planRoute } from './links.ts'
@@ -61,8 +63,12 @@ function createMeasurement(): Measurement {
   let gathered: TrialCollector | null = null
   let timeLeft: TimeLeft = createTimeLeft()
   let isScheduled = false
+  /** The rules edition of the results, which is an earlier one if they were stored by an earlier version. */
+  let rules = RULES_EDITION
   let cached: readonly Pick<MeasurementProgress, 'text' | 'found'>[] = []
 
+  const foundIn = (collector: TrialCollector): BlockResult[] =>
+    collector.found().map((block) => ({ ...block, rules }))
   const change = (part: Partial<MeasurementProgress>): void => {
     const { progress } = store.get()
     if (progress) store.set({ progress: { ...progress, ...part } })
@@ -80,7 +86,7 @@ function createMeasurement(): Measurement {
     const isDone = done === runsOf(plan)
     const isRunning = state === 'running' && !isDone
     const leftMs = isRunning ? timeLeft.leftMs(gathered.missing(), measuring?.threads ?? 1) : null
-    change({ found: gathered.found(), done, leftMs, ...(isDone ? { state: 'done' } : {}) })
+    change({ found: foundIn(gathered), done, leftMs, ...(isDone ? { state: 'done' } : {}) })
     if (isDone) end()
   }
   const onTrial = ({ cell, trial, outcomes, tookMs }: TrialResult): void => {
@@ -98,23 +104,26 @@ function createMeasurement(): Measurement {
   }
   const persist = (): void => {
     const { progress } = store.get()
-    if (progress && gathered) storeResults({ text: progress.text, found: gathered.found() })
+    if (progress && gathered) storeResults({ text: progress.text, found: foundIn(gathered) })
   }
   const open = (text: string, plan: SweepPlan, found: readonly BlockResult[]): void => {
     end()
     const { progress } = store.get()
     if (progress && gathered)
-      cached = [{ text: progress.text, found: gathered.found() }, ...cached].slice(0, MAX_CACHED)
+      cached = [{ text: progress.text, found: foundIn(gathered) }, ...cached].slice(0, MAX_CACHED)
+    rules = editionOf(found)
     gathered = createTrialCollector(plan, found)
     timeLeft = createTimeLeft()
     addEventListener('pagehide', persist)
     const { count: done } = gathered
     const state = done === runsOf(plan) ? 'done' : 'paused'
-    store.set({ progress: { plan, text, found: gathered.found(), done, state, leftMs: null } })
+    store.set({ progress: { plan, text, found: foundIn(gathered), done, state, leftMs: null } })
   }
   const resume = (): void => {
     const { progress } = store.get()
-    if (progress === null || gathered === null || progress.state === 'done') return
+    // Results of two editions must not be mixed.
+    if (progress && rules !== RULES_EDITION) open(progress.text, progress.plan, [])
+    if (progress === null || gathered === null || store.get().progress?.state === 'done') return
     change({ state: 'running' })
     measure(progress, gathered)
   }
@@ -125,7 +134,7 @@ function createMeasurement(): Measurement {
     start(text, plan) {
       const { progress } = store.get()
       open(text, plan, [progress, ...cached].find((one) => one?.text === text)?.found ?? [])
-      resume()
+      if (rules === RULES_EDITION) resume()
     },
     extend(trials, registry) {
       const { progress } = store.get()
@@ -133,7 +142,7 @@ function createMeasurement(): Measurement {
       const raw = { ...(JSON.parse(progress.text) as object), trials }
       const plan = readPlan(raw, registry)
       if (!plan.ok) return
-      open(JSON.stringify(raw), plan.value, gathered.found())
+      open(JSON.stringify(raw), plan.value, foundIn(gathered))
       resume()
       updateRoute(planRoute(JSON.stringify(raw)))
     },

@@ -1,7 +1,7 @@
 /** Downloads an experiment's results as CSV, JSON or a standalone SVG chart. */
 
 import { spreadsheetCsv } from '../../experiments/csv.ts'
-import { asCsv, asJson, sweepRows } from '../../experiments/sweep/table.ts'
+import { asCsv, asJson, editionOf, sweepRows } from '../../experiments/sweep/table.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { download } from '../playground/share/download.ts'
 import type { MeasurementProgress } from './measurement.ts'
@@ -31,7 +31,11 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
         <button
           type="button"
           onClick={() =>
-            download('measured.json', [asJson(sweepRows(plan, found), text)], 'application/json')
+            download(
+              'measured.json',
+              [asJson(sweepRows(plan, found), text, editionOf(found))],
+              'application/json',
+            )
           }
         >
           {measure.results}

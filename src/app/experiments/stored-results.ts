@@ -7,7 +7,6 @@ import {
   type Results,
   readResults,
 } from '../../experiments/sweep/results.ts'
-import { RULES_EDITION } from '../../sim/core/digest.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 
 const KEY = 'gossip-playground-measured'
@@ -33,10 +32,7 @@ export function readStoredResults(registry: Registry): Results | null {
   try {
     const stored = sessionStorage.getItem(KEY)
     const results = stored === null ? null : readResults(stored, registry)
-    if (!results?.ok) return null
-    // Discard results from another rules edition.
-    const found = results.value.found.filter(({ rules }) => rules === RULES_EDITION)
-    return { ...results.value, found }
+    return results?.ok ? results.value : null
   } catch {
     return null
   }

@@ -1,6 +1,6 @@
 /** The `merge` command: combines a sweep's results files and prints its table. */
 import { Command } from 'commander'
-import { asCsv, asJson, sweepTable } from '../../experiments/sweep/table.ts'
+import { asCsv, asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
@@ -16,19 +16,27 @@ export function mergeCommand(context: Context): Command {
     .addHelpText('after', examples('merge plan.1-of-2.jsonl plan.2-of-2.jsonl --csv'))
     .action((paths: [string, ...string[]], { csv }: { csv?: true }) => {
       const { plan, text } = loadResults(paths[0])
+      let rules: number | undefined
       const found = paths.flatMap((path) => {
         const results = loadResults(path)
         if (results.plan.key !== plan.key)
           throw new CliError(`${path} and ${paths[0]} hold the results of different plans.`)
-        const outdated = results.found.find(({ rules }) => rules !== RULES_EDITION)
-        if (outdated)
+        rules ??= results.found[0]?.rules
+        const other = results.found.find((block) => block.rules !== rules)
+        if (other)
           throw new CliError(
-            `${path} was measured under rules edition ${outdated.rules}, and this is edition ${RULES_EDITION}. Run the sweep again.`,
+            `${path} has results of rules edition ${other.rules}, which cannot be merged with those of edition ${rules}. Run the sweep again.`,
           )
         return results.found
       })
       const rows = sweepTable(plan, found)
-      if (rows.ok) return context.stdout(`${(csv ? asCsv : asJson)(rows.value, text)}\n`)
+      const edition = editionOf(found)
+      if (rows.ok && edition !== RULES_EDITION)
+        context.stderr(
+          `${paths[0]} was measured under rules edition ${edition}. This is edition ${RULES_EDITION}, which may give other results.\n`,
+        )
+      if (rows.ok)
+        return context.stdout(`${csv ? asCsv(rows.value, text) : asJson(rows.value, text, edition)}\n`)
       const { code, values } = rows.problem
       if (code === 'other-rules')
         throw new CliError(`The results for ${values.value} belong to another plan.`)

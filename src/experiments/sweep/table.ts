@@ -31,14 +31,16 @@ export interface Row {
   readonly roundMs?: number
 }
 
-/**
- * Aggregates a plan's blocks, given in any order. Each must appear exactly once, under the current rules
- * edition.
- */
+/** Returns the rules edition under which the results were measured. */
+export function editionOf(found: readonly BlockResult[]): number {
+  return found[0]?.rules ?? RULES_EDITION
+}
+
+/** Aggregates a plan's blocks, given in any order. Each must appear exactly once, all under one edition. */
 export function sweepTable(plan: SweepPlan, found: readonly BlockResult[]): Result<readonly Row[]> {
   const seen = new Set<string>()
   for (const one of found) {
-    if (one.plan !== plan.key || one.rules !== RULES_EDITION)
+    if (one.plan !== plan.key || one.rules !== editionOf(found))
       return err('other-rules', { value: nameOf(one) })
     if (seen.has(nameOf(one))) return err('already-there', { name: nameOf(one) })
     seen.add(nameOf(one))
@@ -121,9 +123,9 @@ const COLUMNS = [
 ]
 
 /** Formats the rows as JSON, with the plan needed to reproduce them. */
-export function asJson(rows: readonly Row[], plan: string): string {
+export function asJson(rows: readonly Row[], plan: string, rules = RULES_EDITION): string {
   const withMs = rows.map((row) => (row.roundMs ? { ...row, ms: statisticsInMs(row, row.roundMs) } : row))
-  return JSON.stringify({ rules: RULES_EDITION, plan: JSON.parse(plan) as unknown, rows: withMs })
+  return JSON.stringify({ rules, plan: JSON.parse(plan) as unknown, rows: withMs })
 }
 
 /** Formats the rows as CSV, by default for scripts, followed by the plan needed to reproduce them. */

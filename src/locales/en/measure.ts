@@ -58,6 +58,9 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     trials: 'Runs for each point',
     start: 'Measure',
     pause: 'Pause',
+    olderRules:
+      'These results were measured before some rules were corrected. Run the experiment again for current ones.',
+    rerun: 'Run again',
     goOn: 'Continue',
     cancel: 'Cancel',
     clear: 'Clear results',

@@ -196,6 +196,11 @@ test('merge names the file that has another plan or another rules edition', asyn
   expect((await merge([path('a.jsonl'), path('b.jsonl')])).stderr).toMatch(
     /b\.jsonl and .*a\.jsonl hold the results of different plans/,
   )
-  writeFileSync(path('a.jsonl'), read('a.jsonl').replace(/"rules":\d+/, '"rules":1'))
-  expect((await merge([path('a.jsonl')])).stderr).toContain('a.jsonl was measured under rules edition 1')
+  writeFileSync(path('old.jsonl'), read('a.jsonl').replaceAll(/"rules":\d+/g, '"rules":1'))
+  const old = await merge([path('old.jsonl')])
+  expect(old.stderr).toContain('old.jsonl was measured under rules edition 1')
+  expect(JSON.parse(old.stdout).rules).toBe(1)
+  expect((await merge([path('a.jsonl'), path('old.jsonl')])).stderr).toContain(
+    'old.jsonl has results of rules edition 1, which cannot be merged',
+  )
 })
