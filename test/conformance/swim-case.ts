@@ -26,7 +26,7 @@ const STATUSES: Readonly<Record<string, number>> = {
 /** Every member that may be contacted, and how many are contacted at once. */
 export interface Called {
   readonly names: ReadonlySet<string>
-  readonly most: number
+  readonly max: number
 }
 
 export interface SwimCase {

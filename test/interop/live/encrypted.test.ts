@@ -36,7 +36,7 @@ describe.skipIf(SERF === undefined)('our node in an encrypted Serf cluster', () 
 
   test('refutes `serf force-leave`', async () => {
     await first.command('force-leave', 'my_node')
-    await soon(() => expect(first.said('messageJoinType: my_node')).not.toEqual([]))
+    await soon(() => expect(first.logLines('messageJoinType: my_node')).not.toEqual([]))
     await statusIs('alive')
   })
 
