@@ -18,6 +18,7 @@ import { enLessons, enLessonTitles } from './en/lessons.ts'
 import { enMeasure, enTimeout } from './en/measure.ts'
 import { enNumbers } from './en/numbers.ts'
 import { enProtocols } from './en/protocols.ts'
+import { enSamples } from './en/samples.ts'
 import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enSpread } from './en/spread.ts'
@@ -62,6 +63,7 @@ export const enLazy = {
   code: enCodeErrors(format),
   codeView: enCodeView(format),
   crowd: enLargeCluster(format),
+  largeCluster: enSamples(format),
   codeNames: enBuiltins,
   codeWords: enKeywords,
   ownText: enScriptTests(format),

@@ -1,9 +1,11 @@
 /** The registry of views. */
 import type { ComponentType } from 'react'
+import type { RecordingKind } from '../session/recording.ts'
 import type { Run } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
 import { lazy } from '../ui/lazy.tsx'
 import { GraphView } from './graph/graph-view.tsx'
+import { useRun, useViewState } from './use-run.ts'
 
 /** Which symbols the legend explains. Null if there are none or the view explains its own. */
 type LegendKind = 'all' | 'beliefs' | null
@@ -11,7 +13,10 @@ type LegendKind = 'all' | 'beliefs' | null
 /** A view renders a run at its cursor. */
 export interface View {
   readonly name: string
+  /** Renders a full trace. */
   readonly Component: ComponentType<{ readonly run: Run }>
+  /** Renders a large cluster's round samples. Without it, the view is disabled there. */
+  readonly Sampled?: ComponentType<{ readonly run: Run }>
   readonly legend: LegendKind
   /** Whether the view scrolls. Otherwise it fills its container. */
   readonly scrolls: boolean
@@ -22,16 +27,40 @@ export interface View {
 const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)
 const SpaceTime = lazy(async () => (await import('./space-time/space-time-view.tsx')).SpaceTimeView)
 const Spread = lazy(async () => (await import('./spread/spread-view.tsx')).SpreadView)
+const DotGraph = lazy(async () => (await import('./graph/dots/dot-graph.tsx')).DotGraph)
+const BlockMatrix = lazy(async () => (await import('./matrix/block-matrix.tsx')).BlockMatrix)
+const SampledSpread = lazy(async () => (await import('./spread/sampled-spread-view.tsx')).SampledSpreadView)
 const Events = lazy(async () => (await import('./compare/events.tsx')).ComparedEvents)
 const Code = lazy(async () => (await import('./code/code-view.tsx')).CodeView)
 const Table = lazy(async () => (await import('./table/table-view.tsx')).TableView)
 
 /** All views. Every one but the first is loaded lazily. */
 export const VIEWS: readonly View[] = [
-  { name: 'graph', legend: 'all', Component: GraphView, scrolls: false, keepMounted: true },
-  { name: 'matrix', legend: 'beliefs', Component: Matrix, scrolls: false, keepMounted: true },
+  {
+    name: 'graph',
+    legend: 'all',
+    Component: GraphView,
+    Sampled: DotGraph,
+    scrolls: false,
+    keepMounted: true,
+  },
+  {
+    name: 'matrix',
+    legend: 'beliefs',
+    Component: Matrix,
+    Sampled: BlockMatrix,
+    scrolls: false,
+    keepMounted: true,
+  },
   { name: 'space-time', legend: null, Component: SpaceTime, scrolls: false, keepMounted: false },
-  { name: 'spread', legend: null, Component: Spread, scrolls: true, keepMounted: false },
+  {
+    name: 'spread',
+    legend: null,
+    Component: Spread,
+    Sampled: SampledSpread,
+    scrolls: true,
+    keepMounted: false,
+  },
   { name: 'code', legend: null, Component: Code, scrolls: false, keepMounted: false },
   { name: 'table', legend: null, Component: Table, scrolls: true, keepMounted: false },
 ]
@@ -47,6 +76,37 @@ export const DEFAULT_VIEW = VIEWS[0] as View
 /** Looks up a view by name. Falls back to the default, because links may name unknown views. */
 export function viewByName(name: string): View {
   return VIEWS.find((view) => view.name === name) ?? DEFAULT_VIEW
+}
+
+/** Returns the views that can show a kind of recording. */
+export function viewsFor(kind: RecordingKind): readonly View[] {
+  return kind === 'trace' ? VIEWS : SAMPLED_VIEWS
+}
+
+const SAMPLED_VIEWS = VIEWS.filter(({ Sampled }) => Sampled)
+
+/** Whether a name is that of a view, or of compare mode, that cannot show a kind of recording. */
+export function isUnsupported(name: string | null, kind: RecordingKind): boolean {
+  const isKnown = name === COMPARE || VIEWS.some((view) => view.name === name)
+  return kind !== 'trace' && isKnown && !SAMPLED_VIEWS.some((view) => view.name === name)
+}
+
+/**
+ * Falls back from unsupported views. The view state keeps their names, so they return with a smaller cluster.
+ */
+export function supportedViews(viewState: ViewState, kind: RecordingKind): ViewState {
+  const { view, beside } = viewState
+  return {
+    ...viewState,
+    view: isUnsupported(view, kind) ? DEFAULT_VIEW.name : view,
+    beside: isUnsupported(beside, kind) ? null : beside,
+  }
+}
+
+/** Selects from the view state as the stage shows it. */
+export function useSupportedViews<Part>(run: Run, select: (viewState: ViewState) => Part): Part {
+  const kind = useRun(run, () => run.kind)
+  return useViewState(run, (viewState) => select(supportedViews(viewState, kind)))
 }
 
 /** Returns the view whose tab is selected. */
@@ -67,6 +127,7 @@ export function legendOf(viewState: Pick<ViewState, 'view' | 'beside' | 'compare
 }
 
 /** Returns the name of the next view, wrapping around. */
-export function viewAfter(name: string): string {
-  return (VIEWS[(VIEWS.indexOf(viewByName(name)) + 1) % VIEWS.length] as View).name
+export function viewAfter(name: string, kind: RecordingKind): string {
+  const views = viewsFor(kind)
+  return (views[(views.indexOf(viewByName(name)) + 1) % views.length] as View).name
 }

@@ -11,7 +11,7 @@ import { type Truth, truthAfter } from '../../sim/core/truth.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
 import { type PlainFrame, toPlainFrame } from '../../sim/trace/plain-frame.ts'
 import { runTimeBase } from '../../views/actual-state.ts'
-import { nextUpdateOf } from '../playground/lazy-commands.ts'
+import { nextUpdateOf } from '../../views/follow/followed.ts'
 import type { FrameSlice, PlaygroundState } from './types.ts'
 
 /** Returns the cursor position and each node's actual state. */

@@ -1,18 +1,10 @@
 /** Commands that only the keyboard and lazily loaded components need. */
 
 import type { Run } from '../../session/session.ts'
-import { type Followed, showView } from '../../session/view-state.ts'
-import type { Frame } from '../../sim/trace/frame.ts'
-import { nextStampOf } from '../../views/follow/followed.ts'
-import { shownView, viewAfter } from '../../views/registry.ts'
+import { showView } from '../../session/view-state.ts'
+import { nextUpdateOf } from '../../views/follow/followed.ts'
+import { shownView, supportedViews, viewAfter } from '../../views/registry.ts'
 import { SPEEDS } from './commands.ts'
-
-/** Returns the update that a member creates next after a frame, or null while it is down. */
-export function nextUpdateOf(run: Run, frame: Frame, member: number): Followed | null {
-  if (run.kind === 'trace') return nextStampOf(frame, member)
-  const round = Math.floor(frame.tick / run.trace.ticksPerRound)
-  return frame.up[member] === 1 ? { member, stamp: 0, next: true, round } : null
-}
 
 /** Follows a member's next stamp, or stops following that member. */
 export function toggleFollow(run: Run, member: number): void {
@@ -53,7 +45,7 @@ export function seekEnd(run: Run): void {
 
 /** Switches to the next view. */
 export function showNextView(run: Run): void {
-  showView(run.viewState, viewAfter(shownView(run.viewState.get()).name))
+  showView(run.viewState, viewAfter(shownView(supportedViews(run.viewState.get(), run.kind)).name, run.kind))
 }
 
 /** Toggles between the selected node's view of the cluster and the actual state. */

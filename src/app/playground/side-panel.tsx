@@ -20,6 +20,7 @@ const Guide = lazy(async () => (await import('./guide/guide.tsx')).Guide)
 const NodePanel = lazy(async () => (await import('./node/node-panel.tsx')).NodePanel)
 const MemberEntries = lazy(async () => (await import('../../views/panel/member-entries.tsx')).MemberEntries)
 const EventLog = lazy(async () => (await import('../../views/events/event-log.tsx')).EventLogSection)
+const SampleStatus = lazy(async () => (await import('../../views/panel/sample-summary.tsx')).SampleStatus)
 const NextSteps = lazy(async () => (await import('../lessons/next-steps.tsx')).NextSteps)
 const TextPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
 const LessonPanel = lazy(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel)
@@ -45,22 +46,24 @@ export function SidePanel({ run, lesson, learn }: Props) {
   // The introduction disappears after the first action.
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const nodes = useRun(run, (state) => state.scenario.nodes)
+  const isLargeCluster = useRun(run, () => run.kind === 'samples')
   const hasText = useRun(run, ({ scenario }) => scenario.code !== undefined)
   const isPresenting = useViewState(run, (viewState) => viewState.present)
-  const [large, setLarge] = useState(false)
+  const [isExpanded, setExpanded] = useState(false)
   // A visitor who follows a link came for that run and gets no guide.
   const [guided, setGuided] = useState(() => !isRunFragment(location.hash))
   const endGuide = useCallback(() => setGuided(false), [])
+  const status = isLargeCluster && <SampleStatus run={run} />
   return (
-    <aside className={large ? 'large' : undefined} aria-label={panel.label}>
+    <aside className={isExpanded ? 'large' : undefined} aria-label={panel.label}>
       <button
         type="button"
         className="quiet handle"
-        aria-expanded={large}
-        aria-label={large ? panel.smaller : panel.larger}
-        onClick={() => setLarge(!large)}
+        aria-expanded={isExpanded}
+        aria-label={isExpanded ? panel.smaller : panel.larger}
+        onClick={() => setExpanded(!isExpanded)}
       >
-        <Icon name={large ? 'down' : 'up'} />
+        <Icon name={isExpanded ? 'down' : 'up'} />
       </button>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <section className="panel" tabIndex={0} aria-label={panel.label}>
@@ -70,7 +73,9 @@ export function SidePanel({ run, lesson, learn }: Props) {
           <LessonPanel key={lesson} run={run} name={lesson} learn={learn} />
         ) : selected !== null ? (
           <>
-            <NodePanel key={selected} run={run} node={selected} />
+            <NodePanel key={selected} run={run} node={selected}>
+              {status}
+            </NodePanel>
             <FailedFocus run={run} />
             <div className="brief">
               <ClusterSummary run={run} />
@@ -79,13 +84,15 @@ export function SidePanel({ run, lesson, learn }: Props) {
           </>
         ) : (
           <>
-            {isNew && detectsFailures(run.protocol) && (
+            {isNew && !isLargeCluster && detectsFailures(run.protocol) && (
               <Intro nodes={nodes} learn={guided ? null : () => learn(FIRST_LESSON)}>
                 {!guided && completedLessons().size > 0 && <NextSteps learn={learn} />}
               </Intro>
             )}
-            <FailedFocus run={run} />
+            {!isLargeCluster && <FailedFocus run={run} />}
             <ClusterSummary run={run} />
+            {status}
+            {isLargeCluster && <FailedFocus run={run} />}
             <EventLog run={run} />
             <Legend run={run} />
           </>

@@ -104,6 +104,14 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
       hopsSign: '2',
       hops: 'hops from the source',
       stream: 'double line: TCP',
+      dots: {
+        belief: (node: number): string => `each dot: what one node believes about ${nodeName(node)}`,
+        timeLeft: 'smaller: less time left until stale',
+        update: 'has the followed update',
+        noUpdate: 'does not have it',
+        informed: 'has heard the rumour',
+        uninformed: 'has not heard it',
+      },
       states: {
         frozen: 'paused',
         slow: 'slow',

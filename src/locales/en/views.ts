@@ -49,6 +49,8 @@ export const enViews = ({ number, percent, plural }: Format) => ({
   compareNeedsTrace: (nodes: number): string =>
     `Comparing needs every message, and messages are recorded for up to ${number(nodes)} nodes.`,
   endPresenting: 'End the presentation (P)',
+  needsTrace: (view: string): string =>
+    `${view} needs every message and member list, which are recorded only for clusters of up to 256 nodes.`,
   believes: enBelieves,
   events: {
     heading: 'Events',

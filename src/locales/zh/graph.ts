@@ -83,6 +83,14 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       hopsSign: '2',
       hops: '距来源的跳数',
       stream: '双线：TCP',
+      dots: {
+        belief: (node) => `每个圆点：一个节点对 ${nodeName(node)} 的判断`,
+        timeLeft: '圆点越小，越接近过期',
+        update: '已收到所跟踪的更新',
+        noUpdate: '尚未收到该更新',
+        informed: '已收到谣言',
+        uninformed: '尚未收到',
+      },
       states: {
         frozen: '暂停',
         slow: '变慢',

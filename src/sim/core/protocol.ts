@@ -136,6 +136,8 @@ export interface MemberSummary {
   readonly stamp: number
   /** How many members the node believes live, itself included. */
   readonly live: number
+  /** In rumour mongering: whether the node is infective. */
+  readonly spreads?: boolean
 }
 
 /** A kind of message, drawn with a shape and a letter. */

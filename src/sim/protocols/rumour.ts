@@ -139,10 +139,11 @@ export const rumour: Protocol<RumourState, typeof PARAMETERS> = {
     }
   },
 
-  summarize: ({ rumour }, member, { nodes }) => ({
+  summarize: ({ rumour, phase }, member, { nodes }) => ({
     belief: LIVE,
     live: nodes,
     stamp: member === ORIGIN ? rumour : ABSENT,
+    spreads: phase === INFECTIVE,
   }),
 
   members(state, { self, nodes }) {

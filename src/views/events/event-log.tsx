@@ -64,7 +64,7 @@ function EventList({ run, feed: { items, lines, describe } }: Props & { readonly
   const goTo = (item: LogEvent): void => void run.player.seek(item.tick + 1)
   return (
     <>
-      <EventFilterBar nodes={run.trace.nodes} filter={filter} change={change} />
+      <EventFilterBar nodes={filterableNodes(run, items)} filter={filter} change={change} />
       {next !== null && (
         <button type="button" className="quiet ahead" title={eventLog.aheadTitle} onClick={() => goTo(next)}>
           <Icon name="up" /> {eventLog.ahead(ahead)}
@@ -85,8 +85,14 @@ function EventList({ run, feed: { items, lines, describe } }: Props & { readonly
   )
 }
 
+/** A list of thousands would be useless, so a large cluster offers the nodes that have events. */
+function filterableNodes({ kind, frame }: Run, items: readonly LogEvent[]): readonly number[] {
+  if (kind === 'trace') return [...frame.up.keys()]
+  return [...new Set(items.flatMap((item) => ('node' in item ? item.node : [])))].sort((a, b) => a - b)
+}
+
 interface EventFilterBarProps {
-  readonly nodes: number
+  readonly nodes: readonly number[]
   readonly filter: EventLogFilter
   change(filter: EventLogFilter): void
 }
@@ -121,8 +127,7 @@ function EventFilterBar({ nodes, filter, change }: EventFilterBarProps) {
         }
       >
         <option value="">{eventLog.everyNode}</option>
-        {Array.from({ length: nodes }, (_, node) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
+        {nodes.map((node) => (
           <option key={node} value={node}>
             {nodeName(node)}
           </option>

@@ -15,7 +15,8 @@ export interface SeenEvents {
 export function useSeenEvents(run: Run): SeenEvents {
   useRefresh(run)
   const horizonTick = furthestTickShown(run)
-  return { events: withTies(run.trace, eventsBefore(run.events, horizonTick)), horizonTick }
+  const events = eventsBefore(run.events, horizonTick)
+  return { events: run.kind === 'trace' ? withTies(run.trace, events) : events, horizonTick }
 }
 
 /** Returns the furthest tick that the cursor has reached. */

@@ -12,7 +12,7 @@ import { describeStamp } from '../stamp.ts'
 export function describeFollowed(
   run: Run,
   { member, stamp, next }: Followed,
-  spread: Spread,
+  spread: { readonly first: { readonly stamp: number } | null },
   words: Messages,
 ): string {
   const made = next ? spread.first?.stamp : stamp

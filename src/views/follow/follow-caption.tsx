@@ -1,10 +1,12 @@
 /** The banner shown while an update is followed. */
 import './caption.css'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
+import { describeSampledSpread, followedIn, followedStamp } from '../samples/spread.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
 import { describeFollowed, describeInfectionPath, describeSpread } from './describe-spread.ts'
@@ -14,18 +16,34 @@ interface Props {
   readonly followed: Followed
 }
 
+function describe(
+  run: Run,
+  followed: Followed,
+  selected: number | null,
+  words: Messages,
+): [string, ...string[]] {
+  const { samples } = run
+  if (samples) {
+    const sampled = followedIn(run) ?? followed
+    const stamp = followedStamp(samples, sampled)
+    const first = stamp === null ? null : { stamp }
+    return [describeFollowed(run, sampled, { first }, words), describeSampledSpread(samples, sampled, words)]
+  }
+  const spread = spreadOf(run.trace, followed.member, followed.stamp, run.frame.tick)
+  const path = selected === null ? null : describeInfectionPath(spread, selected, words)
+  return [describeFollowed(run, followed, spread, words), describeSpread(run, spread, words), path ?? '']
+}
+
 /** The banner that names the followed update and says how far it has spread. */
 export function FollowCaption({ run, followed }: Props) {
   useRefresh(run)
   const words = useMessages()
   const selected = useViewState(run, (viewState) => viewState.selected)
-  const spread = spreadOf(run.trace, followed.member, followed.stamp, run.frame.tick)
+  const [heading, ...sentences] = describe(run, followed, selected, words)
   return (
     <section className="follow-caption" aria-label={words.members.followTitle}>
       <p>
-        <strong>{words.followed.announced(describeFollowed(run, followed, spread, words))}</strong>{' '}
-        {describeSpread(run, spread, words)}{' '}
-        {selected !== null && describeInfectionPath(spread, selected, words)}
+        <strong>{words.followed.announced(heading)}</strong> {sentences.join(' ')}
       </p>
       <RoundButton
         icon="close"

@@ -26,6 +26,13 @@ export function followedSpread(run: Run, { member, stamp }: Followed): FollowedS
   return { infections, bringers }
 }
 
+/** Returns the update that a member creates next after a frame, or null while it is down. */
+export function nextUpdateOf(run: Run, frame: Frame, member: number): Followed | null {
+  if (run.kind === 'trace') return nextStampOf(frame, member)
+  const round = Math.floor(frame.tick / run.trace.ticksPerRound)
+  return frame.up[member] === 1 ? { member, stamp: 0, next: true, round } : null
+}
+
 /** Returns the next stamp that a member will create, or null while it is down. */
 export function nextStampOf(frame: Frame, member: number): Followed | null {
   const own = frame.stamps[member * frame.nodes + member] as number

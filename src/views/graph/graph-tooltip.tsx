@@ -16,6 +16,8 @@ interface Props {
   readonly run: Run
   readonly stage: RefObject<HTMLElement | null>
   readonly picture: RefObject<GraphRenderer | null>
+  /** A dot has no ring, and one description. */
+  readonly describeDot: ((run: Run, node: number, words: Messages) => string) | undefined
 }
 
 /** The pointer's position in the graph, or the node that has the keyboard focus. */
@@ -27,7 +29,7 @@ const RING_RADII = 1.7
 const MESSAGE_PX = 12
 
 /** Describes the body, ring or message under the pointer or keyboard focus. */
-export function GraphTooltip({ run, stage, picture }: Props) {
+export function GraphTooltip({ run, stage, picture, describeDot }: Props) {
   useRefresh(run)
   const words = useMessages()
   const [spot, setSpot] = useState<Spot | null>(null)
@@ -45,22 +47,31 @@ export function GraphTooltip({ run, stage, picture }: Props) {
     })
     listen('focusin', ({ target }) => {
       const isReached = target instanceof HTMLElement && target.matches('.graph-node:focus-visible')
-      const nodes = [...(stage.current?.querySelectorAll('.graph-node') ?? [])]
-      setSpot(isReached ? { node: nodes.indexOf(target) } : null)
+      setSpot(isReached ? { node: Number(target.dataset.node) } : null)
     })
     for (const type of ['pointerleave', 'pointerdown', 'focusout'] as const) listen(type, hide)
     return () => over.abort()
   }, [stage])
-  const said = spot && picture.current && sayAt(run, spot, picture.current, words)
-  return said && <ViewTooltip {...said.place}>{said.text}</ViewTooltip>
+  if (!spot || !picture.current) return null
+  const tip = describeDot
+    ? dotTipAt(spot, picture.current, (node) => describeDot(run, node, words))
+    : tipAt(run, spot, picture.current, words)
+  return tip && <ViewTooltip {...tip.place}>{tip.text}</ViewTooltip>
 }
 
-interface Said {
+interface Tip {
   readonly text: string
   readonly place: TooltipAnchor
 }
 
-function sayAt(run: Run, spot: Spot, picture: GraphRenderer, words: Messages): Said | null {
+function dotTipAt(spot: Spot, picture: GraphRenderer, describe: (node: number) => string): Tip | null {
+  const target = 'node' in spot ? spot : picture.targetAt(spot, 'mouse')
+  if (!('node' in target)) return null
+  const found = nodeAt(picture, target.node)
+  return found && { text: describe(target.node), place: found.place }
+}
+
+function tipAt(run: Run, spot: Spot, picture: GraphRenderer, words: Messages): Tip | null {
   if ('node' in spot) {
     const { place } = nodeAt(picture, spot.node) ?? {}
     const text = `${bodyInWords(run, spot.node, words)} · ${ringInWords(run, spot.node, words)}`

@@ -8,6 +8,7 @@ import {
   useCallback,
   useContext,
   useEffect,
+  useLayoutEffect,
   useRef,
   useState,
 } from 'react'
@@ -48,11 +49,24 @@ const GraphTip = lazy(async () => (await import('./graph-tooltip.tsx')).GraphToo
  */
 const MAX_DESCRIBED_NODES = 64
 
+/** What differs in a large cluster, where each node is a dot. */
+export interface Dots {
+  readonly createRenderer: typeof createGraphRenderer
+  describeNode(run: Run, node: number, words: Messages): string
+  caption(run: Run, words: Messages): string
+}
+
+interface Props {
+  readonly run: Run
+  readonly dots?: Dots
+}
+
 /**
  * The cluster as a force graph of member lists. A canvas has the shapes, an SVG layer above it the text, and
- * each node has a button for the pointer, the keyboard and the screen reader.
+ * each node has a button for the pointer, the keyboard and the screen reader. Of thousands of dots, only the one
+ * with the tab stop has a button.
  */
-export function GraphView({ run }: { readonly run: Run }) {
+export function GraphView({ run, dots }: Props) {
   const words = useMessages()
   useRefresh(run)
   const nodes = useRun(run, (state) => state.scenario.nodes)
@@ -62,14 +76,16 @@ export function GraphView({ run }: { readonly run: Run }) {
   const beside = useContext(ComparedRunContext)
   const painted = useRef({ words, beside })
   painted.current = { words, beside }
-  const picture = useGraphRenderer(run, nodes, stage, painted)
+  const picture = useGraphRenderer(run, nodes, stage, painted, dots)
   const pointer = useGraphPointer(run, picture)
   const { control, isZoomed } = useZoom(stage, picture, nodes)
-  const [reached, setReached] = useState(0)
+  const [reached, setReached] = useState(dots ? focusMember(run) : 0)
   /** The node that is in the tab order. */
   const stop = reached < nodes ? reached : 0
 
   const isBusy = usePlayer(run, (state) => state.playing) && nodes > MAX_DESCRIBED_NODES
+
+  const describeNode = dots?.describeNode ?? nodeAccessibleName
 
   const zoomBy = (factor: number): void =>
     control?.by(factor, picture.current?.input.places[focusMember(run)])
@@ -84,6 +100,16 @@ export function GraphView({ run }: { readonly run: Run }) {
     },
     [picture, control],
   )
+  // A dot that is selected by a click or by its number has no button that could take the focus.
+  useEffect(() => {
+    if (dots && selected !== null) reach(selected)
+  }, [dots, selected, reach])
+  const isWalking = useRef(false)
+  useLayoutEffect(() => {
+    if (dots && stage.current && picture.current) moveButtons(stage.current, picture.current)
+    if (isWalking.current) focusNode(stage.current, stop)
+    isWalking.current = false
+  }, [dots, picture, stop])
   const zoomOut = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
     // This button is about to go away, so its neighbour takes the focus.
     currentTarget.parentElement?.querySelector<HTMLElement>(':scope > :last-child')?.focus()
@@ -95,8 +121,10 @@ export function GraphView({ run }: { readonly run: Run }) {
     // Consume the key even if there is no node in that direction, or it would step a round.
     event.preventDefault()
     const next = nodeInDirection(picture.current?.input.places ?? [], stop, event.key)
-    if (next !== null)
-      stage.current?.querySelectorAll<HTMLElement>('.graph-node')[next]?.focus({ preventScroll: true })
+    if (next === null) return
+    // A dot gets its button only once it has the tab stop.
+    isWalking.current = !focusNode(stage.current, next)
+    setReached(next)
   }
   const cutting = usePartitionDraft()
   const sideA = cutting?.sideA ?? null
@@ -119,23 +147,23 @@ export function GraphView({ run }: { readonly run: Run }) {
           <g />
           <g />
         </svg>
-        {Array.from({ length: nodes }, (_, node) => (
+        {(dots ? [stop] : [...Array(nodes).keys()]).map((node) => (
           <NodeButton
             key={nodeName(node)}
             run={run}
             node={node}
-            label={isBusy && node !== stop ? nodeName(node) : nodeAccessibleName(run, node, words)}
+            label={isBusy && node !== stop ? nodeName(node) : describeNode(run, node, words)}
             selected={selected === node}
             isStop={stop === node}
             reach={reach}
             picture={picture}
           />
         ))}
-        <GraphTip run={run} stage={stage} picture={picture} />
+        <GraphTip run={run} stage={stage} picture={picture} describeDot={dots?.describeNode} />
         {cutting && <CutLayer cutting={cutting} picture={picture} />}
       </div>
       <div className="graph-foot">
-        <Caption run={run} />
+        {dots ? <p className="graph-caption">{dots.caption(run, words)}</p> : <Caption run={run} />}
         <div className="zoom">
           {isZoomed && <RoundButton icon="zoomOut" label={words.graph.zoomOut} onClick={zoomOut} />}
           <RoundButton icon="zoomIn" label={words.graph.zoomIn} onClick={() => zoomBy(ZOOM_STEP)} />
@@ -169,6 +197,7 @@ function useGraphRenderer(
   nodes: number,
   stage: RefObject<HTMLDivElement | null>,
   words: RefObject<RendererContext>,
+  dots: Dots | undefined,
 ): RefObject<GraphRenderer | null> {
   const picture = useRef<GraphRenderer | null>(null)
   const visible = useVisible()
@@ -179,24 +208,36 @@ function useGraphRenderer(
     const canvas = box?.querySelector('canvas')
     const [texts, front] = box?.querySelector('.graph-text')?.children ?? []
     if (!box || !canvas || !texts || !front) return
-    picture.current = createGraphRenderer(run, { canvas, texts, front }, sizeOf(box), words.current)
+    const create = dots?.createRenderer ?? createGraphRenderer
+    picture.current = create(run, { canvas, texts, front }, sizeOf(box), words.current)
     picture.current.resize(sizeOf(box), pixelRatio())
     return () => {
       picture.current = null
     }
-  }, [run, nodes, stage, words])
+  }, [run, nodes, stage, words, dots])
   useCanvasHost(stage, picture)
-  useEffect(
-    () =>
-      visible ? registerPictureSource({ painted: () => picture.current?.painted() ?? null }) : undefined,
-    [visible],
-  )
+  useEffect(() => {
+    if (!visible) return
+    // Dots have no text layer, so their canvas is the whole picture.
+    const canvas = dots && stage.current?.querySelector('canvas')
+    return registerPictureSource({
+      painted: () => picture.current?.painted() ?? null,
+      ...(canvas && { canvas }),
+    })
+  }, [visible, dots, stage])
   const paint = useCallback(() => {
     if (stage.current && picture.current?.paint(words.current, glides))
       moveButtons(stage.current, picture.current)
   }, [stage, words, glides])
   usePainter(paint)
   return picture
+}
+
+/** Returns whether the node has a button. */
+function focusNode(stage: HTMLElement | null, node: number): boolean {
+  const button = stage?.querySelector<HTMLElement>(`[data-node="${node}"]`)
+  button?.focus({ preventScroll: true })
+  return Boolean(button)
 }
 
 function sizeOf({ clientWidth, clientHeight }: HTMLElement): Size {
@@ -207,7 +248,8 @@ function moveButtons(stage: HTMLElement, { input, cover }: GraphRenderer): void 
   const { places, radius, open, level } = input
   const reach = Math.max(radius * 1.6, 12)
   stage.dataset.level = level
-  stage.querySelectorAll<HTMLElement>('.graph-node').forEach((button, node) => {
+  stage.querySelectorAll<HTMLElement>('.graph-node').forEach((button) => {
+    const node = Number(button.dataset.node)
     const place = places[node]
     if (!place) return
     button.style.width = `${2 * reach}px`

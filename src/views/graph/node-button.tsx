@@ -56,6 +56,7 @@ export const NodeButton = memo(function NodeButton({
     <button
       type="button"
       className="graph-node"
+      data-node={node}
       aria-label={label}
       aria-pressed={selected}
       tabIndex={isStop ? 0 : -1}

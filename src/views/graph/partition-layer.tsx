@@ -83,7 +83,8 @@ export function splitByLine(line: readonly Point[], places: readonly Point[]): r
   const inside = places.flatMap(({ x, y }, node) => (polygonContains(polygon, [x, y]) ? [node] : []))
   if (inside.length === 0 || inside.length === places.length) return null
   if (inside.length <= places.length / 2) return inside
-  return places.flatMap((_, node) => (inside.includes(node) ? [] : [node]))
+  const enclosed = new Set(inside)
+  return [...places.keys()].filter((node) => !enclosed.has(node))
 }
 
 function isClosed(line: readonly Point[]): boolean {

@@ -38,7 +38,9 @@ export interface GraphElements {
 
 export interface GraphRenderer extends Pick<GraphStage, 'pin' | 'release' | 'maxZoom'> {
   /** What was painted last. */
-  readonly input: GraphSceneInput
+  readonly input: Pick<GraphSceneInput, 'places' | 'area' | 'radius' | 'open' | 'flights'> & {
+    readonly level: GraphSceneInput['level'] | 'dot'
+  }
   /** The open table or the merge, which lies over the nodes. */
   readonly cover: Box | null
   resize(size: Size, density: number): void

@@ -124,7 +124,6 @@ function spotOf({ target, currentTarget, clientX, clientY }: Spot): Spot {
 
 /** Returns the node whose button contains the element, or null. */
 function nodeOf(element: Element): number | null {
-  const button = element.closest('.graph-node')
-  if (button === null || button.parentElement === null) return null
-  return [...button.parentElement.querySelectorAll('.graph-node')].indexOf(button)
+  const button = element.closest<HTMLElement>('.graph-node')
+  return button && Number(button.dataset.node)
 }

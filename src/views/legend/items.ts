@@ -9,9 +9,10 @@ import { detectsFailures } from '../../sim/core/protocol.ts'
 import { beliefName, beliefsShown } from '../beliefs.ts'
 import { type GraphContents, graphShown } from '../graph/shown.ts'
 import { readMemberLists } from '../lists/rows.ts'
-import { legendOf } from '../registry.ts'
+import { legendOf, supportedViews } from '../registry.ts'
 import {
   beliefSymbol,
+  dotSymbol,
   envelopeSymbol,
   hopsSymbol,
   LEGEND_SYMBOLS,
@@ -33,7 +34,7 @@ export interface LegendItem {
 }
 
 export function legendItems(run: Run, words: Messages): LegendItem[] {
-  const signs = legendOf(run.viewState.get())
+  const signs = legendOf(supportedViews(run.viewState.get(), run.kind))
   if (signs === null) return []
   const states = statesShown(run)
     .filter((state) => signs === 'all' || state !== 'cut')
@@ -42,9 +43,31 @@ export function legendItems(run: Run, words: Messages): LegendItem[] {
       sign: STATE_SYMBOLS[state],
       text: words.legend.states[state],
     }))
-  const ofNodes = [...beliefItems(run, words), ...states]
+  const ofNodes = [...beliefItems(run, words, signs), ...states]
+  if (run.samples && signs === 'all') return [...dotItems(run, words), ...ofNodes]
   const shown = signs === 'all' ? graphShown(run).get() : null
   return shown ? [...listItems(run, words, shown), ...ofNodes, ...messageItems(run, words, shown)] : ofNodes
+}
+
+function dotItems({ samples, protocol, viewState }: Run, { legend: { dots } }: Messages): LegendItem[] {
+  const { update, smallDot, focusRing } = LEGEND_SYMBOLS
+  if (protocol.stamp === 'rumour')
+    return [
+      { name: 'update', sign: update, text: dots.informed },
+      { name: 'unknown', sign: dotSymbol(UNKNOWN), text: dots.uninformed },
+    ]
+  const member = samples?.current?.member
+  if (member === undefined) return []
+  const focus = { name: 'focus', sign: focusRing, text: dots.belief(member) }
+  if (viewState.get().followed?.member === member)
+    return [
+      focus,
+      { name: 'update', sign: update, text: dots.update },
+      { name: 'lacks', sign: smallDot, text: dots.noUpdate },
+    ]
+  return protocol.stamp === 'timestamp'
+    ? [focus, { name: 'bar', sign: smallDot, text: dots.timeLeft }]
+    : [focus]
 }
 
 function listItems(run: Run, words: Messages, { level, focus }: GraphContents): LegendItem[] {
@@ -79,20 +102,28 @@ function listItems(run: Run, words: Messages, { level, focus }: GraphContents): 
   return items.filter((item) => item !== false)
 }
 
-function beliefItems(run: Run, words: Messages): LegendItem[] {
+function beliefItems(run: Run, words: Messages, signs: 'all' | 'beliefs'): LegendItem[] {
   const { frame, protocol, viewState } = run
   const { nodes, up, reason, beliefs } = frame
   const { muted } = viewState.get()
   const lists = readMemberLists(run, words)
+  const sample = run.samples?.current
   const isHeld = (belief: number): boolean => {
+    if (sample && signs === 'beliefs') return true
+    if (sample)
+      return (
+        detectsFailures(protocol) &&
+        sample.beliefs.some((held, node) => held === belief && sample.up[node] === 1)
+      )
     for (let pair = beliefs.indexOf(belief); pair >= 0; pair = beliefs.indexOf(belief, pair + 1))
       if (pair % (nodes + 1) !== 0 && up[Math.floor(pair / nodes)] === 1) return true
     return false
   }
+  const symbolOf = sample && signs === 'all' ? dotSymbol : beliefSymbol
   const items = beliefsShown(protocol)
     .filter((belief) => isHeld(belief) || muted.includes(beliefName(belief)))
     .map((belief): LegendItem => {
-      const item = { name: beliefName(belief), sign: beliefSymbol(belief), text: lists.stateText(belief) }
+      const item = { name: beliefName(belief), sign: symbolOf(belief), text: lists.stateText(belief) }
       return belief === UNKNOWN ? item : { ...item, hides: true }
     })
   const isKilled = up.some((isUp, node) => isUp !== 1 && reason[node] !== LEFT && reason[node] !== NOT_YET)

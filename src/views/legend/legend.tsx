@@ -5,7 +5,7 @@ import type { Run } from '../../session/session.ts'
 import { setLegendItemHidden } from '../../session/view-state.ts'
 import { patchShapes } from '../../ui/draw/svg-layer.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { legendOf } from '../registry.ts'
+import { legendOf, useSupportedViews } from '../registry.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
 import { legendItems } from './items.ts'
@@ -16,7 +16,7 @@ export function Legend({ run }: { readonly run: Run }) {
   const words = useMessages()
   useRefresh(run)
   const muted = useViewState(run, (viewState) => viewState.muted)
-  if (useViewState(run, legendOf) === null) return null
+  if (useSupportedViews(run, legendOf) === null) return null
   return (
     <ul className="legend" aria-label={words.legend.label}>
       {legendItems(run, words).map(({ name, sign, text, hides }) => (

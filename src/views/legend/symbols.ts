@@ -84,6 +84,9 @@ export const LEGEND_SYMBOLS = {
     card,
     drawn((pen) => pen.strokes([0, 5, 0, -5], 'paper', 3)),
   ),
+  update: drawn((pen) => pen.rect({ x: -6, y: -6, width: 12, height: 12 }, { fill: 'follow', radius: 1 })),
+  smallDot: liveDotSymbol(0.3),
+  focusRing: circle(6, null, 'follow', 2),
   stream: drawn((pen) => pen.strokes([-8, -2, 8, -2, -8, 2, 8, 2], 'soft', 1.5)),
 } satisfies Record<string, LegendSymbol>
 
@@ -98,6 +101,19 @@ export const STATE_SYMBOLS: Readonly<Record<ShownState | 'lost', LegendSymbol>> 
     pen.strokes([-3, -5, -3, 5, 3, -5, 3, 5], 'alarm', 2)
   }),
   lost: cross(3, 'alarm'),
+}
+
+/** A belief as a dot. Dashes would blur at that size, so the rings differ in thickness. */
+export function dotSymbol(belief: number): LegendSymbol {
+  if (belief === STALE || belief === SUSPECT) return circle(4, null, 'stale', 3)
+  if (belief === DEAD) return all(circle(5, null, 'dead', 1.2), cross(2.4, 'dead'))
+  if (belief === UNKNOWN) return drawn((pen) => pen.strokes([-3, 0, 3, 0], 'removed', 1.5))
+  return belief === LIVE ? liveDotSymbol(1) : circle(4.5, null, 'removed', 1.2)
+}
+
+/** A live dot, with a share of its timeout left. */
+export function liveDotSymbol(left: number): LegendSymbol {
+  return circle(1 + 4 * left, 'live', 'live', 1)
 }
 
 /** As in the rings: live is solid, stale and suspect are dashed, dead is crossed and removed is hollow. */

@@ -7,7 +7,12 @@ import { type Frame, isRunning } from '../../sim/trace/frame.ts'
  * The member whose entry every node shows: the one last selected or given a fault, or else the one that
  * failed last, or else the first.
  */
-export function focusMember({ viewState, frame }: Pick<Run, 'viewState' | 'frame'>): number {
+export function focusMember({
+  viewState,
+  frame,
+  samples,
+}: Pick<Run, 'viewState' | 'frame' | 'samples'>): number {
+  if (samples) return samples.member
   const { focus, selected, followed } = viewState.get()
   const node = focus ?? selected ?? followed?.member ?? lastFailed(frame) ?? 0
   return node < frame.nodes ? node : 0

@@ -14,7 +14,7 @@ interface Props {
   readonly asked: boolean
   move(spot: CellPosition): void
   ask(spot: CellPosition): void
-  focus(focused: boolean): void
+  focus?(focused: boolean): void
   /** Reports the pointer's position in the matrix, or null when it leaves. */
   point(at: { readonly x: number; readonly y: number } | null, clicked: boolean): void
 }
@@ -62,8 +62,8 @@ export function MatrixGrid({ nodes, spot, pair, text, asked, move, ask, focus, p
       aria-colcount={nodes + 1}
       aria-activedescendant={id}
       onKeyDown={onKeyDown}
-      onFocus={() => focus(true)}
-      onBlur={() => focus(false)}
+      onFocus={() => focus?.(true)}
+      onBlur={() => focus?.(false)}
       onPointerMove={(event) => pointTo(event, false)}
       onPointerLeave={() => point(null, false)}
       onPointerUp={(event) => pointTo(event, true)}

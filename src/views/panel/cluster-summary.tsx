@@ -23,9 +23,12 @@ import { clockSkewMs, slowdownOf } from '../actual-state.ts'
 import { actualSides } from '../sides.ts'
 import { hasMeaningfulAge, stampAges } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
+import { useRun } from '../use-run.ts'
 import './cluster-summary.css'
 
 const LastAcked = lazy(async () => (await import('./last-acked.tsx')).LastAcked)
+
+const SampleSummary = lazy(async () => (await import('./sample-summary.tsx')).SampleSummary)
 
 interface Props {
   readonly run: Run
@@ -40,8 +43,12 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
   meeting: 'more',
 }
 
-/** Shows convergence, undetected failures and false positives for the whole cluster. */
 export function ClusterSummary({ run }: Props) {
+  return useRun(run, () => run.kind) === 'samples' ? <SampleSummary run={run} /> : <TraceSummary run={run} />
+}
+
+/** Shows convergence, undetected failures and false positives for the whole cluster. */
+function TraceSummary({ run }: Props) {
   useRefresh(run)
   const { format, views } = useMessages()
   const { truth } = views

@@ -1,9 +1,30 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
+import { type ReactNode, useState } from 'react'
+import type { Run } from '../../session/session.ts'
 import { LIVE } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { beliefName } from '../beliefs.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 import type { Headings, MemberListRow } from '../lists/rows.ts'
+
+const FIRST_ROWS = 12
+const MORE_ROWS = 50
+
+/** Shortens a large cluster's table. Returns the nodes to show, and the button that shows more. */
+export function useFirstRows(
+  { kind }: Run,
+  nodes: readonly number[],
+): readonly [readonly number[], ReactNode] {
+  const { lists } = useMessages()
+  const [limit, setLimit] = useState(FIRST_ROWS)
+  if (kind === 'trace' || nodes.length <= limit) return [nodes, null]
+  return [
+    nodes.slice(0, limit),
+    <button key="more" type="button" className="quiet" onClick={() => setLimit(limit + MORE_ROWS)}>
+      {lists.more(nodes.length - limit)}
+    </button>,
+  ]
+}
 
 export function EntryHeadings({ first, headings }: { readonly first: string; readonly headings: Headings }) {
   return (

@@ -8,9 +8,9 @@ import { isRunning } from '../../sim/trace/frame.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { readMemberLists } from '../lists/rows.ts'
+import { memberListsOf } from '../samples/lists.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { EntryCells, EntryHeadings } from './entry-cells.tsx'
+import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 
 interface Props {
   readonly run: Run
@@ -23,12 +23,14 @@ export function MemberEntries({ run, member }: Props) {
   const words = useMessages()
   const { entries } = words.node
   const { frame, protocol, schedule } = run
-  const lists = readMemberLists(run, words)
-  const rows = [...frame.up.keys()]
-    .filter((node) => node !== member && frame.up[node] === 1)
-    .map((node) => ({ node, row: lists.row(node, member) }))
+  const lists = memberListsOf(run, words)
+  const others = [...frame.up.keys()].filter((node) => node !== member && frame.up[node] === 1)
+  const [shown, more] = useFirstRows(run, others)
+  if (run.samples && run.samples.current?.member !== member) return null
+  const rows = shown.map((node) => ({ node, row: lists.row(node, member) }))
   const { tFailMs } = schedule.scenario.params
-  const isAwaited = !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
+  const isAwaited =
+    run.kind === 'trace' && !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
   if (!lists.members.includes(member) || rows.length === 0) return null
   return (
     <section className="member-entries">
@@ -44,6 +46,7 @@ export function MemberEntries({ run, member }: Props) {
           ))}
         </tbody>
       </table>
+      {more}
       {protocol.bySilence && typeof tFailMs === 'number' && (
         <p className="note">
           <Explained>

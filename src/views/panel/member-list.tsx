@@ -2,14 +2,16 @@
 import '../../ui/table.css'
 import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
+import type { RoundSample } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT } from '../../sim/core/belief.ts'
+import { ABSENT, LIVE } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { readMemberLists } from '../lists/rows.ts'
+import { contactsOf } from '../samples/counts.ts'
+import { describeBeliefCounts, memberListsOf, stampIn } from '../samples/lists.ts'
 import { describeStamp } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
-import { EntryCells, EntryHeadings } from './entry-cells.tsx'
+import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 import { noteOf } from './notes.ts'
 
 interface Props {
@@ -23,7 +25,15 @@ export function MemberList({ run, observer }: Props) {
   const words = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run
-  const lists = readMemberLists(run, words)
+  const lists = memberListsOf(run, words)
+  const sample = run.samples?.current
+  const list = sample?.close === observer ? sample.list : null
+  // Among thousands of entries, those that are not alive would never be found.
+  const ordered = list
+    ? [false, true].flatMap((isLive) => lists.members.filter((member) => (list[member] === LIVE) === isLive))
+    : lists.members
+  const [members, more] = useFirstRows(run, ordered)
+  if (run.samples && !list) return <p className="note">{words.later.loading}</p>
   const remarkOn = (member: number): string => {
     const note = (name: string): number => noteOf(protocol, frame, name, observer, member) ?? 0
     const confirmed = protocol.evidence === 'suspicion' ? note('confirmations') : 0
@@ -32,45 +42,70 @@ export function MemberList({ run, observer }: Props) {
       .join(' · ')
   }
   return (
-    <table className="member-list">
-      <caption>
-        {words.members.caption(observer, words.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}
-      </caption>
-      <EntryHeadings first={words.members.member} headings={lists.headings} />
-      <tbody>
-        {lists.members.map((member) => {
-          const stamp = frame.stamps[observer * frame.nodes + member] as number
-          return (
-            <tr key={member}>
-              <th scope="row">
-                {stamp === ABSENT ? (
-                  nodeName(member)
-                ) : (
-                  <button
-                    type="button"
-                    className="member"
-                    aria-pressed={followed === member}
-                    aria-label={words.members.follow(member, describeStamp(protocol, stamp, words))}
-                    title={words.members.followTitle}
-                    onClick={() =>
-                      run.viewState.set({ followed: followed === member ? null : { member, stamp } })
-                    }
-                  >
-                    {nodeName(member)}
-                  </button>
-                )}
-              </th>
-              <EntryCells
-                row={lists.row(observer, member)}
-                headings={lists.headings}
-                isSelf={member === observer}
-                isFocus={followed === member}
-                remark={remarkOn(member)}
-              />
-            </tr>
-          )
-        })}
-      </tbody>
-    </table>
+    <>
+      {list && lists.members.length > 1 && <p className="note figure">{describeBeliefCounts(list, words)}</p>}
+      <table className="member-list">
+        <caption>
+          {words.members.caption(
+            observer,
+            words.format.seconds(run.schedule.clockOf(observer).at(frame.tick)),
+          )}
+        </caption>
+        <EntryHeadings first={words.members.member} headings={lists.headings} />
+        <tbody>
+          {members.map((member) => {
+            const stamp = sample
+              ? stampIn(sample, observer, member)
+              : (frame.stamps[observer * frame.nodes + member] as number)
+            return (
+              <tr key={member}>
+                <th scope="row">
+                  {stamp === ABSENT ? (
+                    nodeName(member)
+                  ) : (
+                    <button
+                      type="button"
+                      className="member"
+                      aria-pressed={followed === member}
+                      aria-label={words.members.follow(member, describeStamp(protocol, stamp, words))}
+                      title={words.members.followTitle}
+                      onClick={() =>
+                        run.viewState.set({ followed: followed === member ? null : { member, stamp } })
+                      }
+                    >
+                      {nodeName(member)}
+                    </button>
+                  )}
+                </th>
+                <EntryCells
+                  row={lists.row(observer, member)}
+                  headings={lists.headings}
+                  isSelf={member === observer}
+                  isFocus={followed === member}
+                  remark={remarkOn(member)}
+                />
+              </tr>
+            )
+          })}
+        </tbody>
+      </table>
+      {more}
+      {sample && <Contacts sample={sample} node={observer} />}
+    </>
   )
+}
+
+/** A seed node can have thousands of contacts. */
+const MAX_CONTACTS = 8
+
+/** Names the nodes that the graph joins to the selected one. */
+function Contacts({ sample, node }: { readonly sample: RoundSample; readonly node: number }) {
+  const { largeCluster, lists, format } = useMessages()
+  const lines = Object.entries(contactsOf(sample, node)).flatMap(([kind, nodes]: [string, number[]]) => {
+    if (nodes.length === 0) return []
+    const rest = nodes.length > MAX_CONTACTS ? [lists.more(nodes.length - MAX_CONTACTS)] : []
+    const names = format.list([...nodes.slice(0, MAX_CONTACTS).map(nodeName), ...rest])
+    return largeCluster.contacts[kind as keyof typeof largeCluster.contacts](names)
+  })
+  return <p className="note contacts">{lines.join(' ')}</p>
 }

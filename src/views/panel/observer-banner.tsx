@@ -18,8 +18,18 @@ interface Props {
  */
 export function ObserverBanner({ run, observer }: Props) {
   useRefresh(run)
-  const words = useMessages().observer
+  const { observer: words, views } = useMessages()
   const { frame } = run
+  const close = (
+    <RoundButton icon="close" label={words.stop} onClick={() => run.viewState.set({ observer: null })} />
+  )
+  if (run.kind !== 'trace')
+    return (
+      <section className="follow-caption observer-banner">
+        <p>{views.needsTrace(words.see(observer))}</p>
+        {close}
+      </section>
+    )
   let mistaken = 0
   for (let subject = 0; subject < frame.nodes; subject++)
     if (subject !== observer && isFalsePositive(frame, observer, subject)) mistaken++
@@ -32,7 +42,7 @@ export function ObserverBanner({ run, observer }: Props) {
         </strong>{' '}
         {up ? words.mistaken(mistaken) : words.ended} {up && <span className="explains">{words.text}</span>}
       </p>
-      <RoundButton icon="close" label={words.stop} onClick={() => run.viewState.set({ observer: null })} />
+      {close}
     </section>
   )
 }

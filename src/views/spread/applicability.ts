@@ -3,8 +3,14 @@
  * send what they knew at the start of the round, and pick peers uniformly. Otherwise no band is drawn.
  */
 
+import {
+  CONVERGED_FRACTION,
+  type RoundSample,
+  type RoundSamples,
+} from '../../session/samples/round-samples.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { EXCHANGES, type GossipMode, type SpreadTheory, spreadTheory } from '../../sim/core/spread-theory.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { convergedCountAt } from '../../sim/trace/queries/convergence.ts'
@@ -48,6 +54,24 @@ export function theoryForSpread(options: ApplicabilityOptions): TheoryApplicabil
   return { theory: spreadTheory(nodes, exchange, fanout), lack: null }
 }
 
+/**
+ * The same for a large cluster, for the rounds after the sample `start`. While the model is being computed, there
+ * is neither a model nor a reason.
+ */
+export function theoryForSamples(
+  { scenario, activeFaults, timeBase }: FaultSchedule,
+  samples: Pick<RoundSamples, 'theory'>,
+  start: RoundSample,
+  rounds: number,
+): TheoryApplicability {
+  const madeTick = start.round * timeBase.ticksPerRound
+  const tick = madeTick + rounds * timeBase.ticksPerRound
+  const isFaulty = start.up.includes(0) || isDisturbed({ activeFaults, events: [], madeTick, tick })
+  const isJoining = start.live <= CONVERGED_FRACTION
+  const lack = gossipModeMismatch(scenario) ?? (isFaulty ? 'disturbed' : isJoining ? 'notConverged' : null)
+  return { theory: lack ? null : samples.theory(gossipModeOf(scenario, scenario.nodes)), lack }
+}
+
 /** Returns the gossip mode if the model covers it, assuming full membership and no faults. Otherwise null. */
 export function modelledGossipMode(scenario: Scenario): GossipMode | null {
   return gossipModeMismatch(scenario) === null ? gossipModeOf(scenario, scenario.nodes) : null
@@ -82,7 +106,12 @@ function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | nu
 }
 
 /** Whether a fault was active or a member was suspected during the spread. */
-function isDisturbed({ activeFaults, events, madeTick, tick }: ApplicabilityOptions): boolean {
+function isDisturbed({
+  activeFaults,
+  events,
+  madeTick,
+  tick,
+}: Omit<ApplicabilityOptions, 'scenario' | 'trace'>): boolean {
   const hasFault = activeFaults.some(
     ({ from, until }) => from < tick && (from >= madeTick || until > madeTick),
   )

@@ -9,7 +9,7 @@ import { roundsToReach, type SpreadCurve } from './curve.ts'
 import { useRoundAxis } from './round-axis.ts'
 
 interface Props {
-  readonly curve: SpreadCurve
+  readonly curve: Pick<SpreadCurve, 'counts' | 'now'>
   readonly nodes: number
   readonly theory: SpreadTheory | null
   /** The chart's text alternative. */

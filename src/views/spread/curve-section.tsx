@@ -10,7 +10,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { describeFollowed } from '../follow/describe-spread.ts'
-import { nextStampOf } from '../follow/followed.ts'
+import { nextUpdateOf } from '../follow/followed.ts'
 import { useRun, useViewState } from '../use-run.ts'
 import { theoryForSpread } from './applicability.ts'
 import {
@@ -39,22 +39,7 @@ export function CurveSection({ run, width }: Props) {
     // A node that is down creates no new stamps.
     const isUp = (one: number | null): one is number => one !== null && frame.up[one] === 1
     const node = [selected, ...frame.up.keys()].find(isUp) ?? 0
-    const next = nextStampOf(frame, node)
-    const stamp = words.stamps[run.protocol.stamp].name
-    return (
-      <section className="spread-part">
-        <h2>{spread.heading}</h2>
-        <p className="note">{spread.nothing(stamp)}</p>
-        <button
-          type="button"
-          className="prime"
-          disabled={next === null}
-          onClick={() => run.viewState.set({ followed: next })}
-        >
-          {spread.follow(nodeName(node), stamp)}
-        </button>
-      </section>
-    )
+    return <FollowOffer run={run} node={node} />
   }
   const heading = describeFollowed(
     run,
@@ -103,6 +88,28 @@ export function CurveSection({ run, width }: Props) {
   )
 }
 
+/** Offers to follow a node's next stamp. */
+export function FollowOffer({ run, node }: { readonly run: Run; readonly node: number }) {
+  const words = useMessages()
+  const { spread } = words
+  const next = nextUpdateOf(run, run.frame, node)
+  const stamp = words.stamps[run.protocol.stamp].name
+  return (
+    <section className="spread-part">
+      <h2>{spread.heading}</h2>
+      <p className="note">{spread.nothing(stamp)}</p>
+      <button
+        type="button"
+        className="prime"
+        disabled={next === null}
+        onClick={() => run.viewState.set({ followed: next })}
+      >
+        {spread.follow(nodeName(node), stamp)}
+      </button>
+    </section>
+  )
+}
+
 interface CurveTableProps {
   readonly run: Run
   readonly curve: SpreadCurve
@@ -125,32 +132,7 @@ function CurveTable({ run, curve, theory }: CurveTableProps) {
     <details>
       <summary>{spread.numbers}</summary>
       <div className="spread-tables">
-        <table className="twin">
-          <caption>{table.byRound}</caption>
-          <thead>
-            <tr>
-              <th scope="col">{table.round}</th>
-              <th scope="col">{table.have}</th>
-              {theory && <th scope="col">{table.expected}</th>}
-              {theory && <th scope="col">{table.band}</th>}
-            </tr>
-          </thead>
-          <tbody>
-            {curve.counts.slice(0, MAX_ROWS).map((count, round) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: a round is its index.
-              <tr key={round}>
-                <th scope="row">{format.number(round)}</th>
-                <td>{format.number(count)}</td>
-                {theory && <td>{format.number(oneDecimal(theory.expected[round] ?? theory.nodes))}</td>}
-                {theory && (
-                  <td>
-                    {table.range(theory.low[round] ?? theory.nodes, theory.high[round] ?? theory.nodes)}
-                  </td>
-                )}
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <RoundTable counts={curve.counts} theory={theory} />
         <table className="twin">
           <caption>{table.byNode}</caption>
           <thead>
@@ -178,5 +160,39 @@ function CurveTable({ run, curve, theory }: CurveTableProps) {
         </table>
       </div>
     </details>
+  )
+}
+
+export function RoundTable({
+  counts,
+  theory,
+}: Pick<SpreadCurve, 'counts'> & Pick<CurveTableProps, 'theory'>) {
+  const { spread, format } = useMessages()
+  const { table } = spread
+  return (
+    <table className="twin">
+      <caption>{table.byRound}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{table.round}</th>
+          <th scope="col">{table.have}</th>
+          {theory && <th scope="col">{table.expected}</th>}
+          {theory && <th scope="col">{table.band}</th>}
+        </tr>
+      </thead>
+      <tbody>
+        {counts.slice(0, MAX_ROWS).map((count, round) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a round is its index.
+          <tr key={round}>
+            <th scope="row">{format.number(round)}</th>
+            <td>{format.number(count)}</td>
+            {theory && <td>{format.number(oneDecimal(theory.expected[round] ?? theory.nodes))}</td>}
+            {theory && (
+              <td>{table.range(theory.low[round] ?? theory.nodes, theory.high[round] ?? theory.nodes)}</td>
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   )
 }

@@ -2,6 +2,7 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Followed } from '../../session/view-state.ts'
+import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
 import {
   type Infection,
   type InfectionInterval,
@@ -47,7 +48,7 @@ function countAt(intervals: readonly InfectionInterval[], tick: number): number 
 }
 
 /** Returns the first round in which at least `nodes` nodes had the stamp, or null. */
-export function roundsToReach({ counts }: SpreadCurve, nodes: number): number | null {
+export function roundsToReach({ counts }: Pick<SpreadCurve, 'counts'>, nodes: number): number | null {
   const round = counts.findIndex((count) => count >= nodes)
   return round < 0 ? null : round
 }
@@ -61,8 +62,16 @@ export function describeCurve(
   { theory }: TheoryApplicability,
   words: Messages,
 ): string {
-  const { spread, format } = words
-  if (theory === null) return describeReach(curve, up, tick, ticksPerRound, words)
+  return theory
+    ? describeAgainstTheory(curve, theory, words)
+    : describeReach(curve, up, tick, ticksPerRound, words)
+}
+
+export function describeAgainstTheory(
+  curve: Pick<SpreadCurve, 'counts'>,
+  theory: SpreadTheory,
+  { spread, format }: Messages,
+): string {
   const full = roundsToReach(curve, theory.nodes)
   const round = curve.counts.length - 1
   const percent = format.percent(theory.band.coverage)

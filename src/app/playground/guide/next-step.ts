@@ -11,8 +11,8 @@ export function guideStepOf(run: Run): { readonly step: GuideStep; readonly node
   const { cursorTick, playing } = run.player.store.get()
   const [first, ...others] = run.store.get().scenario.actions
   const { selected } = run.viewState.get()
-  // The guide describes the timestamp protocol only, and a user who changed it needs no guide.
-  if (run.protocol.stamp !== 'timestamp') return null
+  // The guide describes the first scenario only, and a user who changed its protocol or scaled it up needs no guide.
+  if (run.protocol.stamp !== 'timestamp' || run.kind !== 'trace') return null
   if (first !== undefined) {
     if (others.length > 0 || first.kind !== 'kill') return null
     const { truth, believers, detected, node } = detectionCountsOf(frame, Number(first.node))

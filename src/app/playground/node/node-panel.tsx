@@ -1,5 +1,5 @@
 /** The selected node's panel: its state, its fault and follow buttons, and its member list. */
-import { useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
@@ -29,8 +29,8 @@ interface Props {
   readonly node: number
 }
 
-/** Shows a node's state, actions and member list. */
-export function NodePanel({ run, node }: Props) {
+/** Shows a node's state, actions and member list. The children follow the actions. */
+export function NodePanel({ run, node, children }: Props & { readonly children?: ReactNode }) {
   useRefresh(run)
   const words = useMessages()
   const pair = useViewState(run, (viewState) => viewState.pair)
@@ -39,7 +39,8 @@ export function NodePanel({ run, node }: Props) {
   // A node that is down has no view of the cluster and produces no stamp to follow.
   const hasViewActions =
     useViewState(run, (viewState) => viewState.observer === node || viewState.followed?.member === node) || up
-  const Panel = protocolPanel(run.protocol.panel)
+  const hasTrace = run.kind === 'trace'
+  const Panel = hasTrace && protocolPanel(run.protocol.panel)
   const section = useRef<HTMLElement>(null)
   // Scroll to the top for each node. The result is discarded because some browsers return a promise from
   // `scrollTo`, which an effect must not return.
@@ -56,17 +57,19 @@ export function NodePanel({ run, node }: Props) {
         />
       </div>
       <p className="note figure">
-        {nodeAddress(node)} · {words.node.worker(workerName(node, frame.up.length))}
+        {nodeAddress(node)}
+        {hasTrace && ` · ${words.node.worker(workerName(node, frame.nodes))}`}
       </p>
       <HealthLine run={run} node={node} />
       <NodeActions run={run} node={node} />
       {hasViewActions && (
         <div className="view-actions">
           <FollowNext run={run} node={node} up={up} />
-          <ObserverButton run={run} node={node} />
+          {hasTrace && <ObserverButton run={run} node={node} />}
         </div>
       )}
-      {pair?.observer === node && <PairDetails run={run} pair={pair} />}
+      {children}
+      {hasTrace && pair?.observer === node && <PairDetails run={run} pair={pair} />}
       {Panel && <Panel run={run} node={node} />}
       {up && (
         <>

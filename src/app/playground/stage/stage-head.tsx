@@ -1,5 +1,7 @@
 /** The toolbar above the views. */
 import './stage-head.css'
+import '../../../views/follow/caption.css'
+import { useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import { showSecondaryView, showView } from '../../../session/view-state.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -8,8 +10,14 @@ import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { NARROW, useMedia, WIDE } from '../../../ui/use-media.ts'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
-import { secondaryViewOf, shownView } from '../../../views/registry.ts'
-import { useViewState } from '../../../views/use-run.ts'
+import {
+  isUnsupported,
+  secondaryViewOf,
+  shownView,
+  supportedViews,
+  useSupportedViews,
+} from '../../../views/registry.ts'
+import { useRun, useViewState } from '../../../views/use-run.ts'
 import { OtherBranches, RunTools } from '../../header/run-tools.tsx'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { ViewTabs } from './view-tabs.tsx'
@@ -28,10 +36,10 @@ interface Props {
 
 /** The row above the views: their tabs, the run's tools, and the caption of the followed update. */
 export function StageHead({ run, openBreaking }: Props) {
-  const { views } = useMessages()
-  const view = useViewState(run, (viewState) => shownView(viewState).name)
+  const { views, dismiss } = useMessages()
+  const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const comparing = useComparing(run)
-  const beside = useViewState(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
+  const beside = useSupportedViews(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
   const observer = useViewState(run, (viewState) => viewState.observer)
   const followed = useViewState(run, (viewState) => viewState.followed)
   const caption = useViewState(run, (viewState) => viewState.caption)
@@ -41,6 +49,20 @@ export function StageHead({ run, openBreaking }: Props) {
   // On a phone the tools are in the header, unless a link hides it.
   const hasTools = useViewState(run, ({ hide }) => hide.includes('header')) || !narrow
   const two = wide && beside !== null
+  const kind = useRun(run, () => run.kind)
+  // The view to explain: a disabled tab that was pressed, or one that a link or a smaller cluster left open.
+  const [pressed, setPressed] = useState<string | null>(null)
+  const unsupported = useViewState(run, (viewState) =>
+    [pressed, viewState.view, viewState.beside].find((name) => isUnsupported(name, kind)),
+  )
+  const chooseWith = (show: typeof showView) => (name: string) => {
+    setPressed(isUnsupported(name, kind) ? name : null)
+    if (!isUnsupported(name, kind)) show(run.viewState, name)
+  }
+  const dismissReason = (): void => {
+    setPressed(null)
+    run.viewState.set(supportedViews(run.viewState.get(), kind))
+  }
   return (
     <div className={two ? 'stage-head two' : 'stage-head'}>
       {caption !== null && <p className="caption">{caption}</p>}
@@ -53,12 +75,7 @@ export function StageHead({ run, openBreaking }: Props) {
         />
       )}
       <div className="head-first">
-        <ViewTabs
-          place="first"
-          view={view}
-          comparing={comparing}
-          choose={(name) => showView(run.viewState, name)}
-        >
+        <ViewTabs place="first" view={view} comparing={comparing} kind={kind} choose={chooseWith(showView)}>
           {(narrow || two) && <CompareButton run={run} />}
           {wide && !comparing && (
             <button
@@ -79,8 +96,14 @@ export function StageHead({ run, openBreaking }: Props) {
       </div>
       {two && (
         <div className="head-second">
-          <ViewTabs place="second" view={beside} choose={(name) => showSecondaryView(run.viewState, name)} />
+          <ViewTabs place="second" view={beside} kind={kind} choose={chooseWith(showSecondaryView)} />
           <RunTools run={run} openBreaking={openBreaking} branches={false} />
+        </div>
+      )}
+      {unsupported && (
+        <div className="follow-caption observer-banner" role="status">
+          <p>{views.needsTrace(views.names[unsupported] ?? unsupported)}</p>
+          <RoundButton icon="close" label={dismiss} onClick={dismissReason} />
         </div>
       )}
       {observer !== null && <ObserverBanner run={run} observer={observer} />}

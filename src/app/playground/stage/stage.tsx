@@ -1,6 +1,6 @@
 /** The area that holds the views. */
 import './stage.css'
-import { useCallback, useRef, useState } from 'react'
+import { useCallback, useMemo, useRef, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import { COMPARE, showView } from '../../../session/view-state.ts'
 import { lazy } from '../../../ui/lazy.tsx'
@@ -8,8 +8,15 @@ import { useMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia, WIDE } from '../../../ui/use-media.ts'
 import { useComparing } from '../../../views/compare/compare-button.tsx'
-import { secondaryViewOf, shownView, VIEWS, type View, viewByName } from '../../../views/registry.ts'
-import { useViewState } from '../../../views/use-run.ts'
+import {
+  secondaryViewOf,
+  shownView,
+  useSupportedViews,
+  type View,
+  viewByName,
+  viewsFor,
+} from '../../../views/registry.ts'
+import { useRun } from '../../../views/use-run.ts'
 import { useSwipePages } from './use-swipe-pages.ts'
 
 interface Props {
@@ -27,24 +34,24 @@ const COMPARE_VIEW: View = {
   keepMounted: false,
 }
 
-const NAMES = VIEWS.map(({ name }) => name)
-
 /** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
 export function Stage({ run }: Props) {
+  const views = useRun(run, () => viewsFor(run.kind))
+  const names = useMemo(() => views.map(({ name }) => name), [views])
   const comparing = useComparing(run)
-  const alone = useViewState(run, (viewState) => viewByName(shownView(viewState).name).name)
+  const alone = useSupportedViews(run, (viewState) => viewByName(shownView(viewState).name).name)
   const view = comparing ? COMPARE_VIEW.name : alone
-  const beside = useViewState(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
+  const beside = useSupportedViews(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
   const show = useCallback((name: string) => showView(run.viewState, name), [run])
   const wide = useMedia(WIDE)
   const row = useRef<HTMLDivElement>(null)
-  const { seen } = useSwipePages(row, !wide && !comparing, NAMES, view, show)
+  const { seen } = useSwipePages(row, !wide && !comparing, names, view, show)
   const two = wide && beside !== null
   return (
     <div className={wide || comparing ? (two ? 'stage two' : 'stage') : 'stage pages'} ref={row}>
-      {(comparing ? [...VIEWS, COMPARE_VIEW] : VIEWS).map((each) => {
+      {(comparing ? [...views, COMPARE_VIEW] : views).map((each) => {
         const second = two && each.name === beside
-        const chosen = each.name === view || second
+        const selected = each.name === view || second
         const place = second ? 'second' : 'first'
         return (
           <Pane
@@ -52,8 +59,8 @@ export function Stage({ run }: Props) {
             run={run}
             view={each}
             place={place}
-            chosen={chosen}
-            visible={chosen || seen.has(each.name)}
+            selected={selected}
+            visible={selected || seen.has(each.name)}
           />
         )
       })}
@@ -65,15 +72,16 @@ interface PaneProps extends Props {
   readonly view: View
   readonly place: 'first' | 'second'
   /** Whether the view is selected. */
-  readonly chosen: boolean
+  readonly selected: boolean
   /** Whether it is visible, as it still is while being swiped away. */
   readonly visible: boolean
 }
 
 /** Holds one view. A hidden view is unmounted or idle. */
-function Pane({ run, view, place, chosen, visible }: PaneProps) {
+function Pane({ run, view, place, selected, visible }: PaneProps) {
   const { views } = useMessages()
-  const { name, Component, scrolls, keepMounted } = view
+  const { name, scrolls, keepMounted } = view
+  const Component = useRun(run, () => run.kind) === 'trace' ? view.Component : view.Sampled
   // A persistent view is not loaded or mounted until it is first shown.
   const [wasSeen, setWasSeen] = useState(visible)
   if (visible && !wasSeen) setWasSeen(true)
@@ -83,13 +91,13 @@ function Pane({ run, view, place, chosen, visible }: PaneProps) {
       role="tabpanel"
       id={`view-${name}`}
       aria-label={views.names[name]}
-      inert={!chosen}
-      aria-hidden={!chosen || undefined}
+      inert={!selected}
+      aria-hidden={!selected || undefined}
       // A scrollable region must be focusable.
       tabIndex={scrolls ? 0 : undefined}
     >
       <VisibleContext value={visible}>
-        {(visible || (keepMounted && wasSeen)) && <Component run={run} />}
+        {(visible || (keepMounted && wasSeen)) && Component && <Component run={run} />}
       </VisibleContext>
     </div>
   )

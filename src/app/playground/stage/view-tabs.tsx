@@ -3,15 +3,18 @@ import '../../../ui/menu.css'
 import './view-tabs.css'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { flushSync } from 'react-dom'
+import type { RecordingKind } from '../../../session/recording.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { COMPARED_VIEWS, VIEWS } from '../../../views/registry.ts'
+import { COMPARED_VIEWS, isUnsupported, VIEWS } from '../../../views/registry.ts'
 
 interface Props {
   /** Which side of the split view these tabs control. */
   readonly place: 'first' | 'second'
   readonly view: string
   readonly comparing?: boolean
+  readonly kind: RecordingKind
+  /** Also called for a disabled view, so that the page can say why. */
   choose(view: string): void
   /** Extra menu entries. */
   readonly children?: ReactNode
@@ -33,7 +36,7 @@ function tabId(place: 'first' | 'second', view: string): string {
 }
 
 /** The tabs that select a view. */
-export function ViewTabs({ place, view, comparing, choose, children }: Props) {
+export function ViewTabs({ place, view, comparing, kind, choose, children }: Props) {
   const names = (comparing ? COMPARED_VIEWS : VIEWS).map(({ name }) => name)
   const { views } = useMessages()
   const id = useId()
@@ -46,8 +49,18 @@ export function ViewTabs({ place, view, comparing, choose, children }: Props) {
     const hidden = tab.offsetLeft + tab.offsetWidth - box.offsetLeft - box.clientWidth
     box.scrollLeft = Math.min(Math.max(box.scrollLeft, hidden), tab.offsetLeft - box.offsetLeft)
   }, [place, view])
+  const disabledProps = (name: string) =>
+    isUnsupported(name, kind) && {
+      'aria-disabled': true,
+      'aria-controls': undefined,
+      title: views.needsTrace(views.names[name] ?? name),
+    }
   const move = (event: KeyboardEvent): void => {
-    const next = names[WAYS[event.key]?.(names.indexOf(view), names.length) ?? -1]
+    // A disabled tab takes the focus without being selected.
+    const reachable = names.filter((name) => MAIN_VIEWS.includes(name) || !isUnsupported(name, kind))
+    const focused = reachable.findIndex((name) => tabId(place, name) === (event.target as Element).id)
+    const from = isUnsupported(reachable[focused] ?? null, kind) ? focused : reachable.indexOf(view)
+    const next = reachable[WAYS[event.key]?.(from, reachable.length) ?? -1]
     if (next === undefined) return
     event.preventDefault()
     // A view from the menu has a tab only once it is selected.
@@ -75,6 +88,7 @@ export function ViewTabs({ place, view, comparing, choose, children }: Props) {
               aria-selected={each === view}
               aria-controls={`view-${comparing ? 'compare' : each}`}
               tabIndex={each === view ? 0 : -1}
+              {...disabledProps(each)}
               onClick={() => choose(each)}
             >
               {views.names[each]}
@@ -94,7 +108,13 @@ export function ViewTabs({ place, view, comparing, choose, children }: Props) {
         {names
           .filter((each) => !MAIN_VIEWS.includes(each))
           .map((each) => (
-            <button key={each} type="button" className="bare" onClick={() => choose(each)}>
+            <button
+              key={each}
+              type="button"
+              className="bare"
+              {...disabledProps(each)}
+              onClick={() => choose(each)}
+            >
               {views.names[each]}
             </button>
           ))}

@@ -32,6 +32,8 @@ export interface RoundSample {
   readonly blocks?: BeliefBlocks
   /** The fraction of all beliefs that are live: 1 in a converged cluster without suspicions. */
   readonly live: number
+  /** How many nodes are spreading a rumour. Absent in other protocols. */
+  readonly spreaders?: number
 }
 
 /** The messages sent in a round: (sender, receiver) pairs, and whether each was dropped. */
@@ -55,10 +57,12 @@ export function readRoundSample(
   const beliefs = new Uint8Array(nodes).fill(UNKNOWN)
   const known = new Float64Array(nodes).fill(ABSENT)
   let live = 0
+  let spreaders: number | null = null
   hosts.forEach((host, node) => {
     if (!host) return
     const summarize = host.summarize(member)
     live += summarize.live
+    if (summarize.spreads !== undefined) spreaders = (spreaders ?? 0) + Number(summarize.spreads)
     up[node] = 1
     beliefs[node] = summarize.belief
     known[node] = summarize.stamp
@@ -77,6 +81,7 @@ export function readRoundSample(
     close,
     ...listOf(hosts[close ?? -1]),
     live: live / (nodes * nodes),
+    ...(spreaders !== null && { spreaders }),
   }
 }
 
@@ -141,7 +146,9 @@ export function joinRoundSamples(parts: readonly RoundSample[]): RoundSample {
   // Sum integers: a sum of fractions would depend on how the nodes are split.
   const pairs = nodes * nodes
   const live = parts.reduce((sum, part) => sum + Math.round(part.live * pairs), 0) / pairs
-  const whole = { ...owner, up, beliefs, has, stamps, calls, lost, live }
+  const counts = parts.flatMap((part) => part.spreaders ?? [])
+  const spreaders = counts.length > 0 && { spreaders: counts.reduce((sum, count) => sum + count) }
+  const whole = { ...owner, up, beliefs, has, stamps, calls, lost, live, ...spreaders }
   const blocks = parts.flatMap((part) => part.blocks ?? [])
   return blocks.length === 0 ? whole : { ...whole, blocks: blocks.reduce(joinBlocks) }
 }

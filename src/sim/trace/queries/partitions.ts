@@ -2,6 +2,7 @@
 
 import type { ActiveFault } from '../../core/active-fault.ts'
 import { affectsTransport, type SentMessage } from '../../core/fault.ts'
+import { inMemberSet } from '../../core/member-set.ts'
 import type { Rng } from '../../core/rng.ts'
 import type { FaultSchedule } from '../../core/schedule.ts'
 import { NO_SIDE } from './sides.ts'
@@ -9,6 +10,8 @@ import { NO_SIDE } from './sides.ts'
 /** Cached results for one schedule. */
 interface PartitionCache {
   readonly cuts: Cuts
+  /** By node: its class. One node stands for all of its class. */
+  readonly classes: Int32Array
   /** Whether any link is cut, by set of active faults. */
   readonly anyCut: Map<string, boolean>
   /** The sides, by set of active faults and nodes that are up. */
@@ -19,9 +22,46 @@ const caches = new WeakMap<FaultSchedule, PartitionCache>()
 const MAX_CACHED = 64
 
 function cacheOf(schedule: FaultSchedule): PartitionCache {
-  const known = caches.get(schedule) ?? { cuts: createCuts(schedule), anyCut: new Map(), sides: new Map() }
+  const known = caches.get(schedule) ?? { ...classify(schedule), anyCut: new Map(), sides: new Map() }
   caches.set(schedule, known)
   return known
+}
+
+/** Testing every pair of more nodes than this would block the page. */
+const MAX_PAIRWISE_NODES = 256
+
+/**
+ * In a small cluster every node is a class of its own. In a large one, nodes are alike unless a fault's target
+ * tells them apart, and faults that name no node are left out.
+ */
+function classify(schedule: FaultSchedule): Pick<PartitionCache, 'cuts' | 'classes'> {
+  const { nodes } = schedule.scenario
+  if (nodes <= MAX_PAIRWISE_NODES)
+    return { cuts: createCuts(schedule), classes: new Int32Array(nodes).map((_, node) => node) }
+  const targetsOf = ({ action: { members, from, to } }: ActiveFault): string[] =>
+    [members, from, to].map((target) => String(target ?? '')).filter(Boolean)
+  const activeFaults = schedule.activeFaults.filter(
+    (each) => each.fault.question === 'passage' && targetsOf(each).length > 0,
+  )
+  let classes = new Int32Array(nodes)
+  for (const target of new Set(activeFaults.flatMap(targetsOf))) {
+    const numbers = new Map<number, number>()
+    classes = classes.map((old, node) => {
+      const key = 2 * old + Number(inMemberSet(target, node))
+      if (!numbers.has(key)) numbers.set(key, numbers.size)
+      return numbers.get(key) as number
+    })
+  }
+  return { cuts: createCuts({ ...schedule, activeFaults }), classes }
+}
+
+/** Returns the first node of each class that passes a test, by class. */
+function representatives(classes: Int32Array, passes: (node: number) => boolean): Map<number, number> {
+  const firsts = new Map<number, number>()
+  classes.forEach((kind, node) => {
+    if (passes(node) && !firsts.has(kind)) firsts.set(kind, node)
+  })
+  return firsts
 }
 
 /** Returns the cached value for a key, computing it if necessary. */
@@ -34,10 +74,10 @@ function memoize<Kept>(known: Map<string, Kept>, key: string, find: () => Kept):
 
 /** Whether any link is cut at a tick. */
 export function isAnyCut(schedule: FaultSchedule, tick: number): boolean {
-  const { cuts, anyCut } = cacheOf(schedule)
+  const { cuts, classes, anyCut } = cacheOf(schedule)
   if (!cuts.any(tick)) return false
   return memoize(anyCut, keyAt(schedule, tick), () => {
-    const nodes = Array.from({ length: schedule.scenario.nodes }, (_, node) => node)
+    const nodes = [...representatives(classes, () => true).values()]
     return nodes.some((from) => nodes.some((to) => from !== to && cuts.isCut(from, to, tick)))
   })
 }
@@ -48,8 +88,8 @@ export function isAnyCut(schedule: FaultSchedule, tick: number): boolean {
  * Sides are numbered from 0 in the order of their first members; a node that is down has NO_SIDE.
  */
 export function cutSides(schedule: FaultSchedule, tick: number, up: Uint8Array): Int32Array {
-  const { cuts, sides } = cacheOf(schedule)
-  return memoize(sides, `${keyAt(schedule, tick)} ${up.join('')}`, () => sidesUnder(cuts, tick, up))
+  const { cuts, classes, sides } = cacheOf(schedule)
+  return memoize(sides, `${keyAt(schedule, tick)} ${up.join('')}`, () => sidesUnder(cuts, classes, tick, up))
 }
 
 /** A cache key for the active faults. A fault that changes over time gets a new key each tick. */
@@ -62,25 +102,29 @@ function keyAt({ activeFaults }: FaultSchedule, tick: number): string {
   return keys.join()
 }
 
-function sidesUnder({ any, isCut }: Cuts, tick: number, up: Uint8Array): Int32Array {
+function sidesUnder({ any, isCut }: Cuts, classes: Int32Array, tick: number, up: Uint8Array): Int32Array {
   const isWhole = !any(tick)
   const sides = Int32Array.from(up, (there) => (there === 1 && isWhole ? 0 : NO_SIDE))
   if (isWhole) return sides
-  const isFree = (node: number): boolean => up[node] === 1 && sides[node] === NO_SIDE
+  const firsts = representatives(classes, (node) => up[node] === 1)
+  const nodes = [...firsts.values()]
+  const isFree = (node: number): boolean => sides[node] === NO_SIDE
   let side = 0
-  for (let first = 0; first < up.length; first++) {
+  for (const first of nodes) {
     if (!isFree(first)) continue
     sides[first] = side
     const queue = [first]
     for (const node of queue)
-      for (let other = 0; other < up.length; other++) {
+      for (const other of nodes) {
         if (!isFree(other) || (isCut(node, other, tick) && isCut(other, node, tick))) continue
         sides[other] = side
         queue.push(other)
       }
     side++
   }
-  return sides
+  return classes.map((kind, node) =>
+    up[node] === 1 ? (sides[firsts.get(kind) as number] as number) : NO_SIDE,
+  )
 }
 
 export interface Cuts {

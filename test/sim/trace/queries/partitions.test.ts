@@ -6,10 +6,10 @@ import { randomFaults } from '../../../../src/sim/core/random-faults.ts'
 import { scheduleOf } from '../../../../src/sim/core/schedule.ts'
 import { FAULTS } from '../../../../src/sim/faults/registry.ts'
 import { timestampsDeclaration } from '../../../../src/sim/protocols/timestamps.ts'
-import { createCuts } from '../../../../src/sim/trace/queries/partitions.ts'
+import { createCuts, cutSides, isAnyCut } from '../../../../src/sim/trace/queries/partitions.ts'
 import { cutSidesIn } from '../../../../src/sim/trace/queries/past-partitions.ts'
 import { createRunEventReader } from '../../../../src/sim/trace/queries/run-events.ts'
-import { NO_SIDE } from '../../../../src/sim/trace/queries/sides.ts'
+import { NO_SIDE, sideSizes } from '../../../../src/sim/trace/queries/sides.ts'
 import { traceBy, wordsBy } from '../../../support/handwritten-trace.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
@@ -155,4 +155,18 @@ test('all other events are reported during a cut, and a cut may end at the first
     { kind: 'agreed', tick: 1 },
     { kind: 'down' },
   ])
+})
+
+test('the sides of thousands of nodes are found without testing every pair', () => {
+  const actions = [
+    { at: 0, kind: 'partition', members: '0-1999' },
+    { at: 0, kind: 'cut', from: 1, to: 2 },
+    { at: 0, kind: 'swizzle' },
+    { at: 10, kind: 'partition', members: '1000-2999' },
+  ]
+  const schedule = scheduleOf(scenarioOf({ nodes: 4000, actions }), FAULTS)
+  const up = new Uint8Array(4000).fill(1, 1)
+  expect(sideSizes(cutSides(schedule, 5, up))).toEqual([1999, 2000])
+  expect(sideSizes(cutSides(schedule, 10, up))).toEqual([999, 1000, 1000, 1000])
+  expect(isAnyCut(schedule, 5)).toBe(true)
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { cellsOfPairs, kindAt, liveShare } from '../../../../src/app/playground/crowd/paint-blocks.ts'
-import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../../src/session/crowd/crowd.ts'
-import { LIVE, STALE } from '../../../../src/sim/core/belief.ts'
+import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../src/session/samples/round-samples.ts'
+import { LIVE, STALE } from '../../../src/sim/core/belief.ts'
+import { cellsOfPairs, kindAt, liveShare } from '../../../src/views/matrix/blocks.ts'
 
 test("a block's pixels show each belief in proportion to its pairs", () => {
   const counts = new Uint8Array(2 * BLOCK_KINDS)

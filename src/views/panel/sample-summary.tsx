@@ -1,0 +1,92 @@
+/** The side panel's cluster summary for a large cluster, whose samples cover one member. */
+import './cluster-summary.css'
+import { type FormEvent, useId, useState } from 'react'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { oneDecimal } from '../../ui/round-off.ts'
+import { nextUpdateOf } from '../follow/followed.ts'
+import { NumberField } from '../number-field.tsx'
+import { sampleCounts } from '../samples/counts.ts'
+import { countUpIn } from '../samples/spread.ts'
+import { describeStatus } from '../samples/status.ts'
+import { hasMeaningfulAge } from '../stamp.ts'
+import { useRefresh } from '../use-refresh.ts'
+
+export function SampleSummary({ run }: { readonly run: Run }) {
+  useRefresh(run)
+  const words = useMessages()
+  const { format, largeCluster, views } = words
+  const { samples, protocol, frame, viewState } = run
+  const id = useId()
+  const [typed, setTyped] = useState(Number.NaN)
+  const sample = samples?.current
+  if (!samples || !sample) return null
+  const up = countUpIn(sample)
+  const { node, declaredDead, suspicious } = sampleCounts(sample)
+  const paused = frame.frozen.reduce((sum, isPaused) => sum + isPaused, 0)
+  const next =
+    viewState.get().followed === null && hasMeaningfulAge(protocol) && nextUpdateOf(run, frame, node)
+  const select = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    if (typed < frame.nodes) viewState.set({ selected: typed })
+  }
+  const figures = [
+    [views.truth.up(paused, 0, 0), views.truth.upOf(up, frame.nodes)],
+    detectsFailures(protocol) &&
+      up > 0 && [
+        largeCluster.believedAlive,
+        format.number(oneDecimal((sample.live * frame.nodes ** 2) / up)),
+      ],
+    suspicious > 0 && [largeCluster.suspecting(node), format.number(suspicious)],
+    declaredDead > 0 && [largeCluster.givenUp(node), format.number(declaredDead)],
+  ].filter((figure) => figure !== false)
+  return (
+    <section className="belief-truth">
+      <h2>{views.truth.heading}</h2>
+      <div className="sample-tools">
+        <form onSubmit={select}>
+          <label htmlFor={id}>{largeCluster.node}</label>
+          <NumberField
+            id={id}
+            spec={{ unit: 'member', minimum: 0, maximum: frame.nodes - 1 }}
+            value={typed}
+            change={setTyped}
+          />
+          <button type="submit">{largeCluster.select}</button>
+        </form>
+        {next && (
+          <button type="button" onClick={() => viewState.set({ followed: next })}>
+            {words.spread.follow(nodeName(node), words.stamps[protocol.stamp].name)}
+          </button>
+        )}
+      </div>
+      <dl>
+        {figures.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  )
+}
+
+/** Explains what the dots do not show, and announces it: a sample has no events for the live region. */
+export function SampleStatus({ run }: { readonly run: Run }) {
+  useRefresh(run)
+  const words = useMessages()
+  const { samples, schedule, protocol, frame } = run
+  const lines = samples?.current
+    ? describeStatus({ samples, schedule, protocol, frame }, samples.current, words)
+    : []
+  return (
+    <div className="sample-status" aria-live="polite">
+      {lines.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,73 @@
+/** The entries that a round sample holds, as member list rows: everyone's for one member, and one whole list. */
+import type { Messages } from '../../locales/index.ts'
+import type { RoundSample } from '../../session/samples/round-samples.ts'
+import type { Run } from '../../session/session.ts'
+import { ABSENT, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { beliefName } from '../beliefs.ts'
+import { type MemberLists, readMemberLists } from '../lists/rows.ts'
+import { countByBelief } from './counts.ts'
+
+/** Returns the member lists at the cursor, from whichever recording the run has. */
+export function memberListsOf(run: Run, words: Messages): MemberLists {
+  const lists = readMemberLists(run, words)
+  const sample = run.samples?.current
+  if (!sample) return lists
+  const { protocol, schedule } = run
+  const { tFailMs, ticksPerRound } = schedule.scenario.params
+  // Other stamps age from when they arrived, which a sample does not record.
+  const failMs = protocol.stamp === 'timestamp' && typeof tFailMs === 'number' ? tFailMs : null
+  const leftMsOf = (observer: number, member: number): number | null => {
+    if (failMs === null || observer === member || beliefIn(sample, observer, member) !== LIVE) return null
+    const nowMs = schedule.clockOf(observer).at(sample.round * ticksPerRound)
+    return Math.max(0, failMs - (nowMs - stampIn(sample, observer, member)))
+  }
+  const left = (observer: number, member: number): number | null => {
+    const leftMs = leftMsOf(observer, member)
+    return leftMs === null || failMs === null ? null : Math.min(1, leftMs / failMs)
+  }
+  const state = failMs === null ? words.lists.state : words.lists.timeLeft
+  return {
+    ...lists,
+    left,
+    drains: failMs !== null,
+    headings: { value: words.lists.stamps[protocol.stamp], detail: null, state },
+    row(observer, member) {
+      const stamp = stampIn(sample, observer, member)
+      const value = lists.stampText(stamp)
+      const row = { member, value, brief: value, detail: '', left: left(observer, member) }
+      const leftMs = leftMsOf(observer, member)
+      if (protocol.stamp === 'rumour') {
+        const { informed, uninformed } = words.legend.dots
+        const belief = stamp === ABSENT ? UNKNOWN : LIVE
+        return { ...row, leftMs, belief, state: stamp === ABSENT ? uninformed : informed }
+      }
+      const belief = beliefIn(sample, observer, member)
+      return {
+        ...row,
+        leftMs,
+        belief,
+        state: observer === member ? words.beliefs.self : lists.stateText(belief),
+      }
+    },
+  }
+}
+
+function beliefIn(sample: RoundSample, observer: number, member: number): number {
+  return (member === sample.member ? sample.beliefs[observer] : sample.list?.[member]) ?? UNKNOWN
+}
+
+/** The pair must be in the sample: its member, or else its selected node as the observer. */
+export function stampIn(sample: RoundSample, observer: number, member: number): number {
+  const { stamps, has, listStamps } = sample
+  return (member === sample.member ? stamps[has[observer] as number] : listStamps?.[member]) ?? ABSENT
+}
+
+/** Sums up entries by belief, as in "4,094 alive and 2 stale". */
+export function describeBeliefCounts(beliefs: Uint8Array, words: Messages): string {
+  const { number, list } = words.format
+  return list(
+    countByBelief(beliefs).flatMap((count, belief) =>
+      count > 0 ? `${number(count)} ${words.beliefs[beliefName(belief)]}` : [],
+    ),
+  )
+}

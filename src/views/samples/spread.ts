@@ -1,0 +1,89 @@
+/** Follows an update through a large cluster's round samples. */
+import type { Messages } from '../../locales/index.ts'
+import type { RoundSample, RoundSamples } from '../../session/samples/round-samples.ts'
+import type { Run } from '../../session/session.ts'
+import type { Followed } from '../../session/view-state.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { countHolders, newestStamp, sampleCounts } from './counts.ts'
+
+type History = Pick<RoundSamples, 'current' | 'history'>
+
+/** A rumour is always followed, because it is all that its protocol has. */
+export function followedIn({ protocol, viewState }: Pick<Run, 'protocol' | 'viewState'>): Followed | null {
+  return protocol.stamp === 'rumour' ? RUMOUR : viewState.get().followed
+}
+
+const RUMOUR: Followed = { member: 0, stamp: 1 }
+
+/** Returns the followed stamp; null if it does not exist yet, or the samples are about another member. */
+export function followedStamp(samples: History, followed: Followed | null): number | null {
+  if (followed === null || samples.current?.member !== followed.member) return null
+  if (followed.round === undefined) return followed.stamp
+  const history = samples.history(followed.round)
+  const [before] = history
+  if (before?.round !== followed.round) return null
+  const first = history.find((sample) => newestStamp(sample) > newestStamp(before))
+  return first ? newestStamp(first) : null
+}
+
+export interface SampledSpread {
+  /** The last sample before any message carried the stamp. */
+  readonly start: RoundSample
+  /** How many nodes have it, by rounds since `start`. */
+  readonly counts: readonly number[]
+  /** The round after `start` in which all nodes that were up had it, or null. */
+  readonly full: number | null
+}
+
+/** Returns the spread up to the cursor; null if it has not begun, or its first rounds are not stored. */
+export function sampledSpread(samples: History, followed: Followed): SampledSpread | null {
+  const stamp = followedStamp(samples, followed) ?? ABSENT
+  const history = samples.history(followed.round ?? 0)
+  const first = history.findIndex((sample) => countHolders(sample, stamp) > 0)
+  const since = history.slice(Math.max(0, first - 1))
+  const [start] = since
+  if (!start || first < 0 || (first === 0 && start.round > 0)) return null
+  // A stamp is made in one round, and may be sent in the same one.
+  const counts = since.map((sample, round) => (round === 0 ? 1 : countHolders(sample, stamp)))
+  const full = since.findIndex((sample, round) => counts[round] === countUpIn(sample))
+  return { start, counts, full: full < 0 ? null : full }
+}
+
+export function countUpIn(sample: RoundSample): number {
+  return sampleCounts(sample).observers + (sample.up[sample.member] as number)
+}
+
+/** Says how many nodes have the followed stamp. It replays nothing unless `followed` names a round. */
+export function describeSampledSpread(samples: History, followed: Followed, words: Messages): string {
+  const stamp = followedStamp(samples, followed)
+  const { current } = samples
+  if (current !== null && current.member !== followed.member)
+    return words.largeCluster.outOfFocus(followed.member)
+  if (current === null || stamp === null) return words.followed.notMade
+  const [holders, up] = [countHolders(current, stamp), countUpIn(current)]
+  if (holders === 0) return words.followed.nobody
+  const spread = followed.round === undefined ? null : sampledSpread(samples, followed)
+  if (spread === null) return words.followed.some(holders, up)
+  if (holders === up && spread.full !== null) return words.followed.all(up, spread.full)
+  return words.followed.someAfter(holders, up, spread.counts.length - 1)
+}
+
+/**
+ * Whether a rumour will reach no further node: none has been spreading it for as long as a message can be in
+ * flight. Counting messages would not do, because in pull mode the requests never stop.
+ */
+export function hasDiedOut(
+  samples: Pick<RoundSamples, 'at'>,
+  { round }: RoundSample,
+  { activeFaults, flightRounds, timeBase }: FaultSchedule,
+): boolean {
+  const first = round - flightRounds
+  for (let each = first; each <= round; each++) if (samples.at(each)?.spreaders !== 0) return false
+  // A paused or slow node may have the rumour in its inbox, and a node that starts may bring it back.
+  const quietTick = first * timeBase.ticksPerRound
+  return activeFaults.every(({ fault, from, until }) => {
+    if (fault.kind === 'freeze' || fault.question === 'pace') return until < quietTick
+    return fault.question !== 'life' || from < quietTick
+  })
+}
