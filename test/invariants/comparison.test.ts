@@ -1,4 +1,4 @@
-/** A run and its twin are equal until their difference takes effect, and each matches a standalone run. */
+/** A run and its comparison run are equal until their difference takes effect, and each matches a standalone run. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Difference, NO_DIFFERENCE, twinOf } from '../../src/session/twin/comparison.ts'

@@ -16,7 +16,7 @@
  * | judge   | subject  | from + 16·to     |                       |
  * | send    | receiver | kind, transport  | seq, due tick, bytes  |
  * | note    | subject  | which note       | value                 |
- * | pause   | node     | froze, goes on   |                       |
+ * | pause   | node     | paused, resumed  |                       |
  * | touch   | receiver | what was done    | sender, seq, due tick |
  */
 import { hashString } from './rng.ts'

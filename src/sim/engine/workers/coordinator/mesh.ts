@@ -5,8 +5,7 @@ import type { HostSnapshot } from '../../node/host.ts'
 import type { StartOrder, TickWindow, WindowReport } from '../../tick-window.ts'
 import { type Checkpoint, liveHostSnapshots } from '../../traced/checkpoint.ts'
 import { packWork, type ShardWork } from '../shard/packing.ts'
-import { createPlacement } from './placement.ts'
-import { createSupervisor, type SupervisorOptions } from './supervisor.ts'
+import { createPlacement, createSupervisor, type SupervisorOptions } from './supervisor.ts'
 
 export interface Mesh {
   /**

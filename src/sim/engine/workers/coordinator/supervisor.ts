@@ -4,13 +4,12 @@
  */
 import type { NodeState } from '../../../core/protocol.ts'
 import type { Scenario } from '../../../core/scenario.ts'
-import { shardName } from '../../../core/shards.ts'
+import { shardName, shardOf } from '../../../core/shards.ts'
 import type { HostSnapshot } from '../../node/host.ts'
 import type { ProcessEnd, WindowReport } from '../../tick-window.ts'
 import { type BlockRecipient, unpackReports } from '../shard/packing.ts'
 import type { FromShard } from '../thread-messages.ts'
 import { createPendingRequests, type PendingRequests } from './pending-requests.ts'
-import type { Placement } from './placement.ts'
 import { createShardWorkers, type ShardWorker, type ShardWorkers } from './shard-workers.ts'
 
 export interface Supervisor {
@@ -238,6 +237,43 @@ function createLosses(crashed: (lost: readonly NodeLoss[]) => void): Losses {
       const all = lost.sort((a, b) => (a.nodes[0] as number) - (b.nodes[0] as number))
       lost = []
       crashed(all)
+    },
+  }
+}
+
+// Tracks which nodes run in which shard.
+
+interface Placement {
+  /** The shard that a node is assigned to. */
+  shardOf(node: number): number
+  /** The nodes that have a process in a shard. */
+  nodesIn(shard: number): ReadonlySet<number>
+  /** Records that a node has a process. */
+  add(node: number): void
+  /** Records that a node's process ended. Returns false if it had none. */
+  remove(node: number): boolean
+  /** Groups items by the shard of their node. */
+  sort<Item>(items: Iterable<Item>, nodeOf: (item: Item) => number): ReadonlyMap<number, readonly Item[]>
+}
+
+export function createPlacement(nodes: number, shards: number): Placement {
+  const processes = Array.from({ length: shards }, () => new Set<number>())
+  const homeOf = (node: number): number => shardOf(node, nodes, shards)
+  const nodesIn = (shard: number): Set<number> => processes[shard] as Set<number>
+  return {
+    shardOf: homeOf,
+    nodesIn,
+    add: (node) => nodesIn(homeOf(node)).add(node),
+    remove: (node) => nodesIn(homeOf(node)).delete(node),
+    sort<Item>(items: Iterable<Item>, nodeOf: (item: Item) => number) {
+      const sorted = new Map<number, Item[]>()
+      for (const item of items) {
+        const shard = homeOf(nodeOf(item))
+        const others = sorted.get(shard)
+        if (others) others.push(item)
+        else sorted.set(shard, [item])
+      }
+      return sorted
     },
   }
 }

@@ -1,6 +1,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { createPlacement } from '../../../../../src/sim/engine/workers/coordinator/placement.ts'
-import { createSupervisor } from '../../../../../src/sim/engine/workers/coordinator/supervisor.ts'
+import {
+  createPlacement,
+  createSupervisor,
+} from '../../../../../src/sim/engine/workers/coordinator/supervisor.ts'
 import { packReports } from '../../../../../src/sim/engine/workers/shard/packing.ts'
 import { DummyWorker, turn } from '../../../../support/dummy-worker.ts'
 import { scenarioOf } from '../../../../support/play.ts'

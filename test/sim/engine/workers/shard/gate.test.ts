@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createGate } from '../../../../../src/sim/engine/workers/shard/gate.ts'
+import { createGate } from '../../../../../src/sim/engine/workers/shard/shard-thread.ts'
 
 type Letters = ReturnType<typeof createGate<string>>
 
