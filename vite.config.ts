@@ -3,6 +3,7 @@ import { defineConfig } from 'vite'
 import { element } from './scripts/element.ts'
 import { offline } from './scripts/offline/plugin.ts'
 import { plainExports } from './scripts/plain-exports.ts'
+import { schemas } from './scripts/schemas.ts'
 import { securityHeaders } from './scripts/security-headers.ts'
 import { workers } from './scripts/workers.ts'
 
@@ -11,7 +12,7 @@ export default defineConfig({
   base: './',
   // One page and no routes: an address that is not there is an error, not the page again.
   appType: 'mpa',
-  plugins: [react(), securityHeaders(), element(), offline(), plainExports()],
+  plugins: [react(), securityHeaders(), element(), schemas(), offline(), plainExports()],
   build: {
     target: 'es2022',
     modulePreload: {

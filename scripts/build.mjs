@@ -11,6 +11,7 @@ const sources = [
   'scripts/element.ts',
   'scripts/offline',
   'scripts/plain-exports.ts',
+  'scripts/schemas.ts',
   'scripts/security-headers.ts',
   'scripts/workers.ts',
   'tsconfig.json',

@@ -7,7 +7,8 @@ import type { Plugin } from 'vite'
 const source = fileURLToPath(new URL('service-worker.js', import.meta.url))
 
 /** Whether a file is one that the page itself never loads. */
-const isForOthers = (file: string): boolean => ['sw.js', '_headers', 'element.js'].includes(file)
+const isForOthers = (file: string): boolean =>
+  ['sw.js', '_headers', 'element.js'].includes(file) || file.startsWith('schemas/')
 
 export const offline = (): Plugin => ({
   name: 'offline',

@@ -2,7 +2,7 @@
 export interface Context {
   stdout(text: string): void
   stderr(text: string): void
-  readStdin(): Promise<string>
+  stdin(): AsyncIterable<Uint8Array>
   /** Whether standard error is a terminal, which can show a progress bar. */
   readonly isTerminal: boolean
   /** The file that worker threads load. Without it, a sweep runs on the calling thread. */

@@ -1,6 +1,6 @@
 /** The command's exit codes and expected errors. */
 import { getSystemErrorMap } from 'node:util'
-import { describeProblem } from '../experiments/describe-problem.ts'
+import { describeError } from '../formats/describe-error.ts'
 import type { Result } from '../sim/core/result.ts'
 
 /** The command was valid, but it failed or found a violation. */
@@ -22,7 +22,7 @@ export class CliError extends Error {
 /** Returns the value, or throws the problem as a sentence. `source` names the file that it came from. */
 export function unwrap<T>(result: Result<T>, source?: string): T {
   if (result.ok) return result.value
-  const sentence = describeProblem(result.problem)
+  const sentence = describeError(result.problem)
   throw new CliError(source === undefined ? sentence : `${source}: ${sentence}`)
 }
 

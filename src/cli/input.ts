@@ -1,8 +1,17 @@
-/** Reads the files that commands are given. */
-import { readFileSync } from 'node:fs'
-import { describeProblem } from '../experiments/describe-problem.ts'
-import { type Results, readResults } from '../experiments/sweep/results.ts'
-import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+/** Reads the files that commands are given. The path "-" stands for standard input. */
+import { createReadStream, readFileSync, statSync } from 'node:fs'
+import { describeError } from '../formats/describe-error.ts'
+import {
+  type ContentOf,
+  type Kind,
+  MAX_FILE_BYTES,
+  MAX_RESULTS_BYTES,
+  readFile,
+  startsLikeResults,
+  TOO_LONG,
+} from '../formats/reader.ts'
+import { err, ok, type Result } from '../sim/core/result.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Context } from './context.ts'
 import { CliError, reasonOf, unwrap } from './errors.ts'
@@ -15,24 +24,54 @@ export function readInput(path: string, exitCode?: number): Buffer {
   }
 }
 
-export function parseJson(text: string, source: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch (error) {
-    throw new CliError(`Cannot parse ${source} as JSON: ${reasonOf(error).replaceAll(/\s+/g, ' ')}.`)
-  }
+/** Reads a file of one of the `kinds`, and prints a warning for what it ignored. */
+export async function loadFile<K extends Kind>(
+  path: string,
+  kinds: readonly K[],
+  context: Context,
+  registry = CROWD_REGISTRY,
+): Promise<ContentOf<K>> {
+  const bytes = await readBytes(
+    path,
+    context,
+    kinds.some((kind) => kind === 'results'),
+  )
+  const source = nameOf(path)
+  const read = bytes.ok ? readFile(bytes.value, kinds, { registry }) : bytes
+  if (!read.ok && kinds.join() === 'results' && read.problem.code === 'wrong-kind')
+    throw new CliError(`${source} is not a results file written by sweep. ${describeError(read.problem)}`)
+  const content = unwrap(read, source)
+  for (const warning of content.warnings) context.stderr(`warning: ${source}: ${describeError(warning)}\n`)
+  return content
 }
 
-/** Reads a scenario from a file, or from standard input if the path is "-". */
+/** Reads a scenario, or that of a saved run. */
 export async function loadScenario(path: string, context: Context): Promise<Scenario> {
-  const source = path === '-' ? 'standard input' : path
-  const text = path === '-' ? await context.readStdin() : readInput(path).toString()
-  return unwrap(readScenario(parseJson(text, source), LOCAL_REGISTRY), source)
+  return (await loadFile(path, ['scenario', 'run'], context, LOCAL_REGISTRY)).scenario
 }
 
-/** Reads a results file that `sweep` wrote. */
-export function loadResults(path: string): Results {
-  const results = readResults(readInput(path).toString(), CROWD_REGISTRY)
-  if (results.ok) return results.value
-  throw new CliError(`${path} is not a results file written by sweep. ${describeProblem(results.problem)}`)
+function nameOf(path: string): string {
+  return path === '-' ? 'standard input' : path
+}
+
+/** Stops at the limit, since a pipe or a device may never end. */
+async function readBytes(path: string, context: Context, mayBeResults: boolean): Promise<Result<Uint8Array>> {
+  const chunks: Uint8Array[] = []
+  let [length, limit] = [0, MAX_FILE_BYTES]
+  try {
+    if (path !== '-' && !mayBeResults && statSync(path).size > limit) return TOO_LONG
+    for await (const chunk of path === '-'
+      ? context.stdin()
+      : createReadStream(path, { highWaterMark: 1 << 20 })) {
+      chunks.push(chunk)
+      length += chunk.length
+      if (length <= limit) continue
+      if (limit === MAX_RESULTS_BYTES) return err('too-long', { maximum: limit })
+      if (!mayBeResults || !startsLikeResults(Buffer.concat(chunks))) return TOO_LONG
+      limit = MAX_RESULTS_BYTES
+    }
+  } catch (error) {
+    throw new CliError(`Cannot read ${nameOf(path)}: ${reasonOf(error)}.`)
+  }
+  return ok(Buffer.concat(chunks))
 }

@@ -1,6 +1,5 @@
 #!/usr/bin/env node
 /** The entry point of the `gossip-playground` command. Its worker threads load this file too. */
-import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
 import { EXIT_INTERRUPTED } from './errors.ts'
@@ -17,7 +16,7 @@ async function main(): Promise<void> {
   process.exitCode = await runCli(process.argv.slice(2), {
     stdout: (output) => void process.stdout.write(output),
     stderr: (output) => void process.stderr.write(output),
-    readStdin: () => text(process.stdin),
+    stdin: () => process.stdin,
     isTerminal: process.stderr.isTTY === true && process.env.TERM !== 'dumb',
     workerFile: fileURLToPath(import.meta.url),
     onInterrupt(handler) {

@@ -1,5 +1,6 @@
 /** Assembles the subcommands into one program, and runs a command line. */
 import { Command, CommanderError } from 'commander'
+import { checkCommand } from './commands/check.ts'
 import { decodeCommand } from './commands/decode.ts'
 import { detectCommand } from './commands/detect.ts'
 import { followCommand } from './commands/follow.ts'
@@ -9,6 +10,7 @@ import { mergeCommand } from './commands/merge.ts'
 import { mistakeCommand } from './commands/mistake.ts'
 import { rumourCommand } from './commands/rumour.ts'
 import { runCommand } from './commands/run.ts'
+import { schemaCommand } from './commands/schema.ts'
 import { serveCommand } from './commands/serve.ts'
 import { spreadCommand } from './commands/spread.ts'
 import { staleCommand } from './commands/stale.ts'
@@ -33,6 +35,8 @@ const COMMANDS: readonly ((context: Context) => Command)[] = [
   rumourCommand,
   sweepCommand,
   mergeCommand,
+  checkCommand,
+  schemaCommand,
   stormCommand,
   joinCommand,
   decodeCommand,

@@ -146,7 +146,7 @@ class PlaygroundElement extends BaseElement {
   #loadScenario(json: string): void {
     const connection = this.#connection
     this.#loaded = this.#loaded
-      .then(() => connection?.call('load', [JSON.parse(json)]))
+      .then(() => connection?.call('load', [json]))
       .catch((error: Error) => {
         // The element was removed or reopened in the meantime.
         if (connection !== this.#connection) return

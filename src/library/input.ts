@@ -3,11 +3,13 @@
  * They are validated at run time, because they often come from JSON.
  */
 
-import { describeProblem } from '../experiments/describe-problem.ts'
+import { describeError } from '../formats/describe-error.ts'
 import type { Result } from '../sim/core/result.ts'
 
 /** A scenario as it is written in a file. Every field has a default. */
 export interface ScenarioInput {
+  /** The address of the JSON Schema, for editors. */
+  readonly $schema?: string
   /** The format version, 1. */
   readonly version?: number
   /** A built-in protocol or a registered one. The default is `timestamps`. */
@@ -15,7 +17,7 @@ export interface ScenarioInput {
   readonly nodes?: number
   readonly seed?: number
   readonly params?: Readonly<Record<string, number | string | boolean>>
-  readonly actions?: readonly (ActionInput & { readonly at: number })[]
+  readonly actions?: readonly (ActionInput & { readonly at: number | string })[]
   /** A script in the page's teaching language, as in a saved scenario. */
   readonly code?: { readonly text: string; readonly members?: string; readonly declares?: object }
 }
@@ -23,13 +25,13 @@ export interface ScenarioInput {
 /** A fault or an operator's command, such as `{ kind: 'kill', node: 3 }`. */
 export interface ActionInput {
   readonly kind: string
-  /** The tick at which it happens. */
-  readonly at?: number
-  readonly [field: string]: number | string | boolean | undefined
+  /** The tick at which it happens, or a time such as `'5s'`. */
+  readonly at?: number | string
+  readonly [field: string]: number | string | boolean | readonly (number | string)[] | undefined
 }
 
 /** Returns the value, or throws an error that says what is wrong. */
 export function orThrow<T>(result: Result<T>): T {
   if (result.ok) return result.value
-  throw new Error(describeProblem(result.problem))
+  throw new Error(describeError(result.problem))
 }

@@ -6,10 +6,11 @@ import {
   type RunReport,
   runScenario,
 } from '../experiments/run.ts'
+import { readActionInput, readScenarioFile } from '../formats/reader.ts'
 import { divergence } from '../session/divergence.ts'
 import { withEdits } from '../session/edit-actions.ts'
 import { readInteger } from '../sim/core/parameter.ts'
-import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
 import { absentNodes } from '../sim/core/schedule.ts'
 import type { EngineRegistry } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
@@ -23,7 +24,10 @@ export interface Simulation {
   /**
    * The scenario with its defaults filled in and every action so far. `simulate` reproduces the run from it.
    */
-  readonly scenario: ScenarioInput & Required<Omit<ScenarioInput, 'code'>>
+  readonly scenario: ScenarioInput &
+    Required<Omit<ScenarioInput, 'code' | '$schema'>> & {
+      readonly actions: readonly { readonly at: number }[]
+    }
   /** Runs one round, or the given number. */
   step(rounds?: number): void
   /**
@@ -46,24 +50,27 @@ export interface SimulationFrame extends PlainFrame {
 
 /**
  * Runs a scenario for `rounds` rounds (200 by default) and returns the report that `gossip-playground run`
- * prints.
+ * prints. The scenario can also be the text or the bytes of a file, including a saved run.
  * @throws if the scenario is not valid.
  */
-export function simulate(scenario: ScenarioInput, options: { readonly rounds?: number } = {}): RunReport {
+export function simulate(
+  scenario: ScenarioInput | string | Uint8Array,
+  options: { readonly rounds?: number } = {},
+): RunReport {
   if (typeof options !== 'object' || options === null)
     throw new Error('The options must be an object such as { rounds: 100 }.')
   const rounds = orThrow(readInteger('rounds', options.rounds ?? DEFAULT_ROUNDS, 1, MAX_ROUNDS))
   const registry = currentRegistry()
-  return runScenario(orThrow(readScenario(scenario, registry)), rounds, { registry })
+  return runScenario(orThrow(readScenarioFile(scenario, registry)).scenario, rounds, { registry })
 }
 
 /**
  * Creates a simulation that stands before its first round.
  * @throws if the scenario is not valid.
  */
-export function createSimulation(input: ScenarioInput = {}): Simulation {
+export function createSimulation(input: ScenarioInput | string | Uint8Array = {}): Simulation {
   const registry = currentRegistry()
-  let scenario = orThrow(readScenario(input, registry))
+  let { scenario } = orThrow(readScenarioFile(input, registry))
   let run = startRun(scenario, registry)
   const { ticksPerRound } = scenario.params
   const round = (): number => run.frame.tick / ticksPerRound
@@ -74,7 +81,8 @@ export function createSimulation(input: ScenarioInput = {}): Simulation {
     step: (rounds = 1) => run.advance(orThrow(readInteger('rounds', rounds, 0, MAX_ROUNDS))),
     act(action) {
       const now = run.frame.tick
-      const next = orThrow(withEdits(scenario, [{ old: null, next: action }], now, registry)).scenario
+      const clean = orThrow(readActionInput(action, scenario, registry))
+      const next = orThrow(withEdits(scenario, [{ old: null, next: clean }], now, registry)).scenario
       if ((divergence(scenario, next, registry.faults) ?? now) >= now) run.engine.follow(next)
       else {
         // The action changes the past or adds a node, so the engine cannot continue from its state.

@@ -1,8 +1,9 @@
 /** Looks up the display names of parameters, protocols, message kinds and faults, with fallbacks for unknown ones. */
 import type { TimeBase } from '../sim/core/clock.ts'
 import type { MessageKind } from '../sim/core/protocol.ts'
+import type { InputError } from '../sim/core/result.ts'
 import type { Action } from '../sim/core/scenario.ts'
-import type { FaultText, ParameterText } from './types.ts'
+import type { ErrorMessages, FaultText, ParameterText } from './types.ts'
 
 /** Untrusted names are truncated to this length. */
 const MAX_NAME_LENGTH = 40
@@ -54,4 +55,16 @@ export function actionLabel(
 /** Looks up `name` in a table, falling back to `name` itself. */
 export function lookUpLabel(words: Readonly<Record<string, string>>, name: string): string {
   return (Object.hasOwn(words, name) ? words[name] : undefined) ?? name
+}
+
+/** Passes every error's sentence through `wrap`, which adds what all errors can have, such as a place. */
+export function wrapErrorMessages(
+  sentences: ErrorMessages,
+  wrap: (sentence: string, values: InputError['values']) => string,
+): ErrorMessages {
+  const wrapped = Object.entries(sentences).map(([code, sentence]) => [
+    code,
+    (values: InputError['values']) => wrap(sentence(values), values),
+  ])
+  return Object.fromEntries(wrapped)
 }

@@ -2,6 +2,7 @@
 
 import type { TimeBase } from '../sim/core/clock.ts'
 import type { Action } from '../sim/core/fault.ts'
+import type { InputError, InputErrorCode } from '../sim/core/result.ts'
 import type { Format } from './format.ts'
 
 /** Texts keyed by the name under which a thing is registered. */
@@ -95,3 +96,6 @@ export interface DetectionDelays {
   /** How many observers share the earliest tick. */
   readonly tied: number
 }
+
+/** The sentence for each input error. */
+export type ErrorMessages = Readonly<Record<InputErrorCode, (values: InputError['values']) => string>>

@@ -166,7 +166,7 @@ type FieldName = keyof typeof TABLE
 export type ViewState = { readonly [Name in FieldName]: (typeof TABLE)[Name]['initial'] }
 
 const FIELDS: { readonly [Name in FieldName]: Field<ViewState[Name]> } = TABLE
-const NAMES = Object.keys(TABLE) as FieldName[]
+export const VIEW_STATE_KEYS = Object.keys(TABLE) as FieldName[]
 
 export interface ViewStateStore extends Watched<ViewState> {
   /** Merges a change, and clears fields that conflict with it. */
@@ -257,7 +257,7 @@ function collect(
     const value = read(name)
     if (value !== undefined) viewState[name] = value
   }
-  for (const name of NAMES) put(name)
+  for (const name of VIEW_STATE_KEYS) put(name)
   return viewState
 }
 

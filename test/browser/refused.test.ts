@@ -113,5 +113,5 @@ test('a file without a run is reported as such', async ({ page }) => {
   await page
     .locator('input[type=file]')
     .setInputFiles({ name: 'notes.json', mimeType: 'application/json', buffer: Buffer.from('{not json') })
-  await expect(page.getByRole('alert')).toContainText('The link or file may be incomplete')
+  await expect(page.getByRole('alert')).toContainText('Line 1, column 2: “not” is not valid JSON.')
 })

@@ -74,7 +74,7 @@ describe('a usage error exits with 2 and a message', () => {
   })
 
   test.each([
-    ['{\n', 'Cannot parse standard input as JSON: '],
+    ['{\n', 'standard input: line 2, column 1: The text ends too early.'],
     ['[]', 'A scenario must be an object'],
     ['{"nodes":1000000000}', 'nodes must be between 1 and 4096, not 1000000000.'],
     ['{"params":{"__proto__":3}}', 'There is no parameter called "__proto__".'],

@@ -1,10 +1,11 @@
+import { Readable } from 'node:stream'
 import type { Context } from '../../src/cli/context.ts'
 import { runCli } from '../../src/cli/program.ts'
 
 /** Runs a `gossip-playground` command line in this process. The output has no final line break. */
 export async function cli(
   args: string | readonly string[],
-  { stdin = '', ...overrides }: Partial<Context> & { stdin?: string } = {},
+  { stdin = '', ...overrides }: Partial<Omit<Context, 'stdin'>> & { stdin?: string | Uint8Array } = {},
 ) {
   let stdout = ''
   let stderr = ''
@@ -15,7 +16,7 @@ export async function cli(
     stderr: (text) => {
       stderr += text
     },
-    readStdin: async () => stdin,
+    stdin: () => Readable.from([Buffer.from(stdin)]),
     isTerminal: false,
     onInterrupt() {},
     exit() {},

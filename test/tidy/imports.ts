@@ -36,6 +36,17 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'sim/engine',
     'sim/script',
   ],
+  // The reader of files, which the page, the command and the library share.
+  formats: [
+    'sim/core',
+    'sim/protocols',
+    'sim/faults',
+    'sim/trace',
+    'session',
+    'experiments',
+    'locales',
+    'jsonc-parser',
+  ],
   // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack/msgpack'],
   // It reaches into app only for the list of lessons, which it exports.
@@ -47,6 +58,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'sim/script',
     'experiments',
     'sim/invariants',
+    'formats',
     'interop',
     'lessons',
     'locales',
@@ -58,7 +70,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     '@polka/compression',
   ],
   // It runs in Node and in browsers, so it imports neither Node's modules nor React.
-  library: ['sim/core', 'sim/trace', 'sim/engine', 'session', 'experiments', 'sim/invariants'],
+  library: ['sim/core', 'sim/trace', 'sim/engine', 'session', 'experiments', 'formats', 'sim/invariants'],
   'index.ts': ['sim/core', 'experiments', 'sim/invariants', 'library'],
   element: ['session', 'app'],
   locales: ['sim/core'],
@@ -96,6 +108,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'lessons',
     'session',
     'experiments',
+    'formats',
     'sim/invariants',
     'ui/chart',
     'ui/draw',

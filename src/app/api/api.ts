@@ -1,5 +1,6 @@
 /** Implements `window.playground`, the API that scripts, lessons, embedding pages and tests call. */
 
+import { readActionInput, readScenarioFile } from '../../formats/reader.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
@@ -31,11 +32,22 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     if (status === 'failed') await unwrap(failure ? { ok: false, problem: failure } : err('no-cluster'))
     return answer
   }
+  /** Passes on the action's clean form without waiting, so that calls keep their order. */
+  const withAction = async <T>(
+    action: unknown,
+    use: (clean: unknown) => Promise<Result<T>>,
+  ): Promise<Result<T>> => {
+    const read = run.reportError(readActionInput(action, run.store.get().scenario, run.registry))
+    return read.ok ? use(read.value) : read
+  }
   const readNode = (name: string, node: unknown): Promise<number> =>
     unwrap(readInteger(name, node, 0, run.store.get().scenario.nodes - 1))
 
   return {
-    load: async (scenario) => unwrap(await requireCluster(run.load(scenario))),
+    async load(input) {
+      const read = run.reportError(readScenarioFile(input, run.loadRegistry))
+      return unwrap(read.ok ? await requireCluster(run.load(read.value.scenario)) : read)
+    },
     async step(rounds = 1) {
       const { cursorTick } = run.player.store.get()
       const { ticksPerRound } = run.trace
@@ -52,8 +64,9 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     },
     seek: async (tick) =>
       requireCluster(run.player.seek(await unwrap(readInteger('tick', tick, 0, FURTHEST_TICK)))),
-    act: async (action) => unwrap(await requireCluster(run.act(action))),
-    edit: async (index, action) => unwrap(await requireCluster(run.edit(index, action))),
+    act: async (action) => unwrap(await requireCluster(withAction(action, run.act))),
+    edit: async (index, action) =>
+      unwrap(await requireCluster(withAction(action, (clean) => run.edit(index, clean)))),
     undo: async () => run.undo(),
     redo: async () => run.redo(),
     follow: async (member, stamp) =>

@@ -1,8 +1,8 @@
 /** Implements `playground.twin`, which sets the comparison run and returns its state. */
 
+import { readScenarioFile } from '../../formats/reader.ts'
 import type { Run } from '../../session/session.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import { readScenario } from '../../sim/core/scenario.ts'
 import { compareWithScenario } from '../../views/compare/commands.ts'
 import { areInSync, currentDivergence } from '../../views/compare/divergence.ts'
 import { type TwinState, twinManagerOf } from '../../views/compare/twin-manager.ts'
@@ -14,9 +14,9 @@ export async function setTwin(run: Run, scenario: unknown): Promise<Result<Playg
   if (run.kind !== 'trace') return scenario === null ? ok(null) : err('needs-trace')
   if (scenario === null) await run.compare(null)
   else if (scenario !== undefined) {
-    const read = readScenario(scenario, run.registry)
+    const read = readScenarioFile(scenario, run.registry)
     if (!read.ok) return read
-    await compareWithScenario(run, read.value)
+    await compareWithScenario(run, read.value.scenario)
   }
   const manager = twinManagerOf(run)
   const release = manager.retain()

@@ -14,7 +14,7 @@ import { ContentPage, LinkCard } from '../content-page.tsx'
 import { route, updateRoute } from '../route.ts'
 import { type FormName, fillFormsFromPlan, formDiffersFromPlan, formOf, formState } from './form-state.ts'
 import { formRoute, planRoute } from './links.ts'
-import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
+import { MAX_PAGE_BLOCKS, type MeasurementProgress, measurement, runsOf } from './measurement.ts'
 import { answerOf, QUESTIONS, type Question } from './questions.ts'
 import { SweepForm } from './sweep-form.tsx'
 import { SweepResults } from './sweep-results.tsx'
@@ -148,9 +148,6 @@ function Experiment({ run, form, progress }: ResultsProps & { readonly form: For
   )
 }
 
-/** An untrusted plan may be too large for the page. The command can still run it. */
-const MAX_BLOCKS = 20_000
-
 /** A link's plan, or why it cannot run. Empty if there is no link. */
 interface LinkedPlan {
   readonly linked?: { readonly text: string; readonly plan: SweepPlan }
@@ -163,6 +160,6 @@ function readLinkedPlan(fragment: string, registry: Registry): LinkedPlan {
   if (!link.ok) return { error: link.problem }
   const plan = readPlan(link.value, registry)
   if (!plan.ok) return { error: plan.problem }
-  if (plan.value.cells.length * blocksInCell(plan.value) > MAX_BLOCKS) return { error: 'too-large' }
+  if (plan.value.cells.length * blocksInCell(plan.value) > MAX_PAGE_BLOCKS) return { error: 'too-large' }
   return { linked: { text: JSON.stringify(link.value), plan: plan.value } }
 }

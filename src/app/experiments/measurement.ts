@@ -36,6 +36,8 @@ export interface MeasurementProgress {
 export interface Measurement extends Watched<{ readonly progress: MeasurementProgress | null }> {
   /** Runs a plan, continuing from its cached results if it has any. */
   start(text: string, plan: SweepPlan): void
+  /** Shows results that were measured elsewhere. An unfinished experiment is paused. */
+  open(text: string, plan: SweepPlan, found: readonly BlockResult[]): void
   /** Raises the number of trials per cell, keeping the finished ones. */
   extend(trials: number, registry: Registry): void
   /** Restores the results from before a reload. An unfinished experiment comes back paused. */
@@ -51,6 +53,9 @@ export interface Measurement extends Watched<{ readonly progress: MeasurementPro
 /** Results are published a few times a second, since each update aggregates all of them. */
 const THROTTLE_MS = 250
 const MAX_CACHED = 16
+
+/** An untrusted plan may be too large for the page. The command can still run it. */
+export const MAX_PAGE_BLOCKS = 20_000
 
 /** Returns the total number of runs in a plan. */
 export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): number {
@@ -131,6 +136,7 @@ function createMeasurement(): Measurement {
   return {
     get: store.get,
     watch: store.watch,
+    open,
     start(text, plan) {
       const { progress } = store.get()
       open(text, plan, [progress, ...cached].find((one) => one?.text === text)?.found ?? [])

@@ -8,10 +8,12 @@ import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonText, LessonTranslations } from '../../lessons/lesson-text.ts'
 import { LESSONS } from '../../lessons/registry.ts'
 import type { Run } from '../../session/session.ts'
+import type { InputError } from '../../sim/core/result.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useDocumentTitle } from '../content-page.tsx'
+import { ErrorNotice } from '../notices/error-notice.tsx'
 import { navigate, route } from '../route.ts'
 import { CUSTOM_LESSON, readCustomLessonFragment } from './custom/custom-lesson.ts'
 import { LessonCard } from './lesson-card.tsx'
@@ -39,6 +41,8 @@ interface OpenLesson {
   /** A built-in lesson has every language; a custom lesson has only one. */
   readonly texts: LessonTranslations | LessonText
   readonly session: LessonSession
+  /** What a custom lesson has that the page ignores. */
+  readonly warnings?: readonly InputError[]
 }
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
@@ -91,6 +95,8 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
   const { lessons, later: sentences, language } = messages
   const [open, setOpen] = useState<OpenLesson | null>(null)
   const [failed, setFailed] = useState(false)
+  const [dismissed, setDismissed] = useState(0)
+  const warning = open?.warnings?.[dismissed]
   const title = messages.lessonTitles[name]?.title ?? open?.title ?? ''
   // biome-ignore lint/correctness/useExhaustiveDependencies: switching the language must not restart the lesson.
   useEffect(() => {
@@ -119,6 +125,7 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
     <section className="lesson" aria-label={title}>
       <LessonHeader title={title} leave={lessons.leave} close={close} />
       {failed && <p role="alert">{sentences.failed}</p>}
+      {warning && <ErrorNotice problem={warning} dismiss={() => setDismissed(dismissed + 1)} />}
       {open && (
         <LessonCard
           run={run}

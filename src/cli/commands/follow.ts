@@ -14,7 +14,7 @@ export function followCommand(context: Context): Command {
   return new Command('follow')
     .summary('trace one call of a node, line by line')
     .description("Trace a node's first call at or after a tick through the script of its protocol.")
-    .argument('<scenario>', 'a JSON file, or - for standard input')
+    .argument('<scenario>', 'a scenario or a saved run, or - for standard input')
     .addOption(countOption('node', 'node to trace', { default: 0, minimum: 0, maximum: lastNode }))
     .addOption(countOption('tick', 'tick to start at', { default: 0, minimum: 0, maximum: 1_000_000 }))
     .addHelpText('after', examples('follow scenario.json --node 3 --tick 120'))

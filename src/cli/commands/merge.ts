@@ -1,24 +1,27 @@
 /** The `merge` command: combines a sweep's results files and prints its table. */
 import { Command } from 'commander'
+import type { Results } from '../../experiments/sweep/results.ts'
 import { asCsv, asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
-import { loadResults } from '../input.ts'
+import { loadFile } from '../input.ts'
 import { examples } from '../output.ts'
 
 export function mergeCommand(context: Context): Command {
   return new Command('merge')
     .summary("print the table of a sweep's results")
     .description('Combine the results files of a sweep, one per shard, and print its table.')
-    .argument('<files...>', 'the .jsonl files that "sweep" wrote')
+    .argument('<files...>', 'the .jsonl files that "sweep" wrote, or - for standard input')
     .option('--csv', 'print CSV instead of JSON')
     .addHelpText('after', examples('merge plan.1-of-2.jsonl plan.2-of-2.jsonl --csv'))
-    .action((paths: [string, ...string[]], { csv }: { csv?: true }) => {
-      const { plan, text } = loadResults(paths[0])
+    .action(async (paths: [string, ...string[]], { csv }: { csv?: true }) => {
+      const files: Results[] = []
+      for (const path of paths) files.push(await loadFile(path, ['results'], context))
+      const { plan, text } = files[0] as Results
       let rules: number | undefined
-      const found = paths.flatMap((path) => {
-        const results = loadResults(path)
+      const found = files.flatMap((results, at) => {
+        const path = paths[at]
         if (results.plan.key !== plan.key)
           throw new CliError(`${path} and ${paths[0]} hold the results of different plans.`)
         rules ??= results.found[0]?.rules

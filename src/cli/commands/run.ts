@@ -26,7 +26,7 @@ export function runCommand(context: Context): Command {
   return new Command('run')
     .summary('run a scenario and report on it')
     .description('Run a scenario. Reports its digest, its messages and when each failure was detected.')
-    .argument('<scenario>', 'a JSON file, or - for standard input')
+    .argument('<scenario>', 'a scenario or a saved run, or - for standard input')
     .addOption(countOption('rounds', 'rounds to run', { default: DEFAULT_ROUNDS, maximum: MAX_ROUNDS }))
     .addOption(countOption('shards', 'threads to spread the nodes over', { default: 1, maximum: 64 }))
     .addHelpText('after', examples('run scenario.json --rounds 100'))

@@ -3,14 +3,13 @@ import { appendFileSync, existsSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
-import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { formatBlockLine, formatPlanLine } from '../../experiments/sweep/results.ts'
 import { asJson, sweepTable } from '../../experiments/sweep/table.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
-import { CROWD_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_INTERRUPTED, reasonOf, unwrap } from '../errors.ts'
-import { loadResults, parseJson, readInput } from '../input.ts'
+import { loadFile } from '../input.ts'
 import { countOption } from '../options.ts'
 import { examples } from '../output.ts'
 import { runBlocks } from '../pool.ts'
@@ -30,7 +29,7 @@ export function sweepCommand(context: Context): Command {
     .description(
       'Run a plan and print its table. Results are saved as they come in, so an interrupted sweep resumes where it stopped.',
     )
-    .argument('<plan>', 'a JSON file')
+    .argument('<plan>', 'a plan, a table that holds one, or - for standard input')
     .addOption(countOption('jobs', 'threads', { default: 1, maximum: 1024 }))
     .option('--shard <i/n>', 'run part i of n, and print the path of its results for "merge"', parseShard)
     .option('--out <file>', "results file (default: the plan's path, ending in .jsonl)")
@@ -40,12 +39,13 @@ export function sweepCommand(context: Context): Command {
 
 async function sweep(path: string, options: Options, context: Context): Promise<void> {
   const { jobs, shard: { shard, shards } = { shard: 1, shards: 1 } } = options
-  const text = readInput(path).toString()
-  const plan = unwrap(readPlan(parseJson(text, path), CROWD_REGISTRY), path)
+  const { plan, text } = await loadFile(path, ['plan'], context)
+  if (path === '-' && options.out === undefined)
+    throw new CliError('A plan on standard input needs --out, the file for its results.')
   const out =
-    options.out ?? `${path.replace(/\.json$/, '')}${shards > 1 ? `.${shard}-of-${shards}` : ''}.jsonl`
+    options.out ?? `${path.replace(/\.jsonc?$/, '')}${shards > 1 ? `.${shard}-of-${shards}` : ''}.jsonl`
   const partial = `${out}.part`
-  const found = savedResults(plan, [out, partial])
+  const found = await savedResults(plan, [out, partial], context)
   const save = (): void => writeFileSync(partial, formatPlanLine(text) + found.map(formatBlockLine).join(''))
   // Rewriting the file drops a torn last line, so that new lines follow whole ones.
   writing(out, save)
@@ -88,10 +88,14 @@ function parseShard(text: string): Options['shard'] {
 }
 
 /** The results that earlier sweeps of this plan saved under the current rules, each block once. */
-function savedResults(plan: SweepPlan, paths: readonly string[]): BlockResult[] {
+async function savedResults(
+  plan: SweepPlan,
+  paths: readonly string[],
+  context: Context,
+): Promise<BlockResult[]> {
   const blocks = new Map<string, BlockResult>()
   for (const path of paths.filter((one) => existsSync(one))) {
-    const results = loadResults(path)
+    const results = await loadFile(path, ['results'], context)
     if (results.plan.key !== plan.key)
       throw new CliError(`${path} holds the results of another plan. Delete it, or choose another --out.`)
     for (const found of results.found)

@@ -41,15 +41,36 @@ export interface SweepPlan {
   readonly key: string
 }
 
-const KEYS = ['version', 'measure', 'scenario', 'across', 'lines', 'clusters', 'trials', 'seed']
-const MAX_CELLS = 10_000
-const MAX_TRIALS = 1_000_000
-const MAX_SEED = 4294967295
+export const PLAN_KEYS = [
+  'version',
+  'measure',
+  'scenario',
+  'across',
+  'lines',
+  'clusters',
+  'trials',
+  'seed',
+] as const
+export const MAX_CELLS = 10_000
+/** Per cell. */
+export const MAX_TRIALS = 1_000_000
+/** Over all cells. A sweep holds every result in memory. */
+export const MAX_TOTAL_TRIALS = 10_000_000
+/** The length as JSON of the actions and scripts of all cells, each of which has its own copy. */
+export const MAX_PLAN_SIZE = 5_000_000
+export const MAX_SEED = 4294967295
 
-/** Validates an untrusted plan and builds all its cells against the registry. */
-export function readPlan(raw: unknown, registry: Registry): Result<SweepPlan> {
+/** Validates the scenario of a cell. */
+type CellReader = (scenario: RawScenario, cell: Omit<Cell, 'scenario'>) => Result<Scenario>
+
+/** Validates an untrusted plan in the clean form, and builds all its cells against the registry. */
+export function readPlan(
+  raw: unknown,
+  registry: Registry,
+  readCell: CellReader = (scenario) => readScenario(scenario, registry),
+): Result<SweepPlan> {
   if (!isRecord(raw)) return err('missing', { name: 'a plan' })
-  const unknown = Object.keys(raw).find((key) => !KEYS.includes(key))
+  const unknown = Object.keys(raw).find((key) => key !== '$schema' && !PLAN_KEYS.some((one) => one === key))
   if (unknown !== undefined) return err('unknown-key', { name: unknown })
   const { version = 1, scenario = {}, lines: rawLines = null, clusters = {} } = raw
   if (version !== 1) return err('unknown-version', { value: abbreviateValue(version) })
@@ -68,7 +89,12 @@ export function readPlan(raw: unknown, registry: Registry): Result<SweepPlan> {
   const lines = rawLines === null ? ok(null) : readAxis('lines', rawLines)
   if (!lines.ok) return lines
   if (!isRecord(scenario) || !isRecord(clusters)) return err('not-a-scenario')
-  const cells = cellsOf({ scenario, clusters }, across.value, lines.value, registry)
+  const count = across.value.values.length * (lines.value?.values.length ?? 1)
+  if (count > MAX_CELLS)
+    return err('out-of-range', { name: 'cells', value: count, minimum: 1, maximum: MAX_CELLS })
+  if (count * trials.value > MAX_TOTAL_TRIALS)
+    return err('too-many-trials', { cells: count, trials: trials.value, maximum: MAX_TOTAL_TRIALS })
+  const cells = cellsOf({ scenario, clusters }, across.value, lines.value, registry, readCell)
   if (!cells.ok) return cells
   const identity = { measure: measure.name, trials: trials.value, seed: seed.value, cells: cells.value }
   return ok({
@@ -98,25 +124,44 @@ interface Base {
   readonly clusters: RawScenario
 }
 
-function cellsOf(base: Base, across: Axis, lines: Axis | null, registry: Registry): Result<readonly Cell[]> {
-  const lineValues = lines?.values ?? [null]
-  const count = lineValues.length * across.values.length
-  if (count > MAX_CELLS)
-    return err('out-of-range', { name: 'cells', value: count, minimum: 1, maximum: MAX_CELLS })
-  const cells: Cell[] = []
-  for (const line of lineValues)
+function cellsOf(
+  base: Base,
+  across: Axis,
+  lines: Axis | null,
+  registry: Registry,
+  readCell: CellReader,
+): Result<readonly Cell[]> {
+  const written: (Omit<Cell, 'scenario'> & { readonly raw: RawScenario })[] = []
+  let size = 0
+  for (const line of lines?.values ?? [null])
     for (const value of across.values) {
       const given = [
         ...(lines && line !== null ? [{ name: lines.name, value: line }] : []),
         { name: across.name, value },
       ]
-      const written = applyAxes(base, given, registry)
-      if (!written.ok) return written
-      const scenario = readScenario(written.value, registry)
-      if (!scenario.ok) return scenario
-      cells.push({ line, across: value, scenario: scenario.value })
+      const raw = applyAxes(base, given, registry)
+      if (!raw.ok) return raw
+      size += sizeOf(raw.value)
+      if (size > MAX_PLAN_SIZE) return err('plan-too-large', { maximum: MAX_PLAN_SIZE })
+      written.push({ line, across: value, raw: raw.value })
     }
+  const cells: Cell[] = []
+  for (const { raw, ...cell } of written) {
+    const scenario = readCell(raw, cell)
+    if (!scenario.ok) return scenario
+    cells.push({ ...cell, scenario: scenario.value })
+  }
   return ok(cells)
+}
+
+/** The length of a scenario's actions and script as JSON. Its other parts are small. */
+function sizeOf({ actions, code }: RawScenario): number {
+  try {
+    return JSON.stringify([actions, code]).length
+  } catch {
+    // It is nested too deeply for the stack.
+    return Number.POSITIVE_INFINITY
+  }
 }
 
 /**
@@ -130,13 +175,20 @@ function applyAxes(
   const whole = given.find(({ name }) => name === 'cluster')
   let written = scenario
   if (whole) {
-    const found = new Map(Object.entries(clusters)).get(String(whole.value))
+    const found = Object.hasOwn(clusters, String(whole.value)) ? clusters[String(whole.value)] : null
     if (!isRecord(found)) return err('missing', { name: `clusters.${abbreviateValue(whole.value)}` })
     written = found
   }
   for (const { value } of given.filter(({ name }) => name === 'preset')) {
     const set = withPreset(written, value, registry)
-    if (set === null) return err('not-a-choice', { name: 'preset', choices: abbreviateValue(value) })
+    if (set === null) {
+      const protocol =
+        registry.protocols.find(({ name }) => name === written.protocol) ?? registry.protocols[0]
+      const presets = protocol?.presets?.map(({ name }) => name).join(', ')
+      return presets
+        ? err('not-a-choice', { name: 'preset', choices: presets })
+        : err('unknown-parameter', { name: 'preset' })
+    }
     written = set
   }
   for (const { name, value } of given.filter((one) => !['cluster', 'preset'].includes(one.name)))

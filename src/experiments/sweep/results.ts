@@ -1,8 +1,8 @@
 /** Reads and writes a sweep's results file: the plan on the first line, then one line per finished block. */
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
-import type { BlockResult } from './block.ts'
-import { readPlan, type SweepPlan } from './plan.ts'
+import { type BlockResult, blocksInCell, TRIALS_PER_BLOCK } from './block.ts'
+import { MAX_TOTAL_TRIALS, readPlan, type SweepPlan } from './plan.ts'
 
 export interface Results {
   /** The plan's JSON, on one line. */
@@ -21,20 +21,30 @@ export function formatBlockLine(found: BlockResult): string {
   return `${JSON.stringify(found)}\n`
 }
 
-/** Parses a results file. An unterminated last line, left by an interrupted write, is ignored. */
+/** A block's line has a few hundred characters. */
+const MAX_LINE_LENGTH = 10_000
+/** Twice the blocks of the largest plan. */
+const MAX_LINES = (2 * MAX_TOTAL_TRIALS) / TRIALS_PER_BLOCK
+
+/** Parses a results file. A torn last line, left by an interrupted write, is ignored. */
 export function readResults(text: string, registry: Registry): Result<Results> {
-  const [head = '', ...lines] = text.split('\n').slice(0, -1)
+  const [head = '', ...lines] = text.split('\n', MAX_LINES)
+  if (lines.length + 1 === MAX_LINES) return err('too-many-values')
   const raw = readJson(head)
   if (!raw.ok) return raw
   const plan = readPlan(raw.value, registry)
   if (!plan.ok) return plan
+  const [cells, blocks] = [plan.value.cells.length, blocksInCell(plan.value)]
   const found: BlockResult[] = []
   for (const [at, line] of lines.entries()) {
-    const one = readJson(line)
-    if (!one.ok || !isFound(one.value)) return err('not-json', { line: at + 2 })
+    if (line.trim() === '') continue
+    const one = line.length <= MAX_LINE_LENGTH ? readJson(line) : null
+    if (one?.ok === false && at === lines.length - 1) break
+    if (!one?.ok || !isFound(one.value) || one.value.cell >= cells || one.value.block >= blocks)
+      return err('not-a-block', { line: at + 2 })
     found.push(one.value)
   }
-  return ok({ text: head, plan: plan.value, found })
+  return ok({ text: head.trim(), plan: plan.value, found })
 }
 
 function isFound(raw: unknown): raw is BlockResult {
@@ -42,7 +52,7 @@ function isFound(raw: unknown): raw is BlockResult {
   const { plan, rules, cell, block, values } = raw as Partial<Record<keyof BlockResult, unknown>>
   return (
     typeof plan === 'string' &&
-    [rules, cell, block].every((number) => Number.isSafeInteger(number)) &&
+    [rules, cell, block].every((number) => Number.isSafeInteger(number) && Number(number) >= 0) &&
     typeof values === 'object' &&
     values !== null &&
     Object.values(values).every(isMeasured)
@@ -50,7 +60,11 @@ function isFound(raw: unknown): raw is BlockResult {
 }
 
 function isMeasured(raw: unknown): boolean {
-  return Array.isArray(raw) && raw.every((value) => value === null || Number.isSafeInteger(value))
+  return (
+    Array.isArray(raw) &&
+    raw.length <= TRIALS_PER_BLOCK &&
+    raw.every((value) => value === null || Number.isSafeInteger(value))
+  )
 }
 
 /** Parses untrusted JSON. Never throws. */

@@ -1,8 +1,9 @@
 /** Errors in scenarios, links, files and API calls, each with its remedy, in English. */
-import type { InputError, InputErrorCode } from '../../sim/core/result.ts'
+import type { InputError } from '../../sim/core/result.ts'
 import type { Format } from '../format.ts'
-import { parameterLabel } from '../label.ts'
-import type { ParameterText } from '../types.ts'
+import { parameterLabel, wrapErrorMessages } from '../label.ts'
+import type { ErrorMessages, ParameterText } from '../types.ts'
+import { enFileErrors, enWithPlace } from './file-errors.ts'
 
 /** Labels for keys of scenarios, actions and API calls that are not parameters. */
 const KEYS: Readonly<Record<string, ParameterText>> = {
@@ -12,35 +13,47 @@ const KEYS: Readonly<Record<string, ParameterText>> = {
   rounds: { label: 'The number of rounds', hint: '' },
   tick: { label: 'The tick', hint: '' },
   stamp: { label: 'The timestamp', hint: '' },
-  kind: { label: 'The kind of an action', hint: '' },
+  kind: { label: 'The kind', hint: '' },
+  asked: { label: 'The tick of the question', hint: '' },
+  answered: { label: 'The tick of the answer', hint: '' },
+  right: { label: 'The right answer', hint: '' },
+  news: { label: 'The event', hint: '' },
+  view: { label: 'The view', hint: '' },
+  measure: { label: 'The measure', hint: '' },
+  trials: { label: 'The number of runs', hint: '' },
+  cells: { label: 'The number of settings', hint: '' },
 }
 
 const quoted = (text: string | number | undefined): string => `“${String(text).slice(0, 40)}”`
 
+/** Lists the names that exist, unless one is suggested. */
+const listed = (plural: string, { choices, suggestion }: InputError['values']): string =>
+  suggestion ? '' : choices ? ` The ${plural} are ${choices}.` : ' Check the spelling.'
+
 /** Messages by error code. `parameters` supplies the labels of parameters and action fields. */
 export const enErrors = (
-  { number }: Format,
+  format: Format,
   parameters: Readonly<Record<string, ParameterText>>,
-): Readonly<Record<InputErrorCode, (values: InputError['values']) => string>> => {
+): ErrorMessages => {
   const named = { ...parameters, ...KEYS }
   const label = (name: string | number | undefined): string => parameterLabel(named, String(name))
   const figure = (value: string | number | undefined): string =>
-    typeof value === 'number' ? number(value) : String(value)
-  return {
+    typeof value === 'number' ? format.number(value) : String(value)
+  const sentences: ErrorMessages = {
+    ...enFileErrors(format),
     'not-a-scenario': () =>
       'This is not a scenario. A scenario is an object such as { "version": 1, "nodes": 12, "seed": 7 }.',
     'unknown-version': ({ value }) =>
-      `This scenario has version ${quoted(value)}, but this page reads version 1. Set the version to 1, or open it on a newer page.`,
-    'unknown-key': ({ name }) =>
-      `A scenario has no field called ${quoted(name)}. Remove it or check the spelling. The fields are version, protocol, nodes, seed, params, actions and code.`,
-    'unknown-protocol': ({ value }) =>
-      `There is no protocol called ${quoted(value)}. Choose one from the settings.`,
+      `This file or link has version ${quoted(value)}, but this page reads version 1. Set the version to 1, or open it on a newer page.`,
+    'unknown-key': (values) => `There is no field called ${quoted(values.name)}.${listed('fields', values)}`,
+    'unknown-protocol': (values) =>
+      `There is no protocol called ${quoted(values.value)}.${listed('protocols', values)}`,
     'not-a-name': ({ name }) =>
       `${quoted(name)} is not a valid name. Use letters and digits, start with a letter, and use each name once.`,
-    'unknown-parameter': ({ name }) =>
-      `There is no parameter called ${quoted(name)}. Remove it or check the spelling.`,
-    'unknown-action': ({ value, kinds }) =>
-      `There is no action called ${quoted(value)}. The actions are ${kinds}.`,
+    'unknown-parameter': (values) =>
+      `There is no parameter called ${quoted(values.name)}.${listed('parameters', values)}`,
+    'unknown-action': (values) =>
+      `There is no action called ${quoted(values.value)}.${listed('actions', { choices: values.kinds ?? '', ...values })}`,
     'not-a-number': ({ name }) => `${label(name)} must be a number. Use digits.`,
     'not-whole': ({ name, value }) =>
       `${label(name)} must be a whole number, not ${figure(value)}. Round it up or down.`,
@@ -107,4 +120,5 @@ export const enErrors = (
       `${workers === 1 ? 'The worker' : `Worker ${figure(worker)} of ${figure(workers)}`}, which ran ${names}, failed and may be out of memory. The rounds so far are kept. Try fewer nodes.`,
     'no-cluster': () => 'The cluster is not running, so nothing was done. Reload the page: the run is kept.',
   }
+  return wrapErrorMessages(sentences, enWithPlace)
 }

@@ -78,7 +78,7 @@ export const enSharing = (format: Format) => ({
 })
 
 export const enEmbedding = {
-  dropHere: 'Drop a saved run here',
+  dropHere: 'Drop a run, a lesson or a plan here',
   toast: {
     started: 'New run started.',
     restore: 'Restore the previous run',

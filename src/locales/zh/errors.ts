@@ -1,8 +1,9 @@
 /** Errors in scenarios, links, files and API calls, each with its remedy, in Chinese. */
-import type { InputError, InputErrorCode } from '../../sim/core/result.ts'
+import type { InputError } from '../../sim/core/result.ts'
 import type { Format } from '../format.ts'
-import { parameterLabel } from '../label.ts'
-import type { ParameterText } from '../types.ts'
+import { parameterLabel, wrapErrorMessages } from '../label.ts'
+import type { ErrorMessages, ParameterText } from '../types.ts'
+import { zhFileErrors, zhWithPlace } from './file-errors.ts'
 
 /** Labels for keys of scenarios, actions and API calls that are not parameters. */
 const KEYS: Readonly<Record<string, ParameterText>> = {
@@ -11,31 +12,44 @@ const KEYS: Readonly<Record<string, ParameterText>> = {
   rounds: { label: '轮数', hint: '' },
   tick: { label: 'tick', hint: '' },
   stamp: { label: '时间戳', hint: '' },
-  kind: { label: '操作类型', hint: '' },
+  kind: { label: '类型', hint: '' },
+  asked: { label: '提问时刻（tick）', hint: '' },
+  answered: { label: '揭晓时刻（tick）', hint: '' },
+  right: { label: '正确答案', hint: '' },
+  news: { label: '事件', hint: '' },
+  view: { label: '视图', hint: '' },
+  measure: { label: '测量指标', hint: '' },
+  trials: { label: '运行次数', hint: '' },
+  cells: { label: '设置的组数', hint: '' },
 }
 
 const quoted = (text: string | number | undefined): string => `“${String(text).slice(0, 40)}”`
 
+/** Lists the names that exist, unless one is suggested. */
+const listed = (noun: string, { choices, suggestion }: InputError['values']): string =>
+  suggestion ? '' : choices ? `可用的${noun}有：${choices}。` : '请检查拼写。'
+
 /** Messages by error code. `parameters` supplies the labels of parameters and action fields. */
 export const zhErrors = (
-  { number }: Format,
+  format: Format,
   parameters: Readonly<Record<string, ParameterText>>,
-): Readonly<Record<InputErrorCode, (values: InputError['values']) => string>> => {
+): ErrorMessages => {
   const named = { ...parameters, ...KEYS }
   const label = (name: string | number | undefined): string => `“${parameterLabel(named, String(name))}”`
   const figure = (value: string | number | undefined): string =>
-    typeof value === 'number' ? number(value) : String(value)
-  return {
+    typeof value === 'number' ? format.number(value) : String(value)
+  const sentences: ErrorMessages = {
+    ...zhFileErrors(format),
     'not-a-scenario': () =>
       '这不是有效的场景。场景是一个对象，例如 { "version": 1, "nodes": 12, "seed": 7 }。',
     'unknown-version': ({ value }) =>
-      `场景版本为${quoted(value)}，本页面仅支持版本 1。请将版本改为 1，或使用更新的页面打开。`,
-    'unknown-key': ({ name }) =>
-      `场景中没有名为${quoted(name)}的字段。请删除或检查拼写。可用字段：version、protocol、nodes、seed、params、actions 和 code。`,
-    'unknown-protocol': ({ value }) => `没有名为${quoted(value)}的协议。请选择设置中列出的协议。`,
+      `文件或链接的版本为${quoted(value)}，本页面仅支持版本 1。请将版本改为 1，或使用更新的页面打开。`,
+    'unknown-key': (values) => `没有名为${quoted(values.name)}的字段。${listed('字段', values)}`,
+    'unknown-protocol': (values) => `没有名为${quoted(values.value)}的协议。${listed('协议', values)}`,
     'not-a-name': ({ name }) => `${quoted(name)}不能用作名称：请使用字母和数字，以字母开头，且不要重复。`,
-    'unknown-parameter': ({ name }) => `没有名为${quoted(name)}的参数。请删除或检查拼写。`,
-    'unknown-action': ({ value, kinds }) => `没有名为${quoted(value)}的操作。可用的操作有：${kinds}。`,
+    'unknown-parameter': (values) => `没有名为${quoted(values.name)}的参数。${listed('参数', values)}`,
+    'unknown-action': (values) =>
+      `没有名为${quoted(values.value)}的操作。${listed('操作', { choices: values.kinds ?? '', ...values })}`,
     'not-a-number': ({ name }) => `${label(name)}必须是数字。`,
     'not-whole': ({ name, value }) => `${label(name)}必须是整数，不能是 ${figure(value)}。`,
     'not-a-choice': ({ name, choices }) => `${label(name)}只能取以下值之一：${choices}。`,
@@ -91,4 +105,5 @@ export const zhErrors = (
       `运行 ${names} 的 Worker${workers === 1 ? ' ' : `（第 ${figure(worker)} 个，共 ${figure(workers)} 个）`}已退出，可能是内存不足。已运行的轮次会保留。请减少节点数。`,
     'no-cluster': () => '集群未在运行，未执行任何操作。请重新加载页面，当前运行会保留。',
   }
+  return wrapErrorMessages(sentences, zhWithPlace)
 }

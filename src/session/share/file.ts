@@ -4,7 +4,7 @@
  */
 import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
 import { type Action, isRecord, type Registry, readAction, readScenario } from '../../sim/core/scenario.ts'
-import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES, rootBranch } from '../branches.ts'
+import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES } from '../branches.ts'
 import { writeSpeed } from '../player/player-state.ts'
 import { readPosition, readShared, type SharedRun } from './link.ts'
 
@@ -17,7 +17,8 @@ export interface SavedRun extends SharedRun {
 
 const FORMAT = 'gossip-playground'
 const VERSION = 1
-const MAXIMUM_CHARACTERS = 20_000_000
+/** In characters. */
+export const MAX_FILE_LENGTH = 20_000_000
 const MAXIMUM_NAME_CHARACTERS = 80
 
 /**
@@ -40,15 +41,18 @@ export function serializeRunFile({
   for (const one of branches) {
     const part = JSON.stringify(one)
     length += part.length + 1
-    if (length > MAXIMUM_CHARACTERS) return err('too-long-for-file', { maximum: MAXIMUM_CHARACTERS })
+    if (length > MAX_FILE_LENGTH) return err('too-long-for-file', { maximum: MAX_FILE_LENGTH })
     parts.push(part)
   }
   return ok(`${opening}${parts.join(',')}${closing}`)
 }
 
-/** Parses a file. Never throws. A bare scenario is accepted too. */
+/**
+ * Parses what `serializeRunFile` wrote, such as the tab's snapshot. Never throws. Files that people may have
+ * edited go through `src/formats`.
+ */
 export function parseRunFile(text: string, registry: Registry): Result<SavedRun> {
-  if (text.length > MAXIMUM_CHARACTERS) return err('too-long', { maximum: MAXIMUM_CHARACTERS })
+  if (text.length > MAX_FILE_LENGTH) return err('too-long', { maximum: MAX_FILE_LENGTH })
   let raw: unknown
   try {
     raw = JSON.parse(text)
@@ -56,9 +60,13 @@ export function parseRunFile(text: string, registry: Registry): Result<SavedRun>
     return err('not-json')
   }
   if (!isRecord(raw)) return err('not-a-scenario')
-  if (raw.format === undefined) return readPlainScenario(raw, registry)
   if (raw.format !== FORMAT) return err('not-a-scenario')
   if (raw.version !== VERSION) return err('unknown-version', { value: abbreviateValue(raw.version) })
+  return readSavedRun(raw, registry)
+}
+
+/** Validates the JSON of a saved run, given in the clean form. */
+export function readSavedRun(raw: Readonly<Record<string, unknown>>, registry: Registry): Result<SavedRun> {
   const shared = readShared(raw, registry)
   if (!shared.ok) return shared
   const branches = readBranches(raw.takes, registry)
@@ -66,12 +74,6 @@ export function parseRunFile(text: string, registry: Registry): Result<SavedRun>
   const branch = branches.value.findIndex(({ id }) => id === raw.take)
   if (branch < 0) return err('not-a-scenario')
   return ok({ ...shared.value, branches: branches.value, branch })
-}
-
-function readPlainScenario(raw: object, registry: Registry): Result<SavedRun> {
-  const shared = readShared({ scenario: raw }, registry)
-  if (!shared.ok) return shared
-  return ok({ ...shared.value, branches: [rootBranch(0, shared.value.scenario)], branch: 0 })
 }
 
 function readBranches(raw: unknown, registry: Registry): Result<readonly Branch[]> {

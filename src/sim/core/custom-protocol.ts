@@ -32,7 +32,7 @@ export interface CustomDeclaration {
 
 export const MAX_SETTINGS = 12
 export const MAX_KINDS = 8
-const MAX_SETTING_VALUE = 1_000_000_000
+export const MAX_SETTING_VALUE = 1_000_000_000
 const NAME = /^[a-z]\w{0,29}$/i
 
 const cache = new WeakMap<CustomDeclaration, Declaration>()
@@ -63,9 +63,8 @@ export function readCustomDeclaration(raw: unknown): Result<CustomDeclaration> {
     ...rest
   } = Object(raw) as Partial<CustomDeclaration>
   const isWellFormed = Object.keys(rest).length === 0 && (stamp === 'timestamp' || stamp === 'heartbeat')
-  const isSmall = settings.length <= MAX_SETTINGS && messages.length <= MAX_KINDS
-  if (!isWellFormed || !isSmall || !Array.isArray(settings) || !Array.isArray(messages))
-    return err('not-a-scenario')
+  if (!isWellFormed || !Array.isArray(settings) || !Array.isArray(messages)) return err('not-a-scenario')
+  if (settings.length > MAX_SETTINGS || messages.length > MAX_KINDS) return err('not-a-scenario')
   const read: CustomSetting[] = []
   for (const one of settings) {
     const setting = readSetting(Object(one))
@@ -85,7 +84,7 @@ function readSetting({ name, ...given }: Partial<CustomSetting>): Result<CustomS
   const defaultValue = readInteger('default', given.default ?? minimum.value, minimum.value, maximum.value)
   if (!defaultValue.ok) return defaultValue
   return ok({
-    name: String(name),
+    name: abbreviateValue(name),
     default: defaultValue.value,
     minimum: minimum.value,
     maximum: maximum.value,

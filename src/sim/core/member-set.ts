@@ -5,38 +5,51 @@
 
 const RANGE = /^(\d{1,5})(?:-(\d{1,5}))?$/
 
-/** Returns the members sorted and deduplicated, or null if the text is malformed or out of range. */
-export function parseMembers(text: string, nodes: number): readonly number[] | null {
+/** Consecutive members, both ends included. */
+export type MemberRange = readonly [first: number, last: number]
+
+/**
+ * Returns the set as sorted ranges that do not touch, or null if the text is malformed or out of range. The
+ * cost does not depend on how many members a range has.
+ */
+export function parseRanges(text: string, nodes: number): readonly MemberRange[] | null {
   if (text.trim() === '') return []
-  const ranges: { readonly first: number; readonly last: number }[] = []
+  const ranges: MemberRange[] = []
   for (const part of text.split(',')) {
     const [, first, last = first] = RANGE.exec(part.trim()) ?? []
     if (first === undefined || Number(last) >= nodes || Number(first) > Number(last)) return null
-    ranges.push({ first: Number(first), last: Number(last) })
+    ranges.push([Number(first), Number(last)])
   }
-  // Walk the ranges in order, so that untrusted input with many overlapping ranges stays cheap.
-  const members: number[] = []
-  let next = 0
-  for (const { first, last } of ranges.sort((a, b) => a.first - b.first)) {
-    for (let member = Math.max(first, next); member <= last; member++) members.push(member)
-    next = Math.max(next, last + 1)
+  return mergeRanges(ranges)
+}
+
+function mergeRanges(ranges: MemberRange[]): readonly MemberRange[] {
+  const merged: [number, number][] = []
+  for (const [first, last] of ranges.sort(([a], [b]) => a - b)) {
+    const previous = merged.at(-1)
+    if (previous && first <= previous[1] + 1) previous[1] = Math.max(previous[1], last)
+    else merged.push([first, last])
   }
-  return members
+  return merged
+}
+
+/** Returns the members sorted and deduplicated, or null if the text is malformed or out of range. */
+export function parseMembers(text: string, nodes: number): readonly number[] | null {
+  const expand = ([first, last]: MemberRange): number[] =>
+    Array.from({ length: last - first + 1 }, (_, i) => first + i)
+  return parseRanges(text, nodes)?.flatMap(expand) ?? null
+}
+
+/** Formats merged ranges in canonical form. Only three or more members are written as a range. */
+export function formatRanges(ranges: readonly MemberRange[]): string {
+  return ranges
+    .map(([first, last]) => (first === last ? first : `${first}${last > first + 1 ? '-' : ','}${last}`))
+    .join(',')
 }
 
 /** Formats members, given in any order, in canonical form. */
 export function formatMembers(members: Iterable<number>): string {
-  const sorted = [...new Set(members)].sort((a, b) => a - b)
-  const parts: string[] = []
-  for (let i = 0; i < sorted.length; ) {
-    let end = i
-    while (sorted[end + 1] === (sorted[end] as number) + 1) end++
-    // Only runs of three or more become a range.
-    if (end > i + 1) parts.push(`${sorted[i]}-${sorted[end]}`)
-    else for (let at = i; at <= end; at++) parts.push(String(sorted[at]))
-    i = end + 1
-  }
-  return parts.join(',')
+  return formatRanges(mergeRanges(Array.from(members, (member) => [member, member])))
 }
 
 /** Cache of parsed sets: the same few are checked for every message. */

@@ -1,6 +1,6 @@
 /** Parameter declarations and their validation. */
 
-import { formatMembers, parseMembers } from './member-set.ts'
+import { formatRanges, parseRanges } from './member-set.ts'
 import { err, ok, type Result } from './result.ts'
 
 /**
@@ -149,12 +149,13 @@ export function readValue(parameter: Parameter, value: unknown): Result<Paramete
 const MAX_MEMBER_SET_LENGTH = 100_000
 
 function readMembers({ name, nodes, proper }: MembersParameter, value: unknown): Result<string> {
-  const members =
-    typeof value === 'string' && value.length <= MAX_MEMBER_SET_LENGTH ? parseMembers(value, nodes) : null
-  if (members === null) return err('not-members', { name, maximum: nodes - 1 })
-  if (proper && (members.length === 0 || members.length === nodes)) return err('not-some', { name })
+  const ranges =
+    typeof value === 'string' && value.length <= MAX_MEMBER_SET_LENGTH ? parseRanges(value, nodes) : null
+  if (ranges === null) return err('not-members', { name, maximum: nodes - 1 })
+  const count = ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0)
+  if (proper && (count === 0 || count === nodes)) return err('not-some', { name })
   // The full set is written as the empty string.
-  return ok(members.length === nodes ? '' : formatMembers(members))
+  return ok(count === nodes ? '' : formatRanges(ranges))
 }
 
 /** Validates an integer within inclusive bounds. */

@@ -4,10 +4,12 @@
  */
 export interface InputError {
   readonly code: InputErrorCode
+  /** The file reader adds the place, as `line` and `column` or as a `path`, and may add a `suggestion`. */
   readonly values: Readonly<Record<string, string | number>>
 }
 
 export type InputErrorCode =
+  | FileErrorCode
   | 'not-a-scenario'
   | 'unknown-version'
   | 'unknown-key'
@@ -53,6 +55,64 @@ export type InputErrorCode =
   | 'too-large-for-device'
   | 'out-of-memory'
   | 'worker-lost'
+
+/** The errors and warnings of the file reader. */
+export type FileErrorCode =
+  | 'empty-file'
+  | 'not-text'
+  | 'unknown-encoding'
+  | 'bad-syntax'
+  | 'too-deep'
+  | 'too-many-values'
+  | 'wrong-kind'
+  | 'duplicate-key'
+  | 'duplicate-value'
+  | 'missing-key'
+  | 'not-an-object'
+  | 'not-a-list'
+  | 'not-a-text'
+  | 'not-an-index'
+  | 'not-a-block'
+  | 'wrong-length'
+  | 'text-too-long'
+  | 'two-readings'
+  | 'unit-not-allowed'
+  | 'between-ticks'
+  | 'too-many-trials'
+  | 'too-many-trials-for-page'
+  | 'plan-too-large'
+  | 'ignored-key'
+  | 'ignored-value'
+  | 'other-branch'
+  | 'foreign-results'
+
+/** The `cause` of a syntax error. */
+export type SyntaxCause =
+  | 'bracket'
+  | 'colon'
+  | 'comma'
+  | 'comment'
+  | 'end'
+  | 'escape'
+  | 'extra'
+  | 'key'
+  | 'number'
+  | 'quotes'
+  | 'string'
+  | 'unquoted'
+  | 'value'
+
+/** The `kind` of a file that is not the expected one. A `table` is an experiment's CSV, JSON or SVG. */
+export type FileKind =
+  | 'scenario'
+  | 'run'
+  | 'lesson'
+  | 'plan'
+  | 'results'
+  | 'table'
+  | 'report'
+  | 'export'
+  | 'other'
 
 /** A value or a validation error. */
 export type Result<T> =

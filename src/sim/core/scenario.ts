@@ -36,7 +36,7 @@ export interface Registry {
 export const DEFAULT_NODES = 12
 export const DEFAULT_SEED = 7
 export const MAXIMUM_ACTIONS = 10_000
-const KEYS = ['version', 'protocol', 'nodes', 'seed', 'params', 'actions', 'code']
+export const SCENARIO_KEYS = ['version', 'protocol', 'nodes', 'seed', 'params', 'actions', 'code'] as const
 
 /**
  * Validates an untrusted scenario and fills in defaults. With `isFirst`, uses those of the first rules
@@ -44,7 +44,9 @@ const KEYS = ['version', 'protocol', 'nodes', 'seed', 'params', 'actions', 'code
  */
 export function readScenario(raw: unknown, registry: Registry, isFirst = false): Result<Scenario> {
   if (!isRecord(raw)) return err('not-a-scenario')
-  const unknown = Object.keys(raw).find((key) => !KEYS.includes(key))
+  const unknown = Object.keys(raw).find(
+    (key) => key !== '$schema' && !SCENARIO_KEYS.some((one) => one === key),
+  )
   if (unknown !== undefined) return err('unknown-key', { name: unknown })
   if (own(raw, 'version', 1) !== 1) return err('unknown-version', { value: abbreviateValue(raw.version) })
   const code = raw.code === undefined ? undefined : readCode(raw.code)
@@ -170,7 +172,7 @@ function checkParams(params: ScenarioParams, protocol: Declaration): Result<Scen
 }
 
 /** Whether the field names the action's target, and so has no default. */
-function isTargetField(field: Parameter): boolean {
+export function isTargetField(field: Parameter): boolean {
   if (field.kind === 'members') return field.proper
   return field.kind === 'number' && (field.unit === 'member' || field.unit === 'message')
 }

@@ -99,11 +99,6 @@ describe('a saved file', () => {
     expect(read).toMatchObject({ value: { branches: [{ name: 'n'.repeat(80) }] } })
   })
 
-  test('may be a bare scenario', () => {
-    const read = parseRunFile('{ "version": 1, "nodes": 5 }', LOCAL_REGISTRY)
-    expect(read.ok && read.value.scenario.nodes).toBe(5)
-  })
-
   test('that is invalid is rejected with the reason', () => {
     const codeOf = (text: string): string => {
       const read = parseRunFile(text, LOCAL_REGISTRY)
@@ -114,7 +109,7 @@ describe('a saved file', () => {
     expect(codeOf('null')).toBe('not-a-scenario')
     expect(codeOf('{"format":"gossip-playground","version":2}')).toBe('unknown-version')
     expect(codeOf('{"format":"another","version":1}')).toBe('not-a-scenario')
-    expect(codeOf('{"nodes":1000000000}')).toBe('out-of-range')
+    expect(codeOf('{"format":"gossip-playground","version":1,"scenario":{"nodes":1e9}}')).toBe('out-of-range')
     expect(codeOf(' '.repeat(20_000_001))).toBe('too-long')
   })
 

@@ -8,7 +8,7 @@ import { saveFile } from '../../../session/share/saving.ts'
 import { currentPictureSource } from '../../../ui/draw/picture-source.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { download, runFileName } from './download.ts'
-import { openAnyFile } from './file-opener.tsx'
+import { openAnyFile } from './file-opener.ts'
 import { paintPicture, pictureSvg } from './picture-export.ts'
 
 interface Props {
@@ -29,7 +29,7 @@ export function ShareFiles({ run, close }: Props) {
   const open = async (file: File | undefined): Promise<void> => {
     if (!file) return
     close()
-    await openAnyFile(run, await file.text())
+    await openAnyFile(run, file)
   }
   const save = (): void => {
     const text = saveFile(run)
@@ -65,7 +65,7 @@ export function ShareFiles({ run, close }: Props) {
             ref={input}
             type="file"
             hidden
-            accept=".json,application/json"
+            accept=".json,.jsonc,.jsonl,.part,.txt,.csv,.svg,application/json"
             aria-label={share.open}
             onChange={(event) => void open(event.target.files?.[0])}
           />

@@ -56,11 +56,11 @@ describe('a custom lesson', () => {
     ['without a title', { ...written, title: ' ' }, 'title'],
     ['without a question', { ...written, questions: [] }, 'questions'],
     ['that is answered before it is asked', changed({ answered: 5 }), 'answered'],
-    ['whose correct answer is out of range', changed({ form: { kind: 'nodes', right: 4 } }), 'form'],
+    ['whose correct answer is out of range', changed({ form: { kind: 'nodes', right: 4 } }), 'right'],
     [
       'that names an event twice',
       changed({ form: { kind: 'order', events: ['a', 'b', 'c'], right: [0, 1, 1] } }),
-      'form',
+      'right',
     ],
     ['that is too long', changed({ question: 'x'.repeat(1001) }), 'question'],
     ['of another version', { ...written, version: 2 }, undefined],
@@ -77,7 +77,7 @@ describe('a custom lesson', () => {
       const lesson = read(forge(rng, written))
       if (lesson.ok) continue
       refused++
-      expect(problems[lesson.problem.code](lesson.problem.values)).toMatch(/\w.*\.$/)
+      expect(problems[lesson.problem.code](lesson.problem.values)).toMatch(/\w.*[.?]$/)
     }
     expect(refused).toBeGreaterThan(share(10_000) / 4)
   })

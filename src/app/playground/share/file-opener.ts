@@ -1,0 +1,73 @@
+/** Opens a file of any kind where it belongs: a run in the playground, a lesson, or an experiment. */
+import { blocksInCell, TRIALS_PER_BLOCK } from '../../../experiments/sweep/block.ts'
+import { editionOf } from '../../../experiments/sweep/table.ts'
+import {
+  ALL_KINDS,
+  type Content,
+  type ContentOf,
+  MAX_FILE_BYTES,
+  readFile,
+  TOO_LONG,
+} from '../../../formats/reader.ts'
+import type { Run } from '../../../session/session.ts'
+import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
+import { err, ok, type Result } from '../../../sim/core/result.ts'
+import { VIEWS } from '../../../views/registry.ts'
+import { planRoute } from '../../experiments/links.ts'
+import { MAX_PAGE_BLOCKS, measurement } from '../../experiments/measurement.ts'
+import { CUSTOM_LESSON, customLessonFragment } from '../../lessons/custom/custom-lesson.ts'
+import { navigate, route } from '../../route.ts'
+
+/** Lessons and plans live in the address, as if they came from a link. */
+const TOO_LONG_FOR_ADDRESS = err('too-long', { maximum: Math.floor((MAXIMUM_CHARACTERS * 3) / 4) })
+
+/** Opens a file. If it is invalid, the page shows why and nothing else changes. */
+export async function openAnyFile(run: Run, file: Blob): Promise<void> {
+  const input = run.reportError(await readBytes(file))
+  if (!input.ok) return
+  const options = {
+    registry: run.registry,
+    runRegistry: run.loadRegistry,
+    views: VIEWS.map(({ name }) => name),
+  }
+  const read = run.reportError(readFile(input.value, ALL_KINDS, options))
+  if (!read.ok) return
+  run.dismiss()
+  const opened = run.reportError(await open(run, read.value))
+  const [problem] = read.value.kind === 'lesson' ? [] : read.value.warnings
+  if (opened.ok && problem && run.store.get().problem === null) run.reportError({ ok: false, problem })
+}
+
+async function readBytes(file: Blob): Promise<Result<ArrayBuffer>> {
+  if (file.size > MAX_FILE_BYTES) return TOO_LONG
+  // A dropped folder cannot be read.
+  return file.arrayBuffer().then(ok, () => err('not-text'))
+}
+
+async function open(run: Run, content: Content): Promise<Result<unknown>> {
+  if (content.kind === 'plan' || content.kind === 'results') return openExperiment(content)
+  if (content.kind === 'lesson') {
+    // The lesson's panel shows the warnings, and finds them in the address.
+    const fragment = customLessonFragment(content.warnings.length > 0 ? content.written : content.lesson)
+    if (fragment.length > MAXIMUM_CHARACTERS) return TOO_LONG_FOR_ADDRESS
+    return ok(navigate({ lesson: CUSTOM_LESSON, fragment }))
+  }
+  const opened = await run.openSaved(content.run)
+  if (opened.ok && route.get().page !== 'playground') navigate({})
+  return opened
+}
+
+function openExperiment(content: ContentOf<'plan' | 'results'>): Result<unknown> {
+  const { plan } = content
+  if (plan.cells.length * blocksInCell(plan) > MAX_PAGE_BLOCKS)
+    return err('too-many-trials-for-page', { maximum: MAX_PAGE_BLOCKS * TRIALS_PER_BLOCK })
+  // The Experiments page recognises its measurement by this exact text.
+  const text = JSON.stringify(JSON.parse(content.text))
+  const target = planRoute(text)
+  if (String(target.fragment).length > MAXIMUM_CHARACTERS) return TOO_LONG_FOR_ADDRESS
+  const all = content.kind === 'results' ? content.found : []
+  const found = all.filter((block) => block.rules === editionOf(all) && block.plan === plan.key)
+  if (content.kind === 'results') measurement.open(text, plan, found)
+  navigate(target)
+  return found.length < all.length ? err('foreign-results') : ok(null)
+}

@@ -1,0 +1,86 @@
+/**
+ * Validation errors as sentences for the command and the library. Unlike the page, they name fields by their
+ * JSON keys.
+ */
+import { enFileErrors } from '../locales/en/file-errors.ts'
+import { createFormat } from '../locales/format.ts'
+import { stepsOf } from '../sim/core/input-path.ts'
+import type { FileKind, InputError, InputErrorCode } from '../sim/core/result.ts'
+
+type Values = InputError['values']
+
+const KINDS: Readonly<Record<FileKind, string>> = {
+  scenario: 'This is a scenario. Run it with "gossip-playground run".',
+  run: 'This is a saved run. Run it with "gossip-playground run", or drop it on the page.',
+  lesson: 'This is a lesson. Drop it on the page, or check it with "gossip-playground check".',
+  plan: 'This is a plan. Run it with "gossip-playground sweep".',
+  results: 'These are the results of a sweep. Print their table with "gossip-playground merge".',
+  table: 'This is the table of an experiment. Run its plan again with "gossip-playground sweep".',
+  report: 'This is a report that the command printed. No command reads it.',
+  export: 'This is an export for other programs, not a scenario, a plan or results.',
+  other: 'This is not a scenario, a saved run, a lesson, a plan or its results.',
+}
+
+/** Lists the names that exist, unless one is suggested. */
+const listed = (plural: string, { choices, suggestion }: Values): string =>
+  choices && !suggestion ? ` The ${plural} are ${choices}.` : ''
+
+const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
+  ...enFileErrors(createFormat('en')),
+  'wrong-kind': ({ kind }) => KINDS[kind as FileKind],
+  'too-many-trials': ({ cells, trials, maximum }) =>
+    `${cells} cells of ${trials} trials each are too many. The limit is ${maximum} trials in all.`,
+  'plan-too-large': ({ maximum }) =>
+    `The actions and scripts of all cells together are longer than the limit of ${maximum} characters.`,
+  'not-a-lesson': () => 'A lesson must be an object with a title and questions.',
+  'not-a-scenario': () =>
+    'A scenario must be an object such as { "nodes": 12, "params": {}, "actions": [] }.',
+  'not-json': () => 'This is not valid JSON.',
+  'unknown-version': ({ value }) => `Format version ${value} is not supported. Only version 1 is.`,
+  'unknown-key': (values) => `There is no field called "${values.name}".${listed('fields', values)}`,
+  'unknown-protocol': (values) =>
+    `There is no protocol called "${values.value}".${listed('protocols', values)}`,
+  'unknown-parameter': (values) =>
+    `There is no parameter called "${values.name}".${listed('parameters', values)}`,
+  'unknown-action': (values) =>
+    `There is no action called "${values.value}".${listed('actions', { choices: values.kinds ?? '', ...values })}`,
+  'not-a-number': ({ name }) => `${name} must be a number.`,
+  'not-whole': ({ name, value }) => `${name} must be a whole number, not ${value}.`,
+  'not-a-choice': ({ name, choices }) => `${name} must be one of: ${choices}.`,
+  'not-a-switch': ({ name }) => `${name} must be true or false.`,
+  'not-members': ({ name, maximum }) => `${name} must list nodes from 0 to ${maximum}, as in "0-5,8".`,
+  'not-some': ({ name }) => `${name} must include at least one node and leave out at least one.`,
+  'not-a-name': ({ name }) =>
+    `"${name}" must be a unique name of letters and digits that starts with a letter.`,
+  'out-of-range': ({ name, value, minimum, maximum }) =>
+    `${name} must be between ${minimum} and ${maximum}, not ${value}.`,
+  'out-of-order': ({ low, high }) => `${low} is too large for ${high}. Lower the first or raise the second.`,
+  missing: ({ name }) => `Something is missing: ${name}.`,
+  'to-itself': ({ name }) => `The action needs two different nodes. Change "${name}".`,
+  'already-there': ({ node }) => `Node ${node} is in the cluster from the start and cannot join.`,
+  'not-there-yet': ({ node }) => `Node ${node} has not joined by then.`,
+  'too-many-actions': ({ value, maximum }) => `A scenario can have ${maximum} actions, not ${value}.`,
+  'too-many-branches': ({ maximum }) => `A saved run can have ${maximum} branches.`,
+  'too-long': ({ maximum }) => `The text is longer than the limit of ${maximum} characters.`,
+}
+
+/** Returns the place, the cause and any suggestion as one line. */
+export function describeError({ code, values }: InputError): string {
+  const { line, column, path = '', name = '', suggestion } = values
+  const sentence = SENTENCES[code]?.(values) ?? `The input is not valid (${code}).`
+  const where = stepsOf(String(path))
+    .map((step) => (typeof step === 'string' ? step : `${step.noun} ${step.number}`))
+    .join(', ')
+  const position =
+    line === undefined ? '' : `line ${line}${column === undefined ? '' : `, column ${column}`}: `
+  // "action 1, node must be…" does not need the name twice.
+  const isSubject = name !== '' && sentence.startsWith(`${name} `) && where.endsWith(String(name))
+  const located = isSubject
+    ? where + sentence.slice(String(name).length)
+    : where === '' || where === name
+      ? sentence
+      : `${where}: ${sentence}`
+  const text = `${position}${located}${suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`}`
+  // A file's control characters must not reach the terminal.
+  return text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, '\ufffd')
+}

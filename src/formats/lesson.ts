@@ -1,0 +1,219 @@
+/** The format of a lesson that a teacher wrote, and its reader. Its texts are never treated as HTML. */
+import { FURTHEST_TICK } from '../session/share/link.ts'
+import { abbreviateValue } from '../sim/core/result.ts'
+import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
+import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
+import {
+  alternativesTo,
+  attempt,
+  type Field,
+  fieldNamed,
+  fieldsOf,
+  itemsOf,
+  reject,
+  rejectRepeats,
+  required,
+  warn,
+} from './field.ts'
+import { matchName } from './names.ts'
+import { checkScenario, cleanScenario } from './scenario.ts'
+import { cleanNumber, readChoice, readVersion, readWhole } from './values.ts'
+
+export interface LessonJson {
+  readonly version: 1
+  readonly title: string
+  readonly questions: readonly QuestionJson[]
+}
+
+export interface QuestionJson {
+  readonly scenario: object
+  /** The tick at which it is asked. */
+  readonly asked: number
+  /** The tick at which it is answered, or the event that answers it. */
+  readonly answered: number | { readonly news: (typeof EVENT_KINDS)[number]; readonly node: number }
+  readonly view?: string
+  readonly scene?: string
+  readonly question: string
+  readonly form: AnswerFormJson
+  readonly why?: string
+  readonly source?: string
+}
+
+/** The answer form and the correct answer. */
+export type AnswerFormJson =
+  | { readonly kind: 'choice'; readonly answers: readonly string[]; readonly right: number }
+  | { readonly kind: 'number'; readonly minimum: number; readonly maximum: number; readonly right: number }
+  | { readonly kind: 'nodes'; readonly right: number }
+  /** `events` is in display order, and `right` lists their indices in the order in which they happen. */
+  | { readonly kind: 'order'; readonly events: readonly string[]; readonly right: readonly number[] }
+
+/** A lesson in its clean form, and the validated scenario of each question. */
+export interface WrittenLesson {
+  readonly lesson: LessonJson
+  readonly scenarios: readonly Scenario[]
+}
+
+export const LESSON_KEYS = ['version', 'title', 'questions'] as const
+const TEXT_KEYS = ['scene', 'why', 'source'] as const
+export const QUESTION_KEYS = [
+  'scenario',
+  'asked',
+  'answered',
+  'view',
+  'question',
+  'form',
+  ...TEXT_KEYS,
+] as const
+export const EVENT_KEYS = ['news', 'node'] as const
+export const FORM_KEYS = {
+  choice: ['kind', 'answers', 'right'],
+  number: ['kind', 'minimum', 'maximum', 'right'],
+  nodes: ['kind', 'right'],
+  order: ['kind', 'events', 'right'],
+} as const
+export const EVENT_KINDS = [
+  'first-noticed',
+  'all-noticed',
+  'false-alarm',
+  'declared',
+  'recovered',
+] as const satisfies readonly ClusterEvent['kind'][]
+
+export const MAX_QUESTIONS = 20
+export const MAX_CHOICES = 8
+export const MAX_TEXT_LENGTH = 1000
+export const MAX_NUMBER = 1_000_000
+/** More rounds than this would take too long to reach the answer. */
+const MAX_ROUNDS = 5000
+/** Teachers have added keys of their own, such as `author`. */
+const OPEN = { isOpen: true }
+
+/** Reads and validates a lesson. `views` are the names of the page's views, if they are known. */
+export function readWrittenLesson(
+  field: Field,
+  registry: Registry,
+  views?: readonly string[],
+): WrittenLesson {
+  if (!isRecord(field.value)) reject(field, 'not-a-lesson', { name: 'lesson' })
+  const fields = fieldsOf(field, LESSON_KEYS, OPEN)
+  const version = readVersion(fields.version)
+  const title = readFilledText(fields.title)
+  const read = itemsOf(fields.questions, 1, MAX_QUESTIONS).map((item) => readQuestion(item, registry, views))
+  return {
+    lesson: { version, title, questions: read.map(({ question }) => question) },
+    scenarios: read.map(({ scenario }) => scenario),
+  }
+}
+
+function readQuestion(
+  field: Field,
+  registry: Registry,
+  views: readonly string[] | undefined,
+): { question: QuestionJson; scenario: Scenario } {
+  const fields = fieldsOf(field, QUESTION_KEYS, OPEN)
+  const clean = cleanScenario(fields.scenario, registry)
+  const scenario = checkScenario(fields.scenario, clean, registry)
+  const { params: timeBase, nodes } = scenario
+  const maximum = Math.min(FURTHEST_TICK, MAX_ROUNDS * timeBase.ticksPerRound)
+  const readTick = (tick: Field, minimum: number): number =>
+    readWhole(tick, { unit: 'ticks', timeBase, minimum, maximum })
+  const asked = readTick(fields.asked, 0)
+  const texts = TEXT_KEYS.filter((key) => fields[key].value !== undefined)
+  const question = {
+    scenario: clean,
+    asked,
+    answered: isRecord(fields.answered.value)
+      ? readEvent(fields.answered, nodes)
+      : readTick(fields.answered, asked + 1),
+    ...readView(fields.view, views),
+    question: readFilledText(fields.question),
+    form: readForm(fields.form, nodes),
+    ...Object.fromEntries(texts.map((key) => [key, readText(fields[key])])),
+  }
+  return { question, scenario }
+}
+
+function readEvent(field: Field, nodes: number): QuestionJson['answered'] {
+  const { news, node } = fieldsOf(field, EVENT_KEYS, OPEN)
+  return { news: readChoice(news, EVENT_KINDS), node: readNode(node, nodes) }
+}
+
+function readView(field: Field, views: readonly string[] | undefined): { view?: string } {
+  if (field.value === undefined) return {}
+  const written = readText(field)
+  if (views === undefined || written === '') return { view: written.toLowerCase() }
+  const view = matchName(written, views)
+  if (view !== undefined) return { view }
+  const report = field.source.isLink ? warn : reject
+  report(field, 'not-a-choice', alternativesTo(written, views))
+  return {}
+}
+
+function readForm(field: Field, nodes: number): AnswerFormJson {
+  const kind = readChoice(fieldNamed(field, 'kind'), Object.keys(FORM_KEYS) as (keyof typeof FORM_KEYS)[])
+  const fields = fieldsOf(field, FORM_KEYS[kind], OPEN)
+  switch (kind) {
+    case 'nodes':
+      return { kind, right: readNode(fields.right, nodes) }
+    case 'number': {
+      const minimum = readWhole(fields.minimum, { minimum: 0, maximum: MAX_NUMBER })
+      const maximum = readWhole(fields.maximum, { minimum: minimum + 1, maximum: MAX_NUMBER })
+      return { kind, minimum, maximum, right: readWhole(fields.right, { minimum, maximum }) }
+    }
+    case 'choice': {
+      const answers = readTexts(fields.answers)
+      return { kind, answers, right: readIndex(fields.right, answers) }
+    }
+    case 'order': {
+      const events = readTexts(fields.events)
+      const items = itemsOf(fields.right, events.length, events.length)
+      const right = items.map((item) => readIndex(item, events))
+      rejectRepeats(items, right)
+      return { kind, events, right }
+    }
+  }
+}
+
+function readNode(field: Field, nodes: number): number {
+  return readWhole(field, { unit: 'member', minimum: 0, maximum: nodes - 1 })
+}
+
+/** Reads a reference to one of the texts: its index, or the text itself. */
+function readIndex(field: Field, texts: readonly string[]): number {
+  const { value } = required(field)
+  const named = texts.findIndex((text) => typeof value === 'string' && isSameText(text, value))
+  const exact = texts.indexOf(value as string)
+  const byText = exact >= 0 ? exact : named
+  const number = attempt(() => cleanNumber(field))
+  const byIndex = texts.findIndex((_, index) => number.ok && number.value === index)
+  // "1" among the answers "1", "2" and "3" could be either.
+  if (byText >= 0 && byIndex >= 0 && byText !== byIndex)
+    reject(field, 'two-readings', { value: abbreviateValue(value), first: byIndex, second: byText })
+  if (byText >= 0 || byIndex >= 0) return Math.max(byText, byIndex)
+  const details = { value: abbreviateValue(value), maximum: texts.length - 1 }
+  return reject(field, 'not-an-index', { ...details, ...alternativesTo(value, texts) })
+}
+
+function isSameText(a: string, b: string): boolean {
+  return a.trim().toLowerCase() === b.trim().toLowerCase()
+}
+
+/** Reads a short list of distinct texts. */
+function readTexts(field: Field): readonly string[] {
+  const items = itemsOf(field, 2, MAX_CHOICES)
+  const texts = items.map(readFilledText)
+  rejectRepeats(items, texts)
+  return texts
+}
+
+function readFilledText(field: Field): string {
+  const text = readText(required(field))
+  return text.trim() === '' ? reject(field, 'missing-key') : text
+}
+
+/** A number or a Boolean is accepted too, as in `"answers": [1, 2, 4]`. */
+function readText(field: Field): string {
+  if (!['string', 'number', 'boolean'].includes(typeof field.value)) reject(field, 'not-a-text')
+  const text = String(field.value)
+  return text.length > MAX_TEXT_LENGTH ? reject(field, 'text-too-long', { maximum: MAX_TEXT_LENGTH }) : text
+}

@@ -1,0 +1,188 @@
+/**
+ * The reader of files, which the page, the command and the library share. It decodes bytes, parses text,
+ * detects the kind of the content and validates it. `docs/input.md` states the rules and the limits.
+ */
+
+import { MAX_PLAN_SIZE, PLAN_KEYS } from '../experiments/sweep/plan.ts'
+import { type Results, readResults } from '../experiments/sweep/results.ts'
+import { rootBranch } from '../session/branches.ts'
+import { MAX_FILE_LENGTH, type SavedRun } from '../session/share/file.ts'
+import { err, type FileKind, type InputError, type Result } from '../sim/core/result.ts'
+import { isRecord, type Registry, SCENARIO_KEYS, type Scenario } from '../sim/core/scenario.ts'
+import { decodeText } from './encoding.ts'
+import { attempt, check, childOf, type Field, reject, rootField } from './field.ts'
+import { parseJson } from './json.ts'
+import { LESSON_KEYS, readWrittenLesson, type WrittenLesson } from './lesson.ts'
+import { matchName } from './names.ts'
+import { readWrittenPlan, type WrittenPlan } from './plan.ts'
+import { readWrittenRun } from './saved-run.ts'
+import { cleanAction, readWrittenScenario } from './scenario.ts'
+
+/** What a file holds. A bare scenario is a run with one branch, and `scenario` is that of the current branch. */
+export type Content = { readonly warnings: readonly InputError[] } & (
+  | { readonly kind: 'scenario' | 'run'; readonly scenario: Scenario; readonly run: SavedRun }
+  | ({ readonly kind: 'lesson'; readonly written: object } & WrittenLesson)
+  | ({ readonly kind: 'plan' } & WrittenPlan)
+  | ({ readonly kind: 'results' } & Results)
+)
+
+export type Kind = Content['kind']
+export type ContentOf<K extends Kind> = Content & { readonly kind: K }
+
+export const ALL_KINDS = ['scenario', 'run', 'lesson', 'plan', 'results'] as const
+
+/** No character takes more than three bytes per UTF-16 unit, so a larger file is too long in any encoding. */
+export const MAX_FILE_BYTES = 3 * MAX_FILE_LENGTH
+/** The results of the largest plan fit, and so does their text in a JavaScript string. */
+export const MAX_RESULTS_BYTES = 500_000_000
+export const TOO_LONG = err('too-long', { maximum: MAX_FILE_LENGTH })
+
+interface Options {
+  readonly registry: Registry
+  /** The registry for scenarios and saved runs, if they can be larger than those of lessons and plans. */
+  readonly runRegistry?: Registry
+  /** The names of the page's views. Without them, a view's name is not checked. */
+  readonly views?: readonly string[]
+}
+
+/**
+ * Reads the bytes of a file, its text, or its parsed JSON, which must be of one of the `kinds`. Never throws,
+ * whatever the file holds.
+ */
+export function readFile<K extends Kind>(
+  input: unknown,
+  kinds: readonly K[],
+  options: Options,
+): Result<ContentOf<K>> {
+  return attempt(() => {
+    const root = rootField(input)
+    const text = textOf(root, kinds)
+    const content = text === null ? readJson(root, kinds, options) : readText(text, root, kinds, options)
+    return content as ContentOf<K>
+  })
+}
+
+/** Reads the scenario of any input that has one. */
+export function readScenarioFile(input: unknown, registry: Registry): Result<ContentOf<'scenario' | 'run'>> {
+  // A word is not an attempt at JSON.
+  if (typeof input === 'string' && !input.includes('{')) return err('not-a-scenario')
+  return readFile(input, ['scenario', 'run'], { registry })
+}
+
+/** Converts the spellings of an action for this scenario to the clean form. It is validated when it is applied. */
+export function readActionInput(input: unknown, { params }: Scenario, { faults }: Registry): Result<unknown> {
+  return attempt(() => cleanAction(rootField(input), faults, () => params))
+}
+
+/** Whether the start of a file shows that it holds results, which may be longer than other files. */
+export function startsLikeResults(start: Uint8Array): boolean {
+  return new TextDecoder().decode(start.subarray(0, MAX_PLAN_SIZE)).includes('}\n{"plan":"')
+}
+
+/** Returns the input's text, or null if it is already parsed. */
+function textOf(root: Field, kinds: readonly Kind[]): string | null {
+  const input = root.value instanceof ArrayBuffer ? new Uint8Array(root.value) : root.value
+  if (typeof input === 'string')
+    return input.length > MAX_FILE_LENGTH ? check(root, TOO_LONG) : input.replace(/^\ufeff/, '')
+  if (!(input instanceof Uint8Array)) return null
+  if (input.length > MAX_FILE_LENGTH && kinds.includes('results') && startsLikeResults(input))
+    return check(root, decodeText(input))
+  if (input.length > MAX_FILE_BYTES) return check(root, TOO_LONG)
+  return textOf({ ...root, value: check(root, decodeText(input)) }, kinds)
+}
+
+function readText(text: string, root: Field, kinds: readonly Kind[], options: Options): Content {
+  if (text.trim() === '') reject(root, 'empty-file')
+  const parse = (json: string): Field => ({ ...root, value: check(root, parseJson(json)) })
+  const embedded = planInExport(text)
+  if (embedded !== null) {
+    expectKind(root, 'table', kinds.includes('plan'))
+    return readJson(parse(embedded), kinds, options)
+  }
+  if (/^round,time_ms,|^n\d+ [{"]/.test(text)) expectKind(root, 'export', false)
+  // JSON Lines: the first line is a whole object, and another follows.
+  const end = text.indexOf('\n')
+  const head = text.slice(0, Math.max(0, end)).trim()
+  const rest = text.slice(end + 1).trimStart()
+  // A sweep that has not finished a block yet has written only its plan.
+  const isOnlyLine = rest === '' && kinds.includes('results') && !kinds.includes('plan')
+  const first = head.endsWith('}') && (/^[{[]/.test(rest) || isOnlyLine) ? parseJson(head) : null
+  if (first?.ok && isRecord(first.value)) {
+    const { scenario, events } = first.value
+    // The export of a trace starts with the scenario that produced it.
+    if (scenario && events && kinds.includes('scenario'))
+      return readJson({ ...root, value: scenario }, kinds, options)
+    if (scenario && events) expectKind(root, 'export', false)
+    if (kindOf(first.value, kinds) === 'plan') {
+      expectKind(root, 'results', kinds.includes('results'))
+      return { kind: 'results', ...check(root, readResults(text, options.registry)), warnings: [] }
+    }
+  }
+  return readJson(parse(text), kinds, options)
+}
+
+/** Returns the plan that an experiment's CSV has on its last line, or its SVG chart in its metadata. */
+function planInExport(text: string): string | null {
+  if (text.startsWith('<svg')) {
+    const [start, end] = [text.indexOf('<metadata>{'), text.indexOf('</metadata>')]
+    if (start < 0 || end < start) return null
+    const escaped = text.slice(start + '<metadata>'.length, end)
+    return escaped.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&')
+  }
+  if (!/^(sep=.\s+)?"?line"?[,;\t]"?across\b/.test(text)) return null
+  const last = text.trimEnd().slice(text.trimEnd().lastIndexOf('\n') + 1)
+  const json = last.slice(last.indexOf('{'), last.lastIndexOf('}') + 1)
+  if (last.startsWith('"# {')) return json.replaceAll('""', '"')
+  return last.startsWith('# {') ? json : null
+}
+
+function readJson(
+  field: Field,
+  kinds: readonly Kind[],
+  { registry, runRegistry = registry, views }: Options,
+): Content {
+  const { warnings } = field.source
+  const found = kindOf(field.value, kinds)
+  const kind = found === 'table' ? 'plan' : found
+  expectKind(field, found, kinds.includes(kind as Kind))
+  if (found === 'table') {
+    const plan = childOf(field, 'plan', (field.value as { plan: unknown }).plan)
+    return { kind: 'plan', ...readWrittenPlan(plan, registry), warnings }
+  }
+  if (kind === 'plan') return { kind, ...readWrittenPlan(field, registry), warnings }
+  if (kind === 'lesson')
+    return { kind, ...readWrittenLesson(field, registry, views), written: field.value as object, warnings }
+  if (kind === 'run') {
+    const run = readWrittenRun(field, runRegistry, views)
+    return { kind, scenario: run.branches[run.branch]?.scenario ?? run.scenario, run, warnings }
+  }
+  const scenario = readWrittenScenario(field, runRegistry)
+  const run = { scenario, tick: 0, looks: {}, digest: null, branches: [rootBranch(0, scenario)], branch: 0 }
+  return { kind: 'scenario', scenario, run, warnings }
+}
+
+function expectKind(root: Field, kind: FileKind, isAccepted: boolean): void {
+  if (!isAccepted) reject(root, 'wrong-kind', { kind })
+}
+
+/** An object with more keys than this is rejected for one of the first. */
+const MAX_KEYS = 100
+
+/** Detects the kind by the keys that only it has, or else by the most keys in common. */
+function kindOf(value: unknown, expected: readonly Kind[]): FileKind {
+  const written = isRecord(value) ? Object.keys(value).slice(0, MAX_KEYS) : []
+  const count = (...keys: readonly string[]): number => written.filter((key) => matchName(key, keys)).length
+  if (count('takes') > 0 || count('format', 'scenario') === 2) return 'run'
+  if (count('questions') > 0) return 'lesson'
+  if (isRecord(value) && value.plan && value.rows) return 'table'
+  if (count('measure', 'across') > 0) return 'plan'
+  if (written[0] === 'rules' && written.length > count(...SCENARIO_KEYS) + 1) return 'report'
+  const scores = {
+    scenario: count(...SCENARIO_KEYS),
+    plan: count(...PLAN_KEYS),
+    lesson: count(...LESSON_KEYS),
+  }
+  const best = Math.max(...Object.values(scores))
+  const likely = (['scenario', 'plan', 'lesson'] as const).filter((kind) => scores[kind] === best)
+  return likely.find((kind) => expected.includes(kind)) ?? (best > 0 ? likely[0] : undefined) ?? 'other'
+}

@@ -1,0 +1,232 @@
+/**
+ * Reads a scenario as people write it. The `clean…` functions convert its spellings to the clean form, and
+ * `checkScenario` has the simulator validate that and finds the place of the error.
+ */
+import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/cluster-parameters.ts'
+import {
+  CUSTOM_PROTOCOL,
+  customDeclarationOf,
+  MAX_KINDS,
+  MAX_SCRIPT_LENGTH,
+  MAX_SETTINGS,
+  readCode,
+} from '../sim/core/custom-protocol.ts'
+import type { Fault } from '../sim/core/fault.ts'
+import { type Parameter, readParams } from '../sim/core/parameter.ts'
+import type { Declaration } from '../sim/core/protocol.ts'
+import { abbreviateValue, type InputError } from '../sim/core/result.ts'
+import {
+  isRecord,
+  MAXIMUM_ACTIONS,
+  type Registry,
+  readAction,
+  readScenario,
+  SCENARIO_KEYS,
+  type Scenario,
+} from '../sim/core/scenario.ts'
+import type { RawScenario } from '../sim/core/scenario-variation.ts'
+import {
+  alternativesTo,
+  check,
+  childOf,
+  entriesOf,
+  type Field,
+  fieldNamed,
+  itemsOf,
+  objectOf,
+  recordOf,
+  reject,
+  required,
+  warn,
+} from './field.ts'
+import { matchName } from './names.ts'
+import { cleanMembers, cleanNumber, cleanValue, readChoice, readVersion, type TimeBaseOf } from './values.ts'
+
+export const CODE_KEYS = ['text', 'members', 'declares'] as const
+export const DECLARATION_KEYS = ['stamp', 'settings', 'messages'] as const
+export const SETTING_KEYS = ['name', 'default', 'minimum', 'maximum'] as const
+export const STAMPS = ['timestamp', 'heartbeat'] as const
+
+/** What a plan's axes change in a scenario. */
+export interface Varied {
+  readonly protocol?: boolean
+  readonly timeBase?: boolean
+}
+
+/** Reads and validates a scenario. */
+export function readWrittenScenario(field: Field, registry: Registry): Scenario {
+  return checkScenario(field, cleanScenario(field, registry), registry)
+}
+
+/** Returns the scenario in its clean form, with the keys that it was given. Ranges are not checked yet. */
+export function cleanScenario(field: Field, registry: Registry, varied: Varied = {}): RawScenario {
+  if (!isRecord(field.value))
+    reject(field, field.path && field.value === undefined ? 'missing-key' : 'not-a-scenario')
+  rejectMisplacedParameter(field, registry)
+  const entries = entriesOf(field, SCENARIO_KEYS)
+  const { version, protocol: named, params: given, code: script } = Object.fromEntries(entries)
+  if (version) readVersion(version)
+  const code = script && cleanCode(script)
+  const declares = script && check(script, readCode(code)).declares
+  const protocol = findProtocol(named, declares ? [customDeclarationOf(declares)] : registry.protocols)
+  const own = parametersOf(protocol)
+  const declared = varied.protocol ? mergeParameters([protocol, ...registry.protocols]) : own
+  const { params, timeBaseOf } = cleanParams(given ?? childOf(field, 'params', {}), declared, varied)
+  const clean = objectOf(entries, (entry, key) => {
+    if (key === 'actions') return cleanActions(entry, registry.faults, timeBaseOf)
+    if (key === 'nodes' || key === 'seed') return cleanNumber(entry)
+    return { version: 1, protocol: protocol.name, params, code }[key]
+  })
+  return declares ? { ...clean, protocol: CUSTOM_PROTOCOL } : clean
+}
+
+/** Validates a clean scenario that was read from `field`. */
+export function checkScenario(field: Field, clean: RawScenario, registry: Registry): Scenario {
+  const read = readScenario(clean, registry)
+  if (read.ok) return read.value
+  const bare = readScenario({ ...clean, actions: [] }, registry)
+  if (!bare.ok) {
+    const name = nameIn(bare.problem)
+    const isParameter = matchName(name, SCENARIO_KEYS) === undefined
+    return rejectInside(isParameter ? childOf(field, 'params') : field, bare.problem)
+  }
+  const actions: readonly unknown[] = Array.isArray(clean.actions) ? clean.actions : []
+  const context = { faults: registry.faults, nodes: bare.value.nodes }
+  const index = actions.findIndex((action) => !readAction(action, context).ok)
+  const list = childOf(field, 'actions')
+  return rejectInside(index < 0 ? list : childOf(list, index), read.problem)
+}
+
+/** The key that an error is about. */
+export function nameIn({ values }: InputError): string | undefined {
+  return (values.name ?? values.high)?.toString()
+}
+
+/** Rejects the key of an object that the error names, or else the object. */
+function rejectInside(parent: Field, problem: InputError): never {
+  const name = nameIn(problem)
+  const isAbsent = name === undefined || problem.code === 'missing' || problem.code === 'unknown-parameter'
+  return reject(isAbsent ? parent : childOf(parent, name), problem.code, problem.values)
+}
+
+/** The parameters of several protocols, each name once and with the choices of all. */
+export function mergeParameters(protocols: readonly Declaration[]): readonly Parameter[] {
+  const merged = new Map<string, Parameter>()
+  for (const parameter of protocols.flatMap(parametersOf)) {
+    const first = merged.get(parameter.name) ?? parameter
+    const isChoice = first.kind === 'choice' && parameter.kind === 'choice'
+    merged.set(
+      parameter.name,
+      isChoice ? { ...first, choices: [...new Set([...first.choices, ...parameter.choices])] } : first,
+    )
+  }
+  return [...merged.values()]
+}
+
+/** Returns the protocol that the field names, or the first if it is absent. */
+export function findProtocol(field: Field | undefined, protocols: readonly Declaration[]): Declaration {
+  if (field === undefined) return protocols[0] as Declaration
+  const names = protocols.map(({ name }) => name)
+  const details = (): InputError['values'] => ({
+    value: abbreviateValue(field.value),
+    ...alternativesTo(field.value, names),
+  })
+  const name = matchName(field.value, names)
+  return protocols.find((protocol) => protocol.name === name) ?? reject(field, 'unknown-protocol', details())
+}
+
+/** A parameter beside `nodes` is the commonest slip, and the nearest key would be a misleading suggestion. */
+function rejectMisplacedParameter(field: Field, { protocols }: Registry): void {
+  const unknown = Object.keys(recordOf(field)).find((key) => !matchName(key, ['$schema', ...SCENARIO_KEYS]))
+  if (unknown === undefined) return
+  const name = matchName(
+    unknown,
+    mergeParameters(protocols).map((parameter) => parameter.name),
+  )
+  if (name) reject(field, 'unknown-key', { name: abbreviateValue(unknown), suggestion: `params.${name}` })
+}
+
+function cleanParams(
+  field: Field,
+  declared: readonly Parameter[],
+  varied: Varied,
+): { params: object; timeBaseOf: TimeBaseOf } {
+  const byName = new Map(declared.map((parameter) => [parameter.name, parameter]))
+  const entries = entriesOf(field, [...byName.keys()], { code: 'unknown-parameter' })
+  const setsTimeBase = (name: string): boolean =>
+    byName.get(name)?.kind !== 'number' || name === ROUND_MS.name || name === TICKS_PER_ROUND.name
+  // The choices count too, because the default length of a round can depend on them.
+  const basis = objectOf(new Map([...entries].filter(([name]) => setsTimeBase(name))), (entry, name) =>
+    cleanValue(entry, byName.get(name) as Parameter),
+  )
+  let timeBase: ReturnType<TimeBaseOf>
+  const timeBaseOf: TimeBaseOf = () => {
+    if (varied.timeBase || timeBase) return timeBase
+    const read = readParams(declared, basis)
+    if (!read.ok) return rejectInside(field, read.problem)
+    timeBase = { roundMs: Number(read.value.roundMs), ticksPerRound: Number(read.value.ticksPerRound) }
+    return timeBase
+  }
+  const params = objectOf(entries, (entry, name) =>
+    setsTimeBase(name) ? basis[name] : cleanValue(entry, byName.get(name) as Parameter, timeBaseOf),
+  )
+  return { params, timeBaseOf }
+}
+
+function cleanActions(field: Field, faults: readonly Fault[], timeBaseOf: TimeBaseOf): readonly unknown[] {
+  if (Array.isArray(field.value) && field.value.length > MAXIMUM_ACTIONS)
+    reject(field, 'too-many-actions', { value: field.value.length, maximum: MAXIMUM_ACTIONS })
+  return itemsOf(field, 0, MAXIMUM_ACTIONS).map((item) => {
+    const action = cleanAction(item, faults, timeBaseOf)
+    if (isRecord(action) && action.at === undefined) reject(childOf(item, 'at'), 'missing-key')
+    return action
+  })
+}
+
+/** Returns an action in its clean form. It may lack `at`. */
+export function cleanAction(field: Field, faults: readonly Fault[], timeBaseOf: TimeBaseOf): unknown {
+  if (!isRecord(field.value)) return field.value
+  const kinds = faults.map(({ kind }) => kind)
+  const named = required(fieldNamed(field, 'kind'))
+  const fault = faults[kinds.indexOf(matchName(named.value, kinds) ?? '')]
+  if (fault === undefined) {
+    const details = { value: abbreviateValue(named.value), kinds: kinds.join(', ') }
+    return reject(named, 'unknown-action', { ...details, ...alternativesTo(named.value, kinds) })
+  }
+  const keys = ['at', 'kind', ...fault.fields.map(({ name }) => name)]
+  return objectOf(entriesOf(field, keys, { code: 'unknown-parameter' }), (entry, key) => {
+    const parameter = fault.fields.find(({ name }) => name === key)
+    if (parameter) return cleanValue(entry, parameter, timeBaseOf)
+    if (key === 'kind') return fault.kind
+    return typeof entry.value === 'string'
+      ? cleanNumber(entry, { unit: 'ticks', timeBase: timeBaseOf() })
+      : entry.value
+  })
+}
+
+function cleanCode(field: Field): object {
+  const entries = entriesOf(field, CODE_KEYS)
+  const text = required(entries.get('text') ?? childOf(field, 'text'))
+  if (typeof text.value !== 'string') reject(text, 'not-a-text')
+  if (text.value.length > MAX_SCRIPT_LENGTH) reject(text, 'text-too-long', { maximum: MAX_SCRIPT_LENGTH })
+  return objectOf(entries, (entry, key) => {
+    if (key !== 'members') return key === 'declares' ? cleanDeclaration(entry) : entry.value
+    const members = cleanMembers(entry.value)
+    // A custom protocol has no built-in behaviour that the other nodes could run.
+    if (members !== '' && entries.has('declares')) warn(entry, 'ignored-value')
+    return members
+  })
+}
+
+function cleanDeclaration(field: Field): object {
+  const cleanSetting = (setting: Field): object =>
+    objectOf(entriesOf(setting, SETTING_KEYS, { isOpen: true }), (entry, key) =>
+      key === 'name' ? abbreviateValue(entry.value) : cleanNumber(entry),
+    )
+  if (field.value === null) return {}
+  return objectOf(entriesOf(field, DECLARATION_KEYS), (entry, key) => {
+    if (key === 'stamp') return readChoice(entry, STAMPS)
+    if (key === 'settings') return itemsOf(entry, 0, MAX_SETTINGS).map(cleanSetting)
+    return itemsOf(entry, 0, MAX_KINDS).map(({ value }) => value)
+  })
+}

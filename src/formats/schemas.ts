@@ -1,0 +1,292 @@
+/**
+ * The JSON Schemas (draft 7) of scenarios, plans and lessons, generated from the declarations. They cannot
+ * express the rules that relate two values, such as that a node exists.
+ */
+import { MEASURES } from '../experiments/sweep/measures.ts'
+import { MAX_CELLS, MAX_SEED, MAX_TRIALS, type PLAN_KEYS } from '../experiments/sweep/plan.ts'
+import { enFaultFields, enFaults } from '../locales/en/faults.ts'
+import { enParameters } from '../locales/en/settings.ts'
+import { enViewNames } from '../locales/en/views.ts'
+import { createFormat } from '../locales/format.ts'
+import type { ParameterText } from '../locales/types.ts'
+import { FURTHEST_TICK } from '../session/share/link.ts'
+import { NEVER } from '../sim/core/clock.ts'
+import { parametersOf } from '../sim/core/cluster-parameters.ts'
+import {
+  CUSTOM_PROTOCOL,
+  MAX_KINDS,
+  MAX_SCRIPT_LENGTH,
+  MAX_SETTING_VALUE,
+  MAX_SETTINGS,
+} from '../sim/core/custom-protocol.ts'
+import { MAXIMUM_MEMBERS } from '../sim/core/event.ts'
+import type { Fault } from '../sim/core/fault.ts'
+import type { Parameter, Unit } from '../sim/core/parameter.ts'
+import {
+  DEFAULT_NODES,
+  DEFAULT_SEED,
+  isTargetField,
+  MAXIMUM_ACTIONS,
+  type SCENARIO_KEYS,
+} from '../sim/core/scenario.ts'
+import { FAULTS } from '../sim/faults/registry.ts'
+import { DECLARATIONS } from '../sim/protocols/registry.ts'
+import {
+  type EVENT_KEYS,
+  EVENT_KINDS,
+  type FORM_KEYS,
+  type LESSON_KEYS,
+  MAX_CHOICES,
+  MAX_NUMBER,
+  MAX_QUESTIONS,
+  MAX_TEXT_LENGTH,
+  type QUESTION_KEYS,
+} from './lesson.ts'
+import { type AXIS_KEYS, AXIS_NAMES } from './plan.ts'
+import {
+  type CODE_KEYS,
+  type DECLARATION_KEYS,
+  mergeParameters,
+  type SETTING_KEYS,
+  STAMPS,
+} from './scenario.ts'
+
+type Schema = Readonly<Record<string, unknown>>
+
+/** An object with exactly the keys that its reader accepts, which the compiler checks. */
+function object<Keys extends readonly string[]>(
+  properties: Readonly<Record<Keys[number], Schema>>,
+  required: readonly Keys[number][] = [],
+): Schema & { readonly properties: object } {
+  return { type: 'object', properties, ...(required.length > 0 && { required }), additionalProperties: false }
+}
+
+/** The top of a file, which can name its schema. */
+function file(schema: ReturnType<typeof object>): Schema {
+  return { ...schema, properties: { $schema: { type: 'string' }, ...schema.properties } }
+}
+
+function list(items: Schema, minItems: number, maxItems: number): Schema {
+  return { type: 'array', items, minItems, maxItems }
+}
+
+/** Applies `schema` if the key has this value, or is absent and this is its default. */
+function when(key: string, value: string, schema: Schema, isDefault = false): Schema {
+  const condition = { properties: { [key]: { const: value } }, ...(!isDefault && { required: [key] }) }
+  return Object.fromEntries([
+    ['if', { type: 'object', ...condition }],
+    ['then', { type: 'object', ...schema }],
+  ])
+}
+
+/** An integer, or a string such as "5s" or "n3", whose range only the reader checks. */
+function integer(minimum: number, maximum: number, unit?: Unit): Schema {
+  const pattern = unit === 'member' ? '^[nN]?\\d+$' : '^[+-]?[.,]?\\d'
+  return {
+    anyOf: [
+      { type: 'integer', minimum, maximum },
+      { type: 'string', pattern },
+    ],
+  }
+}
+
+const VERSION = { enum: [1, '1'], default: 1, description: 'The version of the format.' }
+const NODE = integer(0, MAXIMUM_MEMBERS - 1, 'member')
+const MEMBERS = {
+  anyOf: [{ type: 'string' }, NODE, { type: 'array', items: NODE, minItems: 1 }],
+  examples: ['0-5,8'],
+}
+const TEXT = { type: 'string', maxLength: MAX_TEXT_LENGTH }
+const FILLED_TEXT = { ...TEXT, pattern: '\\S' }
+const SCENARIO_REFERENCE = { $ref: '#/definitions/scenario' }
+
+function schemaOfValue(parameter: Parameter): Schema {
+  switch (parameter.kind) {
+    case 'number':
+      return parameter.unit === 'member'
+        ? NODE
+        : integer(parameter.minimum, parameter.maximum, parameter.unit)
+    case 'choice':
+      return { enum: parameter.choices }
+    case 'switch':
+      return { type: 'boolean' }
+    case 'members':
+      return MEMBERS
+  }
+}
+
+function propertiesOf(
+  parameters: readonly Parameter[],
+  texts: Readonly<Record<string, ParameterText>>,
+): Record<string, Schema> {
+  const schemaOf = (parameter: Parameter): Schema => ({
+    ...schemaOfValue(parameter),
+    ...(typeof parameter.default !== 'function' &&
+      !isTargetField(parameter) && { default: parameter.default }),
+    title: texts[parameter.name]?.label,
+    description: texts[parameter.name]?.hint,
+  })
+  return Object.fromEntries(parameters.map((parameter) => [parameter.name, schemaOf(parameter)]))
+}
+
+function actionOf({ kind, fields }: Fault): Schema {
+  const required = fields.filter(isTargetField).map(({ name }) => name)
+  const description = enFaults(createFormat('en'))[kind]?.does
+  const properties = { at: {}, kind: { description }, ...propertiesOf(fields, enFaultFields) }
+  return when('kind', kind, object(properties as Record<string, Schema>, required))
+}
+
+const ACTION = {
+  type: 'object',
+  properties: {
+    at: { ...integer(0, NEVER - 1), description: 'The tick at which it happens, or a time such as "5s".' },
+    kind: { enum: FAULTS.map(({ kind }) => kind) },
+  },
+  required: ['at', 'kind'],
+  allOf: FAULTS.map(actionOf),
+}
+
+const NAME = { type: 'string', pattern: '^[a-zA-Z]\\w{0,29}$' }
+const SETTING_VALUE = integer(0, MAX_SETTING_VALUE)
+const SETTING = object<typeof SETTING_KEYS>(
+  { name: NAME, default: SETTING_VALUE, minimum: SETTING_VALUE, maximum: SETTING_VALUE },
+  ['name'],
+)
+const CODE = object<typeof CODE_KEYS>(
+  {
+    text: { type: 'string', maxLength: MAX_SCRIPT_LENGTH, description: 'A script in the teaching language.' },
+    members: { ...MEMBERS, description: 'The nodes that run the script. The default is all.' },
+    declares: object<typeof DECLARATION_KEYS>({
+      stamp: { enum: STAMPS },
+      settings: list(SETTING, 0, MAX_SETTINGS),
+      messages: list(NAME, 0, MAX_KINDS),
+    }),
+  },
+  ['text'],
+)
+
+const PROTOCOL_NAMES = DECLARATIONS.map(({ name }) => name)
+
+const SCENARIO = {
+  ...file(
+    object<typeof SCENARIO_KEYS>({
+      version: VERSION,
+      protocol: { enum: [...PROTOCOL_NAMES, CUSTOM_PROTOCOL], default: PROTOCOL_NAMES[0] },
+      nodes: { ...integer(1, MAXIMUM_MEMBERS), default: DEFAULT_NODES, description: 'The number of nodes.' },
+      seed: {
+        ...integer(0, MAX_SEED),
+        default: DEFAULT_SEED,
+        description: 'The same seed gives the same run.',
+      },
+      params: { type: 'object', description: "The protocol's parameters." },
+      actions: { ...list(ACTION, 0, MAXIMUM_ACTIONS), description: 'The faults to inject.' },
+      code: CODE,
+    }),
+  ),
+  allOf: DECLARATIONS.map((protocol, index) => {
+    const params = object(propertiesOf(parametersOf(protocol), enParameters))
+    return when('protocol', protocol.name, { properties: { params } }, index === 0)
+  }),
+}
+
+const valuesAre = (items: Schema): Schema => ({ properties: { values: { type: 'array', items } } })
+const PRESET_NAMES = new Set(DECLARATIONS.flatMap(({ presets = [] }) => presets.map(({ name }) => name)))
+const AXIS = {
+  ...object<typeof AXIS_KEYS>(
+    {
+      name: {
+        enum: [...AXIS_NAMES, ...mergeParameters(DECLARATIONS).map(({ name }) => name)],
+        description: 'What varies.',
+      },
+      values: {
+        ...list({ anyOf: [{ type: 'number' }, { type: 'string' }, { type: 'boolean' }] }, 1, MAX_CELLS),
+        uniqueItems: true,
+      },
+    },
+    ['name', 'values'],
+  ),
+  allOf: [
+    when('name', 'nodes', valuesAre(integer(1, MAXIMUM_MEMBERS))),
+    when('name', 'loss', valuesAre(integer(0, 100))),
+    when('name', 'protocol', valuesAre({ enum: PROTOCOL_NAMES })),
+    when('name', 'preset', valuesAre({ enum: [...PRESET_NAMES] })),
+  ],
+}
+
+const PLAN = object<typeof PLAN_KEYS>(
+  {
+    version: VERSION,
+    measure: { enum: MEASURES.map(({ name }) => name), description: 'What each trial measures.' },
+    scenario: SCENARIO_REFERENCE,
+    across: { ...AXIS, description: 'The horizontal axis.' },
+    lines: { anyOf: [AXIS, { type: 'null' }], description: 'One line for each value.' },
+    clusters: {
+      type: 'object',
+      additionalProperties: SCENARIO_REFERENCE,
+      description: 'Scenarios by name, for the axis "cluster".',
+    },
+    trials: {
+      ...integer(1, MAX_TRIALS),
+      default: 100,
+      description: 'The trials for each combination of values.',
+    },
+    seed: { ...integer(0, MAX_SEED), default: 1 },
+  },
+  ['measure', 'across'],
+)
+
+const TICK = integer(0, FURTHEST_TICK)
+const NUMBER = integer(0, MAX_NUMBER)
+const TEXTS = { ...list(FILLED_TEXT, 2, MAX_CHOICES), uniqueItems: true }
+const INDEX = {
+  anyOf: [{ type: 'integer', minimum: 0, maximum: MAX_CHOICES - 1 }, FILLED_TEXT],
+  description: 'A position, counted from 0, or the text itself.',
+}
+const FORMS: { readonly [Kind in keyof typeof FORM_KEYS]: Record<(typeof FORM_KEYS)[Kind][number], Schema> } =
+  {
+    choice: { kind: {}, answers: TEXTS, right: INDEX },
+    number: { kind: {}, minimum: NUMBER, maximum: NUMBER, right: NUMBER },
+    nodes: { kind: {}, right: NODE },
+    order: { kind: {}, events: TEXTS, right: { ...list(INDEX, 2, MAX_CHOICES), uniqueItems: true } },
+  }
+
+const QUESTION = object<typeof QUESTION_KEYS>(
+  {
+    scenario: SCENARIO_REFERENCE,
+    asked: { ...TICK, description: 'The tick at which the run stops for the question.' },
+    answered: {
+      anyOf: [TICK, object<typeof EVENT_KEYS>({ news: { enum: EVENT_KINDS }, node: NODE }, ['news', 'node'])],
+      description: 'The tick or the event that answers it.',
+    },
+    view: { enum: Object.keys(enViewNames), default: 'graph' },
+    scene: { ...TEXT, description: 'The situation, shown before the question.' },
+    question: FILLED_TEXT,
+    form: {
+      type: 'object',
+      properties: { kind: { enum: Object.keys(FORMS) } },
+      required: ['kind'],
+      allOf: Object.entries(FORMS).map(([kind, fields]) =>
+        when('kind', kind, object(fields as Record<string, Schema>, Object.keys(fields))),
+      ),
+    },
+    why: { ...TEXT, description: 'The explanation, shown after the answer.' },
+    source: { ...TEXT, description: 'Where to read more.' },
+  },
+  ['scenario', 'asked', 'answered', 'question', 'form'],
+)
+
+const LESSON = object<typeof LESSON_KEYS>(
+  { version: VERSION, title: FILLED_TEXT, questions: list(QUESTION, 1, MAX_QUESTIONS) },
+  ['title', 'questions'],
+)
+
+const heading = (kind: string): Schema => ({
+  $schema: 'http://json-schema.org/draft-07/schema#',
+  title: `Gossip Playground ${kind}`,
+})
+
+export const SCHEMAS = {
+  scenario: { ...heading('scenario'), ...SCENARIO },
+  plan: { ...heading('plan'), ...file(PLAN), definitions: { scenario: SCENARIO } },
+  lesson: { ...heading('lesson'), ...file(LESSON), definitions: { scenario: SCENARIO } },
+}

@@ -1,0 +1,101 @@
+/** The file reader's errors and warnings, and the place that precedes an error, in English. */
+import { stepsOf } from '../../sim/core/input-path.ts'
+import type { FileErrorCode, FileKind, InputError, SyntaxCause } from '../../sim/core/result.ts'
+import type { Format } from '../format.ts'
+
+type Values = InputError['values']
+
+const SYNTAX: Readonly<Record<SyntaxCause, (found: string) => string>> = {
+  bracket: (found) => `${found} does not match the bracket that is open.`,
+  colon: () => 'A colon is missing after the key.',
+  comma: (found) => `A comma is missing before ${found}.`,
+  comment: () => 'A comment must start with // or /*.',
+  end: () => 'The text ends too early. A closing bracket is missing, or the file is incomplete.',
+  escape: () => 'This string has a tab or a lone backslash. Write \\t for a tab and \\\\ for a backslash.',
+  extra: (found) => `${found} follows the end of the JSON. Remove it, or check the brackets before it.`,
+  key: (found) => `A key in double quotes is expected, not ${found}.`,
+  number: (found) =>
+    `${found} is not a number in JSON. Write it like 5000 or 0.5, or put it in double quotes.`,
+  quotes: () => 'Use straight double quotes (").',
+  string: () => 'The closing quote of this string is missing. Write \\n for a line break.',
+  unquoted: (found) =>
+    `${found} is not valid JSON. Put keys and text in double quotes, and write true, false and null in lower case.`,
+  value: (found) => `A value is missing before ${found}.`,
+}
+
+const KINDS: Readonly<Record<FileKind, string>> = {
+  scenario: 'This is a scenario. Drop it on the page to open it.',
+  run: 'This is a saved run. Drop it on the page to open it.',
+  lesson: 'This is a lesson, not a scenario. Drop it on the page to open it.',
+  plan: 'This is the plan of an experiment, not a scenario. Drop it on the page to run it.',
+  results: 'These are the results of an experiment, not a scenario. Drop them on the page to see them.',
+  table: 'This is the table of an experiment, not a scenario. Drop it on the page to run its plan.',
+  report: 'This is a report that the command printed. Open the scenario that it was made from.',
+  export: 'This is an export for other programs. To open a run again, save it as a file.',
+  other: 'This is not a scenario, a saved run, a lesson, a plan or its results.',
+}
+
+const UNITS: Readonly<Record<string, string>> = {
+  ms: 'Write a time, such as 500 ms or 5 s.',
+  ticks: 'Write a number of ticks.',
+  percent: 'Write a percentage.',
+  member: 'Write a node, such as n3.',
+}
+
+const quoted = (text: string | number | undefined): string => `“${text}”`
+
+export const enFileErrors = ({
+  number,
+}: Format): Readonly<Record<FileErrorCode, (values: Values) => string>> => {
+  const figure = (value: string | number | undefined): string => number(Number(value))
+  return {
+    'empty-file': () => 'The file is empty.',
+    'not-text': () => 'This is not a text file. Save it as JSON in UTF-8.',
+    'unknown-encoding': () => 'This character cannot be read. Save the file as UTF-8.',
+    'bad-syntax': ({ cause, found }) => SYNTAX[cause as SyntaxCause](quoted(found)),
+    'too-deep': ({ maximum }) => `This is nested too deeply. The limit is ${figure(maximum)} levels.`,
+    'too-many-values': () => 'The file has too many values to open.',
+    'wrong-kind': ({ kind }) => KINDS[kind as FileKind],
+    'duplicate-key': ({ name }) => `${quoted(name)} is given twice, with different values. Remove one.`,
+    'duplicate-value': ({ value }) => `${quoted(value)} is in the list twice. Remove one.`,
+    'missing-key': ({ name }) => `${quoted(name)} is missing or empty.`,
+    'not-an-object': ({ name }) => `${name === undefined ? 'This' : quoted(name)} must be an object in { }.`,
+    'not-a-list': ({ name }) => `${quoted(name)} must be a list in [ ].`,
+    'not-a-text': ({ name }) => `${quoted(name)} must be text in double quotes.`,
+    'not-an-index': ({ value, maximum }) =>
+      `There is no answer ${quoted(value)}. Give its text, or its position from 0 to ${figure(maximum)}: the first is 0.`,
+    'not-a-block': () => 'This line is not a result of the plan on the first line.',
+    'wrong-length': ({ name, value, minimum, maximum }) =>
+      `${quoted(name)} must have ${minimum === maximum ? '' : `${figure(minimum)} to `}${figure(maximum)} items, not ${figure(value)}.`,
+    'text-too-long': ({ name, maximum }) => `${quoted(name)} is longer than ${figure(maximum)} characters.`,
+    'two-readings': ({ value, first, second }) =>
+      `${quoted(value)} can mean ${first} or ${second}. Write the number without quotes.`,
+    'unit-not-allowed': ({ value, unit }) =>
+      `The unit of ${quoted(value)} does not apply here. ${UNITS[String(unit)] ?? 'Write a plain number.'}`,
+    'between-ticks': ({ value, ticks }) =>
+      `${quoted(value)} lies between ${figure(ticks)} and ${figure(Number(ticks) + 1)} ticks. Write one of them.`,
+    'too-many-trials': ({ cells, trials, maximum }) =>
+      `${figure(cells)} settings with ${figure(trials)} runs each are too many. A plan can have ${figure(maximum)} runs in all.`,
+    'too-many-trials-for-page': ({ maximum }) =>
+      `The page measures at most ${figure(maximum)} runs. Run this plan in a terminal with “gossip-playground sweep”.`,
+    'plan-too-large': ({ maximum }) =>
+      `The actions and scripts of all settings together are longer than ${figure(maximum)} characters. Split the plan.`,
+    'ignored-key': ({ name }) => `There is no field called ${quoted(name)}, so it was ignored.`,
+    'ignored-value': ({ name }) => `The value of ${quoted(name)} does not apply, so it was ignored.`,
+    'other-branch': ({ branch }) =>
+      `“scenario” differs from the scenario of branch ${branch}, which was opened. Edit that one, in “takes”.`,
+    'foreign-results': () =>
+      'Some results belong to another plan or another rules edition, so they were left out.',
+  }
+}
+
+/** Puts the place before an error's sentence, and the suggestion after it. */
+export function enWithPlace(sentence: string, { line, column, path, name, suggestion }: Values): string {
+  const steps = path === undefined || path === name ? [] : stepsOf(String(path))
+  const where = steps
+    .map((step) => (typeof step === 'string' ? step : `${step.noun} ${step.number}`))
+    .join(', ')
+  const position =
+    line === undefined ? '' : `Line ${line}${column === undefined ? '' : `, column ${column}`}: `
+  return `${position}${where && `In ${where}: `}${sentence}${suggestion === undefined ? '' : ` Did you mean ${quoted(suggestion)}?`}`
+}

@@ -1,0 +1,82 @@
+import { readFileSync } from 'node:fs'
+import { inProject } from '../../scripts/project.mjs'
+import { call, expect, openPage, type Page, test } from './fixture.ts'
+
+const sample = (name: string): Buffer => readFileSync(inProject(`test/formats/samples/${name}.json`))
+const release = JSON.parse(readFileSync(inProject('test/published/release-03e52e71.json'), 'utf8'))
+
+const drop = (page: Page, content: Buffer | string): Promise<boolean> =>
+  page.evaluate(
+    (bytes) => {
+      const dataTransfer = new DataTransfer()
+      dataTransfer.items.add(new File([Uint8Array.from(bytes)], 'file.json'))
+      return dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }))
+    },
+    [...Buffer.from(content)],
+  )
+
+test('a wrong lesson names its question and keeps the run, and one in Windows-1252 opens', async ({
+  page,
+}) => {
+  await openPage(page)
+  await call(page, 'step', 3)
+  const digest = await call(page, 'digest')
+  await drop(page, sample('l-third-bad'))
+  await expect(page.getByRole('alert')).toContainText('In question 3, form.right: There is no answer “2”.')
+  expect(await call(page, 'digest')).toBe(digest)
+  await drop(page, sample('l-latin1'))
+  await expect(page.locator('.lesson-head')).toContainText('Ein Tod - Größe')
+  await expect(page.getByRole('alert')).toHaveCount(0)
+  await drop(page, JSON.stringify({ ...release.lesson, author: 'A' }))
+  await expect(page.locator('.lesson-head')).toContainText('A death')
+  await expect(page.getByRole('alert')).toContainText('“author”, so it was ignored')
+})
+
+test('pasted JSON and playground.load take the same spellings', async ({ page }) => {
+  await openPage(page)
+  const digestOf = async (): Promise<string> => {
+    await call(page, 'step', 15)
+    return call(page, 'digest')
+  }
+  await call(page, 'load', JSON.parse(String(sample('s-plain'))))
+  const digest = await digestOf()
+  await call(page, 'load', JSON.parse(String(sample('s-caps'))))
+  expect(await digestOf()).toBe(digest)
+  expect(await call(page, 'act', { kind: 'Kill', node: 'n5', at: '20s' })).toEqual({
+    kind: 'kill',
+    node: 5,
+    at: 400,
+  })
+  await call(page, 'load', { nodes: 3 })
+  await page.evaluate(
+    (text) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.setData('text/plain', text)
+      document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    },
+    `// from a mail\n${sample('s-n3')}`,
+  )
+  await expect.poll(async () => (await call(page, 'state')).nodes.length).toBe(8)
+  expect(await digestOf()).toBe(digest)
+})
+
+test('results and plans open Experiments', async ({ page }) => {
+  await openPage(page)
+  // Half of the trials, so that only the file can have supplied them.
+  const [head, block] = release.results.split('\n')
+  const values = Object.fromEntries(Object.keys(JSON.parse(block).values).map((name) => [name, [17]]))
+  await drop(page, `${head}\n${JSON.stringify({ ...JSON.parse(block), values })}\n`)
+  await expect(page.locator('.measure')).toContainText('1 of 2')
+  await drop(page, JSON.stringify({ ...release.plan, trials: '3' }))
+  await expect(page.locator('.measure')).toContainText('3 runs, done.')
+  await drop(page, JSON.stringify({ ...release.plan, trials: 1e6 }))
+  await expect(page.getByRole('alert')).toContainText('The page measures at most 200,000 runs.')
+  await expect(page.locator('.measure')).toContainText('3 runs, done.')
+})
+
+test('the schemas are served with the page', async ({ request }) => {
+  for (const kind of ['scenario', 'plan', 'lesson'])
+    expect(await (await request.get(`/schemas/${kind}.json`)).json()).toMatchObject({
+      title: `Gossip Playground ${kind}`,
+    })
+})

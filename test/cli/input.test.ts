@@ -1,0 +1,180 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { bundleCli } from '../../scripts/cli.mjs'
+import { inProject } from '../../scripts/project.mjs'
+import type { Context } from '../../src/cli/context.ts'
+import { runCli } from '../../src/cli/program.ts'
+import { spreadsheetCsv } from '../../src/experiments/csv.ts'
+import { createSimulation, simulate } from '../../src/index.ts'
+import { cli } from '../support/cli.ts'
+import { sample, sampleJson, samplePath } from '../support/files.ts'
+
+const release = JSON.parse(readFileSync(inProject('test/published/release-03e52e71.json'), 'utf8'))
+const folder = mkdtempSync(join(tmpdir(), 'input-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+const write = (name: string, content: string | Buffer): string => {
+  writeFileSync(join(folder, name), content)
+  return join(folder, name)
+}
+
+test('run reads UTF-16 from a file and from standard input', async () => {
+  const { digest } = simulate(sampleJson('s-plain'), { rounds: 10 })
+  const bytes = Buffer.from(`\ufeff${sample('s-comma')}`, 'utf16le')
+  for (const path of ['-', write('utf16.json', bytes)])
+    expect(JSON.parse((await cli(['run', path, '--rounds', '10'], { stdin: bytes })).stdout)).toMatchObject({
+      digest,
+    })
+})
+
+test('run and the library take a saved run, and give its digest', async () => {
+  const stdin = release.savedRun.text
+  const { digest } = JSON.parse(stdin)
+  expect(JSON.parse((await cli('run - --rounds 12', { stdin })).stdout)).toMatchObject({ digest })
+  expect(simulate(stdin, { rounds: 12 })).toMatchObject({ digest })
+})
+
+test('the library takes the same spellings in actions', () => {
+  const simulation = createSimulation({ protocol: 'Timestamps' })
+  simulation.act({ at: '1s', kind: 'Partition', members: ['n0', 'n1', 'n2'] })
+  expect(simulation.scenario.actions).toMatchObject([{ at: 40, kind: 'partition', members: '0-2' }])
+})
+
+test('sweep takes a hand-written plan, and merge reads its results from standard input', async () => {
+  const stdin =
+    '{ "Measure": "Noticing", "scenario": { "params": { "tFailMs": "1s" } }, // quick\n "across": { "name": "nodes", "values": ["3"] }, "trials": 2, "seed": 4, }'
+  const out = join(folder, 'typed.jsonl')
+  const table = await cli(['sweep', '-', '--out', out], { stdin })
+  expect(readFileSync(out, 'utf8')).toBe(release.results)
+  expect(await cli('merge -', { stdin: release.results })).toEqual(table)
+})
+
+test('the plan is found in every table that holds it', async () => {
+  const plan = sampleJson('x-plan')
+  const text = JSON.stringify(plan)
+  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+  for (const stdin of [
+    JSON.stringify({ rules: 4, plan, rows: [] }),
+    spreadsheetCsv([['line', 'across']], text),
+    `line,across\n# ${text}\n`,
+    `<svg xmlns="http://www.w3.org/2000/svg"><metadata>${escaped}</metadata></svg>`,
+  ])
+    expect(JSON.parse((await cli('check -', { stdin })).stdout)).toMatchObject({ kind: 'plan', plan })
+})
+
+test.each([
+  ['run', JSON.stringify(release.plan), 'This is a plan. Run it with "gossip-playground sweep".'],
+  [
+    'run',
+    release.results,
+    'These are the results of a sweep. Print their table with "gossip-playground merge".',
+  ],
+  ['run', JSON.stringify(release.lesson), 'This is a lesson. Drop it on the page'],
+  ['run', JSON.stringify(simulate({}, { rounds: 1 })), 'This is a report that the command printed.'],
+  ['follow', release.csv, 'This is the table of an experiment.'],
+  ['sweep', JSON.stringify(release.scenario), 'This is a scenario. Run it with "gossip-playground run".'],
+  ['sweep', release.savedRun.text, 'This is a saved run.'],
+  ['merge', JSON.stringify(release.plan), 'This is a plan.'],
+  ['check', 'round,time_ms,observer\n', 'This is an export for other programs'],
+])('%s says what another kind of file is (%#)', async (command, stdin, sentence) => {
+  expect(await cli([command, '-'], { stdin })).toEqual({
+    stdout: '',
+    stderr: expect.stringContaining(sentence),
+    code: 2,
+  })
+})
+
+test('errors and warnings name the file and the place', async () => {
+  const path = samplePath('l-third-bad')
+  expect((await cli(['check', path])).stderr).toContain(
+    `error: ${path}: question 3, form.right: There is no answer "2".`,
+  )
+  expect((await cli('run -', { stdin: '{"actions":[{"at":1,"kind":"kill","node":"n12"}]}' })).stderr).toBe(
+    'error: standard input: action 1, node must be between 0 and 11, not 12.',
+  )
+  expect(await cli('check -', { stdin: JSON.stringify({ ...release.lesson, author: 'A' }) })).toMatchObject({
+    stderr: 'warning: standard input: There is no field called "author", so it was ignored.',
+    code: 0,
+  })
+})
+
+describe('under a cap on memory and time, the command refuses', () => {
+  let program = ''
+  beforeAll(async () => {
+    program = await bundleCli()
+  }, 120_000)
+  const range = (length: number) => Array.from({ length }, (_, i) => i + 2)
+  const plan = (change: object) =>
+    JSON.stringify({
+      measure: 'calm',
+      across: { name: 'roundMs', values: range(5000).map((i) => i + 8) },
+      ...change,
+    })
+  const actions = range(10_000).map((at) => ({ at, kind: 'partition', members: '0-4000' }))
+  const long = (): string => {
+    const path = write('long.json', '{"nodes":3,"actions":[')
+    truncateSync(path, 200_000_000)
+    return path
+  }
+
+  test.each<[string, string, () => string, string]>([
+    [
+      '5,000 cells of a million trials',
+      'sweep',
+      () => write('a.json', plan({ trials: 1e6 })),
+      'The limit is 10000000 trials in all.',
+    ],
+    [
+      '5,000 cells of 10,000 actions',
+      'sweep',
+      () => write('a.json', plan({ scenario: { actions } })),
+      'of all cells together are longer',
+    ],
+    ['a 200 MB scenario', 'run', long, 'longer than the limit of 20000000 characters'],
+    ['200 MB that are no results', 'merge', long, 'longer than the limit of 20000000 characters'],
+    [
+      'a deeply nested plan',
+      'sweep',
+      () => write('a.json', `{"scenario":${'['.repeat(1e6)}`),
+      'line 1, column 44: This is nested too deeply.',
+    ],
+    ['six million objects', 'run', () => write('a.json', `[${'{},'.repeat(6e6)}]`), 'too many values'],
+    [
+      'the last of 10,000 large partitions',
+      'run',
+      () =>
+        write(
+          'a.json',
+          JSON.stringify({ nodes: 4096, actions: [...actions.slice(1), { at: 0, kind: 'kill' }] }),
+        ),
+      'action 10000: ',
+    ],
+  ])('%s', (_, command, file, sentence) => {
+    // The deadline only ends a command that hangs. It is far beyond what a busy machine needs.
+    const options = { encoding: 'utf8', timeout: 30_000, killSignal: 'SIGKILL' } as const
+    const { status, stderr } = spawnSync(
+      process.execPath,
+      ['--max-old-space-size=256', program, command, file()],
+      options,
+    )
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(sentence) })
+    expect(stderr.trimEnd()).not.toContain('\n')
+  })
+
+  test('standard input that never ends', async () => {
+    const spaces = Buffer.alloc(1_000_000, ' ')
+    let stderr = ''
+    const context = {
+      stderr: (text: string) => {
+        stderr += text
+      },
+      async *stdin() {
+        for (;;) yield spaces
+      },
+    }
+    expect(await runCli(['run', '-'], context as unknown as Context)).toBe(2)
+    expect(stderr).toContain('longer than the limit')
+  })
+})

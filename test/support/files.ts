@@ -1,0 +1,32 @@
+/** Sample files, and short ways to read input as the page does. */
+import { readFileSync } from 'node:fs'
+import { inProject } from '../../scripts/project.mjs'
+import { ALL_KINDS, type Content, readFile } from '../../src/formats/reader.ts'
+import { enLazy } from '../../src/locales/en-lazy.ts'
+import type { InputError, Result } from '../../src/sim/core/result.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { VIEWS } from '../../src/views/registry.ts'
+
+export const samplePath = (name: string): string => inProject(`test/formats/samples/${name}.json`)
+export const sample = (name: string): Buffer => readFileSync(samplePath(name))
+export const sampleJson = (name: string) => JSON.parse(sample(name).toString())
+
+export function read(input: unknown): Result<Content> {
+  return readFile(input, ALL_KINDS, { registry: LOCAL_REGISTRY, views: VIEWS.map(({ name }) => name) })
+}
+
+export const sentenceOf = ({ code, values }: InputError, messages = enLazy): string =>
+  messages.problems[code](values)
+
+/** Returns the content, or throws the error's sentence. */
+export function contentOf(input: unknown): Content {
+  const content = read(input)
+  if (!content.ok) throw new Error(sentenceOf(content.problem))
+  return content.value
+}
+
+/** Returns the sentence with which the page rejects the input. */
+export function errorOf(input: unknown, messages = enLazy): string {
+  const content = read(input)
+  return content.ok ? 'accepted' : sentenceOf(content.problem, messages)
+}
