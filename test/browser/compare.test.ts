@@ -15,7 +15,7 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await page.getByLabel('Value').press('Enter')
   const twin = page.getByRole('region', { name: 'Stale after (T_fail): 1,000 ms' })
   await expect(twin.locator('.graph-node')).toHaveCount(12)
-  await expect(page.locator('.compare-parting')).toHaveText('The two runs are identical so far.')
+  await expect(page.locator('.compare-divergence')).toHaveText('The two runs are identical so far.')
   // An action on the run also applies to the comparison run.
   await call(page, 'act', { kind: 'kill', node: 4 })
   await call(page, 'step', 12)
@@ -23,10 +23,10 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect(killed).toHaveCount(2)
   await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
   await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .* 0 believe it is alive/)
-  await expect(page.locator('.compare-parting')).toContainText(
+  await expect(page.locator('.compare-divergence')).toContainText(
     /The runs diverge in round 4\.1 \(1\.025\ss\)\..* \d+ events identical before/,
   )
-  await expect(page.locator('.compare-parting')).toContainText(/[1-9]\d* beliefs differ \(marked\), about n/)
+  await expect(page.locator('.compare-divergence')).toContainText(/[1-9]\d* beliefs differ \(marked\), about n/)
   await expect(page.getByRole('columnheader').first()).toHaveText('Failures detected by all')
   for (const [heading, noticed] of Object.entries({
     'This run': '0',
@@ -68,14 +68,14 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await expect(page.getByRole('tablist')).toHaveCount(1)
   await expect(page.locator('.compare-picture').getByRole('grid')).toHaveCount(2)
 
-  // Timestamps: a list and a reply per 250 ms. SWIM: a ping and an ack per second.
+  // Timestamps: one push per 250 ms. SWIM: a ping and an ack per second.
   await expect(page.getByRole('columnheader', { name: 'Messages per node and second' })).toBeVisible()
   const messages = (row: string) => page.getByRole('row', { name: row }).getByRole('cell').nth(2)
-  await expect(messages('This run')).toHaveText(/^(8|7\.\d+)$/)
+  await expect(messages('This run')).toHaveText('4')
   await expect(messages('Comparison run')).toHaveText(/^2(\.\d+)?$/)
   await showView(page, 'spread')
   const sides = page.locator('.compare-picture')
-  await expect(sides.first()).toContainText('a node sent 8 messages and 768 bytes per second')
+  await expect(sides.first()).toContainText('a node sent 4 messages and 384 bytes per second')
   const timeTicks = (side: number) => sides.nth(side).locator('.chart').last().locator('.tick.x')
   await expect(timeTicks(0).last()).toHaveText(/^10\ss$/)
   await expect(timeTicks(1)).toHaveText(await timeTicks(0).allTextContents())

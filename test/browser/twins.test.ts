@@ -1,6 +1,6 @@
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-const divergence = (page: Page) => page.locator('.compare-parting')
+const divergence = (page: Page) => page.locator('.compare-divergence')
 
 test('a script shows two clusters side by side, and each runs as it would alone', async ({ page }) => {
   await openPage(page)
