@@ -80,10 +80,10 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
       />
       <span ref={box} id={noteId} className="number-note" aria-live="polite">
         {note !== '' && (
-          <span className={isInvalid && choices.length === 0 ? 'wrong' : undefined}>
-            {note}
+          <span className={choices.length > 0 ? 'asks' : isInvalid ? 'wrong' : 'reads'}>
+            <span>{note}</span>
             {choices.map((choice) => (
-              <button key={choice.label} type="button" className="small" onClick={() => set(choice.value)}>
+              <button key={choice.label} type="button" onClick={() => set(choice.value)}>
                 {choice.label}
               </button>
             ))}

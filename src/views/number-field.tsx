@@ -145,7 +145,7 @@ function describe(values: readonly number[], { unit }: NumberSpec, words: Messag
     grouped && Number.isInteger(one) ? words.format.number(one) : String(one),
   )
   if (texts.length > MAX_SHOWN) texts.splice(MAX_SHOWN - 1, texts.length - MAX_SHOWN, '…')
-  return words.numbers.withUnit(texts.join(' · '), unit)
+  return words.numbers.withUnit(texts.join('; '), unit)
 }
 
 /** Without digit groups, which are what the question is about. */

@@ -58,7 +58,7 @@ test('a number field shows its reading, asks when there are two, and never guess
   await start.click()
   await expect(page.getByText('Which do you mean?')).toBeVisible()
   expect(await violations(page)).toEqual([])
-  await page.getByRole('button', { name: '6000 ms' }).click()
+  await page.getByRole('button', { name: /^6000\sms/ }).click()
   await expect(timeout).toHaveValue('6000')
   await page.getByLabel('Nodes', { exact: true }).fill('１６')
   await start.click()
@@ -78,7 +78,7 @@ test('a question’s number is explained instead of rounded', async ({ page }) =
     await before.fill(text)
     await before.blur()
     await expect(before).toHaveValue(text)
-    await expect(before).toHaveAccessibleDescription(/^2\.5 rounds is not a whole number/)
+    await expect(before).toHaveAccessibleDescription(/^2\.5\srounds is not a whole number/)
   }
   await before.fill('1s')
   await before.blur()
@@ -101,7 +101,7 @@ test('a forwarded plan runs, and its names stay text in the exports', async ({ p
   expect(errors, 'the picture is valid XML').toBe(null)
   const values = page.getByLabel('Values').first()
   await values.fill('８，１６')
-  await expect(values).toHaveAccessibleDescription('= 8 · 16')
+  await expect(values).toHaveAccessibleDescription('= 8; 16')
 })
 
 test('a plan that was cut short says so', async ({ page }) => {

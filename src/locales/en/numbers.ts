@@ -16,7 +16,7 @@ const EXAMPLES: ByUnit = { ms: '500 ms or 2 s', percent: '5 %', member: '3 or n3
 
 export const enNumbers = {
   withUnit: (number: string, unit: NumberUnit = 'count'): string =>
-    `${number} ${number === '1' && unit === 'rounds' ? 'round' : (UNITS[unit] ?? '')}`.trim(),
+    `${number}\u00a0${number === '1' && unit === 'rounds' ? 'round' : (UNITS[unit] ?? '')}`.trim(),
   which: 'Which do you mean?',
   enter: (unit: NumberUnit = 'count'): string => `Enter a number, such as ${EXAMPLES[unit] ?? '12'}.`,
   enterList: 'Enter numbers separated by spaces.',

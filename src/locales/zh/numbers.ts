@@ -16,7 +16,7 @@ const UNITS: ByUnit = {
 const EXAMPLES: ByUnit = { ms: '500 毫秒或 2 秒', percent: '5 %', member: '3 或 n3' }
 
 export const zhNumbers: typeof enNumbers = {
-  withUnit: (number, unit = 'count') => `${number} ${UNITS[unit] ?? ''}`.trim(),
+  withUnit: (number, unit = 'count') => `${number}\u00a0${UNITS[unit] ?? ''}`.trim(),
   which: '你指的是哪一个？',
   enter: (unit = 'count') => `请输入一个数，例如 ${EXAMPLES[unit] ?? '12'}。`,
   enterList: '请输入数字，用空格分隔。',
