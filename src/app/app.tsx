@@ -84,7 +84,6 @@ export function App({ run }: Props) {
           openBreaking={openBreaking}
           openSettings={() => setOpen('settings')}
           openHelp={() => setOpen('help')}
-          openCrowd={() => setOpen('crowd')}
         />
         {Page && (
           <main key={navigations} ref={content} className="content-page" tabIndex={-1}>
@@ -114,7 +113,7 @@ export function App({ run }: Props) {
             </div>
           </main>
           <SidePanel run={run} lesson={lesson} learn={openLesson} />
-          <Transport run={run} open={setOpen} />
+          <Transport run={run} />
         </Activity>
         <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} close={close} />
       </div>

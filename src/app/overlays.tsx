@@ -22,10 +22,9 @@ const Settings = lazy(
 )
 const Share = lazy(async () => (await import('./playground/share/share-panel.tsx')).SharePanel, DialogLoading)
 const Help = lazy(async () => (await import('./keyboard/help-text.tsx')).HelpText, DialogLoading)
-const Crowd = lazy(async () => (await import('./playground/crowd/crowd-panel.tsx')).CrowdPanel, DialogLoading)
 
 /** The open dialog: a named one, or the fault dialog with its target. */
-export type OpenDialog = 'settings' | 'help' | 'crowd' | { readonly breaking: FaultDialogTarget }
+export type OpenDialog = 'settings' | 'help' | { readonly breaking: FaultDialogTarget }
 
 interface Props {
   readonly run: Run
@@ -57,9 +56,6 @@ export function Overlays({ run, open, cut, close }: Props) {
       </Dialog>
       <Dialog heading={shareHeading} open={subject !== null} className="tall" close={closeShare}>
         {subject !== null && <Share run={run} subject={subject} close={closeShare} />}
-      </Dialog>
-      <Dialog heading={dialogs.crowd} open={open === 'crowd'} close={close} className="tall vast">
-        <Crowd run={run} />
       </Dialog>
       <Dialog heading={dialogs.help} open={open === 'help'} className="tall" close={close}>
         <Help />

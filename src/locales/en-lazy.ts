@@ -18,7 +18,6 @@ import { enLessons, enLessonTitles } from './en/lessons.ts'
 import { enMeasure, enTimeout } from './en/measure.ts'
 import { enNumbers } from './en/numbers.ts'
 import { enProtocols } from './en/protocols.ts'
-import { enSamples } from './en/samples.ts'
 import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enSpread } from './en/spread.ts'
@@ -62,8 +61,7 @@ export const enLazy = {
   swim: enSwim(format),
   code: enCodeErrors(format),
   codeView: enCodeView(format),
-  crowd: enLargeCluster(format),
-  largeCluster: enSamples(format),
+  largeCluster: enLargeCluster(format),
   codeNames: enBuiltins,
   codeWords: enKeywords,
   ownText: enScriptTests(format),

@@ -20,7 +20,6 @@ import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
 import { zhMeasure, zhTimeout } from './zh/measure.ts'
 import { zhNumbers } from './zh/numbers.ts'
 import { zhProtocols } from './zh/protocols.ts'
-import { zhSamples } from './zh/samples.ts'
 import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhSpread } from './zh/spread.ts'
@@ -62,8 +61,7 @@ export const zhLazy: Messages = {
   swim: zhSwim(format),
   code: zhCodeErrors(format),
   codeView: zhCodeView(format),
-  crowd: zhLargeCluster(format),
-  largeCluster: zhSamples(format),
+  largeCluster: zhLargeCluster(format),
   codeNames: zhBuiltins,
   codeWords: zhKeywords,
   ownText: zhScriptTests(format),

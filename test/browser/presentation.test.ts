@@ -47,17 +47,14 @@ test.describe('in a lecture hall', () => {
   })
 })
 
-test('a presenter opens a large cluster, and shows an open dialog in large and small type', async ({
-  page,
-}) => {
+test('a presenter shows an open dialog in large and small type', async ({ page }) => {
   await openPage(page)
   await page.keyboard.press('p')
   await expect(page.locator('header')).toBeHidden()
-  await page.getByRole('button', { name: 'More controls' }).click()
-  await page.getByRole('button', { name: 'Large cluster' }).click()
+  await page.keyboard.press('?')
   const heading = page
-    .getByRole('dialog', { name: 'Large cluster' })
-    .getByRole('heading', { name: 'Large cluster' })
+    .getByRole('dialog', { name: 'Help' })
+    .getByRole('heading', { name: 'Help', exact: true })
   const size = () => heading.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
   const large = await size()
   await page.keyboard.press('p')

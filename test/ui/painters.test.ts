@@ -1,14 +1,11 @@
 import { expect, test } from 'vitest'
-import { addPainter, paintAll, suspendPainting } from '../../src/ui/painters.ts'
+import { addPainter, paintAll } from '../../src/ui/painters.ts'
 
-test('animations are painted, except while an overlay covers the page', () => {
+test('an animation is painted on each frame until it is removed', () => {
   let painted = 0
   const leave = addPainter(() => void painted++)
   paintAll()
-  const uncover = suspendPainting()
-  paintAll()
   expect(painted).toBe(1)
-  uncover()
   paintAll()
   leave()
   paintAll()

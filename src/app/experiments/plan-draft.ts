@@ -4,6 +4,7 @@ import type { Measure } from '../../experiments/sweep/measure.ts'
 import { MEASURES } from '../../experiments/sweep/measures.ts'
 import { readPlan } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/edit-actions.ts'
+import { safeTimeoutRounds, timeoutRoundsOf, withTimeoutRounds } from '../../session/samples/scale-up.ts'
 import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/cluster-parameters.ts'
 import { parseNumberList } from '../../sim/core/number-list.ts'
 import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../sim/core/parameter.ts'
@@ -12,7 +13,6 @@ import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/sc
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/steady-loss.ts'
 import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
-import { safeTimeoutRounds, timeoutRoundsOf, withTimeoutRounds } from '../playground/crowd/timeouts.ts'
 
 export interface PlanDraft {
   readonly measure: string

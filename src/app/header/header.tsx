@@ -28,11 +28,10 @@ interface Props {
   openBreaking(): void
   openSettings(): void
   openHelp(): void
-  openCrowd(): void
 }
 
 /** The header of every page. Only the playground has the controls of the run. */
-export function Header({ run, openBreaking, openSettings, openHelp, openCrowd }: Props) {
+export function Header({ run, openBreaking, openSettings, openHelp }: Props) {
   const words = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const narrow = useMedia(NARROW)
@@ -48,9 +47,6 @@ export function Header({ run, openBreaking, openSettings, openHelp, openCrowd }:
           </button>
           <SizePresets run={run} />
           {narrow && <RunTools run={run} openBreaking={openBreaking} branches />}
-          <button type="button" className="quiet crowd-button" onClick={openCrowd}>
-            {words.dialogs.crowdButton}
-          </button>
         </>
       )}
       <span className="gap" />
@@ -147,18 +143,20 @@ function PageMenu({ run, openHelp }: PageMenuProps) {
   )
 }
 
-/** One size for each level of detail: tables, strips and rings. */
-const SIZES = [5, 12, 64]
+/** One size for each level of detail: tables, strips, rings and dots. A phone has less memory. */
+const SIZES = [5, 12, 64, 4096]
+const PHONE_SIZES = [5, 12, 64, 1024]
 
 /** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
 function SizePresets({ run }: { readonly run: Run }) {
   const words = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
+  const sizes = useMedia(NARROW) ? PHONE_SIZES : SIZES
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
     <div className="sizes" role="group" aria-label={words.header.sizesLabel}>
       <span aria-hidden="true">{words.header.sizes}</span>
-      {SIZES.map((size) => (
+      {sizes.map((size) => (
         <button
           key={size}
           type="button"
@@ -167,7 +165,7 @@ function SizePresets({ run }: { readonly run: Run }) {
           aria-pressed={size === nodes}
           onClick={() => size !== nodes && resize(run, size)}
         >
-          {size}
+          {words.format.number(size)}
         </button>
       ))}
     </div>

@@ -123,9 +123,6 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       anythingTitle: 'All faults of nodes, links, messages and the whole cluster (X)',
     },
     dialogs: {
-      crowd: 'Large cluster',
-      /** The header has room for one short word. */
-      crowdButton: 'Scale',
       settings: 'Settings',
       share: 'Share this run',
       help: 'Help',

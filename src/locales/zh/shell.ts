@@ -114,8 +114,6 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     anythingTitle: '节点、链路、消息和整个集群的全部故障（X）',
   },
   dialogs: {
-    crowd: '大规模集群',
-    crowdButton: '大集群',
     settings: '设置',
     share: '分享本次运行',
     help: '帮助',

@@ -4,10 +4,10 @@ import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RoundSample } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { contactsOf } from '../samples/counts.ts'
-import { describeBeliefCounts, memberListsOf, stampIn } from '../samples/lists.ts'
+import { describeBeliefCounts, failedFirst, memberListsOf, stampIn } from '../samples/lists.ts'
 import { describeStamp } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
@@ -28,11 +28,7 @@ export function MemberList({ run, observer }: Props) {
   const lists = memberListsOf(run, words)
   const sample = run.samples?.current
   const list = sample?.close === observer ? sample.list : null
-  // Among thousands of entries, those that are not alive would never be found.
-  const ordered = list
-    ? [false, true].flatMap((isLive) => lists.members.filter((member) => (list[member] === LIVE) === isLive))
-    : lists.members
-  const [members, more] = useFirstRows(run, ordered)
+  const [members, more] = useFirstRows(run, list ? failedFirst(lists.members, list) : lists.members)
   if (run.samples && !list) return <p className="note">{words.later.loading}</p>
   const remarkOn = (member: number): string => {
     const note = (name: string): number => noteOf(protocol, frame, name, observer, member) ?? 0

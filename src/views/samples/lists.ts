@@ -62,6 +62,11 @@ export function stampIn(sample: RoundSample, observer: number, member: number): 
   return (member === sample.member ? stamps[has[observer] as number] : listStamps?.[member]) ?? ABSENT
 }
 
+/** Puts the entries that are not alive first, because among thousands they would never be found. */
+export function failedFirst(members: readonly number[], list: Uint8Array): readonly number[] {
+  return [false, true].flatMap((isLive) => members.filter((member) => (list[member] === LIVE) === isLive))
+}
+
 /** Sums up entries by belief, as in "4,094 alive and 2 stale". */
 export function describeBeliefCounts(beliefs: Uint8Array, words: Messages): string {
   const { number, list } = words.format

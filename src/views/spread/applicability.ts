@@ -72,11 +72,6 @@ export function theoryForSamples(
   return { theory: lack ? null : samples.theory(gossipModeOf(scenario, scenario.nodes)), lack }
 }
 
-/** Returns the gossip mode if the model covers it, assuming full membership and no faults. Otherwise null. */
-export function modelledGossipMode(scenario: Scenario): GossipMode | null {
-  return gossipModeMismatch(scenario) === null ? gossipModeOf(scenario, scenario.nodes) : null
-}
-
 /** Returns the model for a converged, fault-free cluster, or the reason why none applies. */
 export function theoryForScenario(scenario: Scenario): TheoryApplicability {
   const mismatch = gossipModeMismatch(scenario) ?? (scenario.actions.length > 0 ? 'disturbed' : null)

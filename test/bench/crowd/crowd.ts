@@ -1,7 +1,7 @@
 /**
  * Benchmarks a cluster of 10,000 against the baseline loop over the same arrays, alternating in one process.
  */
-import { estimateMegabytes } from '../../../src/app/playground/crowd/sizes.ts'
+import { estimateMegabytes } from '../../../src/session/samples/limits.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'
 import { startBareCrowd } from './bare.ts'

@@ -6,31 +6,21 @@ import type { EventFilter } from '../../../session/player/player-state.ts'
 import type { Run } from '../../../session/session.ts'
 import { CLICKER_STEPS } from '../../../session/view-state.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { NARROW, useMedia } from '../../../ui/use-media.ts'
 import { usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
 import { togglePresenting } from '../commands.ts'
 import { clearSchedule } from '../lazy-commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 
-/** The dialogs that move to this menu when the header has no room for their buttons. */
-export type OverflowDialog = 'crowd'
-
 interface Props {
   readonly run: Run
-  open(dialog: OverflowDialog): void
   onRecording(recording: boolean): void
 }
 
-const SPARED: readonly OverflowDialog[] = ['crowd']
 const EVENT_FILTERS: readonly EventFilter[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
 
 /** The menu's entries: play backward, step by message, run until an event, present, and record a video. */
-export function MoreMenuItems({ run, open, onRecording }: Props) {
+export function MoreMenuItems({ run, onRecording }: Props) {
   const { more } = useMessages().recording
-  const { dialogs } = useMessages()
-  const isNarrow = useMedia(NARROW)
-  // Presentation mode has no header.
-  const isPresenting = useViewState(run, (viewState) => viewState.present)
   const clicker = useViewState(run, (viewState) => viewState.clicker)
   const planned = useRun(run, (state) => state.scenario.actions.length > 0)
   // These stay clickable, and then say why they do not work at this size.
@@ -38,12 +28,6 @@ export function MoreMenuItems({ run, open, onRecording }: Props) {
   const wanted = usePlayer(run, (state) => state.eventFilter)
   return (
     <>
-      {(isNarrow || isPresenting) &&
-        SPARED.map((dialog) => (
-          <button key={dialog} type="button" className="bare" onClick={() => open(dialog)}>
-            {dialogs[dialog]}
-          </button>
-        ))}
       <button type="button" className="bare" onClick={() => run.player.play(true)}>
         {more.playBackward}
         <kbd>J</kbd>

@@ -13,18 +13,15 @@ import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { useRefresh } from '../../../views/use-refresh.ts'
 import { usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
 import { killOrRestart, SPEEDS, togglePlay } from '../commands.ts'
-import type { OverflowDialog } from './more-menu-items.tsx'
 import '../../../ui/menu.css'
 import './transport.css'
 
 interface Props {
   readonly run: Run
-  /** Opens a dialog whose button does not fit in a phone's header. */
-  open(dialog: OverflowDialog): void
 }
 
 /** The playback controls: buttons, speed and timeline. */
-export function Transport({ run, open }: Props) {
+export function Transport({ run }: Props) {
   const { transport } = useMessages()
   const playing = usePlayer(run, (state) => state.playing)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
@@ -86,7 +83,7 @@ export function Transport({ run, open }: Props) {
             <span>{transport.nextMessage}</span>
           </button>
           {isPresenting && <KillButton run={run} />}
-          <MoreMenu run={run} open={open} />
+          <MoreMenu run={run} />
         </div>
         <SpeedSelect run={run} />
         <Position run={run} />
@@ -177,13 +174,8 @@ function SpeedSelect({ run }: SpeedSelectProps) {
 
 const MoreWays = lazy(async () => (await import('./more-menu-items.tsx')).MoreMenuItems)
 
-interface MoreMenuProps {
-  readonly run: Run
-  open(dialog: OverflowDialog): void
-}
-
 /** The menu of less common playback controls. */
-function MoreMenu({ run, open }: MoreMenuProps) {
+function MoreMenu({ run }: Props) {
   const { ways, recording: recordingWords } = useMessages().transport
   const id = useId()
   // The content stays mounted once opened, because recording continues while the menu is closed.
@@ -202,7 +194,7 @@ function MoreMenu({ run, open }: MoreMenuProps) {
         <Icon name="more" />
       </button>
       <div id={id} popover="auto" className="menu more-menu" onBeforeToggle={() => setOpened(true)}>
-        {opened && <MoreWays run={run} open={open} onRecording={setRecording} />}
+        {opened && <MoreWays run={run} onRecording={setRecording} />}
       </div>
     </>
   )

@@ -1,9 +1,20 @@
 /** Draws a large cluster's nodes as shapes: all of them when zoomed in, and marks for the few that matter. */
+import type { Messages } from '../../../locales/index.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import { type Box, clampBox, overlaps, type Point, type Size } from '../../../ui/draw/geometry.ts'
+import {
+  type Box,
+  clampBox,
+  contains,
+  overlaps,
+  type Point,
+  type Size,
+  scaled,
+} from '../../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Circle, Ink, Scene, Shape } from '../../../ui/draw/shape.ts'
+import { dotSymbol } from '../../legend/symbols.ts'
 import type { MemberLists } from '../../lists/rows.ts'
+import { failedFirst } from '../../samples/lists.ts'
 import { nodeNameLabel } from '../node-parts.ts'
 import { SYMBOL_CELL } from './dot-painter.ts'
 import { actualStyle, DOT_SYMBOLS, type DotInput } from './dot-style.ts'
@@ -14,7 +25,7 @@ export interface NodeSceneInput extends DotInput {
   readonly area: Size
   readonly textScale: number
   readonly styles: Uint8Array
-  readonly lists: Pick<MemberLists, 'row'>
+  readonly lists: Pick<MemberLists, 'row' | 'members'>
 }
 
 /** From this cell size on, a node has room for its name and its entry. */
@@ -58,6 +69,40 @@ export function nodeShapes(input: NodeSceneInput): Scene {
     createPen(shapes, { x, y: entryY }, 1).text(value, -0.14 * cell, 0, { size, maxWidth: 0.6 * cell })
     return [...shapes, name, ...symbol({ x: x - 0.27 * cell, y: entryY }, size / 12)]
   })
+}
+
+const LIST = { rows: 8, rowHeight: 20, width: 220, padding: 10 }
+
+/** Opens the start of the selected node's list beside it, once the nodes have names. */
+export function listShapes(input: NodeSceneInput, node: number, words: Pick<Messages, 'lists'>): Scene {
+  const { sample, lists, grid, area, textScale } = input
+  const at = placeOf(grid, node)
+  if (!hasNames(input) || sample.close !== node || !sample.list || !contains({ x: 0, y: 0, ...area }, at))
+    return []
+  const members = failedFirst(lists.members, sample.list).slice(0, LIST.rows)
+  const rest = lists.members.length - members.length
+  const { rowHeight, width, padding } = LIST
+  const size = { width, height: (members.length + (rest > 0 ? 2 : 1)) * rowHeight + padding }
+  const shown = scaled(size, textScale)
+  const x = at.x > area.width / 2 ? at.x - grid.cell / 2 - shown.width : at.x + grid.cell / 2
+  const origin = clampBox({ x, y: at.y - shown.height / 2, ...shown }, area)
+  const shapes: Shape[] = []
+  const pen = createPen(shapes, origin, textScale)
+  const yOf = (line: number): number => padding / 2 + (line + 0.5) * rowHeight
+  pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink: 'ink', line: 1.5, radius: 8 })
+  pen.text(words.lists.of(node), padding, yOf(0), { size: 13, bold: true })
+  members.forEach((member, index) => {
+    const { belief, value, state } = lists.row(node, member)
+    const y = yOf(index + 1)
+    pen.text(nodeName(member), padding, y, { size: 13 })
+    pen.text(value, 115, y, { size: 13, anchor: 'end', maxWidth: 55 })
+    shapes.push(
+      ...dotSymbol(belief)({ x: origin.x + 132 * textScale, y: origin.y + y * textScale }, textScale),
+    )
+    pen.text(state, 144, y, { size: 13, maxWidth: width - 144 - padding })
+  })
+  if (rest > 0) pen.text(words.lists.more(rest), padding, yOf(members.length + 1), { size: 13, ink: 'soft' })
+  return shapes
 }
 
 /** A node that the user has to find. */

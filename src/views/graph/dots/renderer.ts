@@ -1,4 +1,5 @@
 /** Paints a large cluster: the nodes once per round, and the messages over them on every frame. */
+import type { Messages } from '../../../locales/index.ts'
 import type { RoundSample, RoundSamples } from '../../../session/samples/round-samples.ts'
 import type { Run } from '../../../session/session.ts'
 import { inMemberSet } from '../../../sim/core/member-set.ts'
@@ -27,6 +28,7 @@ import {
 import {
   hasNames,
   largestCell,
+  listShapes,
   type MarkedNode,
   markShapes,
   type NodeSceneInput,
@@ -74,7 +76,7 @@ export function createDotRenderer(
     const input = { ...dots, lists, grid, area, textScale: palette.textScale, styles: dotStyles(dots) }
     drawn = {
       input,
-      overlay: [...borderShapes(run, sample, sideA, grid), ...focusShapes(run, samples, input)],
+      overlay: [...borderShapes(run, sample, sideA, grid), ...focusShapes(run, samples, input, words)],
     }
     flight = null
     if (hasNames(input)) {
@@ -185,7 +187,12 @@ function borderShapes(
 }
 
 /** Marks the focus member, the selected node with its contacts, and the first nodes to detect a failure. */
-function focusShapes({ viewState }: Run, samples: RoundSamples, input: NodeSceneInput): Scene {
+function focusShapes(
+  { viewState }: Run,
+  samples: RoundSamples,
+  input: NodeSceneInput,
+  words: Messages,
+): Scene {
   const { sample, grid } = input
   const { selected } = viewState.get()
   const first = detectionIn(samples, sample)?.first?.nodes ?? []
@@ -195,5 +202,9 @@ function focusShapes({ viewState }: Run, samples: RoundSamples, input: NodeScene
   ]
   if (selected === null) return markShapes(input, marks)
   if (selected !== sample.member) marks.push({ node: selected, ink: 'ink' })
-  return [...contactShapes(sample, selected, grid), ...markShapes(input, marks)]
+  return [
+    ...contactShapes(sample, selected, grid),
+    ...markShapes(input, marks),
+    ...listShapes(input, selected, words),
+  ]
 }

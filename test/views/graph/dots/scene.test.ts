@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { en } from '../../../../src/locales/en.ts'
 import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
 import { emptyFrame } from '../../../../src/sim/trace/frame.ts'
 import { overlaps } from '../../../../src/ui/draw/geometry.ts'
@@ -17,7 +18,12 @@ import {
   messagesToDraw,
   sideShapes,
 } from '../../../../src/views/graph/dots/network-scene.ts'
-import { markShapes, type NodeSceneInput, nodeShapes } from '../../../../src/views/graph/dots/node-scene.ts'
+import {
+  listShapes,
+  markShapes,
+  type NodeSceneInput,
+  nodeShapes,
+} from '../../../../src/views/graph/dots/node-scene.ts'
 import { dotSymbol } from '../../../../src/views/legend/symbols.ts'
 import { sampleOf } from '../../../support/samples.ts'
 
@@ -47,7 +53,7 @@ function inputOf(nodes: number, changes: Partial<NodeSceneInput> = {}): NodeScen
     grid: fitGrid(nodes, AREA, 1),
     area: AREA,
     textScale: 1,
-    lists: { row: () => row },
+    lists: { row: () => row, members: [...Array(nodes).keys()] },
     ...changes,
   }
   return { ...input, styles: dotStyles(input) }
@@ -95,6 +101,15 @@ describe('a dot', () => {
     const texts = only(nodeShapes(inputOf(5, { sample })), 'label').map(({ text }) => text)
     expect(texts).toEqual(['0.25', 'n0', '0.25', 'n1', 'n2', '0.25', 'n3', '0.25', 'n4'])
   })
+})
+
+test("zoomed in, the selected node shows its own list and never another's, with failures first", () => {
+  const sample = sampleOf(12, { close: 1, list: new Uint8Array(12).fill(LIVE).fill(STALE, 11) })
+  const texts = (node: number, changes = {}) =>
+    only(listShapes(inputOf(12, { sample, ...changes }), node, en), 'label').map(({ text }) => text)
+  expect(texts(1).slice(0, 4)).toEqual(['n1’s member list', 'n11', '0.25', 'n0'])
+  expect(texts(1).at(-1)).toBe('+4 more')
+  expect([texts(2), texts(1, { grid: fitGrid(400, AREA, 1) })]).toEqual([[], []])
 })
 
 describe('a marked node', () => {
