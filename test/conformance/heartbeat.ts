@@ -5,7 +5,7 @@
  */
 import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/belief.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
-import { letter, type Observer, observer } from '../support/timestamps-node.ts'
+import { messageOf, type Observer, observer } from '../support/timestamps-node.ts'
 import { claim, clockOf, compareCalled, compareNames, compareSent, milliseconds, stepsOf } from './compare.ts'
 import { indexOf, namesIn } from './names.ts'
 import { type Fields, type Reader, readFields, readInitial, type Vector } from './vector.ts'
@@ -86,7 +86,7 @@ function happen(one: Case, event: unknown, what: string): void {
       const list = new Float64Array(names.length).fill(ABSENT)
       for (const [name, seconds] of Object.entries(fields.object('table')))
         list[indexOf(names, name)] = stampMs(seconds, name)
-      timestamps.onMessage(node.state, letter(from, node.env.self, 0, list), node.env)
+      timestamps.onMessage(node.state, messageOf(from, node.env.self, 0, list), node.env)
       break
     }
     case 'sweep':

@@ -67,6 +67,6 @@ export function observer(options: ObserverOptions): Observer {
 }
 
 /** Builds a message. Only the sender, the kind and the list matter to the receiver. */
-export function letter(from: number, to: number, kind: number, list: Float64Array): Message {
+export function messageOf(from: number, to: number, kind: number, list: Float64Array): Message {
   return { from, to, kind, body: list, bytes: 0, seq: 0, sentTick: 0, dueTick: 0 }
 }

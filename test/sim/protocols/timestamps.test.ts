@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
-import { letter, type Observer, type ObserverOptions, observer } from '../../support/timestamps-node.ts'
+import { messageOf, type Observer, type ObserverOptions, observer } from '../../support/timestamps-node.ts'
 
 const [PUSH, REQUEST, REPLY] = ['push', 'request', 'reply'].map((name) =>
   timestamps.messageKinds.findIndex((kind) => kind.name === name),
@@ -18,7 +18,7 @@ const list = (entries: Readonly<Record<number, number>>): Float64Array =>
 
 const tick = ({ state, env }: Observer) => timestamps.onTick(state, env)
 const receive = (one: Observer, kind: number, entries: Readonly<Record<number, number>>, from = 1) =>
-  timestamps.onMessage(one.state, letter(from, 0, kind, list(entries)), one.env)
+  timestamps.onMessage(one.state, messageOf(from, 0, kind, list(entries)), one.env)
 const beliefs = ({ state }: Observer) => [...state.beliefs]
 
 test('the false positive formula applies to random push only', () => {

@@ -24,10 +24,10 @@ export interface Watched {
   readonly lines: readonly {
     readonly line: number
     readonly locals: Globals
-    readonly kept: Globals
+    readonly stored: Globals
     readonly answer?: unknown
   }[]
-  readonly kept: Globals
+  readonly stored: Globals
   readonly sent: readonly { readonly to: number; readonly kind: number; readonly body: unknown }[]
 }
 
@@ -205,8 +205,8 @@ export function watchCall(
     send: (to: number, kind: string, body: unknown) =>
       sent.push({ to, kind: kinds.indexOf(kind), body: structuredClone(body) }),
 
-    __note: (line: number, locals: Globals, kept: Globals, rest: { answer?: unknown } = {}) =>
-      lines.push(structuredClone({ line, locals, kept, ...rest })),
+    __note: (line: number, locals: Globals, stored: Globals, rest: { answer?: unknown } = {}) =>
+      lines.push(structuredClone({ line, locals, stored, ...rest })),
     *__through(list: readonly unknown[], look: (item: unknown) => void) {
       for (const item of list) {
         yield item
@@ -237,5 +237,5 @@ export function watchCall(
   // Evaluating is safe here: the scripts are our own, and only tests run them this way.
   const entries = Object.entries(given).filter(([name]) => !globals.includes(name))
   const run = new Function(...entries.map(([name]) => name), body)
-  return { kept: run(...entries.map(([, value]) => value)), lines, sent }
+  return { stored: run(...entries.map(([, value]) => value)), lines, sent }
 }

@@ -28,7 +28,7 @@ interface Both {
 function hookCallsOf(
   call: Invocation,
   { roundTick }: ScriptState,
-  kept: Globals,
+  stored: Globals,
   env: Env,
   kinds: readonly string[],
 ): HookCall[] {
@@ -36,10 +36,10 @@ function hookCallsOf(
     const { from, kind, body } = call.message
     return [{ name: 'onMessage', values: [from, kinds[kind], body] }]
   }
-  const alarmed = env.clockMs > Number(kept.alarm ?? Infinity)
-  const timed = env.monotonicMs > Number(kept.timer ?? Infinity)
-  if (alarmed) kept.alarm = Infinity
-  if (timed) kept.timer = Infinity
+  const alarmed = env.clockMs > Number(stored.alarm ?? Infinity)
+  const timed = env.monotonicMs > Number(stored.timer ?? Infinity)
+  if (alarmed) stored.alarm = Infinity
+  if (timed) stored.timer = Infinity
   const begins = env.tick >= roundTick
   const names = [
     ...(alarmed || !(timed || begins) ? ['onAlarm'] : []),
@@ -64,11 +64,11 @@ function followFuzzCase(listing: ProtocolListing, number: number): readonly Both
   const listening = interceptCalls(scriptProtocol(program, protocol), (call, state, env) => {
     if (state === null || !['tick', 'message'].includes(call.does) || received++ % STRIDE > 0) return
     const followed = replayCall(listing.text, protocol, call, structuredClone(state), env)
-    const kept = structuredClone(
+    const stored = structuredClone(
       Object.fromEntries(program.names.map((name, slot) => [name, state.globals[slot]])),
     )
-    const hookCalls = hookCallsOf(call, state, kept, env, kinds)
-    both.push({ followed, watched: watchCall(listing.text, hookCalls, kept, env, kinds) })
+    const hookCalls = hookCallsOf(call, state, stored, env, kinds)
+    both.push({ followed, watched: watchCall(listing.text, hookCalls, stored, env, kinds) })
   })
   const registry = { ...LOCAL_REGISTRY, protocols: [listening] }
   createLocalEngine({ scenario, registry }).run(rounds * scenario.params.ticksPerRound)
@@ -91,11 +91,11 @@ describe('a replayed call', () => {
           const lines = steps.map(({ line, locals, globals, answer }) => ({
             line,
             locals: recordOf(locals),
-            kept: recordOf(globals),
+            stored: recordOf(globals),
             ...(answer !== undefined && { answer }),
           }))
           expect(lines).toEqual(watched.lines)
-          expect(recordOf(globals)).toEqual(watched.kept)
+          expect(recordOf(globals)).toEqual(watched.stored)
           expect(steps.flatMap(({ sent }) => sent.map(({ to, kind, body }) => ({ to, kind, body })))).toEqual(
             watched.sent,
           )

@@ -30,9 +30,17 @@ function open() {
   const spawn = (shard: number) => crew.workers.spawn(shard, scenario)
   for (let node = 0; node < 6; node++) placement.add(node)
   for (const shard of [0, 1, 2]) spawn(shard)
-  const told = () => dummies.map((dummy) => dummy.told.splice(0))
-  told()
-  return { ...crew, dummies, remember, spawn, told, placement, losses: () => crashed.mock.calls.flat() }
+  const takePosted = () => dummies.map((dummy) => dummy.told.splice(0))
+  takePosted()
+  return {
+    ...crew,
+    dummies,
+    remember,
+    spawn,
+    told: takePosted,
+    placement,
+    losses: () => crashed.mock.calls.flat(),
+  }
 }
 
 const DONE = { type: 'restored' }
@@ -42,10 +50,10 @@ const calling = (shard: number, isFirst = true) =>
 
 describe('a worker', () => {
   test('that becomes unusable ends with its nodes, and its peers and the run are notified once', () => {
-    const { dummies, told, losses, workers, placement } = open()
+    const { dummies, told: takePosted, losses, workers, placement } = open()
     dummies[1].says({ type: 'rejected', message: 'why' })
     workers.terminate([1])
-    expect(told()).toEqual([[hangUp(1)], [], [hangUp(1)]])
+    expect(takePosted()).toEqual([[hangUp(1)], [], [hangUp(1)]])
     expect(losses()).toEqual([[{ nodes: [2, 3], message: 'why' }]])
     expect([workers.running(), dummies[1].isEnded, placement.nodesIn(1).size]).toEqual([[0, 2], true, 0])
   })
@@ -105,13 +113,15 @@ describe('a worker', () => {
   })
 
   test('ends with its last nodes, by an exception if one crashes, without reporting a loss', async () => {
-    const { dummies, lifecycle, told, losses, remember } = open()
+    const { dummies, lifecycle, told: takePosted, losses, remember } = open()
     void lifecycle.end([0, 1, 2, 3, 4, 4].map((node) => ({ node, crash: node > 2 })))
-    expect(told()).toEqual([[0, 1], [2, 3], [4]].map((nodes) => [{ type: 'end', nodes, peers: [0, 1, 2] }]))
+    expect(takePosted()).toEqual(
+      [[0, 1], [2, 3], [4]].map((nodes) => [{ type: 'end', nodes, peers: [0, 1, 2] }]),
+    )
     for (const dummy of dummies) dummy.says({ type: 'memories', memories: new Map([[4, null]]) })
     await turn()
     expect(remember).toHaveBeenCalledWith(4, null)
-    expect(told()).toEqual([[], [hangUp(0), { type: 'crash' }], [hangUp(0)]])
+    expect(takePosted()).toEqual([[], [hangUp(0), { type: 'crash' }], [hangUp(0)]])
     dummies[1].throws('made to crash')
     expect([dummies.map(({ isEnded }) => isEnded), losses()]).toEqual([[true, true, false], []])
   })
@@ -127,14 +137,14 @@ describe('the port of a new channel', () => {
   })
 
   test('to a missing worker is closed, and its peers disconnect once when it is back', () => {
-    const { dummies, workers, spawn, told } = open()
+    const { dummies, workers, spawn, told: takePosted } = open()
     const close = vi.fn()
     const renew = (callers: readonly DummyWorker[]) => {
       workers.terminate([2])
-      told()
+      takePosted()
       for (const dummy of callers) dummy.says(calling(2), [{ close }])
       spawn(2)
-      return told()
+      return takePosted()
     }
     expect(renew(dummies.slice(0, 2))).toEqual([[hangUp(2)], [hangUp(2)], []])
     expect(renew([])).toEqual([[], [], []])
@@ -154,11 +164,11 @@ test('blocks count once their window is over, and snapshots are taken once', () 
 })
 
 test('only the first block opens a channel, and each block counts once', () => {
-  const { dummies, responses, workers, told } = open()
+  const { dummies, responses, workers, told: takePosted } = open()
   dummies[0].says(calling(1, false))
   dummies[2].says(calling(1), [{}])
   workers.post(1, [2, 0, 1, 5, 0])
-  expect(told()[1]).toEqual([[2, 0, 1, 5, 0, 2]])
+  expect(takePosted()[1]).toEqual([[2, 0, 1, 5, 0, 2]])
   for (let window = 0; window < 2; window++) responses.takeReports()
   expect(responses.posted(1)).toBe(2)
 })

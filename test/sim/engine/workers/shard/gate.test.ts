@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { createGate } from '../../../../../src/sim/engine/workers/shard/shard-thread.ts'
 
-type Letters = ReturnType<typeof createGate<string>>
+type StringGate = ReturnType<typeof createGate<string>>
 
 /** Records each block as it is passed on. */
-function heldBy(gate: Letters, expected: number, window: number): () => string | undefined {
+function heldBy(gate: StringGate, expected: number, window: number): () => string | undefined {
   let held: string | undefined
   gate.whenReceived(expected, window, (blocks) => {
     held = blocks.join('')
@@ -18,7 +18,7 @@ describe('the gate', () => {
   })
 
   test('opens when the last expected block arrives, and passes on all of them', () => {
-    const gate: Letters = createGate()
+    const gate: StringGate = createGate()
     const held = heldBy(gate, 2, 10)
     gate.arrive(1, 'a')
     expect(held()).toBe(undefined)
@@ -27,7 +27,7 @@ describe('the gate', () => {
   })
 
   test('holds back an early block of the current window instead of counting it for an earlier one', () => {
-    const gate: Letters = createGate()
+    const gate: StringGate = createGate()
     gate.arrive(10, 'x')
     const held = heldBy(gate, 1, 10)
     gate.arrive(10, 'y')
@@ -38,7 +38,7 @@ describe('the gate', () => {
   })
 
   test('counts blocks once their window has passed, even if the shard skipped some windows', () => {
-    const gate: Letters = createGate()
+    const gate: StringGate = createGate()
     heldBy(gate, 0, 10)
     gate.arrive(10, 'a')
     gate.arrive(13, 'b')
@@ -47,7 +47,7 @@ describe('the gate', () => {
   })
 
   test('after a reset ignores blocks of the abandoned future, including late ones', () => {
-    const gate: Letters = createGate()
+    const gate: StringGate = createGate()
     gate.arrive(49, 'old')
     const left = heldBy(gate, 9, 50)
     gate.reset(51)
