@@ -64,7 +64,7 @@ test('results are outdated when the fields change, but not when only the number 
     systems: ['Consul LAN', 'Consul WAN'],
   }
   const plan = read(timeoutPlanOf(question))
-  const isOld = (part: Partial<TimeoutQuestion>, form: 'cluster' | 'timeout' = 'timeout') =>
+  const isOld = (part: Partial<TimeoutQuestion>, form: 'custom' | 'timeout' = 'timeout') =>
     formDiffersFromPlan({ draft: null, question: { ...question, ...part } }, form, plan, cluster)
   expect([isOld({}), isOld({ trials: 20 })]).toEqual([false, false])
   expect([isOld({ nodes: 50 }), isOld({ loss: 30 }), isOld({ nodes: Number.NaN })]).toEqual([
@@ -72,7 +72,7 @@ test('results are outdated when the fields change, but not when only the number 
     true,
     true,
   ])
-  expect(isOld({}, 'cluster')).toBe(true)
+  expect(isOld({}, 'custom')).toBe(true)
 
   const draft = {
     measure: 'noticing',
@@ -84,6 +84,6 @@ test('results are outdated when the fields change, but not when only the number 
   }
   const drawn = read(planOfDraft(draft, cluster))
   const isOldDraft = (acrossValues: string) =>
-    formDiffersFromPlan({ draft: { ...draft, acrossValues }, question: null }, 'cluster', drawn, cluster)
+    formDiffersFromPlan({ draft: { ...draft, acrossValues }, question: null }, 'custom', drawn, cluster)
   expect([isOldDraft('16 8'), isOldDraft('8 32'), isOldDraft('8 many')]).toEqual([false, true, true])
 })
