@@ -53,7 +53,8 @@ export function App({ run }: Props) {
     if (navigations === 0) return
     setOpen(null)
     if (route.get().page === 'playground') main.current?.focus({ preventScroll: true })
-    else run.player.pause()
+    // Pausing also cancels a seek, which may be restoring the user's position.
+    else if (run.player.store.get().playing) run.player.pause()
   }, [run, navigations])
   const [cut, setCut] = useState<Pick<PartitionDraft, 'sideA'> | null>(null)
   const cutting = useMemo(

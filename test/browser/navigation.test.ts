@@ -11,13 +11,13 @@ async function playOwnRun(page: Page): Promise<() => Promise<void>> {
   await call(page, 'step', 4)
   await call(page, 'act', { kind: 'kill', node: 3 })
   await call(page, 'step', 2)
-  const [digest, link] = [await call(page, 'digest'), await call(page, 'link')]
+  const digest = await call(page, 'digest')
   return async () => {
     await expect(current(page)).toHaveText('Playground')
     await expect(page).toHaveTitle('Gossip Playground')
     await expect(page.getByRole('button', { name: /^n3, killed/ })).toBeVisible()
     await expect.poll(() => call(page, 'digest')).toBe(digest)
-    await expect(page).toHaveURL(link)
+    await expect.poll(async () => page.url() === (await call(page, 'link')), 'the address follows').toBe(true)
   }
 }
 
@@ -84,8 +84,7 @@ test('a question is answered in one click, a point opens its run, and Back retur
   await expect(answer).toContainText('with log n', { timeout: 60_000 })
   const text = (await answer.textContent()) ?? ''
   expect(await violations(page)).toEqual([])
-  await page.getByText('In numbers').click()
-  await page.getByRole('link', { name: 'typical' }).first().press('Enter')
+  await page.getByRole('application').press('Enter')
   await expect(page.locator('.follow-caption')).toContainText('1 of 8 have it')
   await page.route(/sweep\.worker/, (route) => route.abort())
   await page.goBack()
@@ -102,11 +101,14 @@ test('a question is answered in one click, a point opens its run, and Back retur
 
 test('playback pauses and its keys are off while another page shows', async ({ page }) => {
   await openPage(page)
+  await call(page, 'step', 3)
   await call(page, 'play')
   await showPage(page, 'lessons')
   await expect(heading(page)).toBeFocused()
+  expect(await call(page, 'state')).toMatchObject({ playing: false })
+  // A step of no rounds runs after every command before it.
+  await call(page, 'step', 0)
   const before = await call(page, 'state')
-  expect(before.playing).toBe(false)
   for (const key of ['Space', 'ArrowRight', 'r', 'x', '?']) await page.keyboard.press(key)
   await expect(page.getByRole('dialog')).toHaveAccessibleName('Help')
   await call(page, 'step', 0)

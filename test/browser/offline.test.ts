@@ -46,7 +46,7 @@ test('after one visit the whole page works without its server', async ({ page })
   }
   await openExperimentForm(page)
   await page.locator('.measure-form .prime').click()
-  await expect(page.locator('.measure-chart')).toBeVisible({ timeout: 60_000 })
+  await expect(page.locator('.measure-chart .series .marker').first()).toBeVisible({ timeout: 60_000 })
   await page.goto(`${url}?lesson=pause`)
   await expect(page.locator('.lesson h2')).toBeVisible()
 })

@@ -5,7 +5,7 @@ import { buildFileIfNeeded, oneFile } from '../../scripts/build.mjs'
 import { inProject } from '../../scripts/project.mjs'
 import { scenarioOf } from '../support/play.ts'
 import { digestFromStart } from '../support/small-run.ts'
-import { showView, switchToChinese, VIEW_NAMES } from './controls.ts'
+import { showPage, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { expectWorkingEditor } from './editor.ts'
 import { expect, test } from './fixture.ts'
 
@@ -73,6 +73,9 @@ for (const { where, open } of places)
       ).toBeVisible()
     }
     await expectWorkingEditor(frame)
+    await showPage(frame, 'lessons')
+    await expect(frame.getByRole('link', { name: /^Clock skew/ })).toBeVisible()
+    await showPage(frame, 'playground')
     await switchToChinese(frame)
     await expect(frame.getByRole('tab').first()).toHaveText(/\p{Script=Han}/u)
     expect(await frame.evaluate(() => window.violations)).toEqual([])

@@ -62,7 +62,7 @@ test('a comparison over many seeds takes one click', async ({ page }) => {
   await openPage(page)
   await call(page, 'twin', { params: { fanout: 2 } })
   await page.getByRole('button', { name: 'Measure over many runs' }).click()
-  await expect(page.locator('.measure-results svg.chart')).toBeVisible()
+  await expect(page.locator('.measure-chart .series .marker').first()).toBeVisible()
 })
 
 test.describe('on a phone', () => {

@@ -1,7 +1,8 @@
 /** Keeps the page's URL in step with the run. */
 import type { Run } from '../../session/session.ts'
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
-import { isSessionEntry, route, runFragment, storeRunFragment } from '../route.ts'
+import { waitForRestore } from '../lessons/student-run.ts'
+import { isSessionEntry, route, runFragment, storeRunFragment, updateRoute } from '../route.ts'
 import type { SessionRestore } from './session-restore.ts'
 
 /** The URL is updated after this much quiet, because browsers reject more than a few changes a second. */
@@ -40,12 +41,18 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestor
 
 /** Opens the run of a link within the page, such as an experiment's trial. The user's run stays as a branch. */
 export function openLinkedRuns(run: Run): void {
+  const open = async (fragment: string): Promise<void> => {
+    await waitForRestore(run)
+    const read = run.reportError(readFragment(fragment, run.loadRegistry))
+    if (!read.ok) return
+    const { hide, language, present } = run.viewState.get()
+    await run.openLink({ ...read.value, looks: { hide, language, present, ...read.value.looks } })
+  }
   route.watch(() => {
     const { fragment } = route.get()
-    const read = isRunFragment(fragment) ? run.reportError(readFragment(fragment, run.loadRegistry)) : null
-    if (!read?.ok) return
-    const { hide, language, present } = run.viewState.get()
-    const looks = { ...read.value.looks, hide, language, present }
-    void run.openLink({ ...read.value, looks })
+    if (!isRunFragment(fragment)) return
+    updateRoute({ fragment: '' })
+    // Deferred, so that an open lesson has closed and begun to restore the user's run.
+    setTimeout(() => void open(fragment))
   })
 }

@@ -73,7 +73,7 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
       </div>
       <h3>{heading}</h3>
       <p className="note">{describeSweepCluster(plan, words)}</p>
-      {width > 0 && rows.some(({ happened }) => happened > 0) && (
+      {width > 0 && (
         <SweepChart
           plan={plan}
           rows={rows}
@@ -82,7 +82,10 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
           expected={
             expected.theory
               ? {
-                  values: expected.values.map((value, cell) => value && value * (rows[cell]?.roundMs ?? 1)),
+                  // The axis is scaled to the measurements, so the theory waits for the first.
+                  values: expected.values.map((value, cell) =>
+                    dots.length > 0 ? value && value * (rows[cell]?.roundMs ?? 1) : null,
+                  ),
                   name: measure.theoryLine[expected.theory],
                 }
               : { values: fittedValues(growth, rows), name: fit && measure.growth(plan.lines ? null : fit) }

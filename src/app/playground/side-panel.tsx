@@ -15,6 +15,7 @@ import { Intro } from '../../views/panel/intro.tsx'
 import { useRefresh } from '../../views/use-refresh.ts'
 import { useRun, useViewState } from '../../views/use-run.ts'
 import { completedLessons } from '../lessons/progress.ts'
+import { runFragment } from '../route.ts'
 
 const Guide = lazy(async () => (await import('./guide/guide.tsx')).Guide)
 const NodePanel = lazy(async () => (await import('./node/node-panel.tsx')).NodePanel)
@@ -51,7 +52,7 @@ export function SidePanel({ run, lesson, learn }: Props) {
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   const [isExpanded, setExpanded] = useState(false)
   // A visitor who follows a link came for that run and gets no guide.
-  const [guided, setGuided] = useState(() => !isRunFragment(location.hash))
+  const [guided, setGuided] = useState(() => !isRunFragment(runFragment()))
   const endGuide = useCallback(() => setGuided(false), [])
   const status = isLargeCluster && <SampleStatus run={run} />
   return (

@@ -55,7 +55,7 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
       title: 'How much traffic does failure detection cost?',
       about: 'Timestamp gossip sends the whole member list. SWIM sends small pings.',
       answer: ({ first, last }, swim) =>
-        `From ${first.x} to ${last.x} nodes, whole lists grow from ${number(Math.round(first.y))} to ${number(Math.round(last.y))} bytes per node and second. SWIM goes from ${number(Math.round(swim.first.y))} to ${number(Math.round(swim.last.y))}.`,
+        `From ${first.x} to ${last.x} nodes, whole lists grow from ${number(Math.round(first.y))} to ${number(Math.round(last.y))} bytes per node and second. SWIM stays at about ${number(Math.round(swim.last.y))}.`,
     }),
     rumour: question({
       title: 'How many nodes does a rumour miss?',

@@ -39,7 +39,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
       title: '故障检测需要多少流量？',
       about: '时间戳 Gossip 发送整个成员列表，SWIM 只发送很小的 ping。',
       answer: ({ first, last }, swim) =>
-        `节点数从 ${first.x} 增至 ${last.x}，发送整个列表的流量从每节点每秒 ${number(Math.round(first.y))} 字节增至 ${number(Math.round(last.y))} 字节；SWIM 分别为 ${number(Math.round(swim.first.y))} 和 ${number(Math.round(swim.last.y))} 字节。`,
+        `节点数从 ${first.x} 增至 ${last.x}，发送整个列表的流量从每节点每秒 ${number(Math.round(first.y))} 字节增至 ${number(Math.round(last.y))} 字节；SWIM 始终约为 ${number(Math.round(swim.last.y))} 字节。`,
     },
     rumour: {
       title: '谣言会漏掉多少节点？',

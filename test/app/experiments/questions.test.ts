@@ -15,7 +15,9 @@ const CLAIMS: Readonly<Record<Question['name'], (means: number[]) => boolean>> =
   fanout: (means) => steps(means).every((step) => step < 0) && Math.min(...steps(means)) === steps(means)[0],
   detection: (means) => Math.max(...means) / Math.min(...means) < 1.4,
   loss: (means) => steps(means).every((step) => step > 0) && Math.max(...means) > 10 * Math.min(...means),
-  cost: (means) => steps(means.slice(0, means.length / 2)).every((step) => step > 0),
+  cost: (means) =>
+    steps(means.slice(0, 4)).every((step) => step > 0) &&
+    steps(means.slice(4)).every((step) => Math.abs(step) < 1),
   rumour: (means) => steps(means).every((step) => step < 0),
 }
 
@@ -38,7 +40,6 @@ measured.each(QUESTIONS)(
       expect(answer).toContain(String(plan.value.across.values.at(-1)))
       expect(answer).not.toMatch(/NaN|undefined/)
     }
-    console.log(answerOf(question, rows, enLazy), means.join(' '))
   },
   60_000,
 )

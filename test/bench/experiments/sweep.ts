@@ -93,7 +93,7 @@ function timePage(url: string, plan: string): Promise<number> {
 /** Measures the frames between the sweep's first and last results. */
 function framesMeanwhile(url: string, plan: string): Promise<number> {
   return inPage(url, plan, async (page) => {
-    await page.locator('svg.chart').first().waitFor({ timeout: 600_000 })
+    await page.locator('.measure-chart .series .marker').first().waitFor({ timeout: 600_000 })
     const { p95Ms } = await measureFrames(page)
     if (await page.getByText(/runs, done/).isVisible())
       throw new Error('the sweep finished before playback began')

@@ -20,6 +20,7 @@ interface Props {
 export function ShareFiles({ run, close }: Props) {
   const words = useMessages()
   const { share } = words.recording
+  const isTraced = run.kind === 'trace'
   const input = useRef<HTMLInputElement>(null)
   const nameOf = (extension: string): string => {
     const { scenario } = run.store.get()
@@ -73,11 +74,12 @@ export function ShareFiles({ run, close }: Props) {
       </section>
       <section>
         <h3>{share.export}</h3>
-        <p className="hint">{share.exportHelp}</p>
+        <p className="hint">{isTraced ? share.exportHelp : words.problems['needs-trace']({})}</p>
         <div className="row">
           {EXPORTS.map((each) => (
             <button
               key={each.name}
+              disabled={!isTraced}
               type="button"
               onClick={async () => download(nameOf(each.extension), await run.export(each), each.mime)}
             >
