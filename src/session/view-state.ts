@@ -190,7 +190,7 @@ export function createViewState(page: Partial<ViewState> = {}): ViewStateStore {
     set(change) {
       const now = store.get()
       // Whatever starts or ends a comparison, such as undo, also switches the mode.
-      const isSwitched = change.twin !== undefined && !change.twin !== !now.twin
+      const isSwitched = change.twin === null || (change.twin !== undefined && now.twin === null)
       set({ ...refocus(now, change), ...(isSwitched && switchMode(now, Boolean(change.twin))), ...change })
     },
     open: (viewState) => set({ ...first, ...viewState }),

@@ -26,7 +26,9 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect(page.locator('.compare-divergence')).toContainText(
     /The runs diverge in round 4\.1 \(1\.025\ss\)\..* \d+ events identical before/,
   )
-  await expect(page.locator('.compare-divergence')).toContainText(/[1-9]\d* beliefs differ \(marked\), about n/)
+  await expect(page.locator('.compare-divergence')).toContainText(
+    /[1-9]\d* beliefs differ \(marked\), about n/,
+  )
   await expect(page.getByRole('columnheader').first()).toHaveText('Failures detected by all')
   for (const [heading, noticed] of Object.entries({
     'This run': '0',
@@ -85,4 +87,20 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await expect(page.getByRole('tab', { name: 'Spread' })).toHaveAttribute('aria-selected', 'true')
   await call(page, 'undo')
   await expect(page.locator('.compare-picture .spread')).toHaveCount(2)
+})
+
+test('clusters of up to 256 nodes can be compared, and larger ones say why not', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { nodes: 256 })
+  await call(page, 'step', 1)
+  expect(await call(page, 'twin', { nodes: 256 })).toMatchObject({
+    digest: await call(page, 'digest'),
+    partedAt: null,
+  })
+  await call(page, 'load', { nodes: 257 })
+  await expect(page.locator('.compare')).toHaveCount(0)
+  const toggle = page.getByRole('button', { name: 'Compare', exact: true })
+  await expect(toggle).toBeDisabled()
+  await toggle.press('Enter')
+  await expect(page.getByText(/^Compare needs every message.* up to 256 nodes\.$/)).toBeVisible()
 })

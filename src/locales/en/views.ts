@@ -46,8 +46,6 @@ export const enViews = ({ number, percent, plural }: Format) => ({
   beside: 'Second view',
   besideTitle: 'Show a second view beside this one (B)',
   compareTitle: 'Compare with a run that differs in one thing',
-  compareNeedsTrace: (nodes: number): string =>
-    `Comparing needs every message, and messages are recorded for up to ${number(nodes)} nodes.`,
   endPresenting: 'End the presentation (P)',
   needsTrace: (view: string): string =>
     `${view} needs every message and member list, which are recorded only for clusters of up to 256 nodes.`,

@@ -33,8 +33,6 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
   beside: '第二个视图',
   besideTitle: '并排显示第二个视图（B）',
   compareTitle: '与只差一个条件的运行对比',
-  compareNeedsTrace: (nodes) =>
-    `对比需要每一条消息的记录，而只有不超过 ${number(nodes)} 个节点时才会记录消息。`,
   endPresenting: '退出演示（P）',
   needsTrace: (view) => `“${view}”需要每条消息和全部成员列表，只有不超过 256 个节点的集群才会记录这些内容。`,
   believes: zhBelieves,

@@ -1,6 +1,5 @@
 /** The button that switches compare mode on and off. */
 import './compare-button.css'
-import { useId } from 'react'
 import type { Run } from '../../session/session.ts'
 import { COMPARE, setComparing } from '../../session/view-state.ts'
 import { Icon } from '../../ui/icon.tsx'
@@ -19,36 +18,27 @@ export async function stopComparing(run: Run): Promise<void> {
   setComparing(run.viewState, false)
 }
 
-/** In a large cluster the button is disabled, and a click shows why. */
-export function CompareButton({ run }: { readonly run: Run }) {
+interface Props {
+  readonly run: Run
+  /** Says why the button is disabled, as it is in a large cluster. */
+  explain(): void
+}
+
+export function CompareButton({ run, explain }: Props) {
   const { views } = useMessages()
   const isOn = useComparing(run)
   const hasTrace = useRun(run, () => run.kind === 'trace')
-  const reason = views.compareNeedsTrace(run.registry.maximumNodes)
-  const id = useId()
+  const toggle = (): unknown => (isOn ? stopComparing(run) : setComparing(run.viewState, true))
   return (
-    <>
-      <button
-        type="button"
-        className="quiet compare-button"
-        aria-pressed={isOn}
-        aria-disabled={!hasTrace}
-        title={hasTrace ? views.compareTitle : reason}
-        popoverTarget={hasTrace ? undefined : id}
-        onClick={(event) => {
-          // On a phone the button is in a menu, which must stay open to show the reason.
-          if (!hasTrace) event.stopPropagation()
-          else if (isOn) void stopComparing(run)
-          else setComparing(run.viewState, true)
-        }}
-      >
-        <Icon name="compare" /> <span>{views.names.compare}</span>
-      </button>
-      {!hasTrace && (
-        <p id={id} popover="auto" className="menu compare-reason">
-          {reason}
-        </p>
-      )}
-    </>
+    <button
+      type="button"
+      className="quiet compare-button"
+      aria-pressed={isOn}
+      aria-disabled={!hasTrace}
+      title={hasTrace ? views.compareTitle : views.needsTrace(views.names.compare ?? '')}
+      onClick={hasTrace ? toggle : explain}
+    >
+      <Icon name="compare" /> <span>{views.names.compare}</span>
+    </button>
   )
 }

@@ -6,6 +6,7 @@ import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { spreadOf } from '../../sim/trace/queries/infection.ts'
+import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { runTimeBase } from '../actual-state.ts'
@@ -122,7 +123,8 @@ const MAX_ROWS = 60
 /** The chart's table alternative, by round and by node. */
 function CurveTable({ run, curve, theory }: CurveTableProps) {
   const words = useMessages()
-  const { spread, format } = words
+  const { spread, transport } = words
+  const { none } = words.members
   const { table } = spread
   const timeBase = runTimeBase(run)
   const holders = curve.infections
@@ -133,31 +135,20 @@ function CurveTable({ run, curve, theory }: CurveTableProps) {
       <summary>{spread.numbers}</summary>
       <div className="spread-tables">
         <RoundTable counts={curve.counts} theory={theory} />
-        <table className="twin">
-          <caption>{table.byNode}</caption>
-          <thead>
-            <tr>
-              <th scope="col">{table.node}</th>
-              <th scope="col">{table.when}</th>
-              <th scope="col">{table.from}</th>
-              <th scope="col">{table.hops}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {holders.map(({ node, tick, from, hops }) => (
-              <tr key={node}>
-                <th scope="row">{nodeName(node)}</th>
-                <td>
-                  {tick < 0
-                    ? words.members.none
-                    : words.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))}
-                </td>
-                <td>{from < 0 ? words.members.none : nodeName(from)}</td>
-                <td>{hops === null ? words.members.none : format.number(hops)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <DataTable
+          caption={table.byNode}
+          rows={holders}
+          columns={[
+            [table.node, ({ node }) => nodeName(node)],
+            [
+              table.when,
+              ({ tick }) =>
+                tick < 0 ? none : transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase)),
+            ],
+            [table.from, ({ from }) => (from < 0 ? none : nodeName(from))],
+            [table.hops, ({ hops }) => hops ?? none],
+          ]}
+        />
       </div>
     </details>
   )
@@ -167,32 +158,20 @@ export function RoundTable({
   counts,
   theory,
 }: Pick<SpreadCurve, 'counts'> & Pick<CurveTableProps, 'theory'>) {
-  const { spread, format } = useMessages()
-  const { table } = spread
+  const { table } = useMessages().spread
   return (
-    <table className="twin">
-      <caption>{table.byRound}</caption>
-      <thead>
-        <tr>
-          <th scope="col">{table.round}</th>
-          <th scope="col">{table.have}</th>
-          {theory && <th scope="col">{table.expected}</th>}
-          {theory && <th scope="col">{table.band}</th>}
-        </tr>
-      </thead>
-      <tbody>
-        {counts.slice(0, MAX_ROWS).map((count, round) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a round is its index.
-          <tr key={round}>
-            <th scope="row">{format.number(round)}</th>
-            <td>{format.number(count)}</td>
-            {theory && <td>{format.number(oneDecimal(theory.expected[round] ?? theory.nodes))}</td>}
-            {theory && (
-              <td>{table.range(theory.low[round] ?? theory.nodes, theory.high[round] ?? theory.nodes)}</td>
-            )}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <DataTable
+      caption={table.byRound}
+      rows={counts.slice(0, MAX_ROWS)}
+      columns={[
+        [table.round, (_, round) => round],
+        [table.have, (count) => count],
+        theory && [table.expected, (_, round) => oneDecimal(theory.expected[round] ?? theory.nodes)],
+        theory && [
+          table.band,
+          (_, round) => table.range(theory.low[round] ?? theory.nodes, theory.high[round] ?? theory.nodes),
+        ],
+      ]}
+    />
   )
 }

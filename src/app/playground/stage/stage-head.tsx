@@ -3,7 +3,7 @@ import './stage-head.css'
 import '../../../views/follow/caption.css'
 import { useState } from 'react'
 import type { Run } from '../../../session/session.ts'
-import { showSecondaryView, showView } from '../../../session/view-state.ts'
+import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -63,6 +63,7 @@ export function StageHead({ run, openBreaking }: Props) {
     setPressed(null)
     run.viewState.set(supportedViews(run.viewState.get(), kind))
   }
+  const compareButton = <CompareButton run={run} explain={() => setPressed(COMPARE)} />
   return (
     <div className={two ? 'stage-head two' : 'stage-head'}>
       {caption !== null && <p className="caption">{caption}</p>}
@@ -76,7 +77,7 @@ export function StageHead({ run, openBreaking }: Props) {
       )}
       <div className="head-first">
         <ViewTabs place="first" view={view} comparing={comparing} kind={kind} choose={chooseWith(showView)}>
-          {(narrow || two) && <CompareButton run={run} />}
+          {(narrow || two) && compareButton}
           {wide && !comparing && (
             <button
               type="button"
@@ -89,7 +90,7 @@ export function StageHead({ run, openBreaking }: Props) {
             </button>
           )}
         </ViewTabs>
-        {!narrow && !two && <CompareButton run={run} />}
+        {!narrow && !two && compareButton}
         {/* In split view, the branches go next to the first row of tabs and the other tools next to the second. */}
         {two && <OtherBranches run={run} />}
         {hasTools && !two && <RunTools run={run} openBreaking={openBreaking} branches />}
