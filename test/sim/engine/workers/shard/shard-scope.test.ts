@@ -50,19 +50,22 @@ test.each([...shards.map((name) => [name, name]), ['shard', 'swim']])(
   },
 )
 
-test('the trial worker responds with the rounds, or with none if they cannot be run', async () => {
+test('the trial worker responds with the rounds, or fails if they cannot be run', async () => {
   const { thread } = await start('trial')
   const scenario = scenarioOf({ nodes: 3 })
-  thread.says({ scenario, rounds: 2 })
-  thread.says({ scenario: { ...scenario, protocol: 'none' }, rounds: 2 })
+  thread.says({ id: 0, method: 'run', args: [{ scenario, rounds: 2 }] })
+  thread.says({ id: 1, method: 'run', args: [{ scenario: { ...scenario, protocol: 'none' }, rounds: 2 }] })
   await turn()
-  expect(thread.told).toEqual([play(scenario, 2), []])
+  expect(thread.told).toEqual([
+    { type: 'result', id: 0, value: play(scenario, 2) },
+    { type: 'failed', message: expect.any(String) },
+  ])
 })
 
 test('the coordinator worker listens and sends heartbeats', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] })
   const { thread } = await start('coordinator')
-  expect(thread).toMatchObject({ told: [{ type: 'alive' }], onmessage: expect.any(Function) })
+  expect(thread).toMatchObject({ told: [{ type: 'heartbeat' }], onmessage: expect.any(Function) })
 })
 
 test('the follow worker listens and sends nothing unprompted', async () => {
