@@ -76,7 +76,9 @@ export function installShortcuts(run: Run, listener: KeyboardListener): () => vo
       if (ctrlKey || metaKey) return key === 'z' ? () => void (shiftKey ? run.redo() : run.undo()) : null
       if (!Object.hasOwn(COMMANDS, key)) return null
       return () => {
-        if (!repeat || !NO_REPEAT.has(key)) COMMANDS[key]?.(run, listener)
+        // A held key would request rounds faster than thousands of nodes can run them.
+        const isBehind = run.kind === 'samples' && run.player.store.get().destinationTick !== null
+        if (!repeat || !(NO_REPEAT.has(key) || isBehind)) COMMANDS[key]?.(run, listener)
       }
     },
   })

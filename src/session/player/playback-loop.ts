@@ -82,7 +82,7 @@ export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, isSeeking: 
       const { playing, backward, cursorTick, roundsPerSecond, lastTick, awaitedTick, destinationTick } =
         store.get()
       const { shownTick } = cursor
-      const pace = {
+      const options = {
         ticksPerRound,
         roundsPerSecond: backward ? Math.min(roundsPerSecond, TOP_BACKWARD_SPEED) : roundsPerSecond,
         heldFromTick: backward ? trace.heldFrom(roundShown()) * ticksPerRound : 0,
@@ -93,10 +93,10 @@ export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, isSeeking: 
       }
       waitedMs += Math.min(elapsedMs, MAX_FRAME_MS)
       // With reduced motion, wait until a whole round has elapsed.
-      const isDue = glides || !playing || waitedMs * pace.roundsPerSecond >= 1000
+      const isDue = glides || !playing || waitedMs * options.roundsPerSecond >= 1000
       const elapsed = isDue && destinationTick === null && !isSeeking() ? waitedMs : 0
       if (isDue) waitedMs = 0
-      const moved = movePlayback({ cursorTick, shownTick, playing, backward }, pace, elapsed)
+      const moved = movePlayback({ cursorTick, shownTick, playing, backward }, options, elapsed)
       if (playing && !backward)
         meter.note(elapsedMs, (moved.shownTick - shownTick) / ticksPerRound, roundsPerSecond)
       else meter.reset()

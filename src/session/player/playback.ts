@@ -10,7 +10,7 @@ export interface Playback {
   readonly backward: boolean
 }
 
-export interface PlaybackPace {
+export interface PlaybackOptions {
   readonly ticksPerRound: number
   /** Infinity shows each round as soon as it is settled. The caller caps it for backward playback. */
   readonly roundsPerSecond: number
@@ -30,38 +30,38 @@ const GLIDE_MS = 600
 const GLIDE_ROUNDS = 1.5
 
 /** Returns the playback after `elapsedMs`. */
-export function movePlayback(playback: Playback, pace: PlaybackPace, elapsedMs: number): Playback {
-  return playback.playing ? play(playback, pace, elapsedMs) : glide(playback, pace, elapsedMs)
+export function movePlayback(playback: Playback, options: PlaybackOptions, elapsedMs: number): Playback {
+  return playback.playing ? play(playback, options, elapsedMs) : glide(playback, options, elapsedMs)
 }
 
-function play(playback: Playback, pace: PlaybackPace, elapsedMs: number): Playback {
+function play(playback: Playback, options: PlaybackOptions, elapsedMs: number): Playback {
   const { shownTick, backward } = playback
-  const ticks = elapsedMs === 0 ? 0 : (elapsedMs / 1000) * pace.roundsPerSecond * pace.ticksPerRound
-  const { ticksPerRound, glides } = pace
+  const ticks = elapsedMs === 0 ? 0 : (elapsedMs / 1000) * options.roundsPerSecond * options.ticksPerRound
+  const { ticksPerRound, glides } = options
   if (backward) {
     const target = shownTick - ticks
     const snapped = glides || ticks === 0 ? target : Math.ceil(target / ticksPerRound) * ticksPerRound
-    const back = Math.min(shownTick, Math.max(snapped, pace.heldFromTick))
+    const back = Math.min(shownTick, Math.max(snapped, options.heldFromTick))
     return { ...playback, shownTick: back, cursorTick: Math.ceil(back), playing: back > 0 }
   }
   const target = shownTick + ticks
   const snapped = glides || ticks === 0 ? target : Math.floor(target / ticksPerRound) * ticksPerRound
-  const onward = Math.max(shownTick, Math.min(snapped, pace.settledTick))
+  const onward = Math.max(shownTick, Math.min(snapped, options.settledTick))
   return { ...playback, shownTick: onward, cursorTick: Math.floor(onward) }
 }
 
-function glide(playback: Playback, pace: PlaybackPace, elapsedMs: number): Playback {
+function glide(playback: Playback, options: PlaybackOptions, elapsedMs: number): Playback {
   const { cursorTick, shownTick } = playback
   const distance = cursorTick - shownTick
   if (distance === 0) return playback
-  const { slowTickMs, ticksPerRound } = pace
-  if (slowTickMs && pace.glides && distance > 0) {
+  const { slowTickMs, ticksPerRound } = options
+  if (slowTickMs && options.glides && distance > 0) {
     // A further step while one is still being shown skips ahead to the latest round.
     const from = Math.max(shownTick, cursorTick - ticksPerRound)
     return { ...playback, shownTick: Math.min(cursorTick, from + elapsedMs / slowTickMs) }
   }
-  const tooFar = Math.abs(distance) > GLIDE_ROUNDS * pace.ticksPerRound
-  const ticks = (elapsedMs / GLIDE_MS) * pace.ticksPerRound
-  if (!pace.glides || tooFar || Math.abs(distance) <= ticks) return { ...playback, shownTick: cursorTick }
+  const tooFar = Math.abs(distance) > GLIDE_ROUNDS * options.ticksPerRound
+  const ticks = (elapsedMs / GLIDE_MS) * options.ticksPerRound
+  if (!options.glides || tooFar || Math.abs(distance) <= ticks) return { ...playback, shownTick: cursorTick }
   return { ...playback, shownTick: shownTick + Math.sign(distance) * ticks }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { movePlayback, type Playback, type PlaybackPace } from '../../../src/session/player/playback.ts'
+import { movePlayback, type Playback, type PlaybackOptions } from '../../../src/session/player/playback.ts'
 
-const pace: PlaybackPace = {
+const pace: PlaybackOptions = {
   ticksPerRound: 10,
   roundsPerSecond: 2,
   heldFromTick: 0,

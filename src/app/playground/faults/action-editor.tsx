@@ -19,13 +19,13 @@ interface Props {
 /** Edits or removes a scheduled action. */
 export function ActionEditor({ run, action, close }: Props) {
   const { acting, compare } = useMessages()
-  const [moment] = useState(() => faultContextOf(run))
+  const [context] = useState(() => faultContextOf(run))
   const fault = FAULTS.find(({ kind }) => kind === action.kind)
   if (fault === undefined) return null
   const indexNow = (): number => run.store.get().scenario.actions.indexOf(action)
   return (
     <FaultForm
-      moment={moment}
+      context={context}
       fault={fault}
       fields={fault.fields}
       first={faultDraftOf(fault, action)}

@@ -20,7 +20,7 @@ import { type FaultDraft, parseFaultDraft, visibleFaultFields } from './fault-dr
 import { FaultField } from './fault-field.tsx'
 
 interface Props {
-  readonly moment: FaultContext
+  readonly context: FaultContext
   readonly fault: Fault
   readonly fields: readonly Parameter[]
   readonly first: FaultDraft
@@ -39,18 +39,18 @@ interface Props {
 
 /** A fault's form, generated from its declaration: description, expected effect, fields and start round. */
 export function FaultForm(props: Props) {
-  const { moment, fault, fields, first, firstTick, submitLabel, perform } = props
+  const { context, fault, fields, first, firstTick, submitLabel, perform } = props
   const words = useMessages()
   const { form } = words.acting
   const id = useId()
-  const { ticksPerRound } = moment.timeBase
+  const { ticksPerRound } = context.timeBase
   const [draft, setDraft] = useState(first)
   const [round, setRound] = useState(firstTick === null ? null : firstTick / ticksPerRound)
   const [rejection, setRefused] = useState<InputError | null>(null)
   const about = words.faultWords[fault.kind]
   const tick = round === null ? firstTick : Math.round(round * ticksPerRound)
   const action = { at: tick ?? 0, kind: fault.kind, ...parseFaultDraft(fault, draft) }
-  const read = readAction(action, { faults: FAULTS, nodes: moment.nodes, maxNodes: moment.maxNodes })
+  const read = readAction(action, { faults: FAULTS, nodes: context.nodes, maxNodes: context.maxNodes })
   const error = read.ok ? rejection : read.problem
   const concerns = (name: string): boolean =>
     error !== null && [error.values.name, error.values.low].includes(name)
@@ -75,14 +75,14 @@ export function FaultForm(props: Props) {
           {about?.expect}
         </p>
         {props.help}
-        {visibleFaultFields(fields, moment).map((field) => (
+        {visibleFaultFields(fields, context).map((field) => (
           <FaultField
             key={field.name}
             field={field}
             value={draft[field.name] as DraftValue}
-            nodes={moment.nodes}
-            newcomer={field.name === fault.newcomer && moment.nodes < moment.maxNodes}
-            timeBase={moment.timeBase}
+            nodes={context.nodes}
+            newcomer={field.name === fault.newcomer && context.nodes < context.maxNodes}
+            timeBase={context.timeBase}
             problem={concerns(field.name) ? error : null}
             change={(value) => change(field.name, value)}
           />
@@ -92,7 +92,7 @@ export function FaultForm(props: Props) {
           <span className="entry">
             <NumberField
               id={id}
-              spec={{ unit: 'rounds', fractional: true, timeBase: moment.timeBase, minimum: 0 }}
+              spec={{ unit: 'rounds', fractional: true, timeBase: context.timeBase, minimum: 0 }}
               optional
               checkedByForm
               placeholder={form.now}
@@ -102,7 +102,7 @@ export function FaultForm(props: Props) {
               change={(next, isEmpty) => setRound(isEmpty ? null : next)}
             />
             <small>
-              {tick !== null && tick > 0 && words.format.exactSeconds(clockAt(tick, moment.timeBase))}
+              {tick !== null && tick > 0 && words.format.exactSeconds(clockAt(tick, context.timeBase))}
             </small>
           </span>
           <p className={isBadRound ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
@@ -120,7 +120,7 @@ export function FaultForm(props: Props) {
       <div className="dialog-foot">
         {props.children}
         <button type="submit" className="prime" disabled={!read.ok}>
-          {submitLabel(actionLabel(words.faultWords, action as Action, moment.timeBase))}
+          {submitLabel(actionLabel(words.faultWords, action as Action, context.timeBase))}
         </button>
       </div>
     </form>

@@ -20,7 +20,7 @@ export interface FaultListExtra {
 
 interface Props {
   readonly choices: readonly FaultChoice[]
-  readonly moment: FaultContext
+  readonly context: FaultContext
   readonly extras: readonly FaultListExtra[]
   /** Injects the fault at once, with the values used last. */
   inject(choice: FaultChoice): void
@@ -29,7 +29,7 @@ interface Props {
 }
 
 /** Lists the applicable faults. A click injects one, and the button next to it opens its form. */
-export function FaultList({ choices, moment, extras, inject, adjust }: Props) {
+export function FaultList({ choices, context, extras, inject, adjust }: Props) {
   const words = useMessages()
   const [hovered, setHovered] = useState<FaultChoice | null>(null)
   const move = (event: KeyboardEvent<HTMLElement>): void => {
@@ -69,7 +69,7 @@ export function FaultList({ choices, moment, extras, inject, adjust }: Props) {
               >
                 <LazyIcon name={faultIcon(choice.fault)} />
                 <span className="name">
-                  {needsInput(choice) ? words.acting.menu.more(name) : describeChoice(choice, moment, words)}
+                  {needsInput(choice) ? words.acting.menu.more(name) : describeChoice(choice, context, words)}
                 </span>
                 <span className="does">
                   {about?.does} <span className="expects">{about?.expect}</span>
@@ -95,10 +95,10 @@ export function FaultList({ choices, moment, extras, inject, adjust }: Props) {
 /** Describes the action that a click would inject. */
 function describeChoice(
   choice: FaultChoice,
-  moment: FaultContext,
+  context: FaultContext,
   words: ReturnType<typeof useMessages>,
 ): string {
   const { fault } = choice
-  const fields = parseFaultDraft(fault, defaultFaultDraft(choice, moment))
-  return actionLabel(words.faultWords, { at: 0, kind: fault.kind, ...fields }, moment.timeBase)
+  const fields = parseFaultDraft(fault, defaultFaultDraft(choice, context))
+  return actionLabel(words.faultWords, { at: 0, kind: fault.kind, ...fields }, context.timeBase)
 }

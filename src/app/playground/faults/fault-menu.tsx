@@ -37,7 +37,7 @@ interface Props {
 
 /** The menu's current page. */
 type Page =
-  | { readonly page: 'faults' | 'storm' | 'scheduled' }
+  | { readonly page: 'faults' | 'random' | 'scheduled' }
   | { readonly page: 'fault'; readonly choice: FaultChoice }
   | { readonly page: 'action'; readonly action: Action }
 
@@ -65,7 +65,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
   }
   const pageOf = () => {
     switch (shown.page) {
-      case 'storm':
+      case 'random':
         return <RandomFaultsForm run={run} back={back} close={close} />
       case 'scheduled':
         return <ScheduledList run={run} edit={(action) => setShown({ page: 'action', action })} back={back} />
@@ -75,7 +75,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
         const { choice } = shown
         return (
           <FaultForm
-            moment={context}
+            context={context}
             fault={choice.fault}
             fields={choice.fields}
             first={defaultFaultDraft(choice, context)}
@@ -110,7 +110,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
         icon: 'storm',
         name: acting.storm.name,
         does: acting.storm.brief,
-        open: () => setShown({ page: 'storm' }),
+        open: () => setShown({ page: 'random' }),
       },
     ]
     if (scheduled > 0)
@@ -122,13 +122,13 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
       })
     return (
       <>
-        {pointed === null && <TargetPicker run={run} moment={context} target={target} choose={pick} />}
+        {pointed === null && <TargetPicker run={run} context={context} target={target} choose={pick} />}
         {target.kind === 'message' && known && (
           <MessageContent run={run} from={target.from} seq={target.seq} />
         )}
         <FaultList
           choices={isStream(run, target) ? choices.filter(appliesToStream) : choices}
-          moment={context}
+          context={context}
           extras={target.kind === 'cluster' ? extras : []}
           inject={inject}
           adjust={(choice) => setShown({ page: 'fault', choice })}

@@ -15,7 +15,7 @@ import { MAX_LISTED } from './fault-field.tsx'
 
 interface Props {
   readonly run: Run
-  readonly moment: FaultContext
+  readonly context: FaultContext
   readonly target: InjectionTarget
   choose(target: InjectionTarget): void
 }
@@ -23,7 +23,7 @@ interface Props {
 const KINDS = ['node', 'link', 'message', 'cluster'] as const
 
 /** Picks a fault's target without a pointer. */
-export function TargetPicker({ run, moment, target, choose }: Props) {
+export function TargetPicker({ run, context, target, choose }: Props) {
   // The in-flight messages change while the run plays.
   useRefresh(run)
   const words = useMessages()
@@ -33,12 +33,12 @@ export function TargetPicker({ run, moment, target, choose }: Props) {
   const hasMessages = run.kind === 'trace'
   const messages = kind === 'message' && hasMessages ? messagesInFlight(run) : []
   const timeLeft = (dueTick: number): string | null => {
-    const { ticksPerRound, roundMs } = moment.timeBase
+    const { ticksPerRound, roundMs } = context.timeBase
     const ticks = dueTick - Math.floor(run.shownTick)
     return ticks > 0 ? words.time.duration(ticks / ticksPerRound, roundMs) : null
   }
   const chooseKind = (next: InjectionTarget['kind']): void => {
-    const node = Math.min(run.viewState.get().selected ?? 0, moment.nodes - 1)
+    const node = Math.min(run.viewState.get().selected ?? 0, context.nodes - 1)
     const [first] = hasMessages ? messagesInFlight(run) : []
     if (next === 'node') choose({ kind: 'node', node })
     else if (next === 'link') choose({ kind: 'link', from: node, to: node === 0 ? 1 : 0 })
@@ -46,13 +46,13 @@ export function TargetPicker({ run, moment, target, choose }: Props) {
     else choose(first ? messageOf(first) : { kind: 'message', from: -1, seq: -1, to: -1 })
   }
   const nodeSelect = (label: string, value: number, change: (node: number) => void, except = -1) =>
-    moment.nodes > MAX_LISTED ? (
-      <NodeNumber label={label} nodes={moment.nodes} value={value} except={except} change={change} />
+    context.nodes > MAX_LISTED ? (
+      <NodeNumber label={label} nodes={context.nodes} value={value} except={except} change={change} />
     ) : (
       <label>
         {label}
         <select value={value} onChange={(event) => change(Number(event.target.value))}>
-          {moment.truths.map((truth, node) =>
+          {context.truths.map((truth, node) =>
             node === except ? null : (
               // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
               <option key={node} value={node}>
@@ -66,7 +66,7 @@ export function TargetPicker({ run, moment, target, choose }: Props) {
   return (
     <div className="target-picker">
       <div className="choices" role="radiogroup" aria-label={pick.label}>
-        {KINDS.filter((each) => each !== 'link' || moment.nodes > 1).map((each) => (
+        {KINDS.filter((each) => each !== 'link' || context.nodes > 1).map((each) => (
           <label key={each}>
             <input type="radio" name={id} checked={kind === each} onChange={() => chooseKind(each)} />
             <span>{pick.kinds[each]}</span>

@@ -172,7 +172,7 @@ function SpeedSelect({ run }: SpeedSelectProps) {
   )
 }
 
-const MoreWays = lazy(async () => (await import('./more-menu-items.tsx')).MoreMenuItems)
+const MoreMenuItems = lazy(async () => (await import('./more-menu-items.tsx')).MoreMenuItems)
 
 /** The menu of less common playback controls. */
 function MoreMenu({ run }: Props) {
@@ -194,7 +194,7 @@ function MoreMenu({ run }: Props) {
         <Icon name="more" />
       </button>
       <div id={id} popover="auto" className="menu more-menu" onBeforeToggle={() => setOpened(true)}>
-        {opened && <MoreWays run={run} onRecording={setRecording} />}
+        {opened && <MoreMenuItems run={run} onRecording={setRecording} />}
       </div>
     </>
   )
