@@ -21,7 +21,8 @@ test('the settings state the memory, offer a longer timeout and refuse what cann
   const form = page.locator('.settings')
   const start = form.getByRole('button', { name: 'Start new run' })
   await form.getByLabel('Nodes', { exact: true }).fill('10000')
-  await expect(form).toContainText('Needs about 528 MB of memory.')
+  await expect(form).toContainText('Needs about 524 MB of memory.')
+  await expect(form, 'its formula would freeze the page').not.toContainText('P(mistake)')
   await form.getByLabel('Nodes', { exact: true }).fill('1024')
   await form.getByRole('combobox', { name: 'Protocol' }).selectOption('redis')
   await expect(form).toContainText('This protocol runs with at most 256 nodes.')
@@ -115,7 +116,7 @@ test('a large cluster keeps running when the window becomes narrow', async ({ pa
 
 test('a link to an expensive cluster shows its cost before any worker starts', async ({ page }) => {
   await page.goto(oldLinkTo({ scenario: { nodes: 10_000 }, round: 0 }))
-  await expect(page.getByRole('alert')).toContainText('10,000 nodes and needs about 528 MB')
+  await expect(page.getByRole('alert')).toContainText('10,000 nodes and needs about 524 MB')
   await call(page, 'step', 1)
   expect([clusterWorkers(page), page.url().includes('#crowd=')]).toEqual([[], true])
   await page.getByRole('button', { name: 'Open it' }).click()

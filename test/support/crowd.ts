@@ -1,16 +1,23 @@
 /** The workers of a large cluster, all on this thread, connected by real channels. */
 import type { RoundSample } from '../../src/sim/engine/fast/round-sample.ts'
-import { type CrowdRequest, runCrowd, type ToCrowd } from '../../src/sim/engine/workers/crowd/crowd-thread.ts'
-import { type CrowdWorkers, createCrowdWorkers } from '../../src/sim/engine/workers/crowd/crowd-workers.ts'
+import {
+  runLargeCluster,
+  type SampleRequest,
+  type ToCluster,
+} from '../../src/sim/engine/workers/large-cluster/cluster-thread.ts'
+import {
+  type ClusterWorkers,
+  createClusterWorkers,
+} from '../../src/sim/engine/workers/large-cluster/cluster-workers.ts'
 
-export function openCrowdHere(shards: number): CrowdWorkers {
-  return createCrowdWorkers(shards, () => {
+export function openCrowdHere(shards: number): ClusterWorkers {
+  return createClusterWorkers(shards, () => {
     const { port1: here, port2: there } = new MessageChannel()
     const ports = [here]
-    there.addEventListener('message', ({ data }: MessageEvent<ToCrowd>) => {
+    there.addEventListener('message', ({ data }: MessageEvent<ToCluster>) => {
       if ('ports' in data) ports.push(...data.ports.filter((port) => port !== null))
     })
-    runCrowd(there)
+    runLargeCluster(there)
     const terminate = (): void => {
       for (const port of ports) port.close()
     }
@@ -20,8 +27,8 @@ export function openCrowdHere(shards: number): CrowdWorkers {
 
 /** @throws if the cluster is lost or rejects the request. */
 export async function columnFrom(
-  crowd: CrowdWorkers,
-  order: Pick<CrowdRequest, 'scenario' | 'rounds'> & Partial<CrowdRequest>,
+  crowd: ClusterWorkers,
+  order: Pick<SampleRequest, 'scenario' | 'rounds'> & Partial<SampleRequest>,
 ): Promise<RoundSample> {
   const told = await crowd.run({ member: 0, close: null, block: null, ...order })
   if ('round' in told) return told

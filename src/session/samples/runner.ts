@@ -4,13 +4,13 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 import { scheduleOf } from '../../sim/core/schedule.ts'
 import { shardName } from '../../sim/core/shards.ts'
 import { isFastEngineFault, supportsFastEngine } from '../../sim/engine/fast/fast-engine.ts'
-import type { CrowdRequest } from '../../sim/engine/workers/crowd/crowd-thread.ts'
-import type { CrowdWorkers } from '../../sim/engine/workers/crowd/crowd-workers.ts'
+import type { SampleRequest } from '../../sim/engine/workers/large-cluster/cluster-thread.ts'
+import type { ClusterWorkers } from '../../sim/engine/workers/large-cluster/cluster-workers.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
 import { recordKey } from '../equality.ts'
 import type { RoundSample } from './round-samples.ts'
 
-export type StartWorkers = (shards: number) => CrowdWorkers
+export type StartWorkers = (shards: number) => ClusterWorkers
 
 export interface Runner {
   /** The round that it has reached or is running to; −1 before the first request. */
@@ -18,7 +18,7 @@ export interface Runner {
   /** Resolves when the pending request has been handled; null if there is none. */
   readonly pending: Promise<void> | null
   /** Sends a request while none is pending. After `dispose`, it resolves without calling `onResponse`. */
-  run(request: CrowdRequest, onResponse: (response: RoundSample | InputError) => void): Promise<void>
+  run(request: SampleRequest, onResponse: (response: RoundSample | InputError) => void): Promise<void>
   /** Whether it can go on with another scenario, instead of starting again. */
   canFollow(from: Scenario, to: Scenario): boolean
   dispose(): void
@@ -43,7 +43,7 @@ export function startRunner(start: StartWorkers, scenario: Scenario, workers: nu
       pending = new Promise((resolve, reject) => {
         // A terminated worker never responds.
         abandon = resolve
-        const handle = (response: Awaited<ReturnType<CrowdWorkers['run']>>): void => {
+        const handle = (response: Awaited<ReturnType<ClusterWorkers['run']>>): void => {
           pending = null
           if (!isDisposed) onResponse('round' in response ? response : errorOf(response, scenario.nodes))
         }
@@ -87,7 +87,7 @@ export function shardsFor(scenario: Scenario, workers: number): number {
 }
 
 function errorOf(
-  failure: Exclude<Awaited<ReturnType<CrowdWorkers['run']>>, RoundSample>,
+  failure: Exclude<Awaited<ReturnType<ClusterWorkers['run']>>, RoundSample>,
   nodes: number,
 ): InputError {
   if ('fits' in failure) return { code: 'out-of-memory', values: { maximum: failure.fits } }

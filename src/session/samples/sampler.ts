@@ -7,7 +7,7 @@ import { err, type InputError, ok, type Result } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { scheduleOf } from '../../sim/core/schedule.ts'
 import type { GossipMode, SpreadTheory } from '../../sim/core/spread-theory.ts'
-import { startCrowdWorkers } from '../../sim/engine/workers/crowd/start-crowd.ts'
+import { startClusterWorkers } from '../../sim/engine/workers/large-cluster/start-cluster.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
@@ -73,7 +73,7 @@ const REPLAY_DELAY_MS = 250
 const REPLAY_LINGER_MS = 3000
 
 export function createSampler(options: SamplerOptions): Sampler {
-  const { view, block, workers, startWorkers = startCrowdWorkers } = options
+  const { view, block, workers, startWorkers = startClusterWorkers } = options
   const { nodes, params } = options.scenario
   const store = createSampleStore()
   const runners: { main: Runner | null; replay: Runner | null } = { main: null, replay: null }

@@ -9,20 +9,20 @@ import { openFile, saveFile } from '../../../src/session/share/saving.ts'
 import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
-import type { CrowdWorkers } from '../../../src/sim/engine/workers/crowd/crowd-workers.ts'
+import type { ClusterWorkers } from '../../../src/sim/engine/workers/large-cluster/cluster-workers.ts'
 import { openCrowdHere } from '../../support/crowd.ts'
 import { drawAt, openLocalRun, stateOf } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { SMALL_REGISTRY } from './stub-cluster.ts'
 
 const DESKTOP = { cores: 1, isPhone: false }
-const clusters: CrowdWorkers[] = []
+const clusters: ClusterWorkers[] = []
 const OPTIONS = {
   registry: WORKER_REGISTRY,
   startEngine: (scenario: Scenario) => createLocalRun(scenario, WORKER_REGISTRY),
-  startWorkers(shards: number): CrowdWorkers {
+  startWorkers(shards: number): ClusterWorkers {
     clusters.push(openCrowdHere(shards))
-    return clusters.at(-1) as CrowdWorkers
+    return clusters.at(-1) as ClusterWorkers
   },
 }
 afterEach(() => {

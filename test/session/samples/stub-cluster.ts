@@ -4,8 +4,8 @@ import type { RoundSample } from '../../../src/session/samples/round-samples.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
-import type { CrowdRequest } from '../../../src/sim/engine/workers/crowd/crowd-thread.ts'
-import type { CrowdWorkers } from '../../../src/sim/engine/workers/crowd/crowd-workers.ts'
+import type { SampleRequest } from '../../../src/sim/engine/workers/large-cluster/cluster-thread.ts'
+import type { ClusterWorkers } from '../../../src/sim/engine/workers/large-cluster/cluster-workers.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -13,13 +13,13 @@ export const NODES = 8
 /** Clusters of more than four nodes are sampled. */
 export const SMALL_REGISTRY = { ...WORKER_REGISTRY, maximumNodes: 4 }
 
-type Response = Awaited<ReturnType<CrowdWorkers['run']>>
+type Response = Awaited<ReturnType<ClusterWorkers['run']>>
 
 /** Stands for the cluster's state after a round: the actions that led to it. */
 export const pastOf = ({ actions }: Scenario, round: number): number[] =>
   actions.filter(({ at }) => at < round * 10).map(({ at, node = 0 }) => at * NODES + Number(node))
 
-function sampleFor({ scenario, rounds, member, close, block }: CrowdRequest): RoundSample {
+function sampleFor({ scenario, rounds, member, close, block }: SampleRequest): RoundSample {
   const none = new Uint8Array(0)
   return {
     round: rounds,
@@ -39,17 +39,17 @@ function sampleFor({ scenario, rounds, member, close, block }: CrowdRequest): Ro
 
 /** Needs fake timers. */
 export async function openStubCluster(raw: object = {}, workers = 1) {
-  const requests: CrowdRequest[] = []
+  const requests: SampleRequest[] = []
   const waiting: ((response?: Response) => void)[] = []
   /** The shard count of each cluster that was started. */
   const started: number[] = []
   let alive = 0
-  const startWorkers = (shards: number): CrowdWorkers => {
+  const startWorkers = (shards: number): ClusterWorkers => {
     started.push(shards)
     alive++
     let isBusy = false
     let isDisposed = false
-    let last: CrowdRequest | null = null
+    let last: SampleRequest | null = null
     return {
       run(request) {
         expect([isBusy, isDisposed], 'one request at a time, while it runs').toEqual([false, false])

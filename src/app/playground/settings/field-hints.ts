@@ -26,7 +26,6 @@ export function fieldHint(
   parameter: Parameter,
   draft: SettingsDraft,
   values: Params,
-  maxNodes: number,
   words: Messages,
 ): string | undefined {
   const value = values[parameter.name]
@@ -41,7 +40,7 @@ export function fieldHint(
   const time = value < 1000 ? [] : [words.format.duration(value)]
   if (parameter.name === 'roundMs') return time[0]
   const spans = [...time, words.settings.rounds(value / roundMs)].join(' · ')
-  const mistake = parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, maxNodes, words) : undefined
+  const mistake = parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, words) : undefined
   return mistake === undefined ? spans : `${spans}\n${mistake}`
 }
 
@@ -88,16 +87,15 @@ const SWIM_HINTS: Readonly<Record<string, (nodes: number, values: SwimSettings, 
       settings.retransmitted(nodes, retransmitLimit(values.retransmitMult, nodes, values)),
   }
 
+/** The recurrence is quadratic in the node count, and would freeze the form for thousands. */
+const MAX_NODES_FOR_PROBABILITY = 256
+
 /** Describes the probability of a false positive, if the protocol has a formula for it. */
-function falsePositiveHint(
-  draft: SettingsDraft,
-  values: Params,
-  maxNodes: number,
-  { mistake }: Messages,
-): string | undefined {
+function falsePositiveHint(draft: SettingsDraft, values: Params, { mistake }: Messages): string | undefined {
   const protocol = DECLARATIONS.find(({ name }) => name === draft.protocol)
   if (!protocol?.gossipTiming || !satisfiesParameters(values, parametersOf(protocol))) return undefined
-  if (validateDraftValue(nodeCountParameter(maxNodes), draft.nodes) !== null) return undefined
+  if (validateDraftValue(nodeCountParameter(MAX_NODES_FOR_PROBABILITY), draft.nodes) !== null)
+    return undefined
   const gossiping = protocol.gossipTiming(values)
   if (gossiping === null) return undefined
   const probability = falsePositiveAfterRounds(

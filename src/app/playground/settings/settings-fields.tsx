@@ -65,7 +65,7 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
       return (
         <RoundsField key={parameter.name} parameter={parameter} timeBase={timeBaseIn(values)} {...field} />
       )
-    const aside = fieldHint(parameter, draft, values, maximumNodes, words)
+    const aside = fieldHint(parameter, draft, values, words)
     return (
       <ParameterField
         key={parameter.name}

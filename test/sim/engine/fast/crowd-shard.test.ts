@@ -3,7 +3,10 @@ import { NEVER } from '../../../../src/sim/core/clock.ts'
 import type { NodeState, Protocol } from '../../../../src/sim/core/protocol.ts'
 import { createCrowdShard } from '../../../../src/sim/engine/fast/crowd-shard.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
-import { connectShards, neighboursFromPorts } from '../../../../src/sim/engine/workers/crowd/channels.ts'
+import {
+  connectShards,
+  neighboursFromPorts,
+} from '../../../../src/sim/engine/workers/large-cluster/channels.ts'
 import { createRows } from '../../../../src/sim/protocols/compact/rows.ts'
 import { rumour } from '../../../../src/sim/protocols/rumour.ts'
 import { scenarioOf } from '../../../support/play.ts'

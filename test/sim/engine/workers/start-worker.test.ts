@@ -1,7 +1,7 @@
 /** The page's auxiliary workers: where their scripts come from, and what callers see when one is lost. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { CrowdRequest } from '../../../../src/sim/engine/workers/crowd/crowd-thread.ts'
-import { startCrowdWorkers } from '../../../../src/sim/engine/workers/crowd/start-crowd.ts'
+import type { SampleRequest } from '../../../../src/sim/engine/workers/large-cluster/cluster-thread.ts'
+import { startClusterWorkers } from '../../../../src/sim/engine/workers/large-cluster/start-cluster.ts'
 import { absoluteScript, startWorker, trustedUrl } from '../../../../src/sim/engine/workers/start-worker.ts'
 import { startTrials } from '../../../../src/sim/engine/workers/trials.ts'
 import { scenarioOf } from '../../../support/play.ts'
@@ -72,8 +72,8 @@ test('a trial resolves to no rounds when its worker is lost', async () => {
 })
 
 test('a large cluster reports its lost worker without raising a page error', async () => {
-  const crowd = startCrowdWorkers()
-  const order: CrowdRequest = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
+  const crowd = startClusterWorkers()
+  const order: SampleRequest = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
   const told = crowd.run(order)
   started().onmessage({ data: { round: 3 } })
   expect([await told, started().heard]).toEqual([{ round: 3 }, [order]])
@@ -89,9 +89,9 @@ test('a large cluster reports its lost worker without raising a page error', asy
 })
 
 test('a shard lost between two requests ends the others and is reported on the next', async () => {
-  const crowd = startCrowdWorkers(3)
+  const crowd = startClusterWorkers(3)
   for (const lost of [1, 2]) Silent.all[lost]?.onerror({ preventDefault: () => undefined })
   expect(Silent.all.map(({ isEnded }) => isEnded)).toEqual([true, true, true])
-  const order: CrowdRequest = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
+  const order: SampleRequest = { scenario: scenarioOf({}), rounds: 3, member: 1, close: null, block: null }
   expect(await crowd.run(order)).toEqual({ shard: 1, shards: 3 })
 })

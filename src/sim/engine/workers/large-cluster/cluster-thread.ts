@@ -17,7 +17,7 @@ import type { Thread } from '../thread-messages.ts'
 import { neighboursFromPorts, type ShardPorts } from './channels.ts'
 
 /** A request to run until `rounds` rounds are complete. A large cluster never runs backwards. */
-export interface CrowdRequest {
+export interface SampleRequest {
   /** Must agree with the previous request's scenario up to the current round. */
   readonly scenario: Scenario
   readonly rounds: number
@@ -44,13 +44,13 @@ export interface OutOfMemory {
 }
 
 /** A thread that first receives ports runs as a shard. */
-export type ToCrowd = CrowdRequest | TheoryRequest | { readonly ports: ShardPorts }
+export type ToCluster = SampleRequest | TheoryRequest | { readonly ports: ShardPorts }
 
 /** After `thrown`, the thread is unusable. */
-export type CrowdResponse = RoundSample | SpreadTheory | OutOfMemory | { readonly thrown: string }
+export type ClusterResponse = RoundSample | SpreadTheory | OutOfMemory | { readonly thrown: string }
 
 /** Starts handling requests from the page. */
-export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
+export function runLargeCluster(thread: Thread<ToCluster, ClusterResponse>): void {
   let engine: FastEngine | CrowdShard | null = null
   let neighbours: Neighbours | null = null
   let followed = ''
@@ -70,7 +70,7 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
       ? createCrowdShard(scenario, WORKER_REGISTRY, neighbours, onTransmit)
       : createCrowdEngine(scenario, WORKER_REGISTRY, onTransmit)
   }
-  const run = async ({ scenario, rounds, member, close, block }: CrowdRequest): Promise<RoundSample> => {
+  const run = async ({ scenario, rounds, member, close, block }: SampleRequest): Promise<RoundSample> => {
     engine ??= begin(scenario)
     const actions = JSON.stringify(scenario.actions)
     if (followed !== '' && actions !== followed) engine.follow(scenario)
@@ -86,7 +86,7 @@ export function runCrowd(thread: Thread<ToCrowd, CrowdResponse>): void {
     const sample = readRoundSample(engine, member, rounds, close, sends)
     return block ? { ...sample, blocks: sampleBeliefBlocks(engine, block) } : sample
   }
-  const respond = async (request: CrowdRequest): Promise<void> => {
+  const respond = async (request: SampleRequest): Promise<void> => {
     try {
       const sample = await run(request)
       thread.postMessage(sample, buffersOf(sample))

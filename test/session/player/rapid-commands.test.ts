@@ -1,17 +1,17 @@
 /** Player commands that arrive faster than they can be carried out. */
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
-import type { Run } from '../../src/session/session.ts'
-import { share, TIMEOUT_MS } from '../support/cases.ts'
-import { stateOf } from '../support/open-run.ts'
-import { openSmallRun } from '../support/small-run.ts'
+import type { Run } from '../../../src/session/session.ts'
+import { share, TIMEOUT_MS } from '../../support/cases.ts'
+import { stateOf } from '../../support/open-run.ts'
+import { openSmallRun } from '../../support/small-run.ts'
 
-type Wish = (run: Run) => void
+type Command = (run: Run) => void
 
 const RUNS = Math.max(8, share(400))
 
 /** The commands that a user can issue while another is still running. */
-const wishes: fc.Arbitrary<Wish> = fc.oneof(
+const commands: fc.Arbitrary<Command> = fc.oneof(
   fc.constant((run: Run) => run.player.play()).map(named('play')),
   fc.constant((run: Run) => run.player.play(true)).map(named('play back')),
   fc.constant((run: Run) => run.player.pause()).map(named('pause')),
@@ -27,12 +27,12 @@ const wishes: fc.Arbitrary<Wish> = fc.oneof(
 )
 
 /** Makes a counterexample show the commands. */
-function named(name: string): (wish: Wish) => Wish {
-  return (wish) => Object.assign((run: Run) => wish(run), { [fc.toStringMethod]: () => name })
+function named(name: string): (command: Command) => Command {
+  return (command) => Object.assign((run: Run) => command(run), { [fc.toStringMethod]: () => name })
 }
 
 /** Commands, each with the number of engine turns that follow it. After 12, everything has settled. */
-const haste = fc.array(fc.tuple(wishes, fc.integer({ min: 0, max: 12 })), { maxLength: 8 })
+const haste = fc.array(fc.tuple(commands, fc.integer({ min: 0, max: 12 })), { maxLength: 8 })
 
 async function pass(turns: number): Promise<void> {
   if (turns === 12) await new Promise((done) => setTimeout(done))
@@ -49,11 +49,11 @@ async function settle(run: Run): Promise<void> {
   }
 }
 
-async function openAfter(before: readonly (readonly [Wish, number])[]): Promise<Run> {
+async function openAfter(before: readonly (readonly [Command, number])[]): Promise<Run> {
   const { run } = openSmallRun()
   await run.player.seek(100)
-  for (const [wish, turns] of before) {
-    wish(run)
+  for (const [command, turns] of before) {
+    command(run)
     await pass(turns)
   }
   return run

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createCrowdEngine } from '../../../../../src/sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../../../../src/sim/engine/registry.ts'
-import { createListLimit } from '../../../../../src/sim/engine/workers/crowd/crowd-thread.ts'
+import { createListLimit } from '../../../../../src/sim/engine/workers/large-cluster/cluster-thread.ts'
 import { PING, PUSH_PULL } from '../../../../../src/sim/protocols/swim/messages.ts'
 import { scenarioOf } from '../../../../support/play.ts'
 

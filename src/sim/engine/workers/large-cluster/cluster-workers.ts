@@ -6,7 +6,13 @@ import type { GossipMode, SpreadTheory } from '../../../core/spread-theory.ts'
 import { joinRoundSamples, type RoundSample } from '../../fast/round-sample.ts'
 import type { Thread } from '../thread-messages.ts'
 import { connectShards } from './channels.ts'
-import type { CrowdRequest, CrowdResponse, OutOfMemory, TheoryRequest, ToCrowd } from './crowd-thread.ts'
+import type {
+  ClusterResponse,
+  OutOfMemory,
+  SampleRequest,
+  TheoryRequest,
+  ToCluster,
+} from './cluster-thread.ts'
 
 /** A shard's worker ended unexpectedly, as happens when memory runs out. */
 export interface LostShard {
@@ -17,9 +23,9 @@ export interface LostShard {
 }
 
 /** Only one request may be pending at a time. */
-export interface CrowdWorkers {
+export interface ClusterWorkers {
   /** If a worker is lost or out of memory, all are terminated and every later call returns that failure. */
-  run(request: CrowdRequest): Promise<RoundSample | OutOfMemory | LostShard>
+  run(request: SampleRequest): Promise<RoundSample | OutOfMemory | LostShard>
   /**
    * Computes the theoretical spread curve, or null if the worker is lost. Use separate workers from those
    * that `run`.
@@ -28,14 +34,17 @@ export interface CrowdWorkers {
   dispose(): void
 }
 
-/** A thread that runs `runCrowd`. */
-export interface CrowdWorker extends Thread<CrowdResponse, ToCrowd> {
+/** A thread that runs `runLargeCluster`. */
+export interface ClusterWorker extends Thread<ClusterResponse, ToCluster> {
   onerror: ((event: ErrorEvent) => void) | null
   terminate(): void
 }
 
 /** Launches and connects the workers. More than one shard requires `supportsFastEngine`. */
-export function createCrowdWorkers(shards: number, launch: (shard: number) => CrowdWorker): CrowdWorkers {
+export function createClusterWorkers(
+  shards: number,
+  launch: (shard: number) => ClusterWorker,
+): ClusterWorkers {
   let failure: OutOfMemory | LostShard | null = null
   let onFailure = (_: OutOfMemory | LostShard): void => undefined
   const dispose = (): void => {
@@ -60,7 +69,7 @@ export function createCrowdWorkers(shards: number, launch: (shard: number) => Cr
       )
     return worker
   })
-  const broadcast = <Answer extends RoundSample | SpreadTheory>(request: CrowdRequest | TheoryRequest) =>
+  const broadcast = <Answer extends RoundSample | SpreadTheory>(request: SampleRequest | TheoryRequest) =>
     new Promise<Answer[] | OutOfMemory | LostShard>((resolve) => {
       if (failure) return resolve(failure)
       onFailure = resolve
