@@ -71,6 +71,9 @@ export const COMPARED_VIEWS: readonly View[] = [
   { name: 'events', legend: null, Component: Events, scrolls: true, keepMounted: false },
 ]
 
+/** The values that `view` may have in a file. */
+export const VIEW_NAMES: readonly string[] = [...VIEWS.map(({ name }) => name), COMPARE]
+
 export const DEFAULT_VIEW = VIEWS[0] as View
 
 /** Looks up a view by name. Falls back to the default, because links may name unknown views. */

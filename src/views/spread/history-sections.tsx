@@ -26,7 +26,7 @@ export function TrafficSection({ rounds, roundMs, width }: Props) {
   const perSecond = useOtherRoundMs(roundMs) !== roundMs
   const labels = perSecond ? spread.perSecond : spread
   const perNode = (one: RoundStats, amount: (typeof AMOUNTS)[number]): number =>
-    one.up && Math.round((100 * one[amount] * (perSecond ? 1000 / roundMs : 1)) / one.up) / 100
+    one.up && Math.round((one[amount] / one.up) * (perSecond ? 1000 / roundMs : 1) * 100) / 100
   const max = {
     messages: useSharedExtent('messages', Math.max(1, ...rounds.map((one) => perNode(one, 'messages')))),
     bytes: useSharedExtent('bytes', Math.max(1, ...rounds.map((one) => perNode(one, 'bytes')))),

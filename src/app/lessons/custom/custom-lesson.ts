@@ -13,7 +13,7 @@ import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
 import { readLink, writeLink } from '../../../session/share/link.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
 import type { Registry, Scenario } from '../../../sim/core/scenario.ts'
-import { VIEWS } from '../../../views/registry.ts'
+import { VIEW_NAMES } from '../../../views/registry.ts'
 import { pageUrl } from '../../page-url.ts'
 
 export type { AnswerFormJson, LessonJson }
@@ -34,7 +34,7 @@ const MAX_ROUNDS_TO_EVENT = 500
 export function readCustomLesson(raw: unknown, registry: Registry): Result<CustomLesson> {
   return attempt(() => {
     const root = rootField(raw, true)
-    const views = VIEWS.map(({ name }) => name)
+    const views = VIEW_NAMES
     const { lesson, scenarios } = readWrittenLesson(root, registry, views)
     const questions = lesson.questions.map((question, at) => toQuestion(question, scenarios[at] as Scenario))
     return {

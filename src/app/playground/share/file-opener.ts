@@ -12,7 +12,7 @@ import {
 import type { Run } from '../../../session/session.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
 import { err, ok, type Result } from '../../../sim/core/result.ts'
-import { VIEWS } from '../../../views/registry.ts'
+import { VIEW_NAMES } from '../../../views/registry.ts'
 import { planRoute } from '../../experiments/links.ts'
 import { MAX_PAGE_BLOCKS, measurement } from '../../experiments/measurement.ts'
 import { CUSTOM_LESSON, customLessonFragment } from '../../lessons/custom/custom-lesson.ts'
@@ -28,7 +28,7 @@ export async function openAnyFile(run: Run, file: Blob): Promise<void> {
   const options = {
     registry: run.registry,
     runRegistry: run.loadRegistry,
-    views: VIEWS.map(({ name }) => name),
+    views: VIEW_NAMES,
   }
   const read = run.reportError(readFile(input.value, ALL_KINDS, options))
   if (!read.ok) return
