@@ -5,14 +5,14 @@ import { ALL_KINDS, type Content, readFile } from '../../src/formats/reader.ts'
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import type { InputError, Result } from '../../src/sim/core/result.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { VIEWS } from '../../src/views/registry.ts'
+import { VIEW_NAMES } from '../../src/views/registry.ts'
 
 export const samplePath = (name: string): string => inProject(`test/formats/samples/${name}.json`)
 export const sample = (name: string): Buffer => readFileSync(samplePath(name))
 export const sampleJson = (name: string) => JSON.parse(sample(name).toString())
 
 export function read(input: unknown): Result<Content> {
-  return readFile(input, ALL_KINDS, { registry: LOCAL_REGISTRY, views: VIEWS.map(({ name }) => name) })
+  return readFile(input, ALL_KINDS, { registry: LOCAL_REGISTRY, views: VIEW_NAMES })
 }
 
 export const sentenceOf = ({ code, values }: InputError, messages = enLazy): string =>
