@@ -41,7 +41,9 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
   'unknown-protocol': (values) =>
     `There is no protocol called "${values.value}".${listed('protocols', values)}`,
   'unknown-parameter': (values) =>
-    `There is no parameter called "${values.name}".${listed('parameters', values)}`,
+    values.owners
+      ? `"${values.name}" is a parameter of ${values.owners}, but the protocol is ${values.protocol}.`
+      : `There is no parameter called "${values.name}".${listed('parameters', values)}`,
   'unknown-action': (values) =>
     `There is no action called "${values.value}".${listed('actions', { choices: values.kinds ?? '', ...values })}`,
   'not-a-number': ({ name }) => `${name} must be a number.`,

@@ -32,7 +32,8 @@ export function parseJson(written: string): Result<unknown> {
     else if (Object.hasOwn(parent, key) && parent[key] !== value)
       rejectAt(keyOffset, 'duplicate-key', { name: key.slice(0, 40) })
     // Assigning to this key would replace the prototype.
-    else if (key === '__proto__') Object.defineProperty(parent, key, { value, enumerable: true })
+    else if (key === '__proto__')
+      Object.defineProperty(parent, key, { value, enumerable: true, configurable: true })
     else parent[key] = value
   }
   const begin = (value: Container['value'], offset: number): void => {

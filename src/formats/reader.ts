@@ -91,7 +91,16 @@ function textOf(root: Field, kinds: readonly Kind[]): string | null {
   return textOf({ ...root, value: check(root, decodeText(input)) }, kinds)
 }
 
-function readText(text: string, root: Field, kinds: readonly Kind[], options: Options): Content {
+/** Blanks a Markdown code fence around the text, which comes along from a chat or a README. Lines keep their numbers. */
+function withoutFence(text: string): string {
+  const end = text.trimEnd().length - '```'.length
+  const isFenced = text.trimStart().startsWith('```') && text.startsWith('```', end)
+  return isFenced ? text.slice(0, end).replace(/```\w*/, '') : text
+}
+
+function readText(written: string, root: Field, kinds: readonly Kind[], options: Options): Content {
+  const unfenced = withoutFence(written)
+  const text = unfenced.includes('\n') ? unfenced : unfenced.replaceAll('\r', '\n')
   if (text.trim() === '') reject(root, 'empty-file')
   const parse = (json: string): Field => ({ ...root, value: check(root, parseJson(json)) })
   const embedded = planInExport(text)
@@ -101,7 +110,8 @@ function readText(text: string, root: Field, kinds: readonly Kind[], options: Op
   }
   if (/^round,time_ms,|^n\d+ [{"]/.test(text)) expectKind(root, 'export', false)
   // JSON Lines: the first line is a whole object, and another follows.
-  const end = text.indexOf('\n')
+  const start = text.length - text.trimStart().length
+  const end = text.indexOf('\n', start)
   const head = text.slice(0, Math.max(0, end)).trim()
   const rest = text.slice(end + 1).trimStart()
   // A sweep that has not finished a block yet has written only its plan.
@@ -115,7 +125,12 @@ function readText(text: string, root: Field, kinds: readonly Kind[], options: Op
     if (scenario && events) expectKind(root, 'export', false)
     if (kindOf(first.value, kinds) === 'plan') {
       expectKind(root, 'results', kinds.includes('results'))
-      return { kind: 'results', ...check(root, readResults(text, options.registry)), warnings: [] }
+      const asWritten = readResults(text.slice(start), options.registry)
+      if (asWritten.ok) return { kind: 'results', ...asWritten.value, warnings: [] }
+      // The plan may have been edited, and its own reader names the place of an error.
+      const plan = readWrittenPlan({ ...root, value: first.value }, options.registry)
+      const results = check(root, readResults(plan.text + text.slice(end), options.registry))
+      return { kind: 'results', ...results, warnings: root.source.warnings }
     }
   }
   return readJson(parse(text), kinds, options)
@@ -173,9 +188,11 @@ function kindOf(value: unknown, expected: readonly Kind[]): FileKind {
   const written = isRecord(value) ? Object.keys(value).slice(0, MAX_KEYS) : []
   const count = (...keys: readonly string[]): number => written.filter((key) => matchName(key, keys)).length
   if (count('takes') > 0 || count('format', 'scenario') === 2) return 'run'
-  if (count('questions') > 0) return 'lesson'
+  if (count('questions', 'question') > 0) return 'lesson'
   if (isRecord(value) && value.plan && value.rows) return 'table'
   if (count('measure', 'across') > 0) return 'plan'
+  // This is what a link holds.
+  if (count('scenario') > 0 && count(...PLAN_KEYS) === count('scenario', 'version')) return 'run'
   if (written[0] === 'rules' && written.length > count(...SCENARIO_KEYS) + 1) return 'report'
   const scores = {
     scenario: count(...SCENARIO_KEYS),

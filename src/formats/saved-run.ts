@@ -3,12 +3,15 @@
 import { MAXIMUM_BRANCHES } from '../session/branches.ts'
 import { readSavedRun, type SavedRun } from '../session/share/file.ts'
 import { compactViewState, VIEW_STATE_KEYS } from '../session/view-state.ts'
-import { type Registry, readScenario } from '../sim/core/scenario.ts'
+import type { TimeBase } from '../sim/core/clock.ts'
+import { type Registry, readAction } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
 import { check, childOf, entriesOf, type Field, itemsOf, objectOf, reject, warn } from './field.ts'
 import { matchName } from './names.ts'
 import { checkScenario, cleanAction, cleanScenario } from './scenario.ts'
 import { cleanNumber, cleanSwitch, readChoice, readVersion } from './values.ts'
+
+type Json = Readonly<Record<string, unknown>>
 
 const KEYS = ['format', 'version', 'scenario', 'tick', 'speed', 'digest', 'rules', 'take', 'takes']
 /** The first files also had `original`, which nothing reads any more. */
@@ -28,60 +31,85 @@ const BRANCH_KEYS = [
 export function readWrittenRun(field: Field, registry: Registry, views?: readonly string[]): SavedRun {
   const entries = entriesOf(field, [...KEYS, ...VIEW_STATE_KEYS], { isOpen: true })
   const entry = (key: string): Field => entries.get(key) ?? childOf(field, key)
-  readChoice(entry('format'), ['gossip-playground'])
+  if (entries.has('format')) readChoice(entry('format'), ['gossip-playground'])
   readVersion(entry('version'))
-  /** Each scenario and its place, to find the one that is invalid. */
-  const scenarios: [Field, RawScenario][] = []
-  const clean = (scenario: Field): RawScenario => {
-    const cleaned = cleanScenario(scenario, registry)
-    scenarios.push([scenario, cleaned])
-    return cleaned
-  }
-  const scenario = clean(entry('scenario'))
-  const { params: timeBase } = checkScenario(entry('scenario'), scenario, registry)
-  const branches = entry('takes')
-  if (Array.isArray(branches.value) && branches.value.length > MAXIMUM_BRANCHES)
-    reject(branches, 'too-many-branches', { maximum: MAXIMUM_BRANCHES })
-  const takes = itemsOf(branches, 1, MAXIMUM_BRANCHES).map((branch) => {
-    const parts = entriesOf(branch, BRANCH_KEYS, { isOpen: true })
-    if (!parts.has('scenario')) reject(childOf(branch, 'scenario'), 'missing-key')
-    const cleaned = objectOf(parts, (part, key) => {
-      if (key === 'scenario') return clean(part)
-      if (key === 'cause') return cleanAction(part, registry.faults, () => undefined)
-      return ['id', 'parent', 'cursorTick', 'seenTick'].includes(key) ? cleanNumber(part) : part.value
-    })
-    return { cause: null, ...cleaned }
-  })
-  const raw = objectOf(entries, (part, key) => {
-    if (key === 'tick') return cleanNumber(part, { unit: 'ticks', timeBase })
-    if (key === 'speed') return part.value === 'top' ? 'top' : cleanNumber(part, { fractional: true })
-    if (['take', 'rules'].includes(key)) return cleanNumber(part)
-    if (['selected', 'observer', 'focus'].includes(key)) return cleanNumber(part, { unit: 'member' })
-    if (['view', 'beside'].includes(key)) return matchName(part.value, views ?? []) ?? lowerCase(part.value)
-    return key === 'present' ? cleanSwitch(part.value) : part.value
-  })
-  if (!takes.some((_, index) => index === raw.take))
+  const scenario = cleanScenario(entry('scenario'), registry)
+  const copy = checkScenario(entry('scenario'), scenario, registry)
+  const raw = objectOf(entries, (part, key) => cleanRunValue(part, key, copy.params, views))
+  const list = entry('takes')
+  if (Array.isArray(list.value) && list.value.length > MAXIMUM_BRANCHES)
+    reject(list, 'too-many-branches', { maximum: MAXIMUM_BRANCHES })
+  const items = entries.has('takes') ? itemsOf(list, 1, MAXIMUM_BRANCHES) : [childOf(list, 0, { scenario })]
+  const takes = items.map((item) => cleanBranch(item, registry))
+  const { take = 0 } = raw
+  if (!takes.some((_, index) => index === take))
     reject(entry('take'), 'not-a-choice', { choices: takes.length > 1 ? `0–${takes.length - 1}` : '0' })
-  const read = readSavedRun({ ...raw, scenario, takes }, registry)
-  if (!read.ok) for (const [place, one] of scenarios) checkScenario(place, one, registry)
-  const run = check(branches, read)
+  const read = readSavedRun({ ...raw, scenario, take, takes }, registry)
+  if (!read.ok) for (const [at, item] of items.entries()) checkBranch(item, takes[at] ?? {}, registry)
+  const run = check(list, read)
 
+  const { looks, tick, speed, digest, rules } = run
   const isShown = (name: unknown): boolean => !name || !views || views.includes(name as string)
-  const ignored = [
-    ...Object.keys(compactViewState(raw)).filter((key) => raw[key] !== null && !(key in run.looks)),
-    ...['view', 'beside'].filter((key) => key in run.looks && !isShown(raw[key])),
-    ...(raw.tick !== undefined && raw.tick !== run.tick ? ['tick'] : []),
-    ...(raw.speed !== undefined && run.speed === undefined ? ['speed'] : []),
-  ]
-  for (const key of ignored) warn(entry(key), 'ignored-value')
-  // The run that opens is the current branch, so an edit of the copy at the top would have no effect.
-  const current = run.branches[run.branch]?.scenario ?? run.scenario
-  const copy = readScenario(scenario, registry)
-  if (copy.ok && JSON.stringify(copy.value) !== JSON.stringify(current))
+  const given = {
+    ...compactViewState(raw),
+    tick: raw.tick,
+    speed: raw.speed,
+    digest: raw.digest,
+    rules: raw.rules,
+  }
+  warnOfChanges(field, given, { ...looks, tick, speed: raw.speed === 'top' ? 'top' : speed, digest, rules })
+  for (const key of ['view', 'beside'])
+    if (key in looks && !isShown(raw[key])) warn(entry(key), 'ignored-value')
+  for (const [at, item] of items.entries()) {
+    const { parent, change, name, cursorTick, seenTick } = takes[at] ?? {}
+    warnOfChanges(item, { parent, change, name, cursorTick, seenTick }, { ...run.branches[at] })
+  }
+  // The run that opens is the current branch, so an edit of the copy at the top has no effect.
+  if (JSON.stringify(copy) !== JSON.stringify(run.branches[run.branch]?.scenario))
     warn(entry('scenario'), 'other-branch', { branch: run.branch + 1 })
   return run
 }
 
-function lowerCase(value: unknown): unknown {
-  return typeof value === 'string' ? value.toLowerCase() : value
+function cleanRunValue(
+  field: Field,
+  key: string,
+  timeBase: TimeBase,
+  views: readonly string[] = [],
+): unknown {
+  const { value } = field
+  if (key === 'tick') return cleanNumber(field, { unit: 'ticks', timeBase })
+  if (key === 'speed') return value === 'top' ? value : cleanNumber(field, { fractional: true })
+  if (key === 'take' || key === 'rules') return cleanNumber(field)
+  if (['selected', 'observer', 'focus'].includes(key)) return cleanNumber(field, { unit: 'member' })
+  if (key === 'present') return cleanSwitch(value)
+  if (typeof value !== 'string') return value
+  if (key === 'view' || key === 'beside') return matchName(value, views) ?? value.toLowerCase()
+  return key === 'caption' ? value.trim() || null : value.toLowerCase()
+}
+
+function cleanBranch(field: Field, registry: Registry): Json {
+  const entries = entriesOf(field, BRANCH_KEYS, { isOpen: true })
+  if (!entries.has('scenario')) reject(childOf(field, 'scenario'), 'missing-key')
+  const clean = objectOf(entries, (part, key) => {
+    if (key === 'scenario') return cleanScenario(part, registry)
+    if (key === 'cause') return cleanAction(part, registry.faults, () => undefined)
+    return ['id', 'parent', 'cursorTick', 'seenTick'].includes(key) ? cleanNumber(part) : part.value
+  })
+  return { cause: null, ...clean }
+}
+
+/** Finds the place of an error in a branch. */
+function checkBranch(field: Field, { scenario, cause }: Json, registry: Registry): void {
+  const { nodes } = checkScenario(childOf(field, 'scenario'), scenario as RawScenario, registry)
+  const context = { faults: registry.faults, nodes, maxNodes: registry.maximumNodes }
+  if (cause !== null) check(childOf(field, 'cause'), readAction(cause, context))
+}
+
+/** Warns of each value that the run's own reader dropped, clamped or cut. */
+function warnOfChanges(parent: Field, given: Json, read: Json): void {
+  for (const [key, value] of Object.entries(given)) {
+    const isKept =
+      typeof value === 'object' ? value === null || key in read : value === undefined || value === read[key]
+    if (!isKept) warn(childOf(parent, key), 'ignored-value')
+  }
 }

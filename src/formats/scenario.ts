@@ -71,6 +71,7 @@ export function cleanScenario(field: Field, registry: Registry, varied: Varied =
   const protocol = findProtocol(named, declares ? [customDeclarationOf(declares)] : registry.protocols)
   const own = parametersOf(protocol)
   const declared = varied.protocol ? mergeParameters([protocol, ...registry.protocols]) : own
+  if (given) rejectForeignParameter(given, declared, protocol, registry)
   const { params, timeBaseOf } = cleanParams(given ?? childOf(field, 'params', {}), declared, varied)
   const clean = objectOf(entries, (entry, key) => {
     if (key === 'actions') return cleanActions(entry, registry.faults, timeBaseOf)
@@ -144,6 +145,24 @@ function rejectMisplacedParameter(field: Field, { protocols }: Registry): void {
     mergeParameters(protocols).map((parameter) => parameter.name),
   )
   if (name) reject(field, 'unknown-key', { name: abbreviateValue(unknown), suggestion: `params.${name}` })
+}
+
+/** A parameter of another protocol usually means that `protocol` is missing. */
+function rejectForeignParameter(
+  field: Field,
+  declared: readonly Parameter[],
+  { name: protocol }: Declaration,
+  { protocols }: Registry,
+): void {
+  const has = (parameters: readonly Parameter[], key: string): boolean =>
+    matchName(
+      key,
+      parameters.map(({ name }) => name),
+    ) !== undefined
+  const name = Object.keys(recordOf(field)).find((key) => !has(declared, key))
+  if (name === undefined) return
+  const owners = protocols.filter(({ parameters }) => has(parameters, name)).map((owner) => owner.name)
+  if (owners.length > 0) reject(field, 'unknown-parameter', { name, protocol, owners: owners.join(', ') })
 }
 
 function cleanParams(

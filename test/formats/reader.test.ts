@@ -3,8 +3,11 @@ import { describe, expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
 import { readCustomLesson } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { parseRunFile } from '../../src/session/share/file.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { contentOf, errorOf, sample, sampleJson, sentenceOf } from '../support/files.ts'
+import { savedText } from '../support/saved.ts'
+import { openSmallRun } from '../support/small-run.ts'
 
 const release = JSON.parse(readFileSync(inProject('test/published/release-03e52e71.json'), 'utf8'))
 const [LESSON, SCENARIO] = [sampleJson('l-plain'), sampleJson('s-plain')]
@@ -63,6 +66,7 @@ describe('hand-written JSON', () => {
     '{\u00a0"nodes":\u00a06\u200b}',
     '{"nodes"：６，}',
     '{ "nodes": 6, "nodes": 6 }',
+    '```json\n{ "nodes": 6 }\n```\n',
     '{ "$schema": "scenario.json", "nodes": 6 }',
   ])('%j is read', (text) => {
     expect(contentOf(text)).toEqual(contentOf({ nodes: 6 }))
@@ -132,6 +136,10 @@ describe('spellings', () => {
     [{ protocol: 'rumor' }, 'There is no protocol called “rumor”. Did you mean “rumour”?'],
     [{ params: { tFail: 1 } }, 'In params: There is no parameter called “tFail”. Did you mean “tFailMs”?'],
     [{ params: { exchange: 'psuh' } }, 'must be one of: push, pull, push-pull. Did you mean “push”?'],
+    [
+      { params: { suspicionMult: 3 } },
+      '“suspicionMult” is a parameter of swim, but the protocol is timestamps.',
+    ],
     [{ nodes: 3, Nodes: 4 }, '“nodes” is given twice'],
     [{ params: { tFailMs: '6.000' } }, 'In params.tFailMs: “6.000” can mean 6 or 6000.'],
     [{ params: { fanout: '5s' } }, 'In params.fanout: The unit of “5s” does not apply here.'],
@@ -244,7 +252,7 @@ describe('plans', () => {
 
   test('what has no effect gets a warning', () => {
     expect(warningsOf({ ...PLAN, clusters: { a: {} } })).toEqual([
-      'In clusters.a: The value of “a” does not apply, so it was ignored.',
+      'In clusters.a: The value of “a” cannot be used here, so it was ignored.',
     ])
     expect(warningsOf({ ...PLAN, lines: PLAN.across })).toHaveLength(1)
   })
@@ -262,6 +270,30 @@ describe('saved runs', () => {
     expect(warningsOf(readFileSync(inProject('test/published/file.json')))).toEqual([])
   })
 
+  test('that the page writes today open whole and without a warning', async () => {
+    const { run } = openSmallRun()
+    await run.player.step(3)
+    await run.player.seek(5)
+    await run.act({ kind: 'kill', node: 1 })
+    run.viewState.set({
+      selected: 1,
+      view: 'matrix',
+      caption: 'Look',
+      muted: ['stale'],
+      pair: { observer: 1, subject: 0 },
+    })
+    const text = savedText(run)
+    const own = parseRunFile(text, LOCAL_REGISTRY)
+    expect(contentOf(text)).toMatchObject({ run: own.ok && own.value, warnings: [] })
+  })
+
+  test('the contents of a link open too, as one branch', () => {
+    expect(contentOf({ scenario: { nodes: 3 }, tick: 20 })).toMatchObject({
+      run: { tick: 20, branches: [{ scenario: { nodes: 3 } }] },
+      warnings: [],
+    })
+  })
+
   test('take the same spellings', () => {
     expect(contentOf({ ...saved, version: '1', tick: '3s', selected: 'n3', view: 'Graph' })).toEqual(
       contentOf(saved),
@@ -271,8 +303,11 @@ describe('saved runs', () => {
   test('name the branch that is wrong, and warn of an edit that has no effect', () => {
     const takes = [saved.takes[0], { ...saved.takes[1], scenario: { nodes: 0 } }]
     expect(errorOf({ ...saved, takes })).toContain('In branch 2, scenario.nodes: ')
+    expect(warningsOf({ ...saved, takes: [saved.takes[0], { ...saved.takes[1], parent: 7 }] })[0]).toContain(
+      'In branch 2, parent: ',
+    )
     expect(warningsOf({ ...saved, selected: 99 })).toEqual([
-      'The value of “selected” does not apply, so it was ignored.',
+      'The value of “selected” cannot be used here, so it was ignored.',
     ])
     expect(warningsOf({ ...saved, scenario: { nodes: 5 } })[0]).toContain(
       'differs from the scenario of branch 2',
@@ -285,6 +320,8 @@ describe('results', () => {
     ['as written', release.results],
     ['with CRLF and a blank line', release.results.replaceAll('\n', '\r\n\r\n')],
     ['without the last line break', release.results.trimEnd()],
+    ['with CR alone', release.results.replaceAll('\n', '\r')],
+    ['with a respelt plan', release.results.replace('noticing', 'Noticing')],
     ['with a torn last line', `${release.results}{"plan":"1d`],
   ])('are read %s', (_, text) => {
     expect(contentOf(text)).toMatchObject({ kind: 'results', found: [{ values: { allDead: [77, 73] } }] })
@@ -293,4 +330,13 @@ describe('results', () => {
   test('name a line that does not belong to the plan', () => {
     expect(errorOf(release.results.replace('"cell":0', '"cell":1'))).toMatch(/^Line 2: /)
   })
+})
+
+test('the example in the docs is read as they say', () => {
+  const [, example] = /```jsonc\n(.*?)```/s.exec(readFileSync(inProject('docs/files.md'), 'utf8')) ?? []
+  const actions = [
+    { at: 100, node: 3 },
+    { at: 200, members: '0-2', forTicks: 60 },
+  ]
+  expect(contentOf(example)).toMatchObject({ scenario: { protocol: 'swim', actions } })
 })

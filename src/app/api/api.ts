@@ -46,7 +46,11 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
   return {
     async load(input) {
       const read = run.reportError(readScenarioFile(input, run.loadRegistry))
-      return unwrap(read.ok ? await requireCluster(run.load(read.value.scenario)) : read)
+      if (!read.ok) return unwrap(read)
+      const loaded = await requireCluster(run.load(read.value.scenario))
+      const [problem] = read.value.warnings
+      if (loaded.ok && problem) run.reportError({ ok: false, problem })
+      return unwrap(loaded)
     },
     async step(rounds = 1) {
       const { cursorTick } = run.player.store.get()

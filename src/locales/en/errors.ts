@@ -51,7 +51,9 @@ export const enErrors = (
     'not-a-name': ({ name }) =>
       `${quoted(name)} is not a valid name. Use letters and digits, start with a letter, and use each name once.`,
     'unknown-parameter': (values) =>
-      `There is no parameter called ${quoted(values.name)}.${listed('parameters', values)}`,
+      values.owners
+        ? `${quoted(values.name)} is a parameter of ${values.owners}, but the protocol is ${values.protocol}.`
+        : `There is no parameter called ${quoted(values.name)}.${listed('parameters', values)}`,
     'unknown-action': (values) =>
       `There is no action called ${quoted(values.value)}.${listed('actions', { choices: values.kinds ?? '', ...values })}`,
     'not-a-number': ({ name }) => `${label(name)} must be a number. Use digits.`,

@@ -81,7 +81,7 @@ export const enFileErrors = ({
     'plan-too-large': ({ maximum }) =>
       `The actions and scripts of all settings together are longer than ${figure(maximum)} characters. Split the plan.`,
     'ignored-key': ({ name }) => `There is no field called ${quoted(name)}, so it was ignored.`,
-    'ignored-value': ({ name }) => `The value of ${quoted(name)} does not apply, so it was ignored.`,
+    'ignored-value': ({ name }) => `The value of ${quoted(name)} cannot be used here, so it was ignored.`,
     'other-branch': ({ branch }) =>
       `“scenario” differs from the scenario of branch ${branch}, which was opened. Edit that one, in “takes”.`,
     'foreign-results': () =>

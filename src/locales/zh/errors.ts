@@ -47,7 +47,10 @@ export const zhErrors = (
     'unknown-key': (values) => `没有名为${quoted(values.name)}的字段。${listed('字段', values)}`,
     'unknown-protocol': (values) => `没有名为${quoted(values.value)}的协议。${listed('协议', values)}`,
     'not-a-name': ({ name }) => `${quoted(name)}不能用作名称：请使用字母和数字，以字母开头，且不要重复。`,
-    'unknown-parameter': (values) => `没有名为${quoted(values.name)}的参数。${listed('参数', values)}`,
+    'unknown-parameter': (values) =>
+      values.owners
+        ? `${quoted(values.name)}是 ${values.owners} 的参数，而当前协议是 ${values.protocol}。`
+        : `没有名为${quoted(values.name)}的参数。${listed('参数', values)}`,
     'unknown-action': (values) =>
       `没有名为${quoted(values.value)}的操作。${listed('操作', { choices: values.kinds ?? '', ...values })}`,
     'not-a-number': ({ name }) => `${label(name)}必须是数字。`,

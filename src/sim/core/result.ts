@@ -135,5 +135,5 @@ export function err(
  * do anything.
  */
 export function abbreviateValue(value: unknown): string {
-  return typeof value === 'object' ? 'object' : String(value).slice(0, 40)
+  return typeof value === 'object' && value !== null ? 'object' : String(value).slice(0, 40)
 }

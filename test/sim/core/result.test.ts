@@ -5,7 +5,7 @@ test('an untrusted value is abbreviated without calling its methods', () => {
   const trap = { toString: () => expect.fail('called') }
   expect([trap, null, 3.5, undefined, 'x'.repeat(50)].map(abbreviateValue)).toEqual([
     'object',
-    'object',
+    'null',
     '3.5',
     'undefined',
     'x'.repeat(40),

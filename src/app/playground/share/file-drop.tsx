@@ -50,7 +50,7 @@ export function FileDrop({ run }: Props) {
       const { target, clipboardData } = event
       if (target instanceof Element && target.closest('input, textarea, [contenteditable], dialog')) return
       const text = clipboardData?.getData('text/plain') ?? ''
-      const file = /^\s*(\{|\/[/*])/.test(text) ? new Blob([text]) : clipboardData?.files[0]
+      const file = /^\s*(\{|\/[/*]|```)/.test(text) ? new Blob([text]) : clipboardData?.files[0]
       if (file === undefined || file.type.startsWith('image/')) return
       // The text may quote a link, which must not open too.
       event.stopImmediatePropagation()
