@@ -153,7 +153,7 @@ const ORIGINALS: readonly object[] = [
     { ...release.plan, scenario: CUSTOM },
   ],
 ]
-const VALUES = [
+const VALUES: readonly unknown[] = [
   null,
   -1,
   0.5,

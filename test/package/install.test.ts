@@ -10,6 +10,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
+import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -109,6 +110,11 @@ describe.each([
     expect(files.filter((file) => /(?<!\.d)\.tsx?$|\.map$/.test(file))).toEqual([])
     for (const tool of ['vite', 'typescript', 'react', 'd3'])
       expect(readdirSync(join(folder, 'node_modules'))).not.toContain(tool)
+  })
+
+  test('exports the JSON Schemas that the command prints', async () => {
+    const path = createRequire(join(folder, 'package.json')).resolve('gossip-playground/schemas/plan.json')
+    expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual(JSON.parse(await command('schema', 'plan')))
   })
 
   test("run gives the checkout's report, on one thread and on two", async () => {
