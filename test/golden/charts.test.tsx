@@ -122,14 +122,20 @@ function spaceTimeOf(sight: Sight): string {
     trace.rounds * trace.ticksPerRound,
   )
   const pictures = [null, causalConeOf(trace, selected, { from: 0, to: rounds })].map((cone) => {
-    const below = staticLayerScene({ ...common, content, infectionIntervals, chosen: cone && selected, cone })
+    const below = staticLayerScene({
+      ...common,
+      content,
+      infectionIntervals,
+      selectedStep: cone && selected,
+      cone,
+    })
     const above = dynamicLayerScene({
       ...common,
       marks: laneMarks(content),
       ticksPerRound: trace.ticksPerRound,
       cursorTick,
       horizonTick,
-      chosen: cone && selected,
+      selectedStep: cone && selected,
       roundName: (round) => enLazy.time.axisLabel(round, scenario.params.roundMs),
     })
     return sceneSvg([...below, ...above], palette, size)

@@ -114,7 +114,7 @@ export const enHeartbeats = (format: Format) => ({
       'infected: is spreading it',
       'removed: has stopped spreading it',
     ],
-    told: (times: number, misses: number): string =>
+    sent: (times: number, misses: number): string =>
       `sent ${format.number(times)} ${format.plural(times, 'time', 'times')} · ${format.number(misses)} useless in a row`,
   },
   /** The probability of a false positive. */

@@ -100,7 +100,7 @@ export const zhHeartbeats = (format: Format): ReturnType<typeof enHeartbeats> =>
   rumour: {
     heading: '谣言',
     phases: ['易感：尚未收到', '感染：正在传播', '移除：已停止传播'],
-    told: (times, misses) => `已发送 ${format.number(times)} 次 · 连续 ${format.number(misses)} 次无效`,
+    sent: (times, misses) => `已发送 ${format.number(times)} 次 · 连续 ${format.number(misses)} 次无效`,
   },
   mistake: {
     unbounded: '误报概率：已知的上界在这里没有意义。请运行并查看误报数。',

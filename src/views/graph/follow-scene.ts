@@ -18,14 +18,14 @@ export function addInfectionTree(
   radius: number,
   selected: number | null,
 ): void {
-  const chosen = new Set<Infection>()
-  for (let one = infections[selected ?? -1] ?? null; one; one = one.parent) chosen.add(one)
+  const path = new Set<Infection>()
+  for (let one = infections[selected ?? -1] ?? null; one; one = one.parent) path.add(one)
   for (const infection of tellings(infections)) {
     const a = places[infection.from]
     const b = places[infection.node]
     const length = a && b ? Math.hypot(b.x - a.x, b.y - a.y) : 0
     if (!a || !b || length === 0) continue
-    const strong = chosen.has(infection)
+    const strong = path.has(infection)
     const width = (radius > 20 ? 3 : 2) + (strong ? 2 : 0)
     const opacity = strong ? 1 : 0.55
     const line = { shape: 'line', x1: a.x, y1: a.y, x2: b.x, y2: b.y, ink: 'follow', width, opacity } as const
@@ -49,10 +49,10 @@ export function addInfectionTree(
  * since lost it.
  */
 function tellings(infections: readonly (Infection | null)[]): ReadonlySet<Infection> {
-  const told = new Set<Infection>()
+  const infected = new Set<Infection>()
   for (const infection of infections)
-    for (let one = infection; one && !told.has(one); one = one.parent) if (one.parent) told.add(one)
-  return told
+    for (let one = infection; one && !infected.has(one); one = one.parent) if (one.parent) infected.add(one)
+  return infected
 }
 
 /** Adds a node's hop count, as a badge or in place of its name. */

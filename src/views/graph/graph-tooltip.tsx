@@ -37,8 +37,8 @@ export function GraphTooltip({ run, stage, picture, describeDot }: Props) {
     const over = new AbortController()
     const listen = <Type extends keyof HTMLElementEventMap>(
       type: Type,
-      hear: (event: HTMLElementEventMap[Type]) => void,
-    ): void => stage.current?.addEventListener(type, hear, { signal: over.signal })
+      listener: (event: HTMLElementEventMap[Type]) => void,
+    ): void => stage.current?.addEventListener(type, listener, { signal: over.signal })
     const hide = (): void => setSpot(null)
     listen('pointermove', ({ pointerType, buttons, clientX, clientY }) => {
       const box = stage.current?.getBoundingClientRect()

@@ -39,7 +39,7 @@ export const NodeButton = memo(function NodeButton({
   const point = useOpenMenu()
   const cutting = usePartitionDraft()
   const hover = (at: number | null): void => picture.current?.hover(at)
-  const hear = (event: KeyboardEvent<HTMLElement>): void => {
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
       event.preventDefault()
       point({ target: { kind: 'node', node }, ...elementCentre(event.currentTarget) })
@@ -73,7 +73,7 @@ export const NodeButton = memo(function NodeButton({
       onPointerMove={drag.onPointerMove}
       onPointerUp={drag.onPointerUp}
       onPointerCancel={drag.onPointerCancel}
-      onKeyDown={hear}
+      onKeyDown={onKeyDown}
       onDoubleClick={() => picture.current?.release(node)}
       onClick={() => {
         if (cutting) cutting.setSideA(toggleSide(cutting.sideA, node))

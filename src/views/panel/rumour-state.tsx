@@ -21,7 +21,7 @@ export function RumourState({ run, node }: Props) {
     <section className="rumour-state">
       <h3>{words.rumour.heading}</h3>
       <p>{words.rumour.phases[phase]}</p>
-      <p className="note figure">{words.rumour.told(sent, misses)}</p>
+      <p className="note figure">{words.rumour.sent(sent, misses)}</p>
     </section>
   )
 }

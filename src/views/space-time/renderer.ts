@@ -29,7 +29,7 @@ import { createTraceReader, type TraceReader } from './trace-reader.ts'
 export interface SpaceTimeOptions {
   /** Null while the viewport follows the cursor. */
   readonly pane: DiagramViewport | null
-  readonly chosen: StepId | null
+  readonly selectedStep: StepId | null
   readonly allLanes: boolean
 }
 
@@ -84,11 +84,11 @@ export function createSpaceTimeRenderer(
   const currentPlane = (choices: SpaceTimeOptions): DiagramLayout =>
     diagramLayout(currentPane(choices), run.trace.nodes, size, palette.textScale)
   /** The selected step may no longer exist, if its run or round was replaced. */
-  const selectedStep = ({ chosen }: SpaceTimeOptions): StepId | null =>
-    chosen && stepOf(run.trace, chosen) ? chosen : null
+  const validStep = ({ selectedStep }: SpaceTimeOptions): StepId | null =>
+    selectedStep && stepOf(run.trace, selectedStep) ? selectedStep : null
   const currentCone = (choices: SpaceTimeOptions): CausalCone | null => {
-    const chosen = selectedStep(choices)
-    return chosen && past.coneIn(currentPane(choices), chosen)
+    const selectedStep = validStep(choices)
+    return selectedStep && past.coneIn(currentPane(choices), selectedStep)
   }
 
   return {
@@ -111,8 +111,8 @@ export function createSpaceTimeRenderer(
     paint(choices, names, roundName) {
       const pane = currentPane(choices)
       const { content, marks } = past.contentIn(pane)
-      const chosen = selectedStep(choices)
-      const next = backdrop.sceneOf(content, pane, chosen, {
+      const selectedStep = validStep(choices)
+      const next = backdrop.sceneOf(content, pane, selectedStep, {
         names,
         size,
         textScale: palette.textScale,
@@ -129,7 +129,7 @@ export function createSpaceTimeRenderer(
         names,
         textScale: palette.textScale,
         selected: run.viewState.get().selected,
-        chosen,
+        selectedStep,
         roundName,
         horizonTick,
         ticksPerRound: run.trace.ticksPerRound,
@@ -175,7 +175,7 @@ interface Surface {
 }
 
 interface Backdrop {
-  sceneOf(content: DiagramContent, pane: DiagramViewport, chosen: StepId | null, sheet: Surface): Scene
+  sceneOf(content: DiagramContent, pane: DiagramViewport, selectedStep: StepId | null, sheet: Surface): Scene
   /** Forces the next scene to be rebuilt. Call it when the size or theme changes. */
   forget(): void
 }
@@ -185,10 +185,19 @@ function createBackdrop(run: Run, past: TraceReader, beside: ComparedRun | null)
   let lastInputs: readonly unknown[] = []
   let scene: Scene = []
   return {
-    sceneOf(content, pane, chosen, { names, size, textScale }) {
+    sceneOf(content, pane, selectedStep, { names, size, textScale }) {
       const { selected, followed } = run.viewState.get()
-      const cone = chosen && past.coneIn(pane, chosen)
-      const inputs = [content, cone, pane.scroll, pane.allLanes, names.length, selected, chosen, followed]
+      const cone = selectedStep && past.coneIn(pane, selectedStep)
+      const inputs = [
+        content,
+        cone,
+        pane.scroll,
+        pane.allLanes,
+        names.length,
+        selected,
+        selectedStep,
+        followed,
+      ]
       if (inputs.every((part, i) => part === lastInputs[i])) return scene
       lastInputs = inputs
       scene = staticLayerScene({
@@ -198,7 +207,7 @@ function createBackdrop(run: Run, past: TraceReader, beside: ComparedRun | null)
         textScale,
         selected,
         infectionIntervals: past.infectionIntervals(),
-        chosen,
+        selectedStep,
         cone,
         isHighlighted: (arrow) => beside?.lacks(arrow) === true,
       })

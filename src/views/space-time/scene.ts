@@ -22,7 +22,7 @@ export interface StaticLayerInput {
   readonly selected: number | null
   /** The intervals during which each node had the followed stamp, or null. */
   readonly infectionIntervals: readonly InfectionInterval[] | null
-  readonly chosen: StepId | null
+  readonly selectedStep: StepId | null
   readonly cone: CausalCone | null
   /** Whether to highlight a message. Defaults to none. */
   readonly isHighlighted?: (arrow: Arrow) => boolean
@@ -50,7 +50,7 @@ export interface DynamicLayerInput {
   /** The furthest tick shown so far. */
   readonly horizonTick: number
   readonly selected: number | null
-  readonly chosen: StepId | null
+  readonly selectedStep: StepId | null
   /** Formats a round's axis label. */
   roundName(round: number): string
 }
@@ -59,7 +59,7 @@ export interface DynamicLayerInput {
 export function dynamicLayerScene(input: DynamicLayerInput): Scene {
   const { plane: layout, cursorTick, horizonTick, marks, textScale } = input
   const shapes: Shape[] = []
-  addMarks(shapes, marks, layout, horizonTick, textScale, input.chosen === null ? 1 : 0.4)
+  addMarks(shapes, marks, layout, horizonTick, textScale, input.selectedStep === null ? 1 : 0.4)
   const cursor = clamp(layout.xOf(cursorTick), layout.left, layout.right)
   const horizon = clamp(layout.xOf(Math.max(horizonTick, cursorTick)), layout.left, layout.right)
   // What lies ahead of the cursor is faded if it has been shown before, and hidden otherwise.
@@ -172,14 +172,14 @@ function arrowStyler({
 }
 
 /** Adds the selected step and the steps in its causal past and future. */
-function addCone(shapes: Shape[], { plane: layout, content, chosen, cone }: StaticLayerInput): void {
-  if (!chosen || !cone) return
+function addCone(shapes: Shape[], { plane: layout, content, selectedStep, cone }: StaticLayerInput): void {
+  if (!selectedStep || !cone) return
   const r = Math.min(4, layout.laneHeight * 0.3)
   for (const { round, order, step } of content.steps) {
     if (step.node < layout.firstLane || step.node > layout.lastLane) continue
     const [x, y] = [layout.xOf(step.tick), layout.yOf(step.node)]
     const key = stepKey({ round, order })
-    if (round === chosen.round && order === chosen.order) {
+    if (round === selectedStep.round && order === selectedStep.order) {
       shapes.push({ shape: 'circle', x, y, r: r + 1, fill: 'ink', ink: null, width: 0, dash: [] })
       shapes.push({ shape: 'circle', x, y, r: r + 6, fill: null, ink: 'ink', width: 2.5, dash: [] })
     } else if (cone.past.has(key))

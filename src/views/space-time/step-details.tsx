@@ -31,8 +31,8 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
   useRefresh(run)
   const words = useMessages()
   const { spaceTime } = words
-  const { chosen } = stepChoices.options
-  const step = chosen && stepOf(run.trace, chosen)
+  const { selectedStep } = stepChoices.options
+  const step = selectedStep && stepOf(run.trace, selectedStep)
   const cone = step && picture.current?.cone(stepChoices.options)
   return (
     <div className="space-time-caption" aria-live="polite">
@@ -108,7 +108,7 @@ export function StepTable({ run, stepChoices, picture }: StepTableProps) {
   const { steps } = diagramContent({ trace, events, fromTick: pane.fromTick, toTick, flightRounds: 0 })
   const all = steps.filter(({ step }) => step.tick < toTick && (selected === null || step.node === selected))
   const rows = all.slice(-MAX_ROWS)
-  const { chosen } = stepChoices.options
+  const { selectedStep } = stepChoices.options
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
     <div className="space-time-table" tabIndex={0}>
@@ -124,7 +124,10 @@ export function StepTable({ run, stepChoices, picture }: StepTableProps) {
         </thead>
         <tbody>
           {rows.map(({ round, order, step }) => (
-            <tr key={`${round} ${order}`} aria-selected={chosen?.round === round && chosen.order === order}>
+            <tr
+              key={`${round} ${order}`}
+              aria-selected={selectedStep?.round === round && selectedStep.order === order}
+            >
               <th scope="row">
                 <button type="button" className="quiet" onClick={() => stepChoices.select({ round, order })}>
                   {stepTime(run, step, words)}

@@ -35,14 +35,14 @@ export function useDiagramControls(run: Run, picture: RefObject<SpaceTimeRendere
   const sharedPane = useStore(common, (all) => all.pane)
   const pane = sharedPane && convertViewport(sharedPane, primary, run)
   const allLanes = useStore(common, (all) => all.allLanes)
-  const [chosen, setChosen] = useState<StepId | null>(null)
-  const options = { pane, chosen, allLanes }
+  const [selectedStep, setSelectedStep] = useState<StepId | null>(null)
+  const options = { pane, selectedStep, allLanes }
   const last = useRef<SpaceTimeOptions>(options)
   last.current = options
-  const change = ({ chosen: step, ...part }: Partial<SpaceTimeOptions>): void => {
-    last.current = { ...last.current, ...part, ...(step === undefined ? {} : { chosen: step }) }
+  const change = ({ selectedStep: step, ...part }: Partial<SpaceTimeOptions>): void => {
+    last.current = { ...last.current, ...part, ...(step === undefined ? {} : { selectedStep: step }) }
     common.set(part.pane ? { ...part, pane: convertViewport(part.pane, run, primary) } : part)
-    if (step !== undefined) setChosen(step)
+    if (step !== undefined) setSelectedStep(step)
   }
   const bounds = (): ViewportBounds => ({
     ticksPerRound: run.trace.ticksPerRound,
@@ -54,10 +54,10 @@ export function useDiagramControls(run: Run, picture: RefObject<SpaceTimeRendere
   const choose = (name: StepId | null): void => {
     const step = name && stepOf(run.trace, name)
     if (!step) {
-      change({ chosen: null })
+      change({ selectedStep: null })
       return
     }
-    change({ chosen: name })
+    change({ selectedStep: name })
     run.viewState.set({ selected: step.node })
     const plane = picture.current?.plane(last.current)
     const pane = currentPane()
@@ -73,7 +73,7 @@ export function useDiagramControls(run: Run, picture: RefObject<SpaceTimeRendere
   const zoom = (by: number): void => {
     const pane = currentPane()
     if (!pane) return
-    const step = last.current.chosen && stepOf(run.trace, last.current.chosen)
+    const step = last.current.selectedStep && stepOf(run.trace, last.current.selectedStep)
     const middle = pane.fromTick + pane.spanTicks / 2
     const around = step ? step.tick : clampTo(run.shownTick, pane, middle)
     change({ pane: zoomViewport(pane, by, around, bounds()) })
@@ -91,7 +91,8 @@ export function useDiagramControls(run: Run, picture: RefObject<SpaceTimeRendere
     zoom,
     scrollPages,
     showAllLanes: (allLanes) => change({ allLanes }),
-    onKeyDown: (event) => handleStepKey(event, run, { chosen: last.current.chosen, choose, zoom, move }),
+    onKeyDown: (event) =>
+      handleStepKey(event, run, { selectedStep: last.current.selectedStep, choose, zoom, move }),
   }
 }
 
@@ -100,7 +101,7 @@ function clampTo(tick: number, { fromTick, spanTicks }: DiagramViewport, fallbac
 }
 
 interface Controls {
-  readonly chosen: StepId | null
+  readonly selectedStep: StepId | null
   choose(step: StepId | null): void
   zoom(by: number): void
   move(pane: DiagramViewport | null): void
@@ -109,20 +110,20 @@ interface Controls {
 /** Handles the diagram's keys and lets all others bubble. */
 function handleStepKey(event: KeyboardEvent, run: Run, controls: Controls): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
-  const { chosen, choose, zoom, move } = controls
+  const { selectedStep, choose, zoom, move } = controls
   const commands: Readonly<Record<string, () => void>> = {
     ArrowLeft: () => moveSelection(run, controls, -1, false),
     ArrowRight: () => moveSelection(run, controls, 1, false),
     ArrowUp: () => moveSelection(run, controls, -1, true),
     ArrowDown: () => moveSelection(run, controls, 1, true),
-    Enter: () => seek(run, chosen),
+    Enter: () => seek(run, selectedStep),
     '+': () => zoom(ZOOM_STEP),
     '=': () => zoom(ZOOM_STEP),
     '-': () => zoom(1 / ZOOM_STEP),
     '0': () => move(null),
   }
   const command = Object.hasOwn(commands, event.key) ? commands[event.key] : undefined
-  const clears = event.key === 'Escape' && chosen !== null
+  const clears = event.key === 'Escape' && selectedStep !== null
   if (!command && !clears) return
   event.preventDefault()
   event.stopPropagation()
@@ -133,16 +134,21 @@ function handleStepKey(event: KeyboardEvent, run: Run, controls: Controls): void
 /**
  * Selects the previous or next step on the lane or, with `across`, the step nearest in time on another lane.
  */
-function moveSelection(run: Run, { chosen, choose }: Controls, direction: -1 | 1, across: boolean): void {
+function moveSelection(
+  run: Run,
+  { selectedStep, choose }: Controls,
+  direction: -1 | 1,
+  across: boolean,
+): void {
   const { trace } = run
   const horizon = Math.max(furthestTickShown(run), run.shownTick)
-  const step = chosen && stepOf(trace, chosen)
-  if (!chosen || !step) {
+  const step = selectedStep && stepOf(trace, selectedStep)
+  if (!selectedStep || !step) {
     choose(stepNear(trace, run.viewState.get().selected ?? 0, run.shownTick, horizon))
     return
   }
   if (!across) {
-    const next = adjacentStep(trace, chosen, direction)
+    const next = adjacentStep(trace, selectedStep, direction)
     if (next && next.step.tick < horizon) choose(next)
     return
   }
@@ -155,7 +161,7 @@ function moveSelection(run: Run, { chosen, choose }: Controls, direction: -1 | 1
   }
 }
 
-function seek(run: Run, chosen: StepId | null): void {
-  const step = chosen && stepOf(run.trace, chosen)
+function seek(run: Run, selectedStep: StepId | null): void {
+  const step = selectedStep && stepOf(run.trace, selectedStep)
   if (step) void run.player.seek(step.tick + 1)
 }

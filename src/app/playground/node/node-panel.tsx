@@ -11,13 +11,13 @@ import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { describeNodeState } from '../../../views/actual-state.ts'
 import { elementCentre, useOpenMenu } from '../../../views/context-menu.ts'
-import { HealthLine } from '../../../views/panel/health-line.tsx'
 import { MemberEntries } from '../../../views/panel/member-entries.tsx'
 import { MemberList } from '../../../views/panel/member-list.tsx'
+import { noteOf } from '../../../views/panel/notes.ts'
 import { PairDetails } from '../../../views/panel/pair-details.tsx'
 import { protocolPanel } from '../../../views/panel/registry.ts'
 import { useRefresh } from '../../../views/use-refresh.ts'
-import { useViewState } from '../../../views/use-run.ts'
+import { useRun, useViewState } from '../../../views/use-run.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
 import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
 import { toggleFollow } from '../lazy-commands.ts'
@@ -80,6 +80,15 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
       <MemberEntries run={run} member={node} />
     </section>
   )
+}
+
+/** Shows a node's local health score (Lifeguard), if the protocol tracks one. */
+function HealthLine({ run, node }: Props) {
+  const words = useMessages()
+  const { params } = useRun(run, (state) => state.scenario)
+  const score = noteOf(run.protocol, run.frame, 'health', node, node)
+  if (score === null || params.awareness !== true || run.frame.up[node] !== 1) return null
+  return <p className="note figure">{score === 0 ? words.swim.healthy : words.swim.slow(score)}</p>
 }
 
 /** The most common faults get a button. The rest are in the menu. */

@@ -44,16 +44,16 @@ export function useSwipePages(
       else align()
     }
     const sizes = new ResizeObserver(align)
-    const looks = new IntersectionObserver(
+    const visibility = new IntersectionObserver(
       (entries) => setSeen((before) => withEntries(before, entries, names, box)),
       { root: box },
     )
-    for (const page of box.children) looks.observe(page)
+    for (const page of box.children) visibility.observe(page)
     sizes.observe(box)
     align()
     box.addEventListener('scroll', scrolled, { passive: true })
     return () => {
-      looks.disconnect()
+      visibility.disconnect()
       sizes.disconnect()
       box.removeEventListener('scroll', scrolled)
       scroll.end()
