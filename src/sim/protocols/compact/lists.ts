@@ -25,6 +25,9 @@ export interface Lists {
    * Returns a view of a list, valid until the next `take`. A node's own list has the node's index as its id.
    */
   at(list: number): Uint16Array
+  /** Read and write one entry, without allocating a view. */
+  get(list: number, member: number): number
+  set(list: number, member: number, rank: number): void
   merge(mine: number, theirs: number, oldest: number): void
   copy(from: number, to: number, oldest: number): number
   nth(list: number, before: number): number
@@ -86,6 +89,10 @@ export function createLists(
     numbers.subarray((list - first) * width, (list - first) * width + nodes)
   return {
     at,
+    get: (list, member) => numbers[(list - first) * width + member] as number,
+    set(list, member, rank) {
+      numbers[(list - first) * width + member] = rank
+    },
     merge: (mine, theirs, oldest) => ops.merge(startOf(mine), startOf(theirs), startOf(oldest), length),
     copy: (from, to, oldest) => ops.copy(startOf(from), startOf(to), startOf(oldest), length) - padding,
     nth: (list, before) => ops.nth(startOf(list), before),

@@ -58,7 +58,7 @@ export function createOrders(
     for (let index = 0, gap = 0; index < nodes; index++) {
       if (left[gap] === index) gap++
       else items[index - gap] = member
-      member = (member + stride) % nodes
+      member += member + stride < nodes ? stride : stride - nodes
     }
     return items
   }

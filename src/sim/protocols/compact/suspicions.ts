@@ -31,7 +31,6 @@ export function createSuspicions(nodes: number, cursor: RowCursor, settled: ByMe
     const { member, bounds, startTick, deadlineTick, accusers } = suspicion
     const kind = kindOf.get(bounds) ?? kinds.push(bounds) - 1
     kindOf.set(bounds, kind)
-    columns.members[index] = member
     columns.numbers[WIDTH * index + START] = startTick
     columns.numbers[WIDTH * index + DEADLINE] = deadlineTick
     columns.numbers[WIDTH * index + KIND] = kind
@@ -82,7 +81,7 @@ export function createSuspicions(nodes: number, cursor: RowCursor, settled: ByMe
       let index = suspicion.accusers.length === 1 ? -1 : suspicionIndex(columns, member)
       if (columns === undefined || index < 0) {
         columns = columnsHere()
-        index = columns.end++
+        index = appendMember(columns, member)
         columns.count++
       } else invalidateFirst(columns, index)
       const first = firsts[cursor.row] as number
@@ -122,8 +121,8 @@ export interface SuspicionColumns {
   begin: number
   end: number
   count: number
-  /** The index found by the last lookup. */
-  asked: number
+  /** A hash table of the entries by member, with linear probing. A slot holds an index plus one, or 0. */
+  slots: Uint16Array
 }
 
 const [START, DEADLINE, KIND] = [0, 1, 2]
@@ -135,12 +134,23 @@ const MIN_CAPACITY = 4
 /** Returns the member's index, or −1 if it is not suspected. */
 export function suspicionIndex(columns: SuspicionColumns | undefined, member: number): number {
   if (columns === undefined) return -1
-  // The same member is usually looked up several times in a row.
-  if (columns.members[columns.asked] === member) return columns.asked
-  const index = columns.members.indexOf(member, columns.begin)
-  if (index < 0 || index >= columns.end) return -1
-  columns.asked = index
+  return (columns.slots[slotOf(columns, member)] as number) - 1
+}
+
+/** Adds an entry for a member that has none, and returns its index. */
+export function appendMember(columns: SuspicionColumns, member: number): number {
+  const index = columns.end++
+  columns.slots[slotOf(columns, member)] = index + 1
+  columns.members[index] = member
   return index
+}
+
+/** Returns the member's slot, or the empty one where it belongs. Removed entries keep theirs until compaction. */
+function slotOf({ slots, members }: SuspicionColumns, member: number): number {
+  // Suspects are often consecutive; the multiplication spreads them out.
+  let slot = (Math.imul(member, 0x9e3779b1) >>> 1) % slots.length
+  while (slots[slot] !== 0 && members[(slots[slot] as number) - 1] !== member) slot = (slot + 1) % slots.length
+  return slot
 }
 
 /** Removes the entry at an index. */
@@ -189,13 +199,12 @@ export function compactColumns(old: SuspicionColumns | undefined, max: number): 
     begin: 0,
     end: 0,
     count,
-    asked: 0,
+    slots: new Uint16Array(capacity + (capacity >> 2)),
   }
   if (old === undefined) return columns
   for (let index = old.begin; index < old.end; index++) {
     if (old.members[index] === NOBODY) continue
-    const next = columns.end++
-    columns.members[next] = old.members[index] as number
+    const next = appendMember(columns, old.members[index] as number)
     for (let i = 0; i < WIDTH; i++)
       columns.numbers[WIDTH * next + i] = old.numbers[WIDTH * index + i] as number
     for (let i = 0; i < max; i++) columns.accusers[max * next + i] = old.accusers[max * index + i] as number

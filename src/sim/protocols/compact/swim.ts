@@ -31,13 +31,7 @@ export function createCompactSwim(
     cursor.row = nodeIndex
   }
   const rows = createRows(nodes, UNKNOWN_RECORD, range)
-  const field = (number: number): RowField => ({
-    rows,
-    get row() {
-      return cursor.row
-    },
-    field: number,
-  })
+  const field = (index: number): RowField => ({ rows, cursor, field: index })
   const lists = {
     statuses: field(0),
     incarnations: field(1),

@@ -29,7 +29,7 @@ export interface Beliefs {
 
 export function createBeliefs(lists: Lists, numbering: Numbering): Beliefs {
   const of: Beliefs['of'] = (node, member, clockMs, settings) => {
-    const number = lists.at(node)[member] as number
+    const number = lists.get(node, member)
     if (member === node) return LIVE
     if (number === NEVER_HEARD) return UNKNOWN
     if (number === FORGOTTEN) return REMOVED
@@ -40,15 +40,15 @@ export function createBeliefs(lists: Lists, numbering: Numbering): Beliefs {
   const stampOf = (node: number, member: number, belief: number): number =>
     belief === UNKNOWN || belief === REMOVED
       ? ABSENT
-      : numbering.stampMsOf(member, lists.at(node)[member] as number)
+      : numbering.stampMsOf(member, lists.get(node, member))
   return {
     of,
     stampSelf({ nodeIndex, clockMs }) {
-      const own = lists.at(nodeIndex)[nodeIndex] as number
+      const own = lists.get(nodeIndex, nodeIndex)
       const announcedMs = own === NEVER_HEARD ? clockMs : numbering.stampMsOf(nodeIndex, own)
       // Compute the rank first, since that may shift the ranks in the list.
       const number = numbering.numberOf(nodeIndex, Math.max(clockMs, announcedMs))
-      lists.at(nodeIndex)[nodeIndex] = number
+      lists.set(nodeIndex, nodeIndex, number)
     },
     observeClock(state, { nodeIndex, clockMs, params }) {
       if (clockMs < state.clockMs) {

@@ -56,34 +56,37 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
   /** Copies the node's list into `to`, without the entries that are stale by its clock. */
   const copyLive = ({ nodeIndex, clockMs, params }: CompactEnv, to: number): SentList => {
     let entries = lists.copy(nodeIndex, to, oldestFor(clockMs - params.tFailMs))
-    const sent = lists.at(to)
-    if (sent[nodeIndex] === 0) {
-      sent[nodeIndex] = lists.at(nodeIndex)[nodeIndex] as number
+    if (lists.get(to, nodeIndex) === 0) {
+      lists.set(to, nodeIndex, lists.get(nodeIndex, nodeIndex))
       entries++
     }
     return { body: to, bytes: entries * BYTES_PER_ENTRY }
   }
   const introduce = ({ nodeIndex }: CompactEnv): SentList<Introduction> => {
-    const stampMs = numbering.stampMsOf(nodeIndex, lists.at(nodeIndex)[nodeIndex] as number)
+    const stampMs = numbering.stampMsOf(nodeIndex, lists.get(nodeIndex, nodeIndex))
     return { body: { member: nodeIndex, stampMs }, bytes: BYTES_PER_ENTRY }
   }
 
   /** Picks gossip partners among the live members and the seeds that the node does not list. */
   const choose = (live: SentList, env: CompactEnv): readonly number[] => {
-    const { nodeIndex, clockMs, params, seeds } = env
-    const list = lists.at(live.body)
-    const own = list[nodeIndex] as number
-    const unlistedSeeds = seeds.filter((seed) =>
-      [UNKNOWN, REMOVED].includes(beliefs.of(nodeIndex, seed, clockMs, params)),
-    )
+    const { nodeIndex, nodes, clockMs, params, seeds } = env
+    const unlistedSeeds = seeds.filter((seed) => {
+      const belief = beliefs.of(nodeIndex, seed, clockMs, params)
+      return belief === UNKNOWN || belief === REMOVED
+    })
     const count = live.bytes / BYTES_PER_ENTRY - 1 + unlistedSeeds.length
     if (count === 0) return pickSome(seeds, 1, env.rng('seed'))
-    list[nodeIndex] = 0
-    for (const seed of unlistedSeeds) list[seed] = FORGOTTEN
     const indexes =
       params.spread === 'broadcast'
         ? Array.from({ length: count }, (_, before) => before)
         : pickIndexes(count, params.fanout, env.rng('target'))
+    // In a converged cluster every other member is a candidate, so the list need not be scanned.
+    if (live.bytes === nodes * BYTES_PER_ENTRY && unlistedSeeds.length === 0)
+      return indexes.map((index) => (index < nodeIndex ? index : index + 1))
+    const list = lists.at(live.body)
+    const own = list[nodeIndex] as number
+    list[nodeIndex] = 0
+    for (const seed of unlistedSeeds) list[seed] = FORGOTTEN
     const selected = indexes.map((before) => lists.nth(live.body, before))
     for (const seed of unlistedSeeds) list[seed] = 0
     list[nodeIndex] = own
@@ -134,7 +137,7 @@ export function createMerging(
   const listOf = ({ member, stampMs }: Introduction): number => {
     const number = numbering.numberOf(member, stampMs)
     lists.at(scratch).fill(0)
-    lists.at(scratch)[member] = number
+    lists.set(scratch, member, number)
     return scratch
   }
   const withoutFuture = (list: number, newestMs: number): number => {
@@ -149,19 +152,19 @@ export function createMerging(
       const { tFailMs, maxFutureMs } = params
       const list = typeof body === 'number' ? body : listOf(body)
       const received = maxFutureMs > 0 ? withoutFuture(list, clockMs + maxFutureMs) : list
-      const own = lists.at(nodeIndex)[nodeIndex] as number
+      const own = lists.get(nodeIndex, nodeIndex)
       lists.merge(nodeIndex, received, oldestFor(clockMs - tFailMs))
-      lists.at(nodeIndex)[nodeIndex] = own
+      lists.set(nodeIndex, nodeIndex, own)
     },
     garble(body, subject, bit) {
       if (typeof body !== 'number')
         return body.member === subject ? { ...body, stampMs: flipBit(body.stampMs, bit) } : body
-      const number = lists.at(body)[subject] as number
+      const number = lists.get(body, subject)
       if (number === 0) return body
       const flipped = numbering.numberOf(subject, flipBit(numbering.stampMsOf(subject, number), bit))
       const copy = lists.take()
       lists.at(copy).set(lists.at(body))
-      lists.at(copy)[subject] = flipped
+      lists.set(copy, subject, flipped)
       return copy
     },
   }

@@ -29,7 +29,6 @@ import { type Update, updateBytes } from './update.ts'
 /** Applies a received or local update, and queues it for dissemination if it is new. */
 export function applyUpdate(state: SwimState, update: Update, settings: SwimSettings, env: Env): void {
   const { word, member, incarnation, from } = update
-  const stored = at(state.incarnations, member)
   if (word === 'whose') return
   if (word === 'left') {
     applyLeaveIntent(state, update, settings, env)
@@ -73,7 +72,8 @@ export function applyUpdate(state: SwimState, update: Update, settings: SwimSett
       )
       rebroadcast(state, update, settings)
       return
-    case 'bury':
+    case 'bury': {
+      const stored = at(state.incarnations, member)
       dropSuspicion(state, member)
       // The paper's confirm may carry an older incarnation than the stored one.
       setStatus(
@@ -90,6 +90,7 @@ export function applyUpdate(state: SwimState, update: Update, settings: SwimSett
       // Reuse the update object where possible, since thousands of nodes share it.
       rebroadcast(state, incarnation < stored ? { ...update, incarnation: stored } : update, settings)
       return
+    }
   }
 }
 
@@ -112,13 +113,15 @@ export function heldStateOf(state: SwimState, member: number, { self }: Env): He
 }
 
 function ageOf(state: SwimState, update: Update): IncarnationAge {
-  const { statuses, incarnations, addresses } = state
-  const { word, member, incarnation, address, place } = update
-  const isKnown = at(statuses, member) !== NOT_LISTED
-  const isElsewhere = address !== at(addresses, member) || place !== nameHolder(state, member)
-  if (word === 'alive' && isKnown && isElsewhere) return 'elsewhere'
-  const stored = at(incarnations, member)
+  const { word, member, incarnation } = update
+  if (word === 'alive' && isFromOtherAddress(state, update)) return 'elsewhere'
+  const stored = at(state.incarnations, member)
   return incarnation < stored ? 'older' : incarnation > stored ? 'newer' : 'same'
+}
+
+function isFromOtherAddress(state: SwimState, { member, address, place }: Update): boolean {
+  if (at(state.statuses, member) === NOT_LISTED) return false
+  return address !== at(state.addresses, member) || place !== nameHolder(state, member)
 }
 
 /**

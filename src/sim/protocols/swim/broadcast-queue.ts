@@ -49,7 +49,7 @@ export function emptyQueue<T>(): BroadcastQueue<T> {
 export function enqueue<T>(
   queue: BroadcastQueue<T>,
   subject: number,
-  news: T,
+  update: T,
   bytes: number,
   transmits = 0,
 ): void {
@@ -58,10 +58,10 @@ export function enqueue<T>(
   const key = transmits * ONCE + (MAX_BYTES - 1 - bytes) * IDS + (IDS - 1 - queue.nextId++)
   // A new update usually goes first.
   if (key < (queue.sortKeys.at(-1) ?? Number.POSITIVE_INFINITY)) {
-    queue.updates.push(news)
+    queue.updates.push(update)
     queue.subjects.push(subject)
     queue.sortKeys.push(key)
-  } else insertSorted(queue, { updates: [news], subjects: [subject], sortKeys: [key] })
+  } else insertSorted(queue, { updates: [update], subjects: [subject], sortKeys: [key] })
   if (queue.sortKeys.length > MAX_QUEUED) removeFrom(queue, 0, queue.sortKeys.length - TRIMMED_LENGTH)
 }
 
@@ -77,11 +77,11 @@ export function takeBroadcasts<T>(queue: BroadcastQueue<T>, budget: PiggybackBud
   return taken
 }
 
-function takesAll(turns: readonly number[], { count, bytes, overhead }: PiggybackBudget): boolean {
+function takesAll(sortKeys: readonly number[], { count, bytes, overhead }: PiggybackBudget): boolean {
   let size = 0
-  for (let index = turns.length - 1; index >= 0 && size <= bytes; index--)
-    size += bytesOf(turns[index] as number) + overhead
-  return turns.length <= count && size <= bytes
+  for (let index = sortKeys.length - 1; index >= 0 && size <= bytes; index--)
+    size += bytesOf(sortKeys[index] as number) + overhead
+  return sortKeys.length <= count && size <= bytes
 }
 
 /** Fast path: when everything fits, the order does not change. */
@@ -143,25 +143,31 @@ function removeFrom<T>(
   }
 }
 
-/** Merges sorted entries into the queue. */
-function insertSorted<T>(queue: BroadcastQueue<T>, { updates, subjects, sortKeys }: Entries<T>): void {
-  for (let until = sortKeys.length, from = until; until > 0; until = from) {
-    const index = insertionIndex(sortKeys[until - 1] as number, queue.sortKeys)
-    const next = queue.sortKeys[index - 1] ?? Number.POSITIVE_INFINITY
-    do from--
-    while (from > 0 && (sortKeys[from - 1] as number) < next)
-    queue.updates.splice(index, 0, ...updates.slice(from, until))
-    queue.subjects.splice(index, 0, ...subjects.slice(from, until))
-    queue.sortKeys.splice(index, 0, ...sortKeys.slice(from, until))
+/** Merges sorted entries into the queue in one pass from its end, where most of them belong. */
+function insertSorted<T>(queue: BroadcastQueue<T>, entries: Entries<T>): void {
+  const move = (source: Entries<T>, from: number, to: number): void => {
+    queue.updates[to] = source.updates[from] as T
+    queue.subjects[to] = source.subjects[from] as number
+    queue.sortKeys[to] = source.sortKeys[from] as number
+  }
+  let old = queue.sortKeys.length
+  let left = entries.sortKeys.length
+  // Grow the columns in order, so that they never have holes.
+  for (let index = 0; index < left; index++) move(entries, index, old + index)
+  while (left > 0) {
+    const to = old + left - 1
+    if (old > 0 && (queue.sortKeys[old - 1] as number) < (entries.sortKeys[left - 1] as number))
+      move(queue, --old, to)
+    else move(entries, --left, to)
   }
 }
 
 /** Returns a key's insertion index: after all greater keys. */
-function insertionIndex(key: number, turns: readonly number[]): number {
-  let [low, high] = [0, turns.length]
+function insertionIndex(key: number, sortKeys: readonly number[]): number {
+  let [low, high] = [0, sortKeys.length]
   while (low < high) {
     const middle = (low + high) >> 1
-    if ((turns[middle] as number) > key) low = middle + 1
+    if ((sortKeys[middle] as number) > key) low = middle + 1
     else high = middle
   }
   return low

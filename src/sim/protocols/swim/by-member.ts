@@ -5,10 +5,13 @@
 /** One number per member. */
 export type ByMember = Uint8Array | Int32Array | Float64Array | RowField
 
-/** One field of one compact row. */
+/**
+ * One field of the compact row that the cursor selects. It is plain data: an object literal with a getter
+ * would be a hash table in V8, and this is read several times per update.
+ */
 export interface RowField {
   readonly rows: Rows
-  readonly row: number
+  readonly cursor: { readonly row: number }
   readonly field: number
 }
 
@@ -35,17 +38,17 @@ export interface ProbeOrder extends Iterable<number> {
 /** Returns a member's value. */
 export function at(numbers: ByMember, member: number): number {
   if (ArrayBuffer.isView(numbers)) return numbers[member] as number
-  return numbers.rows.read(numbers.row, numbers.field, member)
+  return numbers.rows.read(numbers.cursor.row, numbers.field, member)
 }
 
 /** Sets a member's value. */
 export function put(numbers: ByMember, member: number, value: number): void {
   if (ArrayBuffer.isView(numbers)) numbers[member] = value
-  else numbers.rows.write(numbers.row, numbers.field, member, value)
+  else numbers.rows.write(numbers.cursor.row, numbers.field, member, value)
 }
 
 /** Sets every member's value. */
 export function fill(numbers: ByMember, value: number): void {
   if (ArrayBuffer.isView(numbers)) numbers.fill(value)
-  else numbers.rows.fill(numbers.row, numbers.field, value)
+  else numbers.rows.fill(numbers.cursor.row, numbers.field, value)
 }

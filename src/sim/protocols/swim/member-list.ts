@@ -118,15 +118,16 @@ export function pickRandomMembers(
   return picked
 }
 
-function allBut(order: ProbeOrder, members: readonly number[], { nodes }: Env): number[] {
+function allBut(order: ProbeOrder, members: readonly number[], { nodes }: Env): Uint16Array {
   const isOut = new Uint8Array(nodes)
   for (const member of members) isOut[member] = 1
-  const others: number[] = []
-  for (let index = 0; index < order.length; index++) {
-    const member = order.at(index) as number
-    if (isOut[member] === 0) others.push(member)
+  const others = order.copy?.() ?? Uint16Array.from(order)
+  let count = 0
+  for (let index = 0; index < others.length; index++) {
+    const member = others[index] as number
+    if (isOut[member] === 0) others[count++] = member
   }
-  return others
+  return others.subarray(0, count)
 }
 
 /** Returns the members' positions in the order, ascending. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   accusersAt,
+  appendMember,
   compactColumns,
   NOBODY,
   removeSuspicionAt,
@@ -10,10 +11,10 @@ import {
 
 function columnsOf(...members: number[]): SuspicionColumns {
   const columns = compactColumns(undefined, 2)
-  columns.members.set(members)
+  for (const member of members) appendMember(columns, member)
   columns.numbers.set(members.flatMap((member) => [member, member, member]))
   columns.accusers.set(members.flatMap((member) => [member, member]))
-  return { ...columns, end: members.length, count: members.length }
+  return { ...columns, count: members.length }
 }
 
 test('an unsuspected member has no index, not even in the spare capacity', () => {
