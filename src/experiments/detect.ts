@@ -7,7 +7,7 @@ import { ok, type Result } from '../sim/core/result.ts'
 import { createRng } from '../sim/core/rng.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
-import { createCrowdEngine, hasCompactVariant } from '../sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine, hasCompactVariant } from '../sim/engine/fast/large-cluster.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { MAX_COPIED_NODES } from './cluster.ts'
 import { measureSteadyState, type SteadyState } from './counters.ts'
@@ -206,7 +206,7 @@ function createConvergedCluster(scenario: Scenario) {
   const { nodes, seed } = scenario
   const { ticksPerRound } = scenario.params
   const counted = { sent: 0, received: 0, sentBytes: 0, receivedBytes: 0 }
-  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY, ({ bytes }, isLost) => {
+  const engine = createLargeClusterEngine(scenario, LOCAL_REGISTRY, ({ bytes }, isLost) => {
     counted.sent++
     counted.sentBytes += bytes
     if (isLost) return

@@ -6,7 +6,7 @@
 import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../sim/core/false-positive.ts'
 import { ok, type Result } from '../sim/core/result.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { createCrowdEngine } from '../sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { countNonLivePairs, createUntracedEngine, MAX_COPIED_NODES, quietScenario } from './cluster.ts'
 import type { OnProgress } from './progress.ts'
@@ -54,7 +54,7 @@ export function measureStaleness(
 function countStale(scenario: Scenario, rounds: number, onProgress?: OnProgress): number {
   const engine =
     scenario.nodes > MAX_COPIED_NODES
-      ? createCrowdEngine(scenario, LOCAL_REGISTRY)
+      ? createLargeClusterEngine(scenario, LOCAL_REGISTRY)
       : createUntracedEngine({ scenario })
   let count = 0
   for (let round = WARM_UP_ROUNDS; round < WARM_UP_ROUNDS + rounds; round++) {

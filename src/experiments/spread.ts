@@ -9,7 +9,7 @@ import { createRng } from '../sim/core/rng.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { type Exchange, spreadTheory } from '../sim/core/spread-theory.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
-import { createCrowdEngine } from '../sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Checkpoint } from '../sim/engine/traced/checkpoint.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
@@ -74,7 +74,7 @@ export function spreadTrials(scenario: Scenario, trials: number, onProgress?: On
  */
 function spreadInLargeCluster(scenario: Scenario, trials: number, onProgress?: OnProgress): Float64Array {
   const { nodes, params } = scenario
-  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
+  const engine = createLargeClusterEngine(scenario, LOCAL_REGISTRY)
   let round = 0
   const next = (): void => engine.run(++round * params.ticksPerRound)
   const minOf = (origin: number, of: 'live' | 'stamp'): number =>

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Message } from '../../src/sim/core/protocol.ts'
 import { readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
 import { type FastEngine, supportsFastEngine } from '../../src/sim/engine/fast/fast-engine.ts'
-import { compactTimestamps, createCrowdEngine } from '../../src/sim/engine/fast/large-cluster.ts'
+import { compactTimestamps, createLargeClusterEngine } from '../../src/sim/engine/fast/large-cluster.ts'
 import type { NodeRecorder } from '../../src/sim/engine/node/node-recorder.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine, type LocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
@@ -85,7 +85,7 @@ describe('compact lists give the same result as full ones', () => {
   invariant('and so they do among hundreds', share(20), many, ({ scenario, rounds }) => {
     const engines = [
       createLocalEngine({ scenario, registry, records: false }),
-      createCrowdEngine(scenario, registry),
+      createLargeClusterEngine(scenario, registry),
     ]
     for (const engine of engines) engine.run(rounds * scenario.params.ticksPerRound)
     const [whole, compact] = engines.map(beliefs)
@@ -97,7 +97,7 @@ describe('compact lists give the same result as full ones', () => {
     const scenario = known(any)
     const { actions } = scenario
     const whole = createLocalEngine({ scenario, registry, records: false })
-    const crowd = createCrowdEngine({ ...scenario, actions: [] }, registry)
+    const crowd = createLargeClusterEngine({ ...scenario, actions: [] }, registry)
     const { ticksPerRound } = scenario.params
     for (let round = 1; round <= rounds; round++) {
       // It receives each action only when that is due.
@@ -114,7 +114,7 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
     const messages = listen()
     const whole = createLocalEngine({ scenario, registry, recordOf: messages.recordOf })
     const fastMessages = listen()
-    const crowd = createCrowdEngine(scenario, registry, (message) =>
+    const crowd = createLargeClusterEngine(scenario, registry, (message) =>
       fastMessages.recordOf().sent(message, false),
     )
     for (let round = 1; round <= rounds; round++) {

@@ -4,7 +4,7 @@ import { ABSENT, UNKNOWN } from '../../src/sim/core/belief.ts'
 import type { Message } from '../../src/sim/core/protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { type FastEngine, supportsFastEngine } from '../../src/sim/engine/fast/fast-engine.ts'
-import { createCrowdEngine } from '../../src/sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../src/sim/engine/fast/large-cluster.ts'
 import { readRoundSample } from '../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
@@ -29,7 +29,7 @@ const judgementsOf = ({ hosts }: FastEngine) => hosts.map((host) => host?.member
 function agree(scenario: Scenario, rounds: number): void {
   const [messages, fastMessages] = [listen(), listen()]
   const whole = createLocalEngine({ scenario, registry, onTransmit: messages.onTransmit })
-  const crowd = createCrowdEngine(scenario, registry, fastMessages.onTransmit)
+  const crowd = createLargeClusterEngine(scenario, registry, fastMessages.onTransmit)
   for (let round = 1; round <= rounds; round++) {
     for (const engine of [whole, crowd]) engine.run(round * scenario.params.ticksPerRound)
     const member = round % scenario.nodes

@@ -3,7 +3,7 @@ import type { RoundSample } from '../../src/session/samples/round-samples.ts'
 import { ABSENT, LIVE } from '../../src/sim/core/belief.ts'
 import { scenarioDeclaration } from '../../src/sim/core/custom-protocol.ts'
 import { scheduleOf } from '../../src/sim/core/schedule.ts'
-import { createCrowdEngine } from '../../src/sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../src/sim/engine/fast/large-cluster.ts'
 import { readRoundSample } from '../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
@@ -32,7 +32,7 @@ export function sampleOf(nodes: number, fields: Partial<RoundSample> = {}): Roun
 /** Runs a scenario in the fast engine. Returns a function that gives what the views read at a round. */
 export function sampleRounds(raw: object, member: number, rounds: number) {
   const scenario = scenarioOf(raw)
-  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
+  const engine = createLargeClusterEngine(scenario, LOCAL_REGISTRY)
   const all = Array.from({ length: rounds + 1 }, (_, round) => {
     engine.run(round * scenario.params.ticksPerRound)
     return readRoundSample(engine, member, round)

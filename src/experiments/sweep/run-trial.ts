@@ -1,7 +1,7 @@
 /** Runs one trial of each measure that `measures.ts` declares. */
 
 import type { FastEngine } from '../../sim/engine/fast/fast-engine.ts'
-import { createCrowdEngine } from '../../sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { countNonLivePairs, createUntracedEngine } from '../cluster.ts'
 import { createCounter } from '../counters.ts'
@@ -91,7 +91,7 @@ const noticing: TrialRunner = ({ scenario, tick, node }) => {
 const growing: TrialRunner = ({ scenario, tick, node }) => {
   if (node === null) throw new Error('the trial has no source node')
   let [messages, bytes] = [0, 0]
-  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY, (message) => {
+  const engine = createLargeClusterEngine(scenario, LOCAL_REGISTRY, (message) => {
     messages++
     bytes += message.bytes
   })

@@ -10,8 +10,8 @@
  * streams, dead members kept for a while, and a fallback ping over a stream (`tcpPing`). The three parts of
  * Lifeguard (Dadgar, Phillips and Currey 2017) are the switches `awareness` (LHA-Probe), `dynamicSuspicion`
  * (LHA-Suspicion) and `buddy`. They follow the Lifeguard paper in the `paper` dialect and memberlist's code
- * otherwise. The `serf` dialect is what Serf and Consul run: memberlist plus swim/reconnect.ts and
- * swim/serf.ts.
+ * otherwise. The `serf` dialect is what Serf and Consul run: memberlist plus reconnects
+ * (swim/push-pull.ts) and swim/serf.ts.
  *
  * Where the paper is silent: suspects remain ping targets; a ping from an unlisted member adds it; a node
  * joins by asking a seed for its list; an isolated member asks a seed again (in memberlist only an operator
@@ -22,7 +22,7 @@
  * If a process advertises another's address, that node gets its messages and ignores pings not meant for it.
  * The process is then declared dead, hears of it over a stream and refutes, over and over.
  *
- * Assumes that acks arrive in time; swim/timing.ts has the exact conditions.
+ * Assumes that acks arrive in time; swim/limits.ts has the exact conditions.
  *
  * Not guaranteed: that all members agree at any moment; that a healthy member is never suspected, or declared
  * dead if it is slow or cut off beyond the suspicion timeout; that a partition longer than that heals, since
@@ -36,7 +36,7 @@ import { err, ok } from '../core/result.ts'
 import { applyUpdate } from './swim/apply-update.ts'
 import { at } from './swim/by-member.ts'
 import { gossip, nextTickerTick } from './swim/gossip.ts'
-import { pushPullScale, retransmitLimit } from './swim/limits.ts'
+import { checkProbeTiming, pushPullScale, retransmitLimit } from './swim/limits.ts'
 import { isAliveOrSuspect } from './swim/member-list.ts'
 import {
   ACK,
@@ -67,14 +67,19 @@ import {
   handlePingReq,
   sendNacks,
 } from './swim/probe.ts'
-import { joinSeed, mergeRemoteState, pushPull, pushPullReply, pushPullRequest } from './swim/push-pull.ts'
-import { reconnect } from './swim/reconnect.ts'
+import {
+  joinSeed,
+  mergeRemoteState,
+  pushPull,
+  pushPullReply,
+  pushPullRequest,
+  reconnect,
+} from './swim/push-pull.ts'
 import { answerConflictQuery, closeVote, countVote, forceLeave } from './swim/serf.ts'
 import { SWIM_PARAMETERS, SWIM_PRESETS, type SwimSettings } from './swim/settings.ts'
 import { restoreMembers, startMember } from './swim/start.ts'
 import { initialSwimState, memberCount, nodeAt, type PlainState, type SwimState } from './swim/state.ts'
 import { dueAt, firstDeadline } from './swim/suspicion.ts'
-import { checkProbeTiming } from './swim/timing.ts'
 import { accusationUpdate, aliveUpdate } from './swim/update.ts'
 
 export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
@@ -99,9 +104,9 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
   checkTiming: checkProbeTiming,
 
   kindsUnder: ({ indirectChecks, awareness, dialect }) => {
-    const asked = indirectChecks === 0 ? [] : awareness ? [PING_REQ, NACK] : [PING_REQ]
+    const indirect = indirectChecks === 0 ? [] : awareness ? [PING_REQ, NACK] : [PING_REQ]
     const votes = dialect === 'serf' ? [VOTE] : []
-    return [PING, ...asked, ACK, GOSSIP, PUSH_PULL, PUSH_PULL_REPLY, ...votes].sort((a, b) => a - b)
+    return [PING, ...indirect, ACK, GOSSIP, PUSH_PULL, PUSH_PULL_REPLY, ...votes].sort((a, b) => a - b)
   },
   canReply: () => true,
   removes: ({ dialect }) => dialect === 'serf',

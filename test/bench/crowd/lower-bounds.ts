@@ -3,7 +3,7 @@
  * and alternates between the two in one process, so that the ratios hold on a busy machine.
  */
 import { createRng } from '../../../src/sim/core/rng.ts'
-import { createListMemory, createListWork } from '../../../src/sim/engine/fast/wasm-lists.ts'
+import { createListMemory, createListOps } from '../../../src/sim/engine/fast/wasm-lists.ts'
 import { PAGE } from '../../../src/sim/protocols/compact/lists.ts'
 import type { SwimBody } from '../../../src/sim/protocols/swim/messages.ts'
 import { median } from '../statistics.ts'
@@ -55,7 +55,7 @@ function createBareLoops(nodes: number) {
   const memory = createListMemory(Math.ceil(((2 * nodes + 1) * length) / PAGE))
   // Untouched pages would all be the same page of zeros, which stays in the cache.
   new Uint16Array(memory.buffer).fill(1)
-  const ops = createListWork(memory)
+  const ops = createListOps(memory)
   const [lists, copies, bounds] = [0, nodes * length, 2 * nodes * length]
   const rng = createRng(1, 0, 0, 'sender')
   const mergeFrom = (senders: number): void => {

@@ -1,7 +1,7 @@
 import type { Params } from '../../../src/sim/core/parameter.ts'
 import type { Message } from '../../../src/sim/core/protocol.ts'
 import { type Action, readScenario } from '../../../src/sim/core/scenario.ts'
-import { createCrowdEngine } from '../../../src/sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../../src/sim/engine/fast/large-cluster.ts'
 import { type RoundSends, readRoundSample } from '../../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
@@ -22,7 +22,7 @@ export function openCrowd(
   const read = readScenario(raw, { ...LOCAL_REGISTRY, maximumNodes: nodes })
   if (!read.ok) throw new Error(read.problem.code)
   let heard: RoundSends
-  const engine = createCrowdEngine(read.value, LOCAL_REGISTRY, (message, isLost) => {
+  const engine = createLargeClusterEngine(read.value, LOCAL_REGISTRY, (message, isLost) => {
     heard.calls.push(message.from, message.to)
     heard.lost.push(Number(isLost))
     onSend?.(message, isLost)

@@ -235,7 +235,7 @@ for (const { name, program, start, documents } of ENGINES) {
       await openPage()
       await browser.resize(500, 900)
       await browser.click('.more-views')
-      await browser.click('.views-menu button:nth-child(3)')
+      await browser.click(`.views-menu button:nth-child(${MENU_VIEWS.indexOf('code') + 1})`)
       await soon(() => see('.code-text li'))
       await browser.click('.code-bar > .quiet:not(.round)')
       const editor = () =>

@@ -5,7 +5,7 @@ import {
   timeoutRoundsOf,
   withTimeoutRounds,
 } from '../../../src/session/samples/scale-up.ts'
-import { createCrowdEngine } from '../../../src/sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../../src/sim/engine/fast/large-cluster.ts'
 import { readRoundSample } from '../../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { IS_FULL } from '../../support/cases.ts'
@@ -20,7 +20,7 @@ test.each(['push', 'push-pull'])(
     })
     const rounds = 30
     const [doubted, trusted] = [short, withTimeoutRounds(short, safeTimeoutRounds(short))].map((scenario) => {
-      const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
+      const engine = createLargeClusterEngine(scenario, LOCAL_REGISTRY)
       engine.run(rounds * scenario.params.ticksPerRound)
       return readRoundSample(engine, 0, rounds).live
     })
@@ -46,7 +46,7 @@ test('scaling up raises a short timeout, acquaints SWIM nodes, and changes nothi
 
 test('while nodes join, the replies of a seed take a stamp to hundreds in a round; later it grows gradually', () => {
   const params = { exchange: 'push-pull', tFailMs: 60_000, latencyMinTicks: 4, latencyMaxTicks: 4 }
-  const engine = createCrowdEngine(scenarioOf({ nodes: 1024, params }), LOCAL_REGISTRY)
+  const engine = createLargeClusterEngine(scenarioOf({ nodes: 1024, params }), LOCAL_REGISTRY)
   const holdersAfter = (round: number): number => {
     engine.run(round * 10)
     const { has, stamps } = readRoundSample(engine, 597, round)

@@ -102,12 +102,12 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
   })
   const roster = createFastRoster(host, processes, queue.hangUp)
   let settled = from?.coordinator.now ?? 0
-  let incidents = createEventQueue(scheduledEventsOf(schedule), settled)
+  let events = createEventQueue(scheduledEventsOf(schedule), settled)
 
-  const nextTick = (): number => Math.min(incidents.nextTick, queue.nextTick(), roster.nextTick())
+  const nextTick = (): number => Math.min(events.nextTick, queue.nextTick(), roster.nextTick())
   const settle = (tick: number): void => {
     roster.endDue(tick)
-    for (const change of changesAt(incidents, tick))
+    for (const change of changesAt(events, tick))
       if (isLocal(change.node)) roster.inject(change, tick)
       else if (change.does !== 'freeze') queue.hangUp(change.node)
     roster.resumeDue(tick)
@@ -138,17 +138,17 @@ export function createFastEngine(options: FastEngineOptions): FastShard {
     },
     follow(next) {
       const schedule = scheduleOf(next, registry.faults)
-      incidents = createEventQueue(scheduledEventsOf(schedule), settled)
+      events = createEventQueue(scheduledEventsOf(schedule), settled)
       host.follow(schedule)
     },
   }
 }
 
 /** Takes the process changes due at a tick. */
-function changesAt(incidents: EventQueue<ScheduledEvent>, tick: number): readonly ProcessChange[] {
+function changesAt(events: EventQueue<ScheduledEvent>, tick: number): readonly ProcessChange[] {
   const changes: ProcessChange[] = []
-  for (let incident = incidents.take(tick); incident !== null; incident = incidents.take(tick))
-    if (incident.change) changes.push(incident.change)
+  for (let event = events.take(tick); event !== null; event = events.take(tick))
+    if (event.change) changes.push(event.change)
   // A process that would end in the tick it starts in never runs and leaves no state.
   return changes.map((change, i) =>
     change.does === 'restart' && changes.slice(i + 1).some((later) => endsSameNode(change, later))

@@ -75,14 +75,14 @@ export function createFastHost({
   let { schedule } = options
   const { scenario } = schedule
   // All clocks are correct and the network is shared, so node 0's schedule serves for every node.
-  const world = createNodeEnvironment(scenario, 0, nodeScheduleOf(schedule, 0))
-  const env = Object.assign(world.env, { copyOf: createPooledCopier() })
+  const environment = createNodeEnvironment(scenario, 0, nodeScheduleOf(schedule, 0))
+  const env = Object.assign(environment.env, { copyOf: createPooledCopier() })
   /** The recorder of the running process. */
   let record: NodeRecorder | null = null
   const dispatch = createDispatch({
     protocol,
     nodes: scenario.nodes,
-    world,
+    world: environment,
     put(message, lost, isGarbled) {
       record?.sent(message, isGarbled)
       onTransmit?.(message, lost >= 0)
@@ -91,10 +91,10 @@ export function createFastHost({
   })
 
   const switchTo = (process: FastProcess, tick: number): void => {
-    world.moveTo(process.node)
-    world.setSeeds(process.seeds)
-    if (process.identity) world.setIdentity(process.identity)
-    world.setTick(tick, tick + 1)
+    environment.moveTo(process.node)
+    environment.setSeeds(process.seeds)
+    if (process.identity) environment.setIdentity(process.identity)
+    environment.setTick(tick, tick + 1)
     process.tick = tick
     record = process.record
   }
@@ -111,10 +111,10 @@ export function createFastHost({
     elapse,
     start(node, from, { tick, nextSeq, memory } = INITIAL_START) {
       const seeds = from?.seeds ?? seedsOf(schedule, node)
-      world.moveTo(node)
-      world.setSeeds(seeds)
-      if (from) world.setIdentity(from.identity)
-      world.setTick(from?.tick ?? tick, from ? from.tick + 1 : tick)
+      environment.moveTo(node)
+      environment.setSeeds(seeds)
+      if (from) environment.setIdentity(from.identity)
+      environment.setTick(from?.tick ?? tick, from ? from.tick + 1 : tick)
       const begin = (): NodeState =>
         memory === null ? protocol.start(env) : resumeFrom(protocol, memory, env)
       const process: FastProcess = {
@@ -159,7 +159,7 @@ export function createFastHost({
     },
     follow(next) {
       schedule = next
-      world.schedule = nodeScheduleOf(next, 0)
+      environment.schedule = nodeScheduleOf(next, 0)
     },
   }
 }

@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/scenario.ts'
 import type { NodeRange } from '../../core/shards.ts'
 import { createLists, pagesFor } from '../../protocols/compact/lists.ts'
 import { createCompactSwim } from '../../protocols/compact/swim.ts'
-import { createNumbering, type RegularTimes, regularTimes } from '../../protocols/compact/timestamp-ranks.ts'
+import { createRanks, type RegularTimes, regularTimes } from '../../protocols/compact/timestamp-ranks.ts'
 import { createCompactTimestamps } from '../../protocols/compact/timestamps.ts'
 import { swim } from '../../protocols/swim.ts'
 import { timestamps } from '../../protocols/timestamps.ts'
@@ -19,7 +19,7 @@ import {
   supportsFastEngine,
 } from './fast-engine.ts'
 import { createListTransfer, type ListTransfer } from './list-transfer.ts'
-import { createListMemory, createListWork } from './wasm-lists.ts'
+import { createListMemory, createListOps } from './wasm-lists.ts'
 
 /** Whether the protocol has a compact variant for thousands of nodes. */
 export function hasCompactVariant(protocol: string): boolean {
@@ -27,7 +27,7 @@ export function hasCompactVariant(protocol: string): boolean {
 }
 
 /** Creates a single-threaded engine without a trace, with compact lists where the protocol has them. */
-export function createCrowdEngine(
+export function createLargeClusterEngine(
   scenario: Scenario,
   registry: EngineRegistry,
   onSend?: FastEngineOptions['onTransmit'],
@@ -50,7 +50,7 @@ export function compactVariantOf(scenario: Scenario, inFlight: () => Iterable<un
   if (scenario.code !== undefined) return null
   if (scenario.protocol === timestamps.name) return compactTimestamps(scenario, inFlight, range)
   return scenario.protocol === swim.name
-    ? { protocol: createCompactSwim(scenario.nodes, range), shipping: undefined }
+    ? { protocol: createCompactSwim(scenario.nodes, range), transfer: undefined }
     : null
 }
 
@@ -58,7 +58,7 @@ export function compactVariantOf(scenario: Scenario, inFlight: () => Iterable<un
 export interface CompactTimestamps {
   readonly protocol: ReturnType<typeof createCompactTimestamps>
   /** Absent when all nodes run in one shard. */
-  readonly shipping?: ListTransfer
+  readonly transfer?: ListTransfer
 }
 
 /**
@@ -78,10 +78,10 @@ export function compactTimestamps(
     yield* held
     for (const body of inFlight()) if (typeof body === 'number') yield body
   }
-  const lists = createLists(nodes, memory, createListWork(memory), used, range)
-  const numbering = createNumbering(nodes, expectedStampsOf(scenario), lists.shift)
-  const shipping = range && createListTransfer({ nodes, range, lists, numbering, held })
-  return { protocol: createCompactTimestamps(lists, shipping?.numbering ?? numbering, held), shipping }
+  const lists = createLists(nodes, memory, createListOps(memory), used, range)
+  const ranks = createRanks(nodes, expectedStampsOf(scenario), lists.shift)
+  const transfer = range && createListTransfer({ nodes, range, lists, ranks, held })
+  return { protocol: createCompactTimestamps(lists, transfer?.ranks ?? ranks, held), transfer }
 }
 
 /** Returns a smaller node count whose lists do fit in memory, or 0. */
@@ -103,12 +103,12 @@ function expectedStampsOf(scenario: Scenario): (node: number) => RegularTimes {
   return (node) => {
     const phase = roundPhaseOf(scenario, node)
     const first = phase === 0 ? timeBase.ticksPerRound : phase
-    const usual =
+    const times =
       byPhase.get(phase) ??
       regularTimes((index) =>
         index === 0 ? 0 : clockAt(first + (index - 1) * timeBase.ticksPerRound, timeBase),
       )
-    byPhase.set(phase, usual)
-    return usual
+    byPhase.set(phase, times)
+    return times
   }
 }

@@ -99,11 +99,11 @@ function bySender(sends: RoundSends, nodes: number): Pick<RoundSample, 'calls' |
   for (let node = 1; node < nodes; node++) (ends[node] as number) += ends[node - 1] as number
   for (let call = lost.length - 1; call >= 0; call--) {
     const from = sends.calls[2 * call] as number
-    const place = (ends[from] as number) - 1
-    ends[from] = place
-    calls[2 * place] = from
-    calls[2 * place + 1] = sends.calls[2 * call + 1] as number
-    lost[place] = sends.lost[call] as number
+    const index = (ends[from] as number) - 1
+    ends[from] = index
+    calls[2 * index] = from
+    calls[2 * index + 1] = sends.calls[2 * call + 1] as number
+    lost[index] = sends.lost[call] as number
   }
   return { calls, lost }
 }

@@ -5,7 +5,7 @@ import { createPlainListOps, type ListMemory, type ListOps, PAGE } from '../../p
  * Returns list operations that handle eight entries at a time, which is five times as fast. Falls back to
  * scalar code if SIMD is unsupported or the content security policy forbids WebAssembly.
  */
-export function createListWork(memory: ListMemory): ListOps {
+export function createListOps(memory: ListMemory): ListOps {
   try {
     const bytes = Uint8Array.from(atob(LIST_WASM_BASE64), (char) => char.charCodeAt(0))
     return instantiateListModule(bytes, memory)

@@ -72,7 +72,7 @@ export function createLists(
   const width = length / BYTES_PER_NUMBER
   /** The padding is 0 in every list, so `copy` always counts it as kept. */
   const padding = width - nodes
-  let numbers = new Uint16Array(memory.buffer)
+  let entries = new Uint16Array(memory.buffer)
   const free: number[] = []
   const startOf = (list: number): number => (list - first) * length
   const nextId = (): number => first + Math.floor(memory.buffer.byteLength / length)
@@ -82,16 +82,16 @@ export function createLists(
     if (free.length > SPARE) return
     const before = nextId()
     memory.grow(Math.ceil((Math.ceil((end - first) / 4 + SPARE) * length) / PAGE))
-    numbers = new Uint16Array(memory.buffer)
+    entries = new Uint16Array(memory.buffer)
     for (let list = nextId() - 1; list >= before; list--) free.push(list)
   }
   const at = (list: number): Uint16Array =>
-    numbers.subarray((list - first) * width, (list - first) * width + nodes)
+    entries.subarray((list - first) * width, (list - first) * width + nodes)
   return {
     at,
-    get: (list, member) => numbers[(list - first) * width + member] as number,
+    get: (list, member) => entries[(list - first) * width + member] as number,
     set(list, member, rank) {
-      numbers[(list - first) * width + member] = rank
+      entries[(list - first) * width + member] = rank
     },
     merge: (mine, theirs, oldest) => ops.merge(startOf(mine), startOf(theirs), startOf(oldest), length),
     copy: (from, to, oldest) => ops.copy(startOf(from), startOf(to), startOf(oldest), length) - padding,
@@ -104,8 +104,8 @@ export function createLists(
     },
     shift(member, from) {
       // Includes unused lists, because finding them would take longer.
-      for (let index = member; index < numbers.length; index += width)
-        if ((numbers[index] as number) >= from) numbers[index] = (numbers[index] as number) + 1
+      for (let index = member; index < entries.length; index += width)
+        if ((entries[index] as number) >= from) entries[index] = (entries[index] as number) + 1
     },
   }
 }
@@ -122,8 +122,8 @@ export function createPlainListOps(memory: Pick<ListMemory, 'buffer'>): ListOps 
     merge(mine, theirs, oldest, length) {
       const [known, received, bounds] = [listAt(mine, length), listAt(theirs, length), listAt(oldest, length)]
       for (let member = 0; member < known.length; member++) {
-        const number = received[member] as number
-        if (number > (known[member] as number) && number >= (bounds[member] as number)) known[member] = number
+        const rank = received[member] as number
+        if (rank > (known[member] as number) && rank >= (bounds[member] as number)) known[member] = rank
       }
     },
     copy(from, to, oldest, length) {
@@ -137,9 +137,9 @@ export function createPlainListOps(memory: Pick<ListMemory, 'buffer'>): ListOps 
       return left
     },
     nth(list, before) {
-      const numbers = listAt(list)
+      const entries = listAt(list)
       let member = 0
-      for (let left = before; ; member++) if (numbers[member] !== 0 && left-- === 0) return member
+      for (let left = before; ; member++) if (entries[member] !== 0 && left-- === 0) return member
     },
   }
 }

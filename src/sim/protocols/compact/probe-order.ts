@@ -86,18 +86,18 @@ export function createOrders(
       write(LENGTH, length + 1)
       return length + 1
     },
-    splice(index, removed, ...put) {
+    splice(index, removed, ...added) {
       const length = read(LENGTH)
-      if (removed === 1 && put.length === 0 && read(STRIDE) !== 0 && gapsHere().length < MAX_GAPS) {
+      if (removed === 1 && added.length === 0 && read(STRIDE) !== 0 && gapsHere().length < MAX_GAPS) {
         gaps[cursor.row] = [...gapsHere(), indexWithGaps(gapsHere(), index)].sort((a, b) => a - b)
         write(LENGTH, length - 1)
         return
       }
       materialize()
       const items = storedRow()
-      items.copyWithin(index + put.length, index + removed, length)
-      items.set(put, index)
-      write(LENGTH, length + put.length - removed)
+      items.copyWithin(index + added.length, index + removed, length)
+      items.set(added, index)
+      write(LENGTH, length + added.length - removed)
     },
     setStrided(first, stride) {
       gaps[cursor.row] = undefined

@@ -25,7 +25,7 @@ export function createRows(
    */
   othersIn(row: number): readonly number[] | null
 } {
-  const { numberOf, withField, use } = createTupleTable(first)
+  const { fieldOf, withField, use } = createTupleTable(first)
   const ids = new Uint16Array((range.end - range.first) * nodes)
   const startOf = (row: number): number => (row - range.first) * nodes
   /** By row: the id shared by all members but the exceptions, or MIXED once there are too many. */
@@ -87,7 +87,7 @@ export function createRows(
   }
   const write = (row: number, field: number, member: number, value: number): void => {
     const before = idOf(row, member)
-    if (numberOf(before, field) === value) return
+    if (fieldOf(before, field) === value) return
     const id = withField(before, field, value)
     use(before, -1)
     use(id, 1)
@@ -95,7 +95,7 @@ export function createRows(
   }
   return {
     write,
-    read: (row, field, member) => numberOf(idOf(row, member), field),
+    read: (row, field, member) => fieldOf(idOf(row, member), field),
     fill(row, field, value) {
       const id = common[row] as number
       if (id !== MIXED && counts[row] === 0) setAll(row, withField(id, field, value))
@@ -117,7 +117,7 @@ export function createRows(
 
 /** Interns tuples of numbers as 16-bit ids. The id of an unused tuple may be reclaimed. */
 export interface TupleTable {
-  numberOf(id: number, field: number): number
+  fieldOf(id: number, field: number): number
   /** Returns the id of the tuple that equals `other` except for one field. */
   withField(other: number, field: number, value: number): number
   /** Adjusts an id's reference count. */
@@ -146,11 +146,11 @@ export function createTupleTable(first: readonly number[]): TupleTable {
       ids.delete(key)
     }
   }
-  const add = (key: string, combination: ArrayLike<number>): number => {
+  const add = (key: string, tuple: ArrayLike<number>): number => {
     if (next === MAX_IDS && free.length === 0) collect()
     const id = next < MAX_IDS ? next++ : free.pop()
     if (id === undefined) throw new RangeError('there are more combinations than names')
-    values.set(combination, id * fields)
+    values.set(tuple, id * fields)
     ids.set(key, id)
     return id
   }
@@ -162,17 +162,17 @@ export function createTupleTable(first: readonly number[]): TupleTable {
   add(first.join(), first)
 
   return {
-    numberOf: (id, field) => values[id * fields + field] as number,
+    fieldOf: (id, field) => values[id * fields + field] as number,
     use(id, times) {
       uses[id] = (uses[id] as number) + times
     },
     withField(other, field, value) {
       const last = changed[other * fields + field] as number
       if (equalsWithField(last, other, field, value)) return last
-      const combination = values.slice(other * fields, (other + 1) * fields)
-      combination[field] = value
-      const key = combination.join()
-      const id = ids.get(key) ?? add(key, combination)
+      const tuple = values.slice(other * fields, (other + 1) * fields)
+      tuple[field] = value
+      const key = tuple.join()
+      const id = ids.get(key) ?? add(key, tuple)
       changed[other * fields + field] = id
       return id
     },

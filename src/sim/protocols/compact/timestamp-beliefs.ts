@@ -3,7 +3,7 @@ import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../core/
 import type { Env, MemberSummary, NodeState } from '../../core/protocol.ts'
 import type { TimestampsSettings } from '../timestamps.ts'
 import type { Lists } from './lists.ts'
-import { FORGOTTEN, NEVER_HEARD, type Numbering } from './timestamp-ranks.ts'
+import { type Ranks, REMOVED_RANK, UNKNOWN_RANK } from './timestamp-ranks.ts'
 
 export interface CompactState extends NodeState {
   /** The tick of the node's next round. */
@@ -27,34 +27,32 @@ export interface Beliefs {
   members(state: CompactState, env: CompactEnv): Members
 }
 
-export function createBeliefs(lists: Lists, numbering: Numbering): Beliefs {
+export function createBeliefs(lists: Lists, ranks: Ranks): Beliefs {
   const of: Beliefs['of'] = (node, member, clockMs, settings) => {
-    const number = lists.get(node, member)
+    const rank = lists.get(node, member)
     if (member === node) return LIVE
-    if (number === NEVER_HEARD) return UNKNOWN
-    if (number === FORGOTTEN) return REMOVED
-    const ageMs = clockMs - numbering.stampMsOf(member, number)
+    if (rank === UNKNOWN_RANK) return UNKNOWN
+    if (rank === REMOVED_RANK) return REMOVED
+    const ageMs = clockMs - ranks.stampMsOf(member, rank)
     if (ageMs > settings.tCleanupMs) return REMOVED
     return ageMs > settings.tFailMs ? STALE : LIVE
   }
   const stampOf = (node: number, member: number, belief: number): number =>
-    belief === UNKNOWN || belief === REMOVED
-      ? ABSENT
-      : numbering.stampMsOf(member, lists.get(node, member))
+    belief === UNKNOWN || belief === REMOVED ? ABSENT : ranks.stampMsOf(member, lists.get(node, member))
   return {
     of,
     stampSelf({ nodeIndex, clockMs }) {
       const own = lists.get(nodeIndex, nodeIndex)
-      const announcedMs = own === NEVER_HEARD ? clockMs : numbering.stampMsOf(nodeIndex, own)
+      const announcedMs = own === UNKNOWN_RANK ? clockMs : ranks.stampMsOf(nodeIndex, own)
       // Compute the rank first, since that may shift the ranks in the list.
-      const number = numbering.numberOf(nodeIndex, Math.max(clockMs, announcedMs))
-      lists.set(nodeIndex, nodeIndex, number)
+      const rank = ranks.rankOf(nodeIndex, Math.max(clockMs, announcedMs))
+      lists.set(nodeIndex, nodeIndex, rank)
     },
     observeClock(state, { nodeIndex, clockMs, params }) {
       if (clockMs < state.clockMs) {
         const list = lists.at(nodeIndex)
         for (let member = 0; member < list.length; member++)
-          if (of(nodeIndex, member, state.clockMs, params) === REMOVED) list[member] = FORGOTTEN
+          if (of(nodeIndex, member, state.clockMs, params) === REMOVED) list[member] = REMOVED_RANK
       }
       state.clockMs = clockMs
     },

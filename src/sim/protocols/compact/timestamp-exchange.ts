@@ -6,7 +6,7 @@ import { pickIndexes, pickSome } from '../../core/rng.ts'
 import { BYTES_PER_ENTRY, PUSH, REPLY, REQUEST } from '../timestamps.ts'
 import type { Lists } from './lists.ts'
 import type { Beliefs, CompactEnv, CompactState } from './timestamp-beliefs.ts'
-import { FORGOTTEN, type Numbering } from './timestamp-ranks.ts'
+import { type Ranks, REMOVED_RANK } from './timestamp-ranks.ts'
 
 /** A message body that holds only the sender's own timestamp. */
 interface Introduction {
@@ -19,7 +19,7 @@ interface SentList<Body = number> {
   readonly bytes: number
 }
 
-export interface CompactCalls {
+export interface Sender {
   /** Starts a round: sends the list or, in pull mode, only the node's own timestamp. */
   begin(state: CompactState, env: CompactEnv): readonly Outgoing[]
   /** Returns the reply to a request. */
@@ -30,7 +30,7 @@ export interface CompactCalls {
 
 interface Options {
   readonly lists: Lists
-  readonly numbering: Numbering
+  readonly ranks: Ranks
   readonly beliefs: Beliefs
   /** The lists in use besides the nodes' own and those in flight. */
   readonly held: Set<number>
@@ -39,7 +39,7 @@ interface Options {
   oldestFor(ms: number): number
 }
 
-export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFor }: Options): CompactCalls {
+export function createSender({ lists, ranks, beliefs, held, scratch, oldestFor }: Options): Sender {
   /** By node: the list as of the round's start, if replies are to carry that. */
   const snapshots = new Map<number, SentList>()
 
@@ -63,12 +63,12 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
     return { body: to, bytes: entries * BYTES_PER_ENTRY }
   }
   const introduce = ({ nodeIndex }: CompactEnv): SentList<Introduction> => {
-    const stampMs = numbering.stampMsOf(nodeIndex, lists.get(nodeIndex, nodeIndex))
+    const stampMs = ranks.stampMsOf(nodeIndex, lists.get(nodeIndex, nodeIndex))
     return { body: { member: nodeIndex, stampMs }, bytes: BYTES_PER_ENTRY }
   }
 
   /** Picks gossip partners among the live members and the seeds that the node does not list. */
-  const choose = (live: SentList, env: CompactEnv): readonly number[] => {
+  const pickTargets = (live: SentList, env: CompactEnv): readonly number[] => {
     const { nodeIndex, nodes, clockMs, params, seeds } = env
     const unlistedSeeds = seeds.filter((seed) => {
       const belief = beliefs.of(nodeIndex, seed, clockMs, params)
@@ -86,7 +86,7 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
     const list = lists.at(live.body)
     const own = list[nodeIndex] as number
     list[nodeIndex] = 0
-    for (const seed of unlistedSeeds) list[seed] = FORGOTTEN
+    for (const seed of unlistedSeeds) list[seed] = REMOVED_RANK
     const selected = indexes.map((before) => lists.nth(live.body, before))
     for (const seed of unlistedSeeds) list[seed] = 0
     list[nodeIndex] = own
@@ -102,7 +102,7 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
       if (snapshot) remember(env.nodeIndex, live)
       const kind = exchange === 'push' ? PUSH : REQUEST
       const sent = exchange === 'pull' ? introduce(env) : live
-      return choose(live, env).map((to) => ({ to, kind, ...sent }))
+      return pickTargets(live, env).map((to) => ({ to, kind, ...sent }))
     },
     reply: (to, env) => ({
       to,
@@ -117,7 +117,7 @@ export function createCalls({ lists, numbering, beliefs, held, scratch, oldestFo
 /** The id of an in-flight list, or the sender's own timestamp. */
 export type CompactBody = number | Introduction
 
-export interface Merging {
+export interface Merger {
   /** Merges by maximum, skipping entries that are stale or too far ahead by the receiver's clock. */
   merge(body: CompactBody, env: CompactEnv): void
   /** Returns the body with one bit of the subject's timestamp flipped. */
@@ -128,23 +128,23 @@ export interface Merging {
  * `scratch` is a list for temporary results; `oldestFor` returns the lowest ranks that are not older than a
  * time.
  */
-export function createMerging(
+export function createMerger(
   lists: Lists,
-  numbering: Numbering,
+  ranks: Ranks,
   scratch: number,
   oldestFor: (ms: number) => number,
-): Merging {
+): Merger {
   const listOf = ({ member, stampMs }: Introduction): number => {
-    const number = numbering.numberOf(member, stampMs)
+    const rank = ranks.rankOf(member, stampMs)
     lists.at(scratch).fill(0)
-    lists.set(scratch, member, number)
+    lists.set(scratch, member, rank)
     return scratch
   }
   const withoutFuture = (list: number, newestMs: number): number => {
-    const numbers = lists.at(scratch)
-    numbers.set(lists.at(list))
-    for (let member = 0; member < numbers.length; member++)
-      if ((numbers[member] as number) >= numbering.boundOf(member, newestMs + 1)) numbers[member] = 0
+    const entries = lists.at(scratch)
+    entries.set(lists.at(list))
+    for (let member = 0; member < entries.length; member++)
+      if ((entries[member] as number) >= ranks.boundOf(member, newestMs + 1)) entries[member] = 0
     return scratch
   }
   return {
@@ -159,9 +159,9 @@ export function createMerging(
     garble(body, subject, bit) {
       if (typeof body !== 'number')
         return body.member === subject ? { ...body, stampMs: flipBit(body.stampMs, bit) } : body
-      const number = lists.get(body, subject)
-      if (number === 0) return body
-      const flipped = numbering.numberOf(subject, flipBit(numbering.stampMsOf(subject, number), bit))
+      const rank = lists.get(body, subject)
+      if (rank === 0) return body
+      const flipped = ranks.rankOf(subject, flipBit(ranks.stampMsOf(subject, rank), bit))
       const copy = lists.take()
       lists.at(copy).set(lists.at(body))
       lists.set(copy, subject, flipped)

@@ -5,20 +5,20 @@
  */
 import type { Lists } from './lists.ts'
 
-/** Rank 0 is a member never heard of, and 1 one that was removed. */
-export const NEVER_HEARD = 0
-export const FORGOTTEN = 1
+/** Rank 0 is an unknown member, and 1 one that was removed. */
+export const UNKNOWN_RANK = 0
+export const REMOVED_RANK = 1
 const FIRST = 2
 
 /** Higher than every rank. */
-const MAX_NUMBERS = 65_535
+const MAX_RANKS = 65_535
 
-export interface Numbering {
+export interface Ranks {
   /** Changes whenever previously computed bounds may be invalid. */
-  readonly edition: number
+  readonly version: number
   /** Returns the rank of a member's timestamp. This may shift the ranks of its other timestamps. */
-  numberOf(member: number, stampMs: number): number
-  stampMsOf(member: number, number: number): number
+  rankOf(member: number, stampMs: number): number
+  stampMsOf(member: number, rank: number): number
   /** Writes each member's lowest rank that is not older than `ms`. */
   bound(ms: number, into: Uint16Array): void
   /** The same for one member. */
@@ -33,21 +33,21 @@ export interface RegularTimes {
 }
 
 /**
- * Creates the numbering. `regularTimesOf` returns a member's regular stamp times, shared between members in
+ * Creates the ranks. `regularTimesOf` returns a member's regular stamp times, shared between members in
  * step. `shift` is called when a timestamp is inserted out of order, which increments the member's ranks from
  * there on.
  */
-export function createNumbering(
+export function createRanks(
   nodes: number,
   regularTimesOf: (member: number) => RegularTimes,
   shift: (member: number, from: number) => void,
-): Numbering {
+): Ranks {
   const regular = Array.from({ length: nodes }, (_, member) => regularTimesOf(member))
   /** By member: its own table, if it has one. */
   const own: (number[] | undefined)[] = new Array(nodes)
   /** By member: its highest rank so far. */
   const last = new Uint16Array(nodes).fill(FIRST - 1)
-  let edition = 0
+  let version = 0
   let latestBoundMs = Number.NEGATIVE_INFINITY
 
   const tableOf = (member: number, ms: number): number[] => {
@@ -58,36 +58,36 @@ export function createNumbering(
     return shared
   }
   const boundOf = (member: number, ms: number): number => FIRST + lowerBound(tableOf(member, ms), ms)
-  const use = (member: number, number: number): number => {
-    if (number >= MAX_NUMBERS) throw new RangeError('there are more timestamps than numbers')
-    last[member] = Math.max(last[member] as number, number)
-    return number
+  const use = (member: number, rank: number): number => {
+    if (rank >= MAX_RANKS) throw new RangeError('there are more timestamps than numbers')
+    last[member] = Math.max(last[member] as number, rank)
+    return rank
   }
 
   return {
-    get edition() {
-      return edition
+    get version() {
+      return version
     },
-    numberOf(member, stampMs) {
+    rankOf(member, stampMs) {
       const found = tableOf(member, stampMs)
       const index = lowerBound(found, stampMs)
-      const number = FIRST + index
-      if (found[index] === stampMs) return use(member, number)
+      const rank = FIRST + index
+      if (found[index] === stampMs) return use(member, rank)
       // Keep only the part of the shared table that the member has used.
       const table = own[member] ?? found.slice(0, (last[member] as number) + 1 - FIRST)
       own[member] = table
       const at = lowerBound(table, stampMs)
       const isBetween = at < table.length
       table.splice(at, 0, stampMs)
-      if (isBetween || stampMs < latestBoundMs) edition++
+      if (isBetween || stampMs < latestBoundMs) version++
       if (isBetween) {
         shift(member, FIRST + at)
         last[member] = (last[member] as number) + 1
       }
       return use(member, FIRST + at)
     },
-    stampMsOf: (member, number) =>
-      (own[member] ?? (regular[member] as RegularTimes).table)[number - FIRST] as number,
+    stampMsOf: (member, rank) =>
+      (own[member] ?? (regular[member] as RegularTimes).table)[rank - FIRST] as number,
     bound(ms, into) {
       latestBoundMs = Math.max(latestBoundMs, ms)
       let known: number[] | undefined
@@ -123,7 +123,7 @@ export function regularTimes(timeOf: (index: number) => number): RegularTimes {
     table,
     reach(ms) {
       // A clock may be wrong by years, so the table is capped.
-      while ((table.at(-1) as number) < ms && table.length < MAX_NUMBERS - FIRST)
+      while ((table.at(-1) as number) < ms && table.length < MAX_RANKS - FIRST)
         table.push(timeOf(table.length))
     },
   }
@@ -136,22 +136,22 @@ const CACHED_BOUNDS = 32
  * Returns a cached lookup from a time to the list of each member's lowest rank that is not older. Nodes with
  * the same clock share these lists.
  */
-export function createBounds(lists: Lists, numbering: Numbering, held: Set<number>): (ms: number) => number {
+export function createBounds(lists: Lists, ranks: Ranks, held: Set<number>): (ms: number) => number {
   const cache = Array.from({ length: CACHED_BOUNDS }, () => ({
     ms: Number.NaN,
-    edition: 0,
+    version: 0,
     list: lists.take(),
   }))
   for (const { list } of cache) held.add(list)
   let next = 0
   return (ms) => {
-    const { edition } = numbering
-    const found = cache.find((each) => each.ms === ms && each.edition === edition)
+    const { version } = ranks
+    const found = cache.find((each) => each.ms === ms && each.version === version)
     if (found) return found.list
     const oldest = cache[next] as (typeof cache)[number]
     next = (next + 1) % CACHED_BOUNDS
-    numbering.bound(ms, lists.at(oldest.list))
-    Object.assign(oldest, { ms, edition })
+    ranks.bound(ms, lists.at(oldest.list))
+    Object.assign(oldest, { ms, version })
     return oldest.list
   }
 }

@@ -8,29 +8,29 @@ import type { Message, Protocol } from '../../core/protocol.ts'
 import { REQUEST, timestampsDeclaration } from '../timestamps.ts'
 import type { Lists } from './lists.ts'
 import { type CompactState, createBeliefs } from './timestamp-beliefs.ts'
-import { type CompactBody, createCalls, createMerging } from './timestamp-exchange.ts'
-import { createBounds, NEVER_HEARD, type Numbering } from './timestamp-ranks.ts'
+import { type CompactBody, createMerger, createSender } from './timestamp-exchange.ts'
+import { createBounds, type Ranks, UNKNOWN_RANK } from './timestamp-ranks.ts'
 
 /** Creates the protocol over `lists`. It registers in `held` the extra lists that it keeps in use. */
 export function createCompactTimestamps(
   lists: Lists,
-  numbering: Numbering,
+  ranks: Ranks,
   held: Set<number>,
 ): Protocol<CompactState, typeof timestampsDeclaration.parameters> {
-  const oldestFor = createBounds(lists, numbering, held)
+  const oldestFor = createBounds(lists, ranks, held)
   const scratch = lists.take()
   held.add(scratch)
-  const beliefs = createBeliefs(lists, numbering)
-  const calls = createCalls({ lists, numbering, beliefs, held, scratch, oldestFor })
-  const { merge, garble } = createMerging(lists, numbering, scratch, oldestFor)
+  const beliefs = createBeliefs(lists, ranks)
+  const sender = createSender({ lists, ranks, beliefs, held, scratch, oldestFor })
+  const { merge, garble } = createMerger(lists, ranks, scratch, oldestFor)
 
   return {
     ...timestampsDeclaration,
 
     start(env) {
       // At tick 0 the lists are still zero, and writing to them would page in their memory.
-      if (env.tick > 0) lists.at(env.nodeIndex).fill(NEVER_HEARD)
-      calls.forget(env.nodeIndex)
+      if (env.tick > 0) lists.at(env.nodeIndex).fill(UNKNOWN_RANK)
+      sender.forget(env.nodeIndex)
       beliefs.stampSelf(env)
       const { nextRoundTick: roundTick, clockMs } = env
       return { wakeTick: roundTick, sendTick: roundTick, roundTick, clockMs, live: 1 }
@@ -43,7 +43,7 @@ export function createCompactTimestamps(
         state.roundTick = env.nextRoundTick
       }
       beliefs.observeClock(state, env)
-      const outgoing = begins ? calls.begin(state, env) : []
+      const outgoing = begins ? sender.begin(state, env) : []
       state.wakeTick = state.roundTick
       state.sendTick = state.roundTick
       return outgoing
@@ -56,7 +56,7 @@ export function createCompactTimestamps(
       // An entry that expires in this very tick does so after all messages are read.
       if (env.clockMs < state.clockMs) beliefs.observeClock(state, env)
       if (!isKnown) merge(body as CompactBody, env)
-      return kind === REQUEST ? [calls.reply(from, env)] : []
+      return kind === REQUEST ? [sender.reply(from, env)] : []
     },
 
     elapse: beliefs.observeClock,

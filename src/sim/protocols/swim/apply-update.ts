@@ -43,10 +43,10 @@ export function applyUpdate(state: SwimState, update: Update, settings: SwimSett
     case 'dispute':
       if (update.meta !== at(state.metas, member)) refute(state, incarnation, settings, env)
       return
-    case 'enter':
+    case 'add':
       addMember(state, update, settings, env)
       return
-    case 'revive':
+    case 'mark-alive':
       markAlive(state, update, settings, env)
       return
     case 'reclaim':
@@ -72,7 +72,7 @@ export function applyUpdate(state: SwimState, update: Update, settings: SwimSett
       )
       rebroadcast(state, update, settings)
       return
-    case 'bury': {
+    case 'mark-dead': {
       const stored = at(state.incarnations, member)
       dropSuspicion(state, member)
       // The paper's confirm may carry an older incarnation than the stored one.

@@ -25,10 +25,10 @@ export interface Rows {
 /** The listed members in probe order: an array, or an equivalent. */
 export interface ProbeOrder extends Iterable<number> {
   readonly length: number
-  at(place: number): number | undefined
+  at(index: number): number | undefined
   indexOf(member: number): number
   push(member: number): number
-  splice(place: number, removed: number, ...put: number[]): unknown
+  splice(index: number, removed: number, ...added: number[]): unknown
   /** Lists all members from `first` with a constant stride, without storing them. */
   setStrided?(first: number, stride: number): void
   /** Returns the current order, faster than iterating. */

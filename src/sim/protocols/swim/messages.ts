@@ -85,9 +85,9 @@ export function messageTo(
   // Messages to a member that advertises another's address go to that node, which accepts them as its own.
   const other = nodeAt(known)
   const address = other < 0 ? known : ANYWHERE
-  const place = other >= 0 ? other : address === ANYWHERE ? to : nameHolder(state, to)
+  const node = other >= 0 ? other : address === ANYWHERE ? to : nameHolder(state, to)
   const body = bodyOf(kind, address, fields, updates)
-  return { to: place, kind, body, bytes: bytesOf(kind, updates, settings) }
+  return { to: node, kind, body, bytes: bytesOf(kind, updates, settings) }
 }
 
 /** Builds a push-pull message. Every entry counts towards its size, written out or not. */
@@ -99,12 +99,12 @@ export function listMessageTo(
   { updates, baseline }: PushPullList,
   settings: SwimSettings,
 ): Outgoing {
-  const letter = messageTo(state, to, kind, fields, updates, settings)
-  if (baseline === undefined) return letter
+  const message = messageTo(state, to, kind, fields, updates, settings)
+  if (baseline === undefined) return message
   return {
-    ...letter,
-    body: { ...(letter.body as SwimBody), baseline },
-    bytes: letter.bytes + ENTRY_BYTES * baseline.count,
+    ...message,
+    body: { ...(message.body as SwimBody), baseline },
+    bytes: message.bytes + ENTRY_BYTES * baseline.count,
   }
 }
 
@@ -139,7 +139,7 @@ function bodyOf(
 
 function isSame(one: readonly Update[], other: readonly Update[]): boolean {
   if (one.length !== other.length) return false
-  for (let place = 0; place < one.length; place++) if (one[place] !== other[place]) return false
+  for (let index = 0; index < one.length; index++) if (one[index] !== other[index]) return false
   return true
 }
 

@@ -36,18 +36,18 @@ export function nameHolder(
 }
 
 /** Records which node holds a member's name. */
-export function setNameHolder(state: Named, member: number, place: number, { nodes }: Env): void {
+export function setNameHolder(state: Named, member: number, holder: number, { nodes }: Env): void {
   const before = nameHolder(state, member)
-  if (place === before) return
+  if (holder === before) return
   const { holders, nameless } = conflictsOf(state, nodes)
-  holders[member] = place
+  holders[member] = holder
   // A process that is just starting has not been listed yet, even by itself.
   if (at(state.stamps, member) !== ABSENT || at(state.beliefs, member) === REMOVED) nameless[before] = 1
 }
 
-/** Records that a node was heard from but not admitted. */
-export function markNameless(state: Named, place: number, { nodes }: Env): void {
-  conflictsOf(state, nodes).nameless[place] = 1
+/** Records that a node announced itself but was not admitted. */
+export function markNameless(state: Named, holder: number, { nodes }: Env): void {
+  conflictsOf(state, nodes).nameless[holder] = 1
 }
 
 function conflictsOf(state: Named, nodes: number): NameConflicts {
@@ -58,8 +58,8 @@ function conflictsOf(state: Named, nodes: number): NameConflicts {
   return state.nameConflicts
 }
 
-/** Whether the member has ever heard of a node. */
-export function hasHeardOf(state: Named, node: number, env: Env): boolean {
+/** Whether the member has ever listed a node. */
+export function hasSeen(state: Named, node: number, env: Env): boolean {
   const { nameConflicts } = state
   const belief =
     nameConflicts === null ? at(state.beliefs, node) : byNode(state, nameConflicts, env).beliefs[node]
@@ -75,13 +75,13 @@ function byNode(state: Named, conflicts: NameConflicts, { nodes, self, nodeIndex
   const stamps = new Float64Array(nodes).fill(ABSENT)
   const beliefs = conflicts.nameless.map((isNameless) => (isNameless ? REMOVED : UNKNOWN))
   const notes = state.notes.map(() => new Int32Array(nodes))
-  conflicts.holders.forEach((place, member) => {
+  conflicts.holders.forEach((holder, member) => {
     const belief = at(state.beliefs, member)
     // A node that has had two names keeps the live entry; the process itself uses its current name.
-    if (belief === UNKNOWN || (place === own ? member !== self : beliefs[place] === LIVE)) return
-    beliefs[place] = belief
-    stamps[place] = at(state.stamps, member)
-    for (const [i, note] of notes.entries()) note[place] = at(state.notes[i] as ByMember, member)
+    if (belief === UNKNOWN || (holder === own ? member !== self : beliefs[holder] === LIVE)) return
+    beliefs[holder] = belief
+    stamps[holder] = at(state.stamps, member)
+    for (const [i, note] of notes.entries()) note[holder] = at(state.notes[i] as ByMember, member)
   })
   return { stamps, beliefs, notes }
 }

@@ -16,9 +16,9 @@ export type HeldState = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | 'sel
 export type UpdateVerdict =
   | 'ignore'
   /** Add an unlisted member. */
-  | 'enter'
+  | 'add'
   /** Mark it alive at the update's incarnation. */
-  | 'revive'
+  | 'mark-alive'
   /** Another process claims its name. */
   | 'conflict'
   /** Accept the new address if the member has been dead for long enough. */
@@ -27,7 +27,7 @@ export type UpdateVerdict =
   /** Count a confirmation of a running suspicion. */
   | 'confirm'
   /** Mark it dead, or left if the update comes from the member itself. */
-  | 'bury'
+  | 'mark-dead'
   | 'refute'
   /** Refute, unless the update matches what the member announces itself. */
   | 'dispute'
@@ -68,11 +68,11 @@ export function updateVerdict(
 
 const paperPrecedence: PrecedenceTable = {
   alive: {
-    unknown: ['enter', 'enter', 'enter', 'enter'],
-    alive: ['ignore', 'ignore', 'revive', 'ignore'],
-    suspect: ['ignore', 'ignore', 'revive', 'ignore'],
-    dead: ['enter', 'enter', 'enter', 'enter'],
-    left: ['enter', 'enter', 'enter', 'enter'],
+    unknown: ['add', 'add', 'add', 'add'],
+    alive: ['ignore', 'ignore', 'mark-alive', 'ignore'],
+    suspect: ['ignore', 'ignore', 'mark-alive', 'ignore'],
+    dead: ['add', 'add', 'add', 'add'],
+    left: ['add', 'add', 'add', 'add'],
     self: ['ignore', 'ignore', 'ignore', 'ignore'],
     leaving: ['ignore', 'ignore', 'ignore', 'ignore'],
     gone: ['ignore', 'ignore', 'ignore', 'ignore'],
@@ -89,12 +89,12 @@ const paperPrecedence: PrecedenceTable = {
   },
   dead: {
     unknown: ['ignore', 'ignore', 'ignore'],
-    alive: ['bury', 'bury', 'bury'],
-    suspect: ['bury', 'bury', 'bury'],
+    alive: ['mark-dead', 'mark-dead', 'mark-dead'],
+    suspect: ['mark-dead', 'mark-dead', 'mark-dead'],
     dead: ['ignore', 'ignore', 'ignore'],
     left: ['ignore', 'ignore', 'ignore'],
     self: ['ignore', 'refute', 'refute'],
-    leaving: ['bury', 'bury', 'bury'],
+    leaving: ['mark-dead', 'mark-dead', 'mark-dead'],
     gone: ['ignore', 'ignore', 'ignore'],
   },
 }
@@ -109,11 +109,11 @@ const paperPrecedence: PrecedenceTable = {
 
 const memberlistPrecedence: PrecedenceTable = {
   alive: {
-    unknown: ['enter', 'enter', 'enter', 'enter'],
-    alive: ['ignore', 'ignore', 'revive', 'conflict'],
-    suspect: ['ignore', 'ignore', 'revive', 'conflict'],
-    dead: ['ignore', 'ignore', 'revive', 'reclaim'],
-    left: ['ignore', 'ignore', 'revive', 'revive'],
+    unknown: ['add', 'add', 'add', 'add'],
+    alive: ['ignore', 'ignore', 'mark-alive', 'conflict'],
+    suspect: ['ignore', 'ignore', 'mark-alive', 'conflict'],
+    dead: ['ignore', 'ignore', 'mark-alive', 'reclaim'],
+    left: ['ignore', 'ignore', 'mark-alive', 'mark-alive'],
     self: ['ignore', 'dispute', 'refute', 'conflict'],
     leaving: ['ignore', 'ignore', 'ignore', 'ignore'],
     gone: ['ignore', 'ignore', 'ignore', 'ignore'],
@@ -130,12 +130,12 @@ const memberlistPrecedence: PrecedenceTable = {
   },
   dead: {
     unknown: ['ignore', 'ignore', 'ignore'],
-    alive: ['ignore', 'bury', 'bury'],
-    suspect: ['ignore', 'bury', 'bury'],
+    alive: ['ignore', 'mark-dead', 'mark-dead'],
+    suspect: ['ignore', 'mark-dead', 'mark-dead'],
     dead: ['ignore', 'ignore', 'ignore'],
     left: ['ignore', 'ignore', 'ignore'],
     self: ['ignore', 'refute', 'refute'],
-    leaving: ['ignore', 'bury', 'bury'],
+    leaving: ['ignore', 'mark-dead', 'mark-dead'],
     gone: ['ignore', 'ignore', 'ignore'],
   },
 }

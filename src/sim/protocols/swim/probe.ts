@@ -6,6 +6,7 @@ import { NEVER, tickIn } from '../../core/clock.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { applyUpdate } from './apply-update.ts'
 import { at } from './by-member.ts'
+import { nackMs } from './limits.ts'
 import {
   ACK,
   byStream,
@@ -21,7 +22,6 @@ import { changeScore, failureDelta, scaleByHealth } from './refutation.ts'
 import type { SwimSettings } from './settings.ts'
 import { type Probe, SUSPECTED, type SwimState } from './state.ts'
 import { NOBODY, nextTarget, pickHelpers } from './targets.ts'
-import { nackMs } from './timing.ts'
 import { accusationUpdate, nextUint32 } from './update.ts'
 
 /** Starts probing the next target, if there is one. */

@@ -1,9 +1,11 @@
-/** Push-pull: two members exchange their full lists, to join and as anti-entropy for what gossip missed. */
+/** Push-pull: two members exchange their full lists, to join, to reconnect and as anti-entropy. */
 
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
+import { durationTicks, tickIn } from '../../core/clock.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
 import { pickSome } from '../../core/rng.ts'
 import { applyUpdate } from './apply-update.ts'
-import { at } from './by-member.ts'
+import { at, put } from './by-member.ts'
 import { isAliveOrSuspect, pickRandomMembers } from './member-list.ts'
 import {
   ANYWHERE,
@@ -14,21 +16,21 @@ import {
   PUSH_PULL_REPLY,
   type SwimBody,
 } from './messages.ts'
-import { hasHeardOf } from './name-conflicts.ts'
+import { hasSeen } from './name-conflicts.ts'
 import { entriesFor, localStateList, type PushPullList } from './push-pull-list.ts'
 import type { SwimSettings } from './settings.ts'
 import { firstIncarnation } from './start.ts'
-import { ALIVE, type SwimState } from './state.ts'
+import { ALIVE, NOT_LISTED, type SwimState } from './state.ts'
 import { accusationUpdate } from './update.ts'
 
 /**
- * Contacts a seed that the member has never heard of, so that groups formed around different seeds merge. In
+ * Contacts a seed that the member has never listed, so that groups formed around different seeds merge. In
  * the paper's dialect an isolated member contacts any seed; memberlist never rejoins by itself.
  */
 export function joinSeed(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
   const { seeds } = env
   const unknownSeeds: number[] = []
-  for (const seed of seeds) if (!hasHeardOf(state, seed, env)) unknownSeeds.push(seed)
+  for (const seed of seeds) if (!hasSeen(state, seed, env)) unknownSeeds.push(seed)
   const rejoins = settings.dialect === 'paper' && isAlone(state, env)
   const candidates = unknownSeeds.length > 0 ? unknownSeeds : rejoins ? seeds : unknownSeeds
   const [seed] = candidates.length > 0 ? pickSome(candidates, 1, env.rng('seed')) : candidates
@@ -67,10 +69,10 @@ export function mergeRemoteState(
 ): void {
   for (const entry of entriesFor(list, state)) {
     const { word, member, incarnation, from } = entry
-    const isHearsay = word !== 'alive' && from !== member
+    const isAccusation = word !== 'alive' && from !== member
     applyUpdate(
       state,
-      isHearsay ? accusationUpdate('suspect', member, incarnation, env.self) : entry,
+      isAccusation ? accusationUpdate('suspect', member, incarnation, env.self) : entry,
       settings,
       env,
     )
@@ -106,4 +108,38 @@ function listFor(
     settings,
   )
   return settings.dialect === 'paper' ? list : byStream(list)
+}
+
+// Serf's reconnect, which Consul inherits (hashicorp/serf, serf.go). A member periodically tries to join a
+// failed member, more often the more there are. memberlist reaps its dead and never contacts them again; Serf
+// keeps its own list and gives up after a day.
+
+/** Tries to join a failed member, if the reconnect timer has expired. */
+export function reconnect(state: SwimState, settings: SwimSettings, env: Env): readonly Outgoing[] {
+  if (env.tick < state.reconnectTick) return NO_MESSAGES
+  state.reconnectTick = tickIn(settings.reconnectMs, env)
+  reapFailed(state, settings, env)
+  const { beliefs, addresses } = state
+  const failed: number[] = []
+  let alive = 0
+  for (let member = 0; member < env.nodes; member++) {
+    const belief = at(beliefs, member)
+    if (belief === DEAD) failed.push(member)
+    else if (belief === LIVE || belief === SUSPECT) alive++
+  }
+  if (env.rng('reconnect').below(alive) >= failed.length) return []
+  return pickSome(failed, 1, env.rng('failed')).map((to) =>
+    pushPullRequest(state, to, at(addresses, to), settings, env),
+  )
+}
+
+/** Removes the members that memberlist has reaped once the reconnect timeout has passed. */
+function reapFailed(state: SwimState, { reconnectTimeoutMs }: SwimSettings, env: Env): void {
+  const maxTicks = durationTicks(reconnectTimeoutMs, env)
+  for (let member = 0; member < env.nodes; member++) {
+    const isForgotten = at(state.beliefs, member) === DEAD && at(state.statuses, member) === NOT_LISTED
+    if (!isForgotten || env.tick - at(state.changedTicks, member) <= maxTicks) continue
+    put(state.beliefs, member, REMOVED)
+    put(state.stamps, member, ABSENT)
+  }
 }

@@ -65,9 +65,9 @@ const NOBODY = -1
 /** Starts a name-conflict query for the member's own name. */
 export function startConflictQuery(state: SwimState, settings: SwimSettings, env: Env): void {
   if (settings.dialect !== 'serf' || state.vote !== null) return
-  const there = [...state.order].filter((member) => isAliveOrSuspect(at(state.statuses, member))).length
-  const endTick = tickIn(INTERVALS * settings.gossipIntervalMs * Math.ceil(log10(there + 1)), env)
-  state.vote = { asked: env.tick, endTick, answers: 0, agreeing: 0 }
+  const members = [...state.order].filter((member) => isAliveOrSuspect(at(state.statuses, member))).length
+  const endTick = tickIn(INTERVALS * settings.gossipIntervalMs * Math.ceil(log10(members + 1)), env)
+  state.vote = { queryTick: env.tick, endTick, responses: 0, agreeing: 0 }
   broadcastQuery(
     state,
     conflictQuery(env.self, env.tick, env.nodeIndex, at(state.addresses, env.self)),
@@ -83,20 +83,20 @@ export function answerConflictQuery(
   settings: SwimSettings,
   env: Env,
 ): Outgoing[] {
-  const { member, incarnation: asked, place, address } = query
-  if (place === env.nodeIndex || asked <= (state.heardVotes[place] ?? NOBODY)) return []
-  state.heardVotes[place] = asked
+  const { member, incarnation: queryTick, place, address } = query
+  if (place === env.nodeIndex || queryTick <= (state.seenQueries[place] ?? NOBODY)) return []
+  state.seenQueries[place] = queryTick
   broadcastQuery(state, query, settings, env)
   if (member === env.self) return []
   const isMeant = at(state.beliefs, member) !== UNKNOWN && at(state.addresses, member) === address
   const target = isMeant ? nameHolder(state, member) : NOBODY
-  return [messageTo(state, place, VOTE, { ping: asked, target }, [], settings)]
+  return [messageTo(state, place, VOTE, { ping: queryTick, target }, [], settings)]
 }
 
 /** Counts a response that names a node as the holder. */
-export function countVote({ vote }: SwimState, asked: number, place: number, env: Env): void {
-  if (vote === null || vote.asked !== asked) return
-  vote.answers++
+export function countVote({ vote }: SwimState, queryTick: number, place: number, env: Env): void {
+  if (vote === null || vote.queryTick !== queryTick) return
+  vote.responses++
   if (place === env.nodeIndex) vote.agreeing++
 }
 
@@ -105,7 +105,7 @@ export function closeVote(state: SwimState, env: Env): void {
   const { vote } = state
   if (vote === null || env.tick < vote.endTick) return
   state.vote = null
-  const majority = Math.floor(vote.answers / 2) + 1
+  const majority = Math.floor(vote.responses / 2) + 1
   if (vote.agreeing < majority) state.quitTick = env.tick + env.params.latencyMinTicks
 }
 

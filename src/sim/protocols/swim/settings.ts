@@ -31,7 +31,7 @@ const DIALECT = choice('dialect', ['paper', 'memberlist', 'serf'], { default: 'p
 const PERIOD = { ...ROUND_MS, default: 1000 }
 const SUSPICION = onOrOff('suspicion', { default: true })
 const AWARENESS = onOrOff('awareness', { default: isMemberlist })
-/** With nacks the timeout is shorter, so that they arrive before the period ends: see timing.ts. */
+/** With nacks the timeout is shorter, so that they arrive before the period ends: see limits.ts. */
 const PROBE_TIMEOUT = {
   ...time(
     'probeTimeoutMs',
@@ -117,7 +117,7 @@ export const SWIM_PARAMETERS = [
 export type SwimSettings = SettingsOf<typeof SWIM_PARAMETERS>
 
 // Presets: the paper's settings and memberlist's (config.go), except that the LAN probe timeout is 400 ms
-// instead of 500. timing.ts explains why.
+// instead of 500. limits.ts explains why.
 
 const memberlist = { dialect: 'memberlist' }
 

@@ -41,9 +41,9 @@ interface Relay {
 /** A pending name-conflict query and its tally. */
 interface Vote {
   /** The tick of the query, which serves as its id. */
-  readonly asked: number
+  readonly queryTick: number
   readonly endTick: number
-  answers: number
+  responses: number
   agreeing: number
 }
 
@@ -103,7 +103,7 @@ export interface SwimState extends NodeState {
   /** The member's pending name-conflict query (Serf only). */
   vote: Vote | null
   /** By node: the id of its latest name-conflict query seen. */
-  readonly heardVotes: Record<number, number>
+  readonly seenQueries: Record<number, number>
 }
 
 /** The per-member parts of the state. */
@@ -175,7 +175,7 @@ export function initialScalars({ nextRoundTick }: Pick<Env, 'nextRoundTick'>): S
     isLeaving: false,
     nameConflicts: null,
     vote: null,
-    heardVotes: {},
+    seenQueries: {},
   }
 }
 

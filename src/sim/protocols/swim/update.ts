@@ -3,7 +3,7 @@
 import type { UpdateType } from './precedence.ts'
 import type { SwimSettings } from './settings.ts'
 
-/** An update about one member. Immutable plain data. */
+/** An update about one member. Immutable plain data, whose keys scripts can read and must not change. */
 export interface Update {
   /** `left` is a force-leave intent and `whose` a name-conflict query: see serf.ts. */
   readonly word: UpdateType | 'left' | 'whose'
@@ -51,8 +51,8 @@ export function leaveIntentUpdate(member: number, incarnation: number): Update {
 }
 
 /** Builds a name-conflict query, given its tick and the asking node's index and address. */
-export function conflictQuery(member: number, asked: number, place: number, address: number): Update {
-  return { word: 'whose', member, incarnation: asked, from: member, address, meta: 0, place }
+export function conflictQuery(member: number, queryTick: number, place: number, address: number): Update {
+  return { word: 'whose', member, incarnation: queryTick, from: member, address, meta: 0, place }
 }
 
 /** Returns an update's size in bytes. */

@@ -5,13 +5,13 @@ import {
   OBSERVER_DOWN,
   sampleBeliefBlocks,
 } from '../../../../src/sim/engine/fast/belief-blocks.ts'
-import { createCrowdEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
 const read = (nodes: number, actions: readonly object[], rounds: number) => {
   const scenario = scenarioOf({ nodes, params: { tFailMs: 5000, tCleanupMs: 60_000 }, actions })
-  const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
+  const engine = createLargeClusterEngine(scenario, LOCAL_REGISTRY)
   engine.run(rounds * scenario.params.ticksPerRound)
   return { engine, blocks: sampleBeliefBlocks(engine, { row: 0, column: 1 }) }
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { generateFuzzCase } from '../../../../src/experiments/fuzz/fuzz-case.ts'
 import type { Scenario } from '../../../../src/sim/core/scenario.ts'
 import { scheduleOf } from '../../../../src/sim/core/schedule.ts'
-import { createCrowdEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
 import { readRoundSample } from '../../../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createTrace } from '../../../../src/sim/trace/trace.ts'
@@ -22,7 +22,7 @@ describe('a large cluster', () => {
         const { absent } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
         const trace = createTrace({ nodes, absent, ticksPerRound: params.ticksPerRound })
         const frame = trace.firstFrame()
-        const engine = createCrowdEngine(scenario, LOCAL_REGISTRY)
+        const engine = createLargeClusterEngine(scenario, LOCAL_REGISTRY)
         for (const chunk of play(scenario, rounds)) {
           trace.append(chunk)
           trace.seek(frame, trace.rounds * params.ticksPerRound)
@@ -49,7 +49,7 @@ describe('a large cluster', () => {
     const order = (scenario: Scenario, rounds: number) => columnFrom(crowd, { scenario, rounds, member: 2 })
     const killed = scenarioOf({ nodes: 8, seed: 3, actions: [{ at: 100, kind: 'kill', node: 2 }] })
     const told = [await order(calm, 10), await order(killed, 35)]
-    const engine = createCrowdEngine(killed, LOCAL_REGISTRY)
+    const engine = createLargeClusterEngine(killed, LOCAL_REGISTRY)
     engine.run(350)
     expect(told.map(({ live }) => live)).toEqual([1, (7 / 8) ** 2])
     const { calls = [], lost = [], ...column } = told[1] ?? {}

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import wabt from 'wabt'
 import { inProject } from '../../../../scripts/project.mjs'
-import { createListWork, LIST_WASM_BASE64 } from '../../../../src/sim/engine/fast/wasm-lists.ts'
+import { createListOps, LIST_WASM_BASE64 } from '../../../../src/sim/engine/fast/wasm-lists.ts'
 import {
   createPlainListOps,
   type ListMemory,
@@ -39,7 +39,7 @@ test('the SIMD operations match the scalar ones', () => {
   }
   fc.assert(
     fc.property(numbers, fc.nat(width), (lists, place) => {
-      expect(outcome(createListWork, lists, place)).toEqual(outcome(createPlainListOps, lists, place))
+      expect(outcome(createListOps, lists, place)).toEqual(outcome(createPlainListOps, lists, place))
     }),
   )
 })

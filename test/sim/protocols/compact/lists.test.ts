@@ -8,7 +8,7 @@ import {
 } from '../../../../src/sim/protocols/compact/lists.ts'
 import {
   createBounds,
-  createNumbering,
+  createRanks,
   regularTimes,
 } from '../../../../src/sim/protocols/compact/timestamp-ranks.ts'
 
@@ -80,15 +80,15 @@ test('memory grows before the last two hundred lists are used', () => {
 
 test('the bounds of the last 32 times are cached in held lists until the ranks change', () => {
   const { lists, used } = listsOf(1)
-  const numbering = createNumbering(1, () => regularTimes((place) => 10 * place), lists.shift)
-  const oldestFor = createBounds(lists, numbering, used)
+  const ranks = createRanks(1, () => regularTimes((place) => 10 * place), lists.shift)
+  const oldestFor = createBounds(lists, ranks, used)
   const times = Array.from({ length: 32 }, (_, nth) => 10 * nth)
   const found = times.map(oldestFor)
   expect(new Set(found)).toEqual(used)
   expect(times.toReversed().map(oldestFor)).toEqual(found.toReversed())
-  expect(lists.at(oldestFor(20))[0]).toBe(numbering.numberOf(0, 20))
-  numbering.numberOf(0, 15)
-  expect(lists.at(oldestFor(20))[0]).toBe(numbering.numberOf(0, 20))
+  expect(lists.at(oldestFor(20))[0]).toBe(ranks.rankOf(0, 20))
+  ranks.rankOf(0, 15)
+  expect(lists.at(oldestFor(20))[0]).toBe(ranks.rankOf(0, 20))
 })
 
 test('reclaiming frees all unused lists but the last hundred', () => {
@@ -105,9 +105,9 @@ test('no list stays unused when memory grows', () => {
 
 test('a timestamp announced late is still too old for a previously computed bound', () => {
   const { lists, used } = listsOf(1)
-  const numbering = createNumbering(1, () => regularTimes((place) => 10 * place), lists.shift)
-  const oldestFor = createBounds(lists, numbering, used)
-  numbering.numberOf(0, 5)
+  const ranks = createRanks(1, () => regularTimes((place) => 10 * place), lists.shift)
+  const oldestFor = createBounds(lists, ranks, used)
+  ranks.rankOf(0, 5)
   oldestFor(20)
-  expect(numbering.numberOf(0, 15)).toBeLessThan(lists.at(oldestFor(20))[0] as number)
+  expect(ranks.rankOf(0, 15)).toBeLessThan(lists.at(oldestFor(20))[0] as number)
 })

@@ -50,17 +50,17 @@ test('a cleared row releases all its ids', () => {
 
 describe('interned tuples', () => {
   test('lose their ids when unused, so that ids do not run out', () => {
-    const { withField, use, numberOf } = createTupleTable([0, 0])
+    const { withField, use, fieldOf } = createTupleTable([0, 0])
     const kept = withField(0, 1, 7)
     use(kept, 1)
-    const isLost = (_: unknown, value: number): boolean => numberOf(withField(0, 0, value), 0) !== value
+    const isLost = (_: unknown, value: number): boolean => fieldOf(withField(0, 0, value), 0) !== value
     expect(Array.from({ length: 70_000 }, isLost)).not.toContain(true)
-    expect([numberOf(kept, 0), numberOf(kept, 1)]).toEqual([0, 7])
+    expect([fieldOf(kept, 0), fieldOf(kept, 1)]).toEqual([0, 7])
     expect(withField(0, 1, 7)).toBe(kept)
   })
 
   test('are not found under an id that they have lost', () => {
-    const { withField, use, numberOf } = createTupleTable([0, 0])
+    const { withField, use, fieldOf } = createTupleTable([0, 0])
     for (let value = 1; value < 65_534; value++) withField(0, 0, value)
     withField(0, 1, 7)
     withField(0, 0, 65_534)
@@ -69,7 +69,7 @@ describe('interned tuples', () => {
     const again = withField(0, 1, 7)
     use(again, 1)
     withField(0, 0, 65_536)
-    expect([numberOf(again, 0), numberOf(again, 1)]).toEqual([0, 7])
+    expect([fieldOf(again, 0), fieldOf(again, 1)]).toEqual([0, 7])
   })
 
   test('are rejected when all ids are in use', () => {

@@ -10,11 +10,11 @@ import {
   type Suspicions,
 } from '../../../../src/sim/protocols/swim/suspicion.ts'
 
-const PATIENCE = { confirmations: 2, minMs: 1000, maxMs: 6000 }
+const BOUNDS = { confirmations: 2, minMs: 1000, maxMs: 6000 }
 
 const suspicionOf = (member: number, ...accusers: number[]): Suspicion => ({
   member,
-  bounds: PATIENCE,
+  bounds: BOUNDS,
   startTick: member,
   deadlineTick: 100 - member - 10 * accusers.length,
   accusers,
@@ -51,11 +51,11 @@ const answersOf = (suspicions: Suspicions, tick: number): string =>
 
 test.each([...Array(12).keys()])('columnar suspicions behave like a map (seed %i)', (seed) => {
   const { below } = createRng(seed, 0, 0, 'suspicions')
-  const most = 3 - (seed % 3)
-  const kinds = [most - 1, most >> 1, 0].map((confirmations) => ({ ...PATIENCE, confirmations }))
+  const max = 3 - (seed % 3)
+  const kinds = [max - 1, max >> 1, 0].map((confirmations) => ({ ...BOUNDS, confirmations }))
   const packed = createSuspicions(2, { row: 1 }, new Uint8Array(MEMBERS.length))
   const map = new Map<number, Suspicion>()
-  packed.clear(most)
+  packed.clear(max)
   for (let step = 0; step < 200; step++) {
     const [member, accuser, deadlineTick] = [below(MEMBERS.length), below(4), below(12)]
     const old = map.get(member)
@@ -63,7 +63,7 @@ test.each([...Array(12).keys()])('columnar suspicions behave like a map (seed %i
     // Suspicions come and go in waves, so that at times there are none.
     if (below(8) < (step % 70 < 45 ? 2 : 8)) expect(packed.delete(member)).toBe(map.delete(member))
     else if (old === undefined || isNewConfirmation(old, accuser)) {
-      const { bounds = kinds[below(3)] ?? PATIENCE, startTick = step, accusers = [] } = old ?? {}
+      const { bounds = kinds[below(3)] ?? BOUNDS, startTick = step, accusers = [] } = old ?? {}
       const next = { member, bounds, startTick, deadlineTick, accusers: [...accusers, accuser] }
       for (const one of [packed, map]) one.set(member, next)
     }
@@ -72,11 +72,11 @@ test.each([...Array(12).keys()])('columnar suspicions behave like a map (seed %i
 })
 
 test('a restarted node has no suspicions, and other nodes keep theirs', () => {
-  const turn = { row: 0 }
-  const suspicions = createSuspicions(2, turn, new Uint8Array(4))
-  for (turn.row of [0, 1]) suspicions.set(3, suspicionOf(3, 1))
+  const cursor = { row: 0 }
+  const suspicions = createSuspicions(2, cursor, new Uint8Array(4))
+  for (cursor.row of [0, 1]) suspicions.set(3, suspicionOf(3, 1))
   suspicions.clear(1)
   expect([suspicions.size, suspicions.firstDeadline(), suspicions.get(3)]).toEqual([0, NEVER, undefined])
-  turn.row = 0
+  cursor.row = 0
   expect([suspicions.firstDeadline(), suspicions.get(3)]).toEqual([87, suspicionOf(3, 1)])
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type NodeState, type Protocol, summarizeMember } from '../../../../src/sim/core/protocol.ts'
-import { createCrowdEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY as registry } from '../../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
 import { createCompactSwim } from '../../../../src/sim/protocols/compact/swim.ts'
@@ -21,7 +21,7 @@ test.each([false, true])(
     const actions = [{ at: 200, kind: 'restart', node: 3, memory }]
     const scenario = scenarioOf({ protocol: 'swim', nodes: 8, params, actions })
     const whole = createLocalEngine({ scenario, registry, records: false })
-    const crowd = createCrowdEngine(scenario, registry)
+    const crowd = createLargeClusterEngine(scenario, registry)
     for (let tick = 200; tick < 260; tick++) {
       const [expected, found] = [whole, crowd].map((engine) => {
         engine.run(tick)
@@ -37,7 +37,7 @@ test('a node restarted twice in one tick remembers the process before both', () 
   const scenario = scenarioOf({ protocol: 'swim', nodes: 4, params: { acquainted: true }, actions: restarts })
   const [whole, crowd] = [
     createLocalEngine({ scenario, registry, records: false }),
-    createCrowdEngine(scenario, registry),
+    createLargeClusterEngine(scenario, registry),
   ]
   const [expected, found] = [whole, crowd].map((engine) => {
     engine.run(31)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { LIVE, REMOVED, UNKNOWN } from '../../../../src/sim/core/belief.ts'
 import { createListMemory } from '../../../../src/sim/engine/fast/wasm-lists.ts'
 import { createLists, createPlainListOps, pagesFor } from '../../../../src/sim/protocols/compact/lists.ts'
-import { createNumbering, regularTimes } from '../../../../src/sim/protocols/compact/timestamp-ranks.ts'
+import { createRanks, regularTimes } from '../../../../src/sim/protocols/compact/timestamp-ranks.ts'
 import { createCompactTimestamps } from '../../../../src/sim/protocols/compact/timestamps.ts'
 import { REQUEST } from '../../../../src/sim/protocols/timestamps.ts'
 import { expectEquivalent } from '../../../support/compact-equivalence.ts'
@@ -16,8 +16,8 @@ function nodeOf(params: Record<string, unknown>) {
   const memory = createListMemory(pagesFor(3))
   const held = new Set<number>()
   const lists = createLists(3, memory, createPlainListOps(memory), () => held)
-  const numbering = createNumbering(3, () => regularTimes((place) => 10 * place), lists.shift)
-  const protocol = createCompactTimestamps(lists, numbering, held)
+  const ranks = createRanks(3, () => regularTimes((place) => 10 * place), lists.shift)
+  const protocol = createCompactTimestamps(lists, ranks, held)
   const node = isolatedNode(protocol, { nodes: 3, params: { exchange: 'pull', ...params } })
   const meet = (member: number, stampMs: number) => node.hear(member, REQUEST, { member, stampMs })
   const summarize = (member: number) => protocol.summarize?.(node.state, member, node.env)

@@ -16,9 +16,9 @@ type Rule = (word: UpdateType, held: HeldState, age: number) => UpdateVerdict
 
 /** Das, Gupta and Motivala 2002, section 4.2. */
 const paper: Rule = (word, held, age) => {
-  if (word === 'dead') return held === 'alive' || held === 'suspect' ? 'bury' : 'ignore'
-  if (held === 'dead' || held === 'left') return word === 'alive' ? 'enter' : 'ignore'
-  if (word === 'alive') return age > 0 ? 'revive' : 'ignore'
+  if (word === 'dead') return held === 'alive' || held === 'suspect' ? 'mark-dead' : 'ignore'
+  if (held === 'dead' || held === 'left') return word === 'alive' ? 'add' : 'ignore'
+  if (word === 'alive') return age > 0 ? 'mark-alive' : 'ignore'
   // A second suspicion at the same incarnation is only a confirmation.
   if (held === 'suspect') return age > 0 ? 'suspect' : age === 0 ? 'confirm' : 'ignore'
   return age >= 0 ? 'suspect' : 'ignore'
@@ -26,9 +26,9 @@ const paper: Rule = (word, held, age) => {
 
 /** hashicorp/memberlist, state.go. */
 const memberlist: Rule = (word, held, age) => {
-  if (word === 'alive') return age > 0 ? 'revive' : 'ignore'
+  if (word === 'alive') return age > 0 ? 'mark-alive' : 'ignore'
   if (age < 0 || held === 'dead' || held === 'left') return 'ignore'
-  if (word === 'dead') return 'bury'
+  if (word === 'dead') return 'mark-dead'
   return held === 'suspect' ? 'confirm' : 'suspect'
 }
 
@@ -47,7 +47,7 @@ for (const [dialect, rule] of [
     test('adds an unknown member only on an alive', () => {
       for (const age of ['older', 'same', 'newer'] as const)
         expect(WORDS.map((word) => updateVerdict({ dialect }, word, 'unknown', age))).toEqual([
-          'enter',
+          'add',
           'ignore',
           'ignore',
         ])
@@ -73,7 +73,7 @@ describe('memberlist', () => {
 
   test('treats another address as a conflict, unless the name is free', () => {
     expect([from('alive'), from('suspect'), from('self')]).toEqual(['conflict', 'conflict', 'conflict'])
-    expect([from('dead'), from('left')]).toEqual(['reclaim', 'revive'])
+    expect([from('dead'), from('left')]).toEqual(['reclaim', 'mark-alive'])
   })
 
   test('disputes an alive about itself at its own incarnation', () => {
@@ -86,10 +86,10 @@ describe('memberlist', () => {
 test.each([
   ['paper', 'alive', 'ignore ignore ignore'],
   ['paper', 'suspect', 'ignore ignore ignore'],
-  ['paper', 'dead', 'bury bury bury'],
+  ['paper', 'dead', 'mark-dead mark-dead mark-dead'],
   ['memberlist', 'alive', 'ignore ignore ignore'],
   ['memberlist', 'suspect', 'ignore refute refute'],
-  ['memberlist', 'dead', 'ignore bury bury'],
+  ['memberlist', 'dead', 'ignore mark-dead mark-dead'],
 ] as const)(
   'in the %s dialect a leaving member handles %s about itself as: %s',
   (dialect, word, verdicts) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { ABSENT, DEAD, REMOVED } from '../../../../src/sim/core/belief.ts'
 import { createRng } from '../../../../src/sim/core/rng.ts'
-import { reconnect } from '../../../../src/sim/protocols/swim/reconnect.ts'
+import { reconnect } from '../../../../src/sim/protocols/swim/push-pull.ts'
 import { NOT_LISTED, STATUS_DEAD } from '../../../../src/sim/protocols/swim/state.ts'
 import { knows, memberOf } from '../../../support/member.ts'
 

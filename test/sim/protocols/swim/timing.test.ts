@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { err } from '../../../../src/sim/core/result.ts'
+import { checkProbeTiming, nackMs } from '../../../../src/sim/protocols/swim/limits.ts'
 import type { SwimSettings } from '../../../../src/sim/protocols/swim/settings.ts'
-import { checkProbeTiming, nackMs } from '../../../../src/sim/protocols/swim/timing.ts'
 import { memberOf } from '../../../support/member.ts'
 
 /** A message takes 10 ms at most. */

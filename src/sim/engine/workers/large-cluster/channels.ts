@@ -1,6 +1,6 @@
 /** The message channels between the shards of a large cluster, one per pair. */
 
-import type { Handover, Neighbours } from '../../fast/crowd-shard.ts'
+import type { Handover, Neighbours } from '../../fast/large-cluster-shard.ts'
 import { blockRow } from '../shard/packing.ts'
 
 /** By shard: the port to it, or null at the owner's own index. */
@@ -35,7 +35,7 @@ function swapThrough(port: MessagePort): (mine: Handover) => Promise<Handover> {
     })
   let next = listen()
   return async (mine) => {
-    const rows = [blockRow(mine.block), ...(mine.payload?.crates ?? [])]
+    const rows = [blockRow(mine.block), ...(mine.payload?.buffers ?? [])]
     port.postMessage(
       mine,
       rows.map(({ buffer }) => buffer),

@@ -9,9 +9,13 @@ import { type GossipMode, type SpreadTheory, spreadTheory } from '../../../core/
 import { PUSH_PULL, PUSH_PULL_REPLY } from '../../../protocols/swim/messages.ts'
 import { WORKER_REGISTRY } from '../../browser-registry.ts'
 import { type BlockPosition, sampleBeliefBlocks } from '../../fast/belief-blocks.ts'
-import { type CrowdShard, createCrowdShard, type Neighbours } from '../../fast/crowd-shard.ts'
 import type { FastEngine, FastEngineOptions } from '../../fast/fast-engine.ts'
-import { createCrowdEngine, maxNodesThatFit } from '../../fast/large-cluster.ts'
+import { createLargeClusterEngine, maxNodesThatFit } from '../../fast/large-cluster.ts'
+import {
+  createLargeClusterShard,
+  type LargeClusterShard,
+  type Neighbours,
+} from '../../fast/large-cluster-shard.ts'
 import { type RoundSample, type RoundSends, readRoundSample } from '../../fast/round-sample.ts'
 import type { Thread } from '../thread-messages.ts'
 import { neighboursFromPorts, type ShardPorts } from './channels.ts'
@@ -51,12 +55,12 @@ export type ClusterResponse = RoundSample | SpreadTheory | OutOfMemory | { reado
 
 /** Starts handling requests from the page. */
 export function runLargeCluster(thread: Thread<ToCluster, ClusterResponse>): void {
-  let engine: FastEngine | CrowdShard | null = null
+  let engine: FastEngine | LargeClusterShard | null = null
   let neighbours: Neighbours | null = null
   let followed = ''
   let reached = 0
   let sends: RoundSends = { calls: [], lost: [] }
-  const begin = (scenario: Scenario): FastEngine | CrowdShard => {
+  const begin = (scenario: Scenario): FastEngine | LargeClusterShard => {
     const limit = createListLimit(
       scenario.params.ticksPerRound,
       MAX_SYNC_ENTRIES / (neighbours?.swaps.length ?? 1),
@@ -67,8 +71,8 @@ export function runLargeCluster(thread: Thread<ToCluster, ClusterResponse>): voi
       sends.lost.push(isLost ? 1 : 0)
     }
     return neighbours
-      ? createCrowdShard(scenario, WORKER_REGISTRY, neighbours, onTransmit)
-      : createCrowdEngine(scenario, WORKER_REGISTRY, onTransmit)
+      ? createLargeClusterShard(scenario, WORKER_REGISTRY, neighbours, onTransmit)
+      : createLargeClusterEngine(scenario, WORKER_REGISTRY, onTransmit)
   }
   const run = async ({ scenario, rounds, member, close, block }: SampleRequest): Promise<RoundSample> => {
     engine ??= begin(scenario)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createCrowdEngine } from '../../../../../src/sim/engine/fast/large-cluster.ts'
+import { createLargeClusterEngine } from '../../../../../src/sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../../../../src/sim/engine/registry.ts'
 import { createListLimit } from '../../../../../src/sim/engine/workers/large-cluster/cluster-thread.ts'
 import { PING, PUSH_PULL } from '../../../../../src/sim/protocols/swim/messages.ts'
@@ -17,7 +17,9 @@ test('a mass SWIM join hits the limit while a converged cluster continues', () =
   const run = (acquainted: boolean) => () => {
     const scenario = scenarioOf({ protocol: 'swim', nodes: 16, params: { acquainted } })
     const { ticksPerRound } = scenario.params
-    createCrowdEngine(scenario, LOCAL_REGISTRY, createListLimit(ticksPerRound, 30)).run(2 * ticksPerRound)
+    createLargeClusterEngine(scenario, LOCAL_REGISTRY, createListLimit(ticksPerRound, 30)).run(
+      2 * ticksPerRound,
+    )
   }
   expect(run(false)).toThrow(RangeError)
   expect(run(true)).not.toThrow()

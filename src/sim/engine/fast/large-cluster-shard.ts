@@ -28,7 +28,7 @@ export interface Neighbours {
   readonly swaps: readonly (((mine: Handover) => Promise<Handover>) | null)[]
 }
 
-export interface CrowdShard extends Pick<FastEngine, 'hosts' | 'follow'> {
+export interface LargeClusterShard extends Pick<FastEngine, 'hosts' | 'follow'> {
   /** Settles all ticks before `tick`. Every shard must be called with the same tick. */
   run(tick: number): Promise<void>
 }
@@ -37,12 +37,12 @@ export interface CrowdShard extends Pick<FastEngine, 'hosts' | 'follow'> {
  * The scenario must pass `supportsFastEngine` and must not corrupt timestamps. Nodes of other shards appear
  * to be down.
  */
-export function createCrowdShard(
+export function createLargeClusterShard(
   scenario: Scenario,
   registry: EngineRegistry,
   { shard, swaps }: Neighbours,
   onSend?: FastEngineOptions['onTransmit'],
-): CrowdShard {
+): LargeClusterShard {
   const shards = swaps.length
   const range = shardRange(shard, scenario.nodes, shards)
   const outgoing = Array.from({ length: shards }, (): Message[] => [])
@@ -50,7 +50,7 @@ export function createCrowdShard(
     outgoing[shardOf(message.to, scenario.nodes, shards)]?.push(message)
   }
   let bodies = (): Iterable<unknown> => []
-  const { protocol, shipping } = compactVariantOf(scenario, () => bodies(), range) ?? {}
+  const { protocol, transfer } = compactVariantOf(scenario, () => bodies(), range) ?? {}
   const protocols = protocol ? [protocol] : registry.protocols
   const engine: FastShard = createFastEngine({
     scenario,
@@ -66,17 +66,17 @@ export function createCrowdShard(
   const exchange = async (): Promise<Pick<Handover, 'nextTick' | 'exitedNodes'>> => {
     const sent = outgoing.map((messages) => messages.splice(0))
     const mine = sent.flat().reduce((tick, { dueTick }) => Math.min(tick, dueTick), engine.nextTick())
-    const cargoes = shipping?.load(sent)
+    const payloads = transfer?.pack(sent)
     const status = { nextTick: mine, exitedNodes: engine.exitedNodes(mine) }
     const theirs = await Promise.all(
       sent.flatMap(
         (messages, other) =>
-          swaps[other]?.({ ...status, block: packBlock(0, messages, newRow), payload: cargoes?.[other] }) ??
+          swaps[other]?.({ ...status, block: packBlock(0, messages, newRow), payload: payloads?.[other] }) ??
           [],
       ),
     )
     for (const { block, payload } of theirs)
-      if (payload) shipping?.unload(payload, unpackBlock(block), engine.receive)
+      if (payload) transfer?.unpack(payload, unpackBlock(block), engine.receive)
       else unpackBlock(block).forEach(engine.receive)
     const nextTick = Math.min(mine, ...theirs.map((other) => other.nextTick))
     return {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NEVER } from '../../../../src/sim/core/clock.ts'
 import type { NodeState, Protocol } from '../../../../src/sim/core/protocol.ts'
-import { createCrowdShard } from '../../../../src/sim/engine/fast/crowd-shard.ts'
+import { createLargeClusterShard } from '../../../../src/sim/engine/fast/large-cluster-shard.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import {
   connectShards,
@@ -45,7 +45,7 @@ async function readAfter({ quitTick, kind }: { quitTick?: number; kind?: string 
   const mesh = connectShards(2)
   const registry = { ...LOCAL_REGISTRY, protocols: [sender] }
   await Promise.all(
-    mesh.map((ports) => createCrowdShard(scenario, registry, neighboursFromPorts(ports)).run(100)),
+    mesh.map((ports) => createLargeClusterShard(scenario, registry, neighboursFromPorts(ports)).run(100)),
   )
   for (const port of mesh.flat()) port?.close()
   return read.sort()
