@@ -65,7 +65,7 @@ export function readWrittenRun(field: Field, registry: Registry, views?: readonl
     warnOfChanges(item, { parent, change, name, cursorTick, seenTick }, { ...run.branches[at] })
   }
   // The run that opens is the current branch, so an edit of the copy at the top has no effect.
-  if (JSON.stringify(copy) !== JSON.stringify(run.branches[run.branch]?.scenario))
+  if (JSON.stringify(run.scenario) !== JSON.stringify(run.branches[run.branch]?.scenario))
     warn(entry('scenario'), 'other-branch', { branch: run.branch + 1 })
   return run
 }

@@ -23,6 +23,8 @@ export interface ProtocolText {
   /** What a class should watch for. */
   readonly watch: string
   readonly presets?: ByName<string>
+  /** For each real system among the presets: the version that is modelled, and what is left out. */
+  readonly models?: readonly (readonly [system: string, text: string])[]
 }
 
 export interface FaultText {

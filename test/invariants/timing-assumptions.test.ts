@@ -31,18 +31,11 @@ describe('the timing assumption', () => {
         if (parameter.kind === 'choice') return parameter.choices.map((one) => ({ [parameter.name]: one }))
         return parameter.kind === 'switch' ? [{ [parameter.name]: true }, { [parameter.name]: false }] : []
       })
-      const presets = (declaration.presets ?? []).flatMap(({ name, params }) =>
-        name === 'wan' ? [] : [params],
-      )
+      const presets = (declaration.presets ?? []).map(({ params }) => params)
       for (const given of [{}, ...choices, ...presets])
         expect(brokenBy(declaration, given), JSON.stringify(given)).toBe(null)
     },
   )
-
-  test('does not hold for memberlist’s WAN preset, where every nack comes too late', () => {
-    const wan = namedSwim.presets?.find(({ name }) => name === 'wan')
-    expect(brokenBy(namedSwim, wan?.params ?? {})).toBe('help-too-late')
-  })
 
   test('holds for SWIM with any period length', () => {
     for (const dialect of ['paper', 'memberlist', 'serf'])
@@ -54,7 +47,7 @@ describe('the timing assumption', () => {
   test.each([
     ['timestamps', { tFailMs: 300 }, 'silence-too-short'],
     ['swim', { latencyMaxTicks: 6 }, 'answer-too-late'],
-    ['swim', { dialect: 'memberlist', probeTimeoutMs: 500 }, 'help-too-late'],
+    ['swim', { awareness: true, probeTimeoutMs: 500 }, 'help-too-late'],
     ['phi', { form: 'cassandra', roundMs: 5000 }, 'intervals-too-long'],
   ] as const)('gives a warning when %s %j breaks it', (name, given, code) => {
     const declaration = DECLARATIONS.find((one) => one.name === name) as Declaration
@@ -68,9 +61,9 @@ test('SWIM without indirect probes needs no time for them', () => {
   expect(brokenBy(namedSwim, { ...tight, indirectChecks: 0 })).toBeNull()
 })
 
-test('no node considers itself slow because another has died', () => {
+test('with memberlist’s defaults nacks come too late, so a death worsens the health of others', () => {
   const actions = [{ at: 400, kind: 'kill', node: 3 }]
-  const worst = [{}, { probeTimeoutMs: 500 }].map((params) => {
+  const worst = [{ probeTimeoutMs: 400 }, {}].map((params) => {
     const given = { dialect: 'memberlist', ...params }
     let health = 0
     hear(play(scenarioOf({ protocol: 'swim', nodes: 8, params: given, actions }), 40), {

@@ -1,6 +1,6 @@
 /**
- * Links and files omit default values, so a published parameter can never change. Parameters can only be
- * added.
+ * Links and files omit default values, so a parameter can never change for the edition that published it.
+ * Parameters can only be added.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,6 +14,8 @@ const published = JSON.parse(readFileSync(join(import.meta.dirname, 'declaration
   readonly faults: Readonly<Record<string, object>>
 }
 
+const PUBLISHED_EDITION = 4
+
 /** Returns the current declaration without the choices and parameters added since publication. */
 function asFarAsThen(now: object | undefined, then: object): unknown {
   const known = new Set(JSON.stringify(then).match(/"[^"]*"/g))
@@ -26,7 +28,7 @@ function asFarAsThen(now: object | undefined, then: object): unknown {
 
 test.each(Object.entries(published.protocols))('%s keeps its published parameters', (name, then) => {
   const now = DECLARATIONS.find((declaration) => declaration.name === name)
-  expect(asFarAsThen(now && declaredOf(now), then)).toMatchObject(then)
+  expect(asFarAsThen(now && declaredOf(now, PUBLISHED_EDITION), then)).toMatchObject(then)
 })
 
 test.each(Object.entries(published.faults))('%s keeps its published fields', (kind, then) => {

@@ -20,10 +20,10 @@ function settingsToTry(declared: readonly Parameter[]): Params[] {
 }
 
 /** Returns a protocol's parameter ranges, and each parameter's value and relevance under minimal settings. */
-export function declaredOf(protocol: Declaration): object {
+export function declaredOf(protocol: Declaration, rules?: number): object {
   const declared = parametersOf(protocol)
   const valuesFor = (given: Params): Params => {
-    const read = readParams(declared, given)
+    const read = readParams(declared, given, rules)
     return read.ok ? read.value : {}
   }
   const usual = valuesFor({})

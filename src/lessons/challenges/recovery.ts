@@ -45,7 +45,13 @@ const countBeliefs = ({ nodes, beliefs }: Frame, observer: number, belief: numbe
 /** Heal a partition after each half has declared the other dead, but early enough that they still merge. */
 export const reunion: Challenge = {
   name: 'reunion',
-  scenario: { protocol: 'swim', nodes: NODES, seed: 7, params: { dialect: 'memberlist' } },
+  // With the default timeout, late nacks slow detection down so much that winning depends on the start time.
+  scenario: {
+    protocol: 'swim',
+    nodes: NODES,
+    seed: 7,
+    params: { dialect: 'memberlist', probeTimeoutMs: 400 },
+  },
   viewState: { view: 'graph' },
   roundsPerSecond: 4,
   par: 1,

@@ -181,6 +181,13 @@ const FAULTS: ByName<FaultEntry> = {
       'Hardly any effect with push. Where replies are expected, they time out and cause false positives.',
     of: ({ from, to, transport }) => `Cut ${nodeLabel(from)} → ${nodeLabel(to)}${transportLabel(transport)}`,
   },
+  firewall: {
+    name: 'Put behind a firewall',
+    does: 'It can contact others and gets their replies, but no one can contact it.',
+    expect:
+      'In SWIM it is suspected again and again, and refutes each time. With push, it hears from no one.',
+    of: ({ node, transport }) => `Firewall ${nodeLabel(node)}${transportLabel(transport)}`,
+  },
   partition: {
     name: 'Partition',
     does: 'No message gets through between some members and the rest.',

@@ -37,6 +37,20 @@ export const enProtocols: ByName<ProtocolText> = {
     watch:
       'Kill a node in each implementation: the same threshold of 8 gives three detection times. Then raise the latency: φ adapts.',
     presets: { pekko: 'Pekko', cassandra: 'Cassandra', chitchat: 'chitchat' },
+    models: [
+      [
+        'Pekko',
+        'The heartbeats and reachability gossip of Pekko 2.0. The leader, downing and the split brain resolver are left out.',
+      ],
+      [
+        'Cassandra',
+        'The gossiper and failure detector at commit 07242de. Digests, the extra gossip to a seed and application state are left out.',
+      ],
+      [
+        'chitchat',
+        'The failure detector of version 0.10. Digests, the extra gossip to a seed and the memory of removed members are left out.',
+      ],
+    ],
   },
   redis: {
     sentence:
@@ -45,6 +59,7 @@ export const enProtocols: ByName<ProtocolText> = {
     watch:
       'Kill a node: suspicions add up to a majority. Then partition off a minority: it suspects all others, but can declare none dead.',
     presets: { standard: 'Redis defaults', impatient: 'Timeout 2 s' },
+    models: [['Redis Cluster', 'Version 7.0, with every node a master. Replicas and failover are left out.']],
   },
   'all-to-all': {
     sentence:
@@ -77,9 +92,33 @@ export const enProtocols: ByName<ProtocolText> = {
       lan: 'memberlist, LAN',
       wan: 'memberlist, WAN',
       local: 'memberlist, local',
-      serf: 'Serf and Consul',
+      serf: 'Serf',
       'no-lifeguard': 'memberlist without Lifeguard',
+      consul: 'Consul, LAN',
+      'consul-wan': 'Consul, WAN',
+      nomad: 'Nomad',
+      loki: 'Loki, Mimir',
+      alertmanager: 'Alertmanager',
     },
+    models: [
+      ['memberlist', 'Version 0.6. Encryption, compression and application messages are left out.'],
+      [
+        'Serf',
+        'Version 0.10: memberlist with reconnection, force-leave and the vote on name conflicts. Events, other queries and snapshots are left out.',
+      ],
+      [
+        'Consul, Nomad',
+        'The default settings of their 1.x releases, on Serf without the vote. Raft, the catalog, health checks and Nomad’s client heartbeats are left out.',
+      ],
+      [
+        'Loki, Mimir',
+        'The default settings of Loki 3 and Mimir 2, on memberlist. They send packets over TCP, which is modelled as UDP. The hash ring and its heartbeats are left out.',
+      ],
+      [
+        'Alertmanager',
+        'The default settings of its 0.x releases, on memberlist. Its reconnection is modelled by Serf’s. Silences and notifications are left out.',
+      ],
+    ],
   },
   own: {
     sentence: 'You define its messages, parameters and script in the Code view.',

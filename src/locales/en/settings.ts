@@ -18,9 +18,7 @@ export const enSettings = ({ number, plural }: Format) => ({
       `${product} = ${least} with ${number(nodes)} ${plural(nodes, 'node', 'nodes')}${most === null ? '' : `, up to ${most} until others confirm it`}`,
     retransmitted: (nodes: number, times: number): string =>
       `${number(times)} times with ${number(nodes)} ${plural(nodes, 'node', 'nodes')}`,
-    /** Explains why a timeout is shorter than the real system's default. */
-    realTimeout: (usual: string): string =>
-      `Real default: ${usual}. It is shorter here, because with the default the nack of a failed indirect probe always arrives too late.`,
+    models: 'What the presets model',
     anotherSeed: 'Another seed',
     /** `each` is how many nodes a worker has on average. */
     workers: (workers: number, each: number): string =>
@@ -157,7 +155,7 @@ export const enParameters: ByName<ParameterText> = {
   pauseMs: { label: 'Acceptable pause', hint: 'Extra silence that is tolerated. Pekko only.' },
   dialect: {
     label: 'Implementation',
-    hint: 'The SWIM paper, the memberlist library, or Serf and Consul, which also try to reach failed members again.',
+    hint: 'The SWIM paper, the memberlist library, or Serf, which also tries to reach failed members again.',
   },
   probeTimeoutMs: {
     label: 'Ping timeout',
@@ -231,6 +229,18 @@ export const enParameters: ByName<ParameterText> = {
   reconnectMs: {
     label: 'Reconnect interval',
     hint: 'How often a node tries to reach one failed member again. 0: never.',
+  },
+  reapLeft: {
+    label: 'Forget members that left',
+    hint: 'As memberlist has done since 0.3.1. Otherwise they count towards the cluster size for ever.',
+  },
+  conflictVote: {
+    label: 'Vote on name conflicts',
+    hint: 'Of two processes with one name, the one with fewer votes exits. Consul and Nomad switch this off.',
+  },
+  coordinates: {
+    label: 'Network coordinates',
+    hint: 'Each ack carries 130 more bytes. Failure detection is not affected.',
   },
   reconnectTimeoutMs: {
     label: 'Reconnect timeout',

@@ -165,6 +165,12 @@ const FAULTS: ByName<FaultEntry> = {
     expect: 'push 模式下几乎没有影响；需要应答时会超时并误报。',
     of: ({ from, to, transport }) => `切断 ${nodeLabel(from)} → ${nodeLabel(to)}${transportLabel(transport)}`,
   },
+  firewall: {
+    name: '置于防火墙之后',
+    does: '它能主动联系其他节点并收到应答，但其他节点无法主动联系它。',
+    expect: '在 SWIM 中，它会反复被怀疑并反复反驳；push 模式下它收不到任何消息。',
+    of: ({ node, transport }) => `防火墙 ${nodeLabel(node)}${transportLabel(transport)}`,
+  },
   partition: {
     name: '网络分区',
     does: '一部分成员与其余成员之间的消息全部丢弃。',

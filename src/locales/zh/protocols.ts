@@ -26,6 +26,14 @@ export const zhProtocols: ByName<ProtocolText> = {
       'N. Hayashibara、X. Défago、R. Yared、T. Katayama：The φ Accrual Failure Detector，2004；Apache Pekko、Apache Cassandra、chitchat。',
     watch: '在每种实现中各终止一个节点：阈值同为 8，检测时间却不同。再增大网络延迟，φ 会自动适应。',
     presets: { pekko: 'Pekko', cassandra: 'Cassandra', chitchat: 'chitchat' },
+    models: [
+      ['Pekko', 'Pekko 2.0 的心跳与可达性 Gossip。不模拟 leader、下线（downing）和脑裂处理。'],
+      [
+        'Cassandra',
+        '提交 07242de 的 Gossiper 与故障检测器。不模拟摘要、额外发往种子节点的 Gossip 和应用状态。',
+      ],
+      ['chitchat', '0.10 版的故障检测器。不模拟摘要、额外发往种子节点的 Gossip 和对已移除成员的记忆。'],
+    ],
   },
   redis: {
     sentence:
@@ -34,6 +42,7 @@ export const zhProtocols: ByName<ProtocolText> = {
     watch:
       '终止一个节点，观察下线报告逐渐过半。再用网络分区隔离少数节点：它们把其余节点都标记为主观下线，却无法判定客观下线。',
     presets: { standard: 'Redis 默认值', impatient: '超时 2 秒' },
+    models: [['Redis Cluster', '7.0 版，所有节点均为主节点。不模拟从节点和故障转移。']],
   },
   'all-to-all': {
     sentence: '每轮，每个节点向其他所有节点发送心跳；长时间没有心跳的成员标记为过期。',
@@ -63,9 +72,27 @@ export const zhProtocols: ByName<ProtocolText> = {
       lan: 'memberlist 局域网',
       wan: 'memberlist 广域网',
       local: 'memberlist 本机',
-      serf: 'Serf 与 Consul',
+      serf: 'Serf',
       'no-lifeguard': 'memberlist 不启用 Lifeguard',
+      consul: 'Consul 局域网',
+      'consul-wan': 'Consul 广域网',
+      nomad: 'Nomad',
+      loki: 'Loki、Mimir',
+      alertmanager: 'Alertmanager',
     },
+    models: [
+      ['memberlist', '0.6 版。不模拟加密、压缩和应用消息。'],
+      ['Serf', '0.10 版：memberlist 加上重连、强制离开和名称冲突投票。不模拟事件、其他查询和快照。'],
+      [
+        'Consul、Nomad',
+        '1.x 版的默认配置，基于不投票的 Serf。不模拟 Raft、服务目录、健康检查和 Nomad 客户端心跳。',
+      ],
+      [
+        'Loki、Mimir',
+        'Loki 3 与 Mimir 2 的默认配置，基于 memberlist。它们通过 TCP 发送数据包，这里按 UDP 模拟。不模拟哈希环及其心跳。',
+      ],
+      ['Alertmanager', '0.x 版的默认配置，基于 memberlist；重连按 Serf 的方式模拟。不模拟静默和通知。'],
+    ],
   },
   own: {
     sentence: '它的消息、参数和代码都由你决定。请在“代码”视图中编写。',

@@ -17,8 +17,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     suspected: (nodes, product, least, most) =>
       `${number(nodes)} 个节点时：${product} = ${least}${most === null ? '' : `；其他节点确认之前最长 ${most}`}`,
     retransmitted: (nodes, times) => `${number(nodes)} 个节点时发送 ${number(times)} 次`,
-    realTimeout: (usual) =>
-      `真实系统默认 ${usual}。这里更短，因为按默认值，间接探测失败的通知（nack）总会迟到。`,
+    models: '各预设模拟的系统',
     anotherSeed: '更换随机种子',
     workers: (workers, each) =>
       `${number(workers)} 个 Worker，每个 ${number(Math.floor(each))}${Number.isInteger(each) ? '' : ` 或 ${number(Math.ceil(each))}`} 个节点`,
@@ -113,7 +112,7 @@ export const zhParameters: ByName<ParameterText> = {
   pauseMs: { label: '可接受的暂停', hint: '额外容许的心跳中断时间；仅用于 Pekko。' },
   dialect: {
     label: '实现版本',
-    hint: 'SWIM 论文、memberlist 库，或 Serf 与 Consul；后者还会尝试重新联系失效成员。',
+    hint: 'SWIM 论文、memberlist 库，或 Serf；后者还会尝试重新联系失效成员。',
   },
   probeTimeoutMs: { label: 'ping 超时', hint: '超时未收到 ack，则请其他成员间接探测。' },
   indirectChecks: { label: '间接探测节点数（k）', hint: '没有应答时，请多少个成员间接探测。' },
@@ -143,6 +142,12 @@ export const zhParameters: ByName<ParameterText> = {
   },
   tcpPing: { label: 'TCP 备用探测', hint: 'UDP ping 没有应答时，再通过 TCP 探测。' },
   reconnectMs: { label: '重连间隔', hint: '每隔多久尝试重新联系一个失效成员；0 表示从不。' },
+  reapLeft: { label: '清除已离开的成员', hint: 'memberlist 自 0.3.1 起如此。关闭后，它们永远计入集群规模。' },
+  conflictVote: {
+    label: '名称冲突时投票',
+    hint: '两个进程同名时，得票少的退出。Consul 与 Nomad 关闭了此功能。',
+  },
+  coordinates: { label: '网络坐标', hint: '每个 ack 多携带 130 字节，不影响故障检测。' },
   reconnectTimeoutMs: { label: '重连超时', hint: '超过这段时间后不再联系失效成员。' },
   freshAddress: { label: '重启后换地址', hint: '重启的节点使用新地址，与容器相同。' },
   acquainted: { label: '初始即知全部成员', hint: '运行开始时，各节点的成员列表中已有全部节点，无需加入。' },

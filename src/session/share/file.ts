@@ -6,7 +6,7 @@ import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
 import { type Action, isRecord, type Registry, readAction, readScenario } from '../../sim/core/scenario.ts'
 import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES } from '../branches.ts'
 import { writeSpeed } from '../player/player-state.ts'
-import { readPosition, readShared, type SharedRun } from './link.ts'
+import { editionIn, readPosition, readShared, type SharedRun } from './link.ts'
 
 /** A file's contents. */
 export interface SavedRun extends SharedRun {
@@ -69,19 +69,19 @@ export function parseRunFile(text: string, registry: Registry): Result<SavedRun>
 export function readSavedRun(raw: Readonly<Record<string, unknown>>, registry: Registry): Result<SavedRun> {
   const shared = readShared(raw, registry)
   if (!shared.ok) return shared
-  const branches = readBranches(raw.takes, registry)
+  const branches = readBranches(raw.takes, registry, editionIn(raw))
   if (!branches.ok) return branches
   const branch = branches.value.findIndex(({ id }) => id === raw.take)
   if (branch < 0) return err('not-a-scenario')
   return ok({ ...shared.value, branches: branches.value, branch })
 }
 
-function readBranches(raw: unknown, registry: Registry): Result<readonly Branch[]> {
+function readBranches(raw: unknown, registry: Registry, rules?: number): Result<readonly Branch[]> {
   if (!Array.isArray(raw)) return err('not-a-scenario')
   if (raw.length > MAXIMUM_BRANCHES) return err('too-many-branches', { maximum: MAXIMUM_BRANCHES })
   const branches: Branch[] = []
   for (const item of raw) {
-    const branch = readBranch(item, branches, registry)
+    const branch = readBranch(item, branches, registry, rules)
     if (!branch.ok) return branch
     branches.push(branch.value)
   }
@@ -89,9 +89,14 @@ function readBranches(raw: unknown, registry: Registry): Result<readonly Branch[
 }
 
 /** A parent must precede its children, which rules out cycles. */
-function readBranch(raw: unknown, earlier: readonly Branch[], registry: Registry): Result<Branch> {
+function readBranch(
+  raw: unknown,
+  earlier: readonly Branch[],
+  registry: Registry,
+  rules?: number,
+): Result<Branch> {
   if (!isRecord(raw)) return err('not-a-scenario')
-  const scenario = readScenario(raw.scenario, registry)
+  const scenario = readScenario(raw.scenario, registry, rules)
   if (!scenario.ok) return scenario
   let cause: Action | null = null
   if (raw.cause !== null) {

@@ -152,10 +152,12 @@ export function readFragment(fragment: string, registry: Registry): Result<Share
 
 /** The 16-bit timestamps of a large cluster run out after this many rounds. */
 const MAX_CROWD_ROUNDS = 65_536
+/** Such links name no rules edition, and none were written after this one. */
+const LAST_CROWD_EDITION = 4
 
 /** Reads the links that large clusters used to have. A mark is a round at which the user followed an update. */
 function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result<SharedRun> {
-  const read = readScenario(raw.scenario, registry)
+  const read = readScenario(raw.scenario, registry, LAST_CROWD_EDITION)
   if (!read.ok) return read
   const scenario = read.value
   const roundIn = (value: unknown): number => readNode(value, MAX_CROWD_ROUNDS) ?? 0
@@ -175,9 +177,7 @@ function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result
 export function readShared(raw: object, registry: Registry): Result<SharedRun> {
   const given = raw as Partial<Record<keyof SharedRun, unknown>>
   const { tick: wanted = 0, speed, digest, rules } = given
-  // A link without a digest was written by hand, not published under the first rules.
-  const isFirst = digest !== undefined && rules === undefined
-  const read = readScenario(given.scenario, registry, isFirst)
+  const read = readScenario(given.scenario, registry, editionIn(given))
   if (!read.ok) return read
   const scenario = read.value
   const tick = readPosition(wanted, 0)
@@ -190,6 +190,18 @@ export function readShared(raw: object, registry: Registry): Result<SharedRun> {
     digest: tick === wanted && isDigest(digest) ? digest : null,
     ...(typeof rules === 'number' ? { rules } : {}),
   })
+}
+
+/** The rules edition whose defaults a link or file omits; undefined for the current one. */
+export function editionIn({
+  digest,
+  rules,
+}: {
+  readonly digest?: unknown
+  readonly rules?: unknown
+}): number | undefined {
+  // A link without a digest was written by hand, not published under the first rules.
+  return typeof rules === 'number' ? rules : digest === undefined ? undefined : 1
 }
 
 function isDigest(value: unknown): value is string {

@@ -161,6 +161,8 @@ export interface SentMessage {
   readonly kind: number
   readonly sentTick: number
   readonly transport: Transport
+  /** Whether the receiver opened the exchange: the message is a reply, or a stream's return path. */
+  readonly isSolicited?: boolean
   /** Its latency without faults. */
   readonly ticks: number
   /** The scenario's seed. */

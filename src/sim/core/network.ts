@@ -25,7 +25,15 @@ export interface Transit {
 
 /** Decides the outcome of each message. */
 export interface Network {
-  judge(from: number, to: number, seq: number, kind: number, sentTick: number, transport?: Transport): Transit
+  judge(
+    from: number,
+    to: number,
+    seq: number,
+    kind: number,
+    sentTick: number,
+    transport?: Transport,
+    isReply?: boolean,
+  ): Transit
 }
 
 type FaultType = 'passage' | 'delay' | 'copies' | 'content'
@@ -91,7 +99,7 @@ export function createNetwork(scenario: Scenario, activeFaults: readonly ActiveF
   }
 
   return {
-    judge(from, to, seq, kind, sentTick, transport = 'datagram') {
+    judge(from, to, seq, kind, sentTick, transport = 'datagram', isSolicited = false) {
       const flight = {
         from,
         to,
@@ -100,6 +108,7 @@ export function createNetwork(scenario: Scenario, activeFaults: readonly ActiveF
         sentTick,
         seed,
         transport,
+        isSolicited,
         ticks: latencyTicks(scenario, from, sentTick, to, seq),
       }
       if (transport === 'stream') return streamTransit(flight)
@@ -123,7 +132,10 @@ export function streamRetransmissions(activeFault: ActiveFault, flight: SentMess
   const { fault } = activeFault
   if (fault.question !== 'passage') return 0
   let all = 0
-  for (const way of [flight, { ...flight, from: flight.to, to: flight.from }]) {
+  for (const way of [
+    flight,
+    { ...flight, from: flight.to, to: flight.from, isSolicited: !flight.isSolicited },
+  ]) {
     const rng = faultRng(activeFault, way)
     let losses = 0
     while (!fault.passes(activeFault, way, rng)) if (++losses === MAX_TRIES) return Number.POSITIVE_INFINITY

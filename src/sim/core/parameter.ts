@@ -1,5 +1,6 @@
 /** Parameter declarations and their validation. */
 
+import { RULES_EDITION } from './digest.ts'
 import { formatRanges, parseRanges } from './member-set.ts'
 import { err, ok, type Result } from './result.ts'
 
@@ -17,8 +18,8 @@ interface Declared<Name extends string, Value extends ParameterValue> {
   readonly name: Name
   /** May be computed from the parameters declared earlier. */
   readonly default: Value | Computed<Value>
-  /** The default in the first rules edition, if it differed. */
-  readonly first?: Computed<Value>
+  /** The default in an earlier rules edition, or undefined if it was the same. */
+  former?(rules: number, earlier: Params): Value | undefined
   /** Whether the parameter has any effect, given the earlier ones. Forms hide it if not. */
   applies?(earlier: Params): boolean
   /** An advanced parameter, which forms show only on request. */
@@ -92,13 +93,13 @@ export function memberSet<Name extends string>(name: Name, proper = false): Memb
 }
 
 /**
- * Validates the given values and fills in defaults, in declaration order. With `isFirst`, uses the defaults
- * of the first rules edition.
+ * Validates the given values and fills in defaults, in declaration order. With `rules`, uses the defaults
+ * of that rules edition.
  */
 export function readParams<Parameters extends readonly Parameter[]>(
   declared: Parameters,
   given: Readonly<Record<string, unknown>>,
-  isFirst = false,
+  rules = RULES_EDITION,
 ): Result<ParameterValues<Parameters>> {
   const unknown = Object.keys(given).find((name) => !declared.some((parameter) => parameter.name === name))
   if (unknown !== undefined) return err('unknown-parameter', { name: unknown })
@@ -106,7 +107,7 @@ export function readParams<Parameters extends readonly Parameter[]>(
   for (const parameter of declared) {
     const result = Object.hasOwn(given, parameter.name)
       ? readValue(parameter, given[parameter.name])
-      : ok((isFirst && parameter.first?.(params)) || defaultOf(parameter, params))
+      : ok(parameter.former?.(rules, params) ?? defaultOf(parameter, params))
     if (!result.ok) return result
     params[parameter.name] = result.value
   }

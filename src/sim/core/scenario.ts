@@ -39,10 +39,10 @@ export const MAXIMUM_ACTIONS = 10_000
 export const SCENARIO_KEYS = ['version', 'protocol', 'nodes', 'seed', 'params', 'actions', 'code'] as const
 
 /**
- * Validates an untrusted scenario and fills in defaults. With `isFirst`, uses those of the first rules
+ * Validates an untrusted scenario and fills in defaults. With `rules`, uses those of that rules
  * edition.
  */
-export function readScenario(raw: unknown, registry: Registry, isFirst = false): Result<Scenario> {
+export function readScenario(raw: unknown, registry: Registry, rules?: number): Result<Scenario> {
   if (!isRecord(raw)) return err('not-a-scenario')
   const unknown = Object.keys(raw).find(
     (key) => key !== '$schema' && !SCENARIO_KEYS.some((one) => one === key),
@@ -61,7 +61,7 @@ export function readScenario(raw: unknown, registry: Registry, isFirst = false):
   if (!seed.ok) return seed
   const given = own(raw, 'params', {})
   if (!isRecord(given)) return err('not-a-scenario')
-  const params = readParams(parametersOf(protocol), given, isFirst)
+  const params = readParams(parametersOf(protocol), given, rules)
   if (!params.ok) return params
   const checked = checkParams(params.value, protocol)
   if (!checked.ok) return checked

@@ -3,7 +3,15 @@
  * all network faults share.
  */
 
-import { type Fault, FOR_TICKS, fault, memberField, type SentMessage, transportField } from '../core/fault.ts'
+import {
+  type Fault,
+  FOR_TICKS,
+  fault,
+  memberField,
+  NODE_FIELD,
+  type SentMessage,
+  transportField,
+} from '../core/fault.ts'
 import { inMemberSet } from '../core/member-set.ts'
 import { memberSet, type NumberParameter, number, type ParameterValues } from '../core/parameter.ts'
 import type { Rng } from '../core/rng.ts'
@@ -128,5 +136,13 @@ export const LINK_FAULTS: readonly Fault[] = [
     apart: ['from', 'to'],
     question: 'passage',
     passes: ({ action: { from, to } }, flight) => flight.from !== from || flight.to !== to,
+  }),
+  // Puts a node behind a firewall or NAT: it gets the replies to what it sends, and nothing else.
+  fault({
+    kind: 'firewall',
+    targetKind: 'node',
+    fields: [NODE_FIELD, FOR_TICKS, transportField('both')],
+    question: 'passage',
+    passes: ({ action }, flight) => flight.to !== action.node || flight.isSolicited === true,
   }),
 ]

@@ -153,6 +153,7 @@ const obeyed: Invariant = {
           ticks: dueTick - tick,
           seed,
           transport,
+          isSolicited: run.protocol.messageKinds[kind]?.shape === 'answer',
         } as const
         const first = passages.find(
           (activeFault) =>

@@ -6,7 +6,7 @@
  * alive in a newer incarnation overrides suspect in an older one. Updates are piggybacked on pings and acks,
  * so the load per member is independent of the cluster size.
  *
- * The `memberlist` dialect follows hashicorp/memberlist 0.2.2: dedicated gossip, periodic push-pull over
+ * The `memberlist` dialect follows hashicorp/memberlist 0.6: dedicated gossip, periodic push-pull over
  * streams, dead members kept for a while, and a fallback ping over a stream (`tcpPing`). The three parts of
  * Lifeguard (Dadgar, Phillips and Currey 2017) are the switches `awareness` (LHA-Probe), `dynamicSuspicion`
  * (LHA-Suspicion) and `buddy`. They follow the Lifeguard paper in the `paper` dialect and memberlist's code
@@ -103,9 +103,9 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
 
   checkTiming: checkProbeTiming,
 
-  kindsUnder: ({ indirectChecks, awareness, dialect }) => {
+  kindsUnder: ({ indirectChecks, awareness, dialect, conflictVote }) => {
     const indirect = indirectChecks === 0 ? [] : awareness ? [PING_REQ, NACK] : [PING_REQ]
-    const votes = dialect === 'serf' ? [VOTE] : []
+    const votes = dialect === 'serf' && conflictVote ? [VOTE] : []
     return [PING, ...indirect, ACK, GOSSIP, PUSH_PULL, PUSH_PULL_REPLY, ...votes].sort((a, b) => a - b)
   },
   canReply: () => true,

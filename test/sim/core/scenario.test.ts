@@ -135,12 +135,17 @@ describe('reading a scenario', () => {
   })
 })
 
-test('the defaults of the first rules edition are used on request', () => {
-  const timeoutOf = (...isFirst: readonly boolean[]) => {
-    const read = readScenario({ protocol: 'swim', params: { awareness: true } }, WORKER_REGISTRY, ...isFirst)
-    return read.ok && read.value.params.probeTimeoutMs
-  }
-  expect([timeoutOf(), timeoutOf(false), timeoutOf(true)]).toEqual([400, 400, 500])
+test('the defaults of an earlier rules edition are used on request', () => {
+  const inEditions = (protocol, params, name) =>
+    [1, 4, 5].map((rules) => {
+      const read = readScenario({ protocol, params }, WORKER_REGISTRY, rules)
+      return read.ok && read.value.params[name]
+    })
+  expect(inEditions('swim', { awareness: true }, 'probeTimeoutMs')).toEqual([500, 400, 400])
+  expect(inEditions('swim', { dialect: 'memberlist' }, 'probeTimeoutMs')).toEqual([500, 400, 500])
+  expect(inEditions('swim', { dialect: 'memberlist' }, 'reapLeft')).toEqual([false, false, true])
+  expect(inEditions('swim', { dialect: 'serf' }, 'coordinates')).toEqual([false, false, true])
+  expect(inEditions('phi', { carrier: 'direct' }, 'monitors')).toEqual([0, 0, 9])
 })
 
 test('a scenario with an unknown protocol is left unchanged', () => {

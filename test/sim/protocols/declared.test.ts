@@ -45,7 +45,7 @@ function doings(scenario: Scenario) {
 }
 
 /** Scenarios that together cover every option of a protocol. */
-function scenariosOf({ name: protocol, parameters }: Declaration): Scenario[] {
+function scenariosOf({ name: protocol, parameters, presets = [] }: Declaration): Scenario[] {
   const short = Object.entries(SHORT).filter(([name]) => parameters.some((own) => own.name === name))
   const most = Math.max(2, ...parameters.map((one) => (one.kind === 'choice' ? one.choices.length : 0)))
   const settings = Array.from({ length: most }, (_, nth) =>
@@ -53,7 +53,10 @@ function scenariosOf({ name: protocol, parameters }: Declaration): Scenario[] {
       one.kind === 'choice' ? [[one.name, one.choices[nth % one.choices.length]]] : [],
     ),
   )
-  return settings.map((params) =>
+  const direct = presets
+    .filter(({ params }) => params.carrier === 'direct')
+    .map(({ params }) => Object.entries(params))
+  return [...settings, ...direct].map((params) =>
     scenarioOf({ protocol, nodes: 6, params: Object.fromEntries([...short, ...params]), actions: ACTIONS }),
   )
 }

@@ -18,9 +18,6 @@ import {
   validateDraftValue,
 } from './settings-draft.ts'
 
-/** DefaultLANConfig in memberlist's config.go. */
-const MEMBERLIST_PROBE_TIMEOUT_MS = 500
-
 /** Returns a field's hint: a duration in seconds and rounds, or what follows from the value. */
 export function fieldHint(
   parameter: Parameter,
@@ -53,21 +50,6 @@ export function workerCountHint(
   if (validateDraftValue(nodeCountParameter(maxNodes), nodes) !== null) return undefined
   const workers = workersFor(Number(nodes))
   return settings.workers(workers, Number(nodes) / workers)
-}
-
-/**
- * Notes the real system's default where ours differs. The timing assumptions in sim/protocols/swim explain
- * why.
- */
-export function realDefaultNote(
-  { name }: Parameter,
-  { protocol, own }: SettingsDraft,
-  { settings, format }: Messages,
-): string | undefined {
-  const isDefault = own.roundMs === undefined && own.probeTimeoutMs === undefined
-  const isReal = protocol === 'swim' && own.dialect !== undefined && own.dialect !== 'paper'
-  if (name !== 'probeTimeoutMs' || !isDefault || !isReal) return undefined
-  return settings.realTimeout(format.duration(MEMBERLIST_PROBE_TIMEOUT_MS))
 }
 
 /** The effect of SWIM's multipliers at a given cluster size. */

@@ -26,15 +26,13 @@ interface Props {
   readonly spec?: NumberSpec | undefined
   /** The same value in other units, such as rounds. */
   readonly aside?: string
-  /** A note on this value, shown after the hint. */
-  readonly note?: string | undefined
   readonly problem: InputError | null
   change(value: DraftValue): void
 }
 
 /** The input for one parameter, generated from its declaration. */
 export function ParameterField(props: Props) {
-  const { parameter, named, real, value, unit, spec, aside, note, change } = props
+  const { parameter, named, real, value, unit, spec, aside, change } = props
   const words = useMessages()
   const names = named ?? words.parameters
   const id = useId()
@@ -98,7 +96,6 @@ export function ParameterField(props: Props) {
       )}
       <p className={problem ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
         {problem ? words.problems[problem.code](problem.values) : hint && <Explained>{hint}</Explained>}{' '}
-        {!problem && note}
       </p>
     </div>
   )

@@ -18,7 +18,7 @@ import { LazyIcon } from '../../../ui/lazy-icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { savedOrBlankScript } from '../../../views/code/editor/custom-script.ts'
 import { isTickDuration } from '../../../views/rounds-input.ts'
-import { fieldHint, realDefaultNote, realName, workerCountHint } from './field-hints.ts'
+import { fieldHint, realName, workerCountHint } from './field-hints.ts'
 import { ParameterField, RoundsField } from './parameter-field.tsx'
 import {
   brokenTimingAssumption,
@@ -57,7 +57,6 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
     const field = {
       real: realName(draft.protocol, parameter.name, values),
       value: typed,
-      note: realDefaultNote(parameter, draft, words),
       problem: validateDraftValue(parameter, typed),
       change: (next: DraftValue) => change({ own: { ...draft.own, [parameter.name]: next } }),
     }
@@ -219,6 +218,19 @@ function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
             </button>
           ))}
         </div>
+      )}
+      {about?.models && (
+        <details className="preset-models">
+          <summary>{words.settings.models}</summary>
+          <dl>
+            {about.models.map(([system, text]) => (
+              <div key={system}>
+                <dt>{system}</dt>
+                <dd>{text}</dd>
+              </div>
+            ))}
+          </dl>
+        </details>
       )}
     </div>
   )

@@ -15,7 +15,7 @@ import type { NodeEnvironment } from './environment.ts'
 export type Dispatch = (from: number, seq: number, outgoing: Outgoing, sentTick: number) => void
 
 export interface DispatchOptions {
-  readonly protocol: Pick<Protocol<never>, 'garble'>
+  readonly protocol: Pick<Protocol<never>, 'garble' | 'messageKinds'>
   readonly nodes: number
   /** Its schedule holds the current network. */
   readonly world: Pick<NodeEnvironment, 'schedule'>
@@ -28,7 +28,16 @@ export function createDispatch({ protocol, nodes, world, put }: DispatchOptions)
   return (from, seq, { to, kind, body: original, bytes, transport = 'datagram' }, sentTick) => {
     if (!(to >= 0 && to < nodes) || to === from) throw new Error(`invalid message to node ${to}`)
     const { network } = world.schedule
-    const { ticks, lost, copyTicks, garbling } = network.judge(from, to, seq, kind, sentTick, transport)
+    const isReply = protocol.messageKinds[kind]?.shape === 'answer'
+    const { ticks, lost, copyTicks, garbling } = network.judge(
+      from,
+      to,
+      seq,
+      kind,
+      sentTick,
+      transport,
+      isReply,
+    )
     const body = garbling === null ? original : corruptRandomStamp(protocol, original, nodes, garbling)
     const dueTick = sentTick + ticks
     const message = { from, to, seq, kind, body, bytes, transport, sentTick, dueTick }

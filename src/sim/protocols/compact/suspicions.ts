@@ -149,7 +149,8 @@ export function appendMember(columns: SuspicionColumns, member: number): number 
 function slotOf({ slots, members }: SuspicionColumns, member: number): number {
   // Suspects are often consecutive; the multiplication spreads them out.
   let slot = (Math.imul(member, 0x9e3779b1) >>> 1) % slots.length
-  while (slots[slot] !== 0 && members[(slots[slot] as number) - 1] !== member) slot = (slot + 1) % slots.length
+  while (slots[slot] !== 0 && members[(slots[slot] as number) - 1] !== member)
+    slot = (slot + 1) % slots.length
   return slot
 }
 

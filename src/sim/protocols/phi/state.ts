@@ -105,6 +105,7 @@ export const PHI_SETTINGS = [
   number('monitors', {
     unit: 'count',
     default: (earlier) => (isDirectPekko(earlier) ? 9 : 0),
+    former: (rules) => (rules < 5 ? 0 : undefined),
     minimum: 0,
     maximum: 256,
     applies: isDirectPekko,

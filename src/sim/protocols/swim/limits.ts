@@ -90,8 +90,8 @@ export function pushPullScale(nodes: number): number {
 //
 // memberlist's LAN defaults violate the last one: T = N = 500 ms fill the 1 s period, so every nack is late
 // by a round trip. Among eight real members (0.2.2, one machine, all times four times as long) the survivors'
-// health score rose to 2 or 3 after a failure; with T = 0.4 P it stayed at 0. So the default here is 400 ms.
-// Setting 500 ms shows the real behaviour, with a warning.
+// health score rose to 2 or 3 after a failure; with T = 0.4 P it stayed at 0. That is how stock clusters
+// behave, so the last assumption is checked in the paper's dialect only.
 
 /** Lifeguard sends a nack after this percentage of the probe timeout. */
 const NACK_PERCENT = 80
@@ -108,7 +108,8 @@ export function checkProbeTiming(settings: SwimSettings): InputError | null {
   if (2 * oneWayMs > timeoutMs)
     return err('answer-too-late', { name: 'probeTimeoutMs', neededMs: 2 * oneWayMs }).problem
   const indirectMs = indirectChecks === 0 ? 0 : 4 * oneWayMs
-  const nackPathMs = indirectChecks === 0 || !awareness ? 0 : 2 * oneWayMs + nackMs(settings)
+  const nackPathMs =
+    indirectChecks === 0 || !awareness || settings.dialect !== 'paper' ? 0 : 2 * oneWayMs + nackMs(settings)
   const neededMs = timeoutMs + Math.max(indirectMs, nackPathMs)
   return neededMs > roundMs ? err('help-too-late', { name: 'roundMs', neededMs }).problem : null
 }

@@ -63,6 +63,8 @@ const MEMBERLIST_BYTES: Readonly<Record<number, number>> = {
   [NACK]: 11,
   [VOTE]: 90,
 }
+/** What Serf's network coordinate adds to an ack. */
+const COORDINATE_BYTES = 130
 /** The header size: the paper's 135 bytes are this plus six updates of 20. */
 const PAPER_BYTES = 15
 const LIST_BYTES = 30
@@ -209,8 +211,13 @@ function budgetFor(
   const count = (updatesPerMessage === 0 ? Number.POSITIVE_INFINITY : updatesPerMessage) - reserved
   const transmits = retransmitLimit(retransmitMult, memberCount(state), settings)
   if (settings.dialect === 'paper') return { transmits, count, bytes: DATAGRAM_BYTES, overhead: 0 }
-  const bytes = DATAGRAM_BYTES - COMPOUND_BYTES - (MEMBERLIST_BYTES[kind] ?? 0)
+  const bytes = DATAGRAM_BYTES - COMPOUND_BYTES - (headerBytes(kind, settings) ?? 0)
   return { transmits, count, bytes, overhead: PART_BYTES }
+}
+
+function headerBytes(kind: number, { dialect, coordinates }: SwimSettings): number | undefined {
+  const bytes = MEMBERLIST_BYTES[kind]
+  return kind === ACK && dialect === 'serf' && coordinates ? (bytes as number) + COORDINATE_BYTES : bytes
 }
 
 function bytesOf(kind: number, updates: readonly Update[], settings: SwimSettings): number {
@@ -218,7 +225,7 @@ function bytesOf(kind: number, updates: readonly Update[], settings: SwimSetting
   let bytes = 0
   for (const update of updates) bytes += updateBytes(update, settings)
   if (settings.dialect === 'paper') return PAPER_BYTES + bytes
-  const header = MEMBERLIST_BYTES[kind]
+  const header = headerBytes(kind, settings)
   const parts = updates.length + (header === undefined ? 0 : 1)
   // A single part needs no compound header.
   return (header ?? 0) + bytes + (parts > 1 ? COMPOUND_BYTES + PART_BYTES * parts : 0)

@@ -64,7 +64,7 @@ const NOBODY = -1
 
 /** Starts a name-conflict query for the member's own name. */
 export function startConflictQuery(state: SwimState, settings: SwimSettings, env: Env): void {
-  if (settings.dialect !== 'serf' || state.vote !== null) return
+  if (settings.dialect !== 'serf' || !settings.conflictVote || state.vote !== null) return
   const members = [...state.order].filter((member) => isAliveOrSuspect(at(state.statuses, member))).length
   const endTick = tickIn(INTERVALS * settings.gossipIntervalMs * Math.ceil(log10(members + 1)), env)
   state.vote = { queryTick: env.tick, endTick, responses: 0, agreeing: 0 }

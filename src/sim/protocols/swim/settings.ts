@@ -31,20 +31,30 @@ const DIALECT = choice('dialect', ['paper', 'memberlist', 'serf'], { default: 'p
 const PERIOD = { ...ROUND_MS, default: 1000 }
 const SUSPICION = onOrOff('suspicion', { default: true })
 const AWARENESS = onOrOff('awareness', { default: isMemberlist })
-/** With nacks the timeout is shorter, so that they arrive before the period ends: see limits.ts. */
+/** Half the period, as in memberlist. Lifeguard's paper needs less, for its nacks: see limits.ts. */
 const PROBE_TIMEOUT = {
   ...time(
     'probeTimeoutMs',
-    (earlier) => Math.floor((valueIn(earlier, PERIOD) * (valueIn(earlier, AWARENESS) ? 4 : 5)) / 10),
+    (earlier) => probeTimeoutMs(earlier, valueIn(earlier, AWARENESS) && !isMemberlist(earlier)),
     1,
   ),
-  first: (earlier: Params) => Math.floor(valueIn(earlier, PERIOD) / 2),
+  former: (rules: number, earlier: Params) =>
+    rules < 5 ? probeTimeoutMs(earlier, rules > 1 && valueIn(earlier, AWARENESS)) : undefined,
 }
 const DYNAMIC_SUSPICION = onOrOff('dynamicSuspicion', { default: isMemberlist, applies: isSuspecting })
 // Zero switches gossip off.
 const GOSSIP_INTERVAL = time('gossipIntervalMs', (earlier) =>
   isMemberlist(earlier) ? Math.max(1, Math.floor(valueIn(earlier, PERIOD) / 5)) : 0,
 )
+
+function probeTimeoutMs(earlier: Params, isShort: boolean): number {
+  return Math.floor((valueIn(earlier, PERIOD) * (isShort ? 4 : 5)) / 10)
+}
+
+/** The former default of a switch that edition 5 added. */
+function offBefore5(rules: number): false | undefined {
+  return rules < 5 ? false : undefined
+}
 
 /** True for Serf too, which builds on memberlist. */
 function isMemberlist(earlier: Params): boolean {
@@ -97,6 +107,8 @@ export const SWIM_PARAMETERS = [
   GOSSIP_INTERVAL,
   { ...count('gossipNodes', 3, 1, 64), applies: (earlier: Params) => valueIn(earlier, GOSSIP_INTERVAL) > 0 },
   { ...time('gossipToDeadMs', 30_000), applies: isMemberlist, rare: true },
+  // memberlist has reaped the members that left since 0.3.1.
+  onOrOff('reapLeft', { default: isMemberlist, former: offBefore5, applies: isMemberlist, rare: true }),
   // Zero switches it off.
   time('pushPullMs', either(0, 30_000)),
   { ...time('deadReclaimMs', 0), applies: isMemberlist, rare: true },
@@ -105,6 +117,9 @@ export const SWIM_PARAMETERS = [
   // Zero switches it off.
   { ...time('reconnectMs', (earlier) => (isSerf(earlier) ? 30_000 : 0)), applies: isSerf },
   { ...time('reconnectTimeoutMs', 86_400_000, 1), applies: isSerf, rare: true },
+  onOrOff('conflictVote', { default: isSerf, applies: isSerf, rare: true }),
+  // Network coordinates only add to the size of an ack.
+  onOrOff('coordinates', { default: isSerf, former: offBefore5, applies: isSerf, rare: true }),
   { ...onOrOff('acquainted', { default: false }), rare: true },
   { ...TICKS_PER_ROUND, default: 20 },
   { ...LATENCY_MIN_TICKS, default: 1 },
@@ -116,28 +131,28 @@ export const SWIM_PARAMETERS = [
 
 export type SwimSettings = SettingsOf<typeof SWIM_PARAMETERS>
 
-// Presets: the paper's settings and memberlist's (config.go), except that the LAN probe timeout is 400 ms
-// instead of 500. limits.ts explains why.
+// Presets: the paper's settings, memberlist's (config.go), and those of the systems built on memberlist.
 
 const memberlist = { dialect: 'memberlist' }
+const WAN = {
+  roundMs: 5000,
+  probeTimeoutMs: 3000,
+  suspicionMult: 6,
+  gossipIntervalMs: 500,
+  gossipNodes: 4,
+  gossipToDeadMs: 60_000,
+  pushPullMs: 60_000,
+}
+const HOUR_MS = 3_600_000
+/** Consul and Nomad run Serf without its vote on name conflicts, and retry failed members for longer. */
+const HASHICORP = { dialect: 'serf', conflictVote: false, reconnectTimeoutMs: 72 * HOUR_MS }
+const CONSUL = { ...HASHICORP, deadReclaimMs: 30_000 }
 
 export const SWIM_PRESETS: readonly { readonly name: string; readonly params: Params }[] = [
   { name: 'paper', params: {} },
   { name: 'round-robin', params: { targets: 'round-robin' } },
   { name: 'lan', params: memberlist },
-  {
-    name: 'wan',
-    params: {
-      ...memberlist,
-      roundMs: 5000,
-      probeTimeoutMs: 3000,
-      suspicionMult: 6,
-      gossipIntervalMs: 500,
-      gossipNodes: 4,
-      gossipToDeadMs: 60_000,
-      pushPullMs: 60_000,
-    },
-  },
+  { name: 'wan', params: { ...memberlist, ...WAN } },
   {
     name: 'local',
     params: {
@@ -155,5 +170,31 @@ export const SWIM_PRESETS: readonly { readonly name: string; readonly params: Pa
   {
     name: 'no-lifeguard',
     params: { ...memberlist, awareness: false, dynamicSuspicion: false, buddy: false },
+  },
+  { name: 'consul', params: CONSUL },
+  { name: 'consul-wan', params: { ...CONSUL, ...WAN, gossipNodes: 3 } },
+  { name: 'nomad', params: { ...HASHICORP, ...WAN } },
+  {
+    name: 'loki',
+    params: {
+      ...memberlist,
+      roundMs: 5000,
+      probeTimeoutMs: 2000,
+      gossipIntervalMs: 200,
+      tcpPing: false,
+      ticksPerRound: 100,
+    },
+  },
+  // Alertmanager retries failed peers as Serf does, but has neither its vote nor its coordinates.
+  {
+    name: 'alertmanager',
+    params: {
+      dialect: 'serf',
+      pushPullMs: 60_000,
+      reconnectMs: 10_000,
+      reconnectTimeoutMs: 6 * HOUR_MS,
+      conflictVote: false,
+      coordinates: false,
+    },
   },
 ]

@@ -9,7 +9,7 @@ import { pickSome } from '../../core/rng.ts'
 import { at, type ProbeOrder } from './by-member.ts'
 import { isAliveOrSuspect, pickRandomMembers, reapKeepingFailed, removeMember } from './member-list.ts'
 import type { SwimSettings } from './settings.ts'
-import { ALIVE, STATUS_DEAD, SUSPECTED, type SwimState } from './state.ts'
+import { ALIVE, STATUS_DEAD, STATUS_LEFT, SUSPECTED, type SwimState } from './state.ts'
 
 export const NOBODY = -1
 
@@ -69,14 +69,16 @@ export function pickHelpers(
 }
 
 /**
- * Removes members that have been dead for longer than `gossipToDeadMs`. Members that left stay in
- * memberlist's list for ever and count towards the cluster size; that was fixed after 0.2.2.
+ * Removes members that died or left longer than `gossipToDeadMs` ago. Without `reapLeft`, those that left
+ * stay for ever and count towards the cluster size, as they did before memberlist 0.3.1.
  */
-function reap(state: SwimState, { gossipToDeadMs, dialect }: SwimSettings, env: Env): void {
+function reap(state: SwimState, { gossipToDeadMs, dialect, reapLeft }: SwimSettings, env: Env): void {
   const minTicks = durationTicks(gossipToDeadMs, env)
   const { order, statuses, changedTicks } = state
   const isOld = (member: number): boolean =>
-    at(statuses, member) === STATUS_DEAD && env.tick - at(changedTicks, member) > minTicks
+    (at(statuses, member) === STATUS_DEAD ||
+      (reapLeft && member !== env.self && at(statuses, member) === STATUS_LEFT)) &&
+    env.tick - at(changedTicks, member) > minTicks
   for (const member of [...order].filter(isOld))
     if (dialect === 'serf' && at(state.beliefs, member) === DEAD) reapKeepingFailed(state, member, env)
     else removeMember(state, member, env)

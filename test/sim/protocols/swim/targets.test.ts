@@ -52,7 +52,7 @@ test.each([
   ['memberlist', [REMOVED, REMOVED]],
   ['serf', [DEAD, REMOVED]],
 ] as const)(
-  '%s reaps long-dead members after a pass, never those that left; Serf still lists the failed as dead',
+  '%s reaps long-dead members and those that left after a pass; Serf still lists the failed as dead',
   (dialect, beliefs) => {
     const member = memberOf({ nodes: 4, tick: 40_000, params: { dialect, gossipToDeadMs: 30_000 } })
     const { state, settings, env } = member
@@ -63,7 +63,17 @@ test.each([
     state.next = state.order.length
     expect(nextTarget(state, settings, env)).toBe(NOBODY)
     expect([...state.beliefs].slice(1)).toEqual([...beliefs, DEAD])
-    expect([...state.statuses].slice(1)).toEqual([NOT_LISTED, STATUS_LEFT, STATUS_DEAD])
-    expect(state.order).toHaveLength(3)
+    expect([...state.statuses].slice(1)).toEqual([NOT_LISTED, NOT_LISTED, STATUS_DEAD])
+    expect(state.order).toHaveLength(2)
   },
 )
+
+test('before 0.3.1, memberlist never reaps a member that left', () => {
+  const member = memberOf({ nodes: 2, tick: 40_000, params: { dialect: 'memberlist', reapLeft: false } })
+  const { state, settings, env } = member
+  knows(member, 1, 7, STATUS_LEFT)
+  state.changedTicks[1] = 0
+  state.next = state.order.length
+  nextTarget(state, settings, env)
+  expect(state.statuses[1]).toBe(STATUS_LEFT)
+})

@@ -19,7 +19,7 @@ test.each([
   [{ indirectChecks: 0, awareness: true }, 100],
   [{ indirectChecks: 1 }, 140],
   [{ indirectChecks: 1, awareness: true }, 200],
-  [{ dialect: 'memberlist' }, 220],
+  [{ dialect: 'memberlist' }, 140],
 ] as const)('with a timeout of 100 ms and %j a period needs %i ms', (params, neededMs) => {
   const under = (roundMs: number) => checkProbeTiming(settingsOf({ ...params, probeTimeoutMs: 100, roundMs }))
   expect(under(neededMs)).toBeNull()

@@ -1,0 +1,109 @@
+/** Compares the presets with measurements of the real systems and with their bug reports. */
+import { describe, expect, test } from 'vitest'
+import { DEAD, LIVE, SUSPECT } from '../../../../src/sim/core/belief.ts'
+import { swim } from '../../../../src/sim/protocols/swim.ts'
+import { emptyFrame, foldFrame } from '../../../../src/sim/trace/frame.ts'
+import { readEvents } from '../../../../src/sim/trace/reader.ts'
+import { play, scenarioOf } from '../../../support/play.ts'
+
+const SECOND = 20
+const presetOf = (name) => swim.presets.find((preset) => preset.name === name).params
+const seeds = (count) => Array.from({ length: count }, (_, i) => i + 1)
+const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length
+const chunksOf = (scenario, rounds) => play(scenarioOf({ protocol: 'swim', ...scenario }), rounds)
+const listen = (scenario, rounds, listener) => {
+  for (const { words } of chunksOf(scenario, rounds)) readEvents(words, listener)
+}
+
+test.each(swim.presets)('the preset $name meets its own timing assumptions', ({ params }) => {
+  expect(swim.checkTiming(scenarioOf({ protocol: 'swim', params }).params)).toBe(null)
+})
+
+test('ten memberlist nodes cut in halves for 12 s still list about 6.2 members, and usually reunite', () => {
+  const runs = seeds(36).map((seed) => {
+    // The result follows the cycle of the probe order, so the cut starts at every phase of it.
+    const start = 9 + seed
+    const actions = [{ at: start * SECOND, kind: 'partition', members: '0-4', forTicks: 12 * SECOND }]
+    const frame = emptyFrame(10, swim.notes.length)
+    const listed = chunksOf({ nodes: 10, seed, params: presetOf('lan'), actions }, start + 72).map(
+      ({ words }) => {
+        foldFrame(frame, words, Number.POSITIVE_INFINITY)
+        return frame.beliefs.filter((belief) => belief === LIVE || belief === SUSPECT).length / 10
+      },
+    )
+    return { listed: listed[start + 11], isReunited: listed.at(-1) === 10 }
+  })
+  expect(Math.abs(mean(runs.map(({ listed }) => listed)) - 6.2)).toBeLessThan(0.3)
+  // Twelve of twelve real runs reunited, which puts the rate above 78 % with 95 % confidence.
+  expect(mean(runs.map(({ isReunited }) => Number(isReunited)))).toBeGreaterThan(0.78)
+})
+
+describe('after six of eight members have left, one of the last two', () => {
+  const secondsUntilDead = (params) => (seed) => {
+    const leaves = [2, 3, 4, 5, 6, 7].map((node) => ({ at: 100 + 20 * node, kind: 'leave', node }))
+    const actions = [...leaves, { at: 1300, kind: 'kill', node: 1 }]
+    let deadTick = Number.NaN
+    listen({ nodes: 8, seed, params: { dialect: 'memberlist', ...params }, actions }, 100, {
+      judge(tick, _observer, subject, _from, to) {
+        if (subject === 1 && to === DEAD) deadTick = tick
+      },
+    })
+    return (deadTick - 1300) / SECOND
+  }
+
+  test('is declared dead after 5 to 7 s, as measured on memberlist 0.5.0', () => {
+    const seconds = seeds(20).map(secondsUntilDead({}))
+    expect(Math.min(...seconds)).toBeGreaterThanOrEqual(5)
+    expect(Math.max(...seconds)).toBeLessThanOrEqual(7)
+  })
+
+  test('takes the maximum suspicion timeout before 0.3.1', () => {
+    expect(Math.min(...seeds(5).map(secondsUntilDead({ reapLeft: false })))).toBeGreaterThan(24)
+  })
+})
+
+test('an agent that restarts at once with a new address keeps running in Consul, but may exit in Serf', () => {
+  const exitsUnder = (preset) =>
+    seeds(20).filter((seed) => {
+      const actions = [
+        { at: 1200, kind: 'kill', node: 4 },
+        { at: 1220, kind: 'restart', node: 4 },
+      ]
+      let hasExited = false
+      listen({ nodes: 5, seed, params: { ...presetOf(preset), freshAddress: true }, actions }, 100, {
+        down(tick) {
+          hasExited ||= tick > 1220
+        },
+      })
+      return hasExited
+    }).length
+  expect(exitsUnder('consul')).toBe(0)
+  expect(exitsUnder('serf')).toBeGreaterThan(0)
+})
+
+test.each(seeds(5))(
+  'a Consul agent that can only dial out fails and rejoins again and again (seed %i)',
+  (seed) => {
+    const actions = [{ at: 200, kind: 'firewall', node: 3 }]
+    const changes = []
+    listen({ nodes: 8, seed, params: presetOf('consul'), actions }, 300, {
+      judge: (tick, observer, subject, from, to) =>
+        tick > 200 && changes.push({ observer, subject, from, to }),
+    })
+    expect(new Set(changes.filter(({ to }) => to !== LIVE).map(({ subject }) => subject))).toEqual(
+      new Set([3]),
+    )
+    const rejoins = changes.filter(({ observer, from, to }) => observer === 0 && from === DEAD && to === LIVE)
+    expect(rejoins.length).toBeGreaterThanOrEqual(3)
+  },
+)
+
+test('three Serf agents send about 214 bytes per node and second', () => {
+  let sent = 0
+  listen({ nodes: 3, params: presetOf('serf') }, 300, {
+    send(tick, _from, _seq, _to, _due, _kind, bytes) {
+      if (tick >= 60 * SECOND) sent += bytes
+    },
+  })
+  expect(Math.abs(sent / 3 / 240 / 214 - 1)).toBeLessThan(0.05)
+})
