@@ -94,3 +94,21 @@ test('a published file still opens, with its two branches and its digest', () =>
   expect(viewStateFrom(read.value.looks)).toMatchObject({ view: 'matrix', beside: 'graph', muted: ['stale'] })
   expect(digestAt(read.value.scenario, 90)).toBe('d45541703727b113')
 })
+
+test.each([
+  ['swim', { dialect: 'memberlist' }, '01d14785445c8929'],
+  ['swim', { dialect: 'serf' }, '08cb93f7c1843526'],
+  ['phi', { carrier: 'direct' }, '59d8e991caae6946'],
+])('a link of edition 4 to %s with %j keeps its defaults, and so its digest', (protocol, params, digest) => {
+  const actions = [
+    { at: 100, kind: 'leave', node: 1 },
+    { at: 900, kind: 'kill', node: 2 },
+  ]
+  const digestUnder = (rules: number) => {
+    const json = JSON.stringify({ scenario: { protocol, nodes: 5, params, actions }, rules })
+    const read = readFragment(`#run=${Buffer.from(json).toString('base64url')}`, LOCAL_REGISTRY)
+    return read.ok && digestOf(play(read.value.scenario, 80))
+  }
+  expect(digestUnder(4)).toBe(digest)
+  expect(digestUnder(5)).not.toBe(digest)
+})
