@@ -51,9 +51,10 @@ export const enLargeCluster = ({ number, duration }: Format) => ({
   },
   blocks: {
     sampling: 'Sampling the member lists …',
-    overview: (side: number, sampled: number): string =>
-      `All nodes: a cell samples ${number(sampled)} of ${number(side)} × ${number(side)} pairs`,
-    detail: 'The selected cell, pair by pair',
+    overview: 'All nodes',
+    sampled: (side: number, sampled: number): string =>
+      `Each cell of “All nodes” samples ${number(sampled)} of ${number(side)} × ${number(side)} pairs.`,
+    detail: 'The selected cell',
     observer: 'observer',
     member: 'member',
     all: (share: string): string => `In ${share} of the sampled pairs, the member is believed alive.`,

@@ -41,9 +41,10 @@ export const zhLargeCluster = ({ number, duration }: Format): ReturnType<typeof 
   },
   blocks: {
     sampling: '正在抽样成员列表…',
-    overview: (side, sampled) =>
-      `全部节点：每格从 ${number(side)} × ${number(side)} 对中抽样 ${number(sampled)} 对`,
-    detail: '选中的一格，逐对显示',
+    overview: '全部节点',
+    sampled: (side, sampled) =>
+      `“全部节点”的每格从 ${number(side)} × ${number(side)} 对中抽样 ${number(sampled)} 对。`,
+    detail: '选中的一格',
     observer: '观察者',
     member: '成员',
     all: (share) => `在抽样的节点对中，${share} 认为对方存活。`,

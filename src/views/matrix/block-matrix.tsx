@@ -116,12 +116,12 @@ function rangeOf(block: number, side: number, nodes: number): readonly [string, 
 }
 
 function describeBlocks(blocks: BeliefBlocks, nodes: number, words: Messages): string {
-  const { side, place, pairs } = blocks
-  const { all, selected } = words.largeCluster.blocks
+  const { side, place, pairs, asked } = blocks
+  const { all, selected, sampled } = words.largeCluster.blocks
   const share = liveShare(blocks)
   const [observers, members] = [place.row, place.column].map((block) => rangeOf(block, side, nodes).join('–'))
   const block = selected(observers ?? '', members ?? '', describeBeliefCounts(pairs, words))
-  return `${all(words.format.percent(share === 1 ? 1 : Math.min(0.99, share)))} ${block}`
+  return `${all(words.format.percent(share === 1 ? 1 : Math.min(0.99, share)))} ${block} ${sampled(side, asked)}`
 }
 
 /** Room for the labels, in units of the text scale. */
@@ -148,7 +148,7 @@ function squareBox({ size, density, palette }: Surface, index: number, across: n
 
 /** Draws both squares' titles and node ranges, and the frame around the selected block. */
 function axisShapes(blocks: BeliefBlocks, nodes: number, surface: Surface, words: Messages): Scene {
-  const { side, across, place, asked } = blocks
+  const { side, across, place } = blocks
   const { overview, detail, observer, member } = words.largeCluster.blocks
   const scale = surface.palette.textScale
   const shapes: Shape[] = []
@@ -172,7 +172,7 @@ function axisShapes(blocks: BeliefBlocks, nodes: number, surface: Surface, words
     pen.text(rows[1] ?? '', -4, length - 7, { ...style, anchor: 'end' })
   }
   const all = squareBox(surface, 0, across)
-  label(all, overview(side, asked), everyone, everyone)
+  label(all, overview, everyone, everyone)
   label(
     squareBox(surface, 1, side),
     detail,

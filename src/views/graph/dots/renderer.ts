@@ -54,7 +54,8 @@ export function createDotRenderer(
   let grid = whole
   let places: readonly Point[] | null = null
   let sideA: ReadonlySet<number> | null = null
-  let drawn: { readonly input: NodeSceneInput; readonly overlay: Scene } | null = null
+  let drawn: { readonly input: NodeSceneInput; readonly underlay: Scene; readonly overlay: Scene } | null =
+    null
   let flight: { readonly to: RoundSample; readonly messages: readonly DrawnMessage[] } | null = null
   let envelopes: Scene = []
   let sources: readonly unknown[] = []
@@ -74,16 +75,22 @@ export function createDotRenderer(
       left: lists.left,
     }
     const input = { ...dots, lists, grid, area, textScale: palette.textScale, styles: dotStyles(dots) }
-    drawn = {
-      input,
-      overlay: [...borderShapes(run, sample, sideA, grid), ...focusShapes(run, samples, input, words)],
-    }
+    const { selected } = run.viewState.get()
+    const contacts = selected === null ? [] : contactShapes(sample, selected, grid)
+    // Lines pass behind nodes that have names, and would vanish behind dots.
+    const [underlay, lines] = hasNames(input) ? [contacts, []] : [[], contacts]
+    const overlay = [
+      ...borderShapes(run, sample, sideA, grid),
+      ...lines,
+      ...focusShapes(run, samples, input, words),
+    ]
+    drawn = { input, underlay, overlay }
     flight = null
     if (hasNames(input)) {
       clearCanvas(ground)
-      paintScene(ground, nodeShapes(input), palette, density)
+      paintScene(ground, [...underlay, ...nodeShapes(input)], palette, density)
     } else paintDots(input.styles, grid, palette, density)
-    paintScene(ground, drawn.overlay, palette, density)
+    paintScene(ground, overlay, palette, density)
   }
 
   return {
@@ -104,7 +111,7 @@ export function createDotRenderer(
       return node === null ? { kind: 'cluster' } : { kind: 'node', node }
     },
     painted: () => ({
-      scene: drawn ? [...nodeShapes(drawn.input), ...drawn.overlay, ...envelopes] : [],
+      scene: drawn ? [...drawn.underlay, ...nodeShapes(drawn.input), ...drawn.overlay, ...envelopes] : [],
       palette,
       size: area,
       caption: describeFocus(run, words),
@@ -186,14 +193,14 @@ function borderShapes(
   return divider ? open((node) => inMemberSet(String(divider.action.members), node)) : []
 }
 
-/** Marks the focus member, the selected node with its contacts, and the first nodes to detect a failure. */
+/** Marks the focus member, the selected node with its list, and the first nodes to detect a failure. */
 function focusShapes(
   { viewState }: Run,
   samples: RoundSamples,
   input: NodeSceneInput,
   words: Messages,
 ): Scene {
-  const { sample, grid } = input
+  const { sample } = input
   const { selected } = viewState.get()
   const first = detectionIn(samples, sample)?.first?.nodes ?? []
   const marks: MarkedNode[] = [
@@ -202,9 +209,5 @@ function focusShapes(
   ]
   if (selected === null) return markShapes(input, marks)
   if (selected !== sample.member) marks.push({ node: selected, ink: 'ink' })
-  return [
-    ...contactShapes(sample, selected, grid),
-    ...markShapes(input, marks),
-    ...listShapes(input, selected, words),
-  ]
+  return [...markShapes(input, marks), ...listShapes(input, selected, words)]
 }
