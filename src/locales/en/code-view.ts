@@ -64,7 +64,7 @@ export const enCodeView = ({ number }: Format) => ({
     previous: 'Previous',
     all: 'All',
     'match case': 'Match case',
-    regexp: 'Regular expression',
+    regexp: 'Regex',
     'by word': 'Whole word',
     replace: 'Replace',
     'replace all': 'Replace all',

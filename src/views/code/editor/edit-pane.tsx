@@ -63,7 +63,7 @@ export function EditPane({ run, draftKey, line, moveTo, close }: Props) {
   return (
     <section className="code">
       <div className="code-bar">
-        <p>
+        <p className="code-editor-heading">
           <strong>{codeView.editorHeading}</strong>
         </p>
         <button type="button" className="quiet" onClick={() => editor.current?.openSearch()}>

@@ -34,7 +34,7 @@ const TEXT = {
   '.cm-scroller': { ...CODE_FONT, overflow: 'auto', lineHeight: '1.5rem' },
   code: CODE_FONT,
   '.cm-content': { paddingBlock: 'var(--space-4) var(--space-6)', caretColor: 'var(--ink)' },
-  '.cm-line': { paddingInline: 'var(--space-2) var(--space-5)' },
+  '.cm-line': { paddingInline: 'var(--space-3) var(--space-5)' },
   '.cm-content ::selection': { background: 'color-mix(in srgb, var(--focus) 35%, transparent)' },
   '.cm-gutters': {
     border: 'none',
@@ -80,6 +80,11 @@ const TOOLTIPS = {
     padding: 'var(--space-3) var(--space-5)',
   },
   '.cm-tooltip.cm-completionInfo': { padding: 0, whiteSpace: 'normal' },
+  // Without room beside the list, CodeMirror would put the help over it.
+  '.cm-completionInfo-left-narrow, .cm-completionInfo-right-narrow': {
+    top: '100% !important',
+    bottom: 'auto !important',
+  },
   '.cm-tooltip.cm-tooltip-autocomplete > ul': { ...CODE_FONT, minWidth: '10rem' },
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: 'var(--space-2) var(--space-4)' },
   '.cm-tooltip-autocomplete ul li[aria-selected]': {
@@ -117,6 +122,7 @@ const SEARCH = {
     font: 'inherit',
     fontSize: 'var(--text-2)',
   },
+  '.cm-panels [type=checkbox]': { verticalAlign: 'middle' },
   '.cm-textfield': { width: 'min(12rem, 45%)' },
   '.cm-textfield::placeholder': { color: 'var(--soft)' },
   '.cm-button': { borderColor: 'var(--line)', cursor: 'pointer' },
