@@ -255,10 +255,10 @@ for (const { name, program, start, documents } of ENGINES) {
         expect(await editor()).toMatchObject({ isFocused: true, wraps: true, errors: 0 }),
       )
       const { lines } = await editor()
-      await browser.press('@', 'Enter', 'Tab', ...'perM')
+      await browser.press('/', '/', 'Enter', 'Tab', ...'perM')
       await soon(async () => expect((await editor()).suggestion).toBe('perMember'))
       expect(await editor()).toMatchObject({ errors: 1 })
-      expect((await editor()).lines.slice(0, 2)).toEqual(['@', `  perM${lines[0]}`])
+      expect((await editor()).lines.slice(0, 2)).toEqual(['//', `  perM${lines[0]}`])
       await browser.pressWithControl('z')
       expect((await editor()).lines[1]).not.toContain(`perM${lines[0]}`)
       await browser.press('Escape', 'Tab')
