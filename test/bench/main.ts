@@ -15,15 +15,15 @@
  *     npm run bench -- --only soak --rounds 100000      never part of all, because it takes hours
  */
 import { parseArgs } from 'node:util'
-import { benchCrowd, NODES } from './crowd/crowd.ts'
-import { benchHalves, benchMergeLoop } from './crowd/lower-bounds.ts'
-import { benchCrowdPage } from './crowd/page.ts'
-import { benchCrowdShards } from './crowd/shards.ts'
-import { measureSwim } from './crowd/swim.ts'
 import { benchEngine } from './engine.ts'
 import { benchSweep } from './experiments/sweep.ts'
 import { benchLab } from './experiments/trials.ts'
 import { benchFrames } from './frames.ts'
+import { benchHalves, benchMergeLoop } from './large-cluster/lower-bounds.ts'
+import { benchCrowdPage } from './large-cluster/page.ts'
+import { benchRounds, NODES } from './large-cluster/rounds.ts'
+import { benchShards } from './large-cluster/shards.ts'
+import { measureSwim } from './large-cluster/swim.ts'
 import { benchLimits } from './limits.ts'
 import { benchRecording } from './recording.ts'
 import { benchTexts } from './scripts.ts'
@@ -52,15 +52,15 @@ const parts: Readonly<Record<string, () => unknown>> = {
   fleet: () =>
     benchEngine(Number(values.repeats), values.nodes.split(',').map(Number), values.brief, values.engine),
   crowd: async () => ({
-    ...(await benchCrowd(Number(values.repeats))),
+    ...(await benchRounds(Number(values.repeats))),
     merge: benchMergeLoop(NODES, Number(values.repeats)),
     page: await benchCrowdPage(url),
-    shards: await benchCrowdShards(url, values.cases),
+    shards: await benchShards(url, values.cases),
   }),
   'crowd-merge': () => benchMergeLoop(Number(values.size), Number(values.repeats)),
   'crowd-halves': () => benchHalves(Number(values.size), Number(values.repeats)),
   'crowd-page': () => benchCrowdPage(url),
-  'crowd-shards': () => benchCrowdShards(url, values.cases),
+  'crowd-shards': () => benchShards(url, values.cases),
   'crowd-paper': () => measureSwim(NODES, 'paper', Number(values.repeats)),
   'crowd-memberlist': () => measureSwim(NODES, 'memberlist', Number(values.repeats)),
   frames: () => benchFrames(url, Number(values.repeats), values.views),

@@ -36,20 +36,20 @@ const CASES = {
 }
 
 /** Measures and prints the cases whose names contain `part`. */
-export async function benchCrowdShards(url: string, part: string): Promise<readonly string[][]> {
-  const rows = [['', 'workers', 'a round, ms', 'MB', 'said', '']]
+export async function benchShards(url: string, part: string): Promise<readonly string[][]> {
+  const rows = [['', 'workers', 'a round, ms', 'MB', 'estimated', '']]
   for (const [name, raw] of Object.entries(CASES).filter(([name]) => name.includes(part))) {
     const read = readScenario({ nodes: NODES, ...raw }, { ...LOCAL_REGISTRY, maximumNodes: NODES })
     if (!read.ok) throw new Error(read.problem.code)
     for (const shards of [1, 2, 4]) {
       const { roundMs, megabytes } = await measure(url, read.value, shards)
-      const said = estimateMegabytes(read.value.nodes, read.value, shards)
+      const estimated = estimateMegabytes(read.value.nodes, read.value, shards)
       // For thousands of simultaneous failures, the page says only that they take far more.
-      const judged = name.includes('halves') ? '' : verdict(Math.abs(megabytes / said - 1) <= MEMORY_BAR)
-      rows.push([name, ...[shards, roundMs, megabytes, said].map((figure) => figure.toFixed(0)), judged])
+      const judged = name.includes('halves') ? '' : verdict(Math.abs(megabytes / estimated - 1) <= MEMORY_BAR)
+      rows.push([name, ...[shards, roundMs, megabytes, estimated].map((figure) => figure.toFixed(0)), judged])
     }
   }
-  console.log(`\nA crowd in shards, of ${NODES} unless said\n\n${formatTable(rows)}`)
+  console.log(`\nA cluster in shards, of ${NODES} unless stated\n\n${formatTable(rows)}`)
   return rows
 }
 
@@ -78,32 +78,32 @@ export async function megabytesIn(browser: Browser): Promise<number> {
 }
 
 /** Runs in the page. */
-async function timeRounds(wish: {
+async function timeRounds(options: {
   script: string
   scenario: Scenario
   shards: number
   until: number
 }): Promise<number[]> {
-  const workers = Array.from({ length: wish.shards }, () => new Worker(wish.script, { type: 'module' }))
+  const workers = Array.from({ length: options.shards }, () => new Worker(options.script, { type: 'module' }))
   const channels = workers.map(() => workers.map(() => new MessageChannel()))
   for (const [a, worker] of workers.entries()) {
     const ports = workers.map(
       (_, b) => (a !== b && (a < b ? channels[a]?.[b]?.port1 : channels[b]?.[a]?.port2)) || null,
     )
-    if (wish.shards > 1)
+    if (options.shards > 1)
       worker.postMessage(
         { ports },
         ports.filter((port) => port !== null),
       )
   }
   const times: number[] = []
-  for (let rounds = 1; rounds <= wish.until; rounds++) {
+  for (let rounds = 1; rounds <= options.until; rounds++) {
     const beganMs = performance.now()
     const ask = (worker: Worker) =>
       new Promise((resolve, reject) => {
         worker.onerror = reject
         worker.onmessage = ({ data }) => (data?.round === rounds ? resolve : reject)(data)
-        worker.postMessage({ scenario: wish.scenario, rounds, member: 1, close: null, block: null })
+        worker.postMessage({ scenario: options.scenario, rounds, member: 1, close: null, block: null })
       })
     await Promise.all(workers.map(ask))
     times.push(performance.now() - beganMs)

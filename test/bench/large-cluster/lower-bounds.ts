@@ -8,7 +8,7 @@ import { PAGE } from '../../../src/sim/protocols/compact/lists.ts'
 import type { SwimBody } from '../../../src/sim/protocols/swim/messages.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'
-import { openCrowd } from './open.ts'
+import { openLargeCluster } from './open.ts'
 
 /** By then every node knows every other. */
 const WARM_ROUNDS = 26
@@ -19,7 +19,7 @@ const FILLING_ROUNDS = 4
 
 /** Times a round of timestamps against the bare SIMD loop that merges one list per node. */
 export function benchMergeLoop(nodes: number, repeats: number) {
-  const cluster = openCrowd(nodes, 'timestamps', { tFailMs: 60_000 })
+  const cluster = openLargeCluster(nodes, 'timestamps', { tFailMs: 60_000 })
   for (let round = 0; round < WARM_ROUNDS; round++) cluster.next()
   const { merge, copyAndMerge } = createBareLoops(nodes)
   const turns = Array.from({ length: repeats }, () => ({
@@ -80,7 +80,7 @@ export function benchHalves(nodes: number, repeats: number) {
   const partition = { at: 0, kind: 'partition', members: `0-${nodes / 2 - 1}` }
   let [messages, updates] = [0, 0]
   const params = { dialect: 'memberlist', acquainted: true }
-  const cluster = openCrowd(nodes, 'swim', params, [partition], ({ body }, isLost) => {
+  const cluster = openLargeCluster(nodes, 'swim', params, [partition], ({ body }, isLost) => {
     if (isLost) return
     messages++
     updates += (body as SwimBody).updates.length

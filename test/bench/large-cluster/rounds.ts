@@ -4,9 +4,9 @@
 import { estimateMegabytes } from '../../../src/session/samples/limits.ts'
 import { median } from '../statistics.ts'
 import { formatTable, verdict } from '../table.ts'
-import { startBareCrowd } from './bare.ts'
-import { openCrowd } from './open.ts'
+import { openLargeCluster } from './open.ts'
 import { measureSwimAlone, rowsOf, type SwimFigures } from './swim.ts'
+import { startBaseline } from './threaded-baseline.ts'
 
 export const NODES = 10_000
 /** By then every node knows every other. */
@@ -19,7 +19,7 @@ const MEGABYTE = 1_000_000
 /** The target rounds per second. */
 const PER_SECOND = { rumour: 20 } as const
 
-export interface CrowdFigures {
+export interface RoundFigures {
   readonly roundMs: number
   /** By thread count. */
   readonly bareMs: Readonly<Record<number, number>>
@@ -32,30 +32,30 @@ export interface CrowdFigures {
 }
 
 /** Runs the benchmark and prints the results. */
-export async function benchCrowd(repeats: number): Promise<CrowdFigures> {
+export async function benchRounds(repeats: number): Promise<RoundFigures> {
   const before = process.memoryUsage.rss()
   const startedMs = performance.now()
-  const crowd = openCrowd(NODES, 'timestamps', { tFailMs: 60_000 })
-  crowd.next()
+  const cluster = openLargeCluster(NODES, 'timestamps', { tFailMs: 60_000 })
+  cluster.next()
   const startMs = performance.now() - startedMs
-  for (let round = 1; round < WARM_ROUNDS; round++) crowd.next()
+  for (let round = 1; round < WARM_ROUNDS; round++) cluster.next()
   const megabytes = (process.memoryUsage.rss() - before) / MEGABYTE
 
   const bare = SHARDS.map((shards) => ({
     shards,
-    crowd: startBareCrowd(NODES, shards),
+    cluster: startBaseline(NODES, shards),
     times: [] as number[],
   }))
   const ours: number[] = []
   // The first iterations include JIT compilation and memory allocation.
   for (let turn = -2; turn < repeats; turn++) {
-    const times = [await timed(async () => crowd.next())]
-    for (const each of bare) times.push(await timed(each.crowd.round))
+    const times = [await timed(async () => cluster.next())]
+    for (const each of bare) times.push(await timed(each.cluster.round))
     if (turn < 0) continue
     ours.push(times[0] as number)
     for (const [i, each] of bare.entries()) each.times.push(times[i + 1] as number)
   }
-  for (const each of bare) await each.crowd.end()
+  for (const each of bare) await each.cluster.end()
 
   const bareMs = Object.fromEntries(bare.map(({ shards, times }) => [shards, median(times)]))
   const roundMs = median(ours)
@@ -76,11 +76,11 @@ export async function benchCrowd(repeats: number): Promise<CrowdFigures> {
 /** Measures rounds per second while a rumour spreads through 10,000 nodes. */
 async function rumours(): Promise<number> {
   const rounds = 30
-  openCrowd(NODES, 'rumour', {}).next()
-  const crowd = openCrowd(NODES, 'rumour', {})
-  crowd.next()
+  openLargeCluster(NODES, 'rumour', {}).next()
+  const cluster = openLargeCluster(NODES, 'rumour', {})
+  cluster.next()
   const ms = await timed(async () => {
-    for (let round = 1; round < rounds; round++) crowd.next()
+    for (let round = 1; round < rounds; round++) cluster.next()
   })
   return (1000 * (rounds - 1)) / ms
 }
@@ -91,16 +91,16 @@ async function timed(work: () => Promise<void>): Promise<number> {
   return performance.now() - beganMs
 }
 
-function print(figures: CrowdFigures, repeats: number): void {
+function print(figures: RoundFigures, repeats: number): void {
   const { roundMs, bareMs, ratio, startMs, megabytes, saidMegabytes, rumoursPerSecond } = figures
-  const isAsSaid = Math.abs(megabytes - saidMegabytes) <= MEMORY_BAR * saidMegabytes
-  console.log(`\nA crowd of ${NODES} against the bare loop over the same arrays, medians of ${repeats}\n`)
+  const isAsEstimated = Math.abs(megabytes - saidMegabytes) <= MEMORY_BAR * saidMegabytes
+  console.log(`\nA cluster of ${NODES} against the bare loop over the same arrays, medians of ${repeats}\n`)
   const rows = [
     ['a round, ms', roundMs.toFixed(0), ''],
     ...Object.entries(bareMs).map(([shards, ms]) => [`the bare loop in ${shards}, ms`, ms.toFixed(0), '']),
     [`ours against the fastest, bar ${BAR}`, ratio.toFixed(2), verdict(ratio <= BAR)],
     ['until the first round is over, ms', startMs.toFixed(0), ''],
-    [`memory, MB (${saidMegabytes} said)`, megabytes.toFixed(0), verdict(isAsSaid)],
+    [`memory, MB (${saidMegabytes} estimated)`, megabytes.toFixed(0), verdict(isAsEstimated)],
     [
       'rounds a second with a rumour',
       rumoursPerSecond.toFixed(0),

@@ -5,34 +5,34 @@ import { createLargeClusterEngine } from '../../../src/sim/engine/fast/large-clu
 import { type RoundSends, readRoundSample } from '../../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
-export interface Crowd {
+export interface LargeCluster {
   /** Runs a round and reads what the page would receive. */
   next(): void
 }
 
 /** Creates a large cluster that has not run yet. */
-export function openCrowd(
+export function openLargeCluster(
   nodes: number,
   protocol: string,
   params: Params,
   actions: readonly Action[] = [],
   onSend?: (message: Message, isLost: boolean) => void,
-): Crowd {
+): LargeCluster {
   const raw = { protocol, nodes, params, actions }
   const read = readScenario(raw, { ...LOCAL_REGISTRY, maximumNodes: nodes })
   if (!read.ok) throw new Error(read.problem.code)
-  let heard: RoundSends
+  let sends: RoundSends
   const engine = createLargeClusterEngine(read.value, LOCAL_REGISTRY, (message, isLost) => {
-    heard.calls.push(message.from, message.to)
-    heard.lost.push(Number(isLost))
+    sends.calls.push(message.from, message.to)
+    sends.lost.push(Number(isLost))
     onSend?.(message, isLost)
   })
   let round = 0
   return {
     next() {
-      heard = { calls: [], lost: [] }
+      sends = { calls: [], lost: [] }
       engine.run(++round * read.value.params.ticksPerRound)
-      readRoundSample(engine, 1, round, null, heard)
+      readRoundSample(engine, 1, round, null, sends)
     },
   }
 }

@@ -4,7 +4,7 @@
  */
 import { type MessagePort, Worker } from 'node:worker_threads'
 
-export interface BareCrowd {
+export interface Baseline {
   /** Runs one round on all threads. */
   round(): Promise<void>
   end(): Promise<void>
@@ -17,7 +17,7 @@ interface Part {
 }
 
 /** Starts the given number of nodes on the given number of threads. */
-export function startBareCrowd(nodes: number, shards: number): BareCrowd {
+export function startBaseline(nodes: number, shards: number): Baseline {
   const workers = Array.from({ length: shards }, (_, shard) => {
     const workerData: Part = { nodes, shards, shard }
     return new Worker(`(${runShard})(require('node:worker_threads'))`, { eval: true, workerData })
@@ -68,32 +68,32 @@ function runShard({ workerData, parentPort }: typeof import('node:worker_threads
   const finish = (): void => {
     if (blocks.filter(Boolean).length < shards) return
     for (const block of blocks)
-      for (const letter of block) {
-        const at = ((letter[0] as number) - first) * nodes
-        merge(rows.subarray(at, at + nodes), letter.subarray(1))
+      for (const message of block) {
+        const at = ((message[0] as number) - first) * nodes
+        merge(rows.subarray(at, at + nodes), message.subarray(1))
       }
     blocks = []
     parentPort?.postMessage('done')
   }
   const round = (): void => {
-    const letters: Uint16Array[][] = Array.from({ length: shards }, () => [])
+    const messages: Uint16Array[][] = Array.from({ length: shards }, () => [])
     for (let node = 0; node < count; node++) {
       const row = rows.subarray(node * nodes, (node + 1) * nodes)
       row[first + node] = (row[first + node] as number) + 1
-      const letter = new Uint16Array(nodes + 1)
+      const message = new Uint16Array(nodes + 1)
       const to = below(nodes)
-      letter[0] = to
-      letter.set(row, 1)
-      letters[Math.floor((to * shards) / nodes)]?.push(letter)
+      message[0] = to
+      message.set(row, 1)
+      messages[Math.floor((to * shards) / nodes)]?.push(message)
     }
     ports.forEach((port, other) => {
-      const block = letters[other] ?? []
+      const block = messages[other] ?? []
       port.postMessage(
         block,
         block.map(({ buffer }) => buffer as ArrayBuffer),
       )
     })
-    blocks[shard] = letters[shard] ?? []
+    blocks[shard] = messages[shard] ?? []
     finish()
   }
   parentPort?.on('message', (order: 'round' | { readonly port: MessagePort; readonly to: number }) => {

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process'
 import { median } from '../statistics.ts'
 import { verdict } from '../table.ts'
-import { openCrowd } from './open.ts'
+import { openLargeCluster } from './open.ts'
 
 const WARM_ROUNDS = 5
 /** The failure is detected in the first of these rounds, and known to all nodes in the last. */
@@ -31,27 +31,27 @@ export interface SwimFigures {
 export function measureSwimAlone(dialect: string, repeats: number): SwimFigures {
   const part = `crowd-${dialect}`
   const options = ['--only', part, '--repeats', String(repeats)]
-  const said = execFileSync(process.execPath, [process.argv[1] ?? '', ...options], { encoding: 'utf8' })
-  return JSON.parse(said.trim().split('\n').at(-1) ?? '')[part]
+  const output = execFileSync(process.execPath, [process.argv[1] ?? '', ...options], { encoding: 'utf8' })
+  return JSON.parse(output.trim().split('\n').at(-1) ?? '')[part]
 }
 
 /** Measures one dialect. */
 export function measureSwim(nodes: number, dialect: string, repeats: number): SwimFigures {
-  const calmRounds = WARM_ROUNDS + 2 * repeats
-  const death = { at: calmRounds * TICKS_PER_ROUND, kind: 'kill', node: 1 }
+  const idleRounds = WARM_ROUNDS + 2 * repeats
+  const death = { at: idleRounds * TICKS_PER_ROUND, kind: 'kill', node: 1 }
   const params = { dialect, acquainted: true, ticksPerRound: TICKS_PER_ROUND }
   const beganMs = performance.now()
-  const crowd = openCrowd(nodes, 'swim', params, [death])
-  crowd.next()
+  const cluster = openLargeCluster(nodes, 'swim', params, [death])
+  cluster.next()
   const startMs = performance.now() - beganMs
-  const calm = Array.from({ length: calmRounds - 1 }, () => timed(crowd.next)).slice(WARM_ROUNDS)
-  const busy = Array.from({ length: ROUNDS_OF_DEATH }, () => timed(crowd.next))
-  for (let round = calmRounds + ROUNDS_OF_DEATH; round < PUSH_PULL_ROUNDS.from; round++) crowd.next()
-  const later = Array.from({ length: PUSH_PULL_ROUNDS.count }, () => timed(crowd.next))
+  const idle = Array.from({ length: idleRounds - 1 }, () => timed(cluster.next)).slice(WARM_ROUNDS)
+  const busy = Array.from({ length: ROUNDS_OF_DEATH }, () => timed(cluster.next))
+  for (let round = idleRounds + ROUNDS_OF_DEATH; round < PUSH_PULL_ROUNDS.from; round++) cluster.next()
+  const later = Array.from({ length: PUSH_PULL_ROUNDS.count }, () => timed(cluster.next))
   return {
     dialect,
     startMs,
-    perSecond: 1000 / median(calm),
+    perSecond: 1000 / median(idle),
     perSecondAfterDeath: 1000 / median(busy),
     perSecondLater: 1000 / median(later),
     slowestMs: Math.max(...busy),
