@@ -32,7 +32,7 @@ export const enSettings = ({ number, plural }: Format) => ({
     swimMemory: 'Faults can take five times the memory, and far more when thousands fail at once.',
     /** Asks before a link or file is opened. */
     needsMemory: (nodes: number, megabytes: number): string =>
-      `This run has ${number(nodes)} nodes and needs about ${number(megabytes)} MB of memory.`,
+      `The run that you are opening has ${number(nodes)} nodes and needs about ${number(megabytes)} MB of memory.`,
     openAnyway: 'Open it',
     /** Lists the scheduled faults that the new settings would drop. */
     goes: (actions: readonly string[], more: number): string =>
@@ -60,7 +60,7 @@ export const enSettings = ({ number, plural }: Format) => ({
 
 /** By parameter name. */
 export const enParameters: ByName<ParameterText> = {
-  nodes: { label: 'Nodes', hint: 'Up to 10,000. Up to 64 have a Web Worker each; more of them share a few.' },
+  nodes: { label: 'Nodes', hint: 'At most 10,000. Up to 64 nodes have a Web Worker each; more share a few.' },
   loss: { label: 'Loss', hint: 'The percentage of messages lost throughout the run.' },
   seed: { label: 'Random seed', hint: 'The same seed gives the same run.' },
   roundMs: { label: 'Round', hint: 'How often a node gossips, in the cluster’s time.' },

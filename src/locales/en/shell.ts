@@ -72,7 +72,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       round: (round: number): string => `round ${number(round)}`,
       time: (ms: number): string => seconds(ms),
       onTheWay: (round: number): string => `to round ${number(round)} …`,
-      replaying: (round: number, until: number): string => `replaying ${number(round)} of ${number(until)}`,
+      replaying: (round: number, until: number): string => `computing ${number(round)} of ${number(until)}`,
       position: 'Position in the run',
       positionOf: (round: number, ms: number): string => `round ${number(round)}, ${seconds(ms)}`,
       starting: (count: number): string => `starting ${nodes(count)} …`,

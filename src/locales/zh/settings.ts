@@ -28,7 +28,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     startAcquainted: '启动时所有节点已互相认识。否则数千个节点会同时加入，可能耗尽内存。',
     swimMemory: '发生故障时内存可达五倍；数千个节点同时失效时还会多得多。',
     needsMemory: (nodes, megabytes) =>
-      `此运行有 ${number(nodes)} 个节点，约需 ${number(megabytes)} MB 内存。`,
+      `要打开的运行有 ${number(nodes)} 个节点，约需 ${number(megabytes)} MB 内存。`,
     openAnyway: '打开',
     goes: (actions, more) =>
       `计划的故障会保留，以下除外：${actions.join('、')}${more > 0 ? `，另有 ${number(more)} 项` : ''}。`,

@@ -66,7 +66,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     reachedTitle: (rounds) => `速度：此浏览器运行该集群约可达 ${number(rounds)} 轮/秒`,
     round: (round) => `第 ${number(round)} 轮`,
     time: (ms) => seconds(ms),
-    replaying: (round, until) => `正在重放 ${number(round)}/${number(until)}`,
+    replaying: (round, until) => `正在计算 ${number(round)}/${number(until)}`,
     onTheWay: (round) => `正前往第 ${number(round)} 轮…`,
     position: '运行中的位置',
     positionOf: (round, ms) => `第 ${number(round)} 轮，${seconds(ms)}`,
