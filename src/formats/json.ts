@@ -7,10 +7,13 @@ const MAX_DEPTH = 32
 /** These bound the memory. The densest saved run that fits a file has 870,000 objects and 2,600,000 values. */
 const MAX_VALUES = 3_000_000
 const MAX_CONTAINERS = 1_000_000
+/** In one object. A plan can name 10,000 clusters. */
+const MAX_KEYS = 20_000
 
 /** An object or a list that is being filled. */
 interface Container {
   readonly value: Record<string, unknown> | unknown[]
+  keys: number
   /** The key that was read last, and its offset. */
   key: string
   keyOffset: number
@@ -20,7 +23,7 @@ interface Container {
 export function parseJson(written: string): Result<unknown> {
   const text = withAsciiPunctuation(written)
   const root: unknown[] = []
-  const open: Container[] = [{ value: root, key: '', keyOffset: 0 }]
+  const open: Container[] = [{ value: root, keys: 0, key: '', keyOffset: 0 }]
   let [values, containers] = [0, 0]
   const rejectAt = (offset: number, code: InputErrorCode, details: object): never => {
     throw new Rejection({ code, values: { ...details, ...positionIn(text, offset) } })
@@ -40,7 +43,7 @@ export function parseJson(written: string): Result<unknown> {
     if (open.length > MAX_DEPTH) rejectAt(offset, 'too-deep', { maximum: MAX_DEPTH })
     if (++containers > MAX_CONTAINERS) rejectAt(offset, 'too-many-values', {})
     add(value, offset)
-    open.push({ value, key: '', keyOffset: 0 })
+    open.push({ value, keys: 0, key: '', keyOffset: 0 })
   }
   return attempt(() => {
     visit(
@@ -50,8 +53,12 @@ export function parseJson(written: string): Result<unknown> {
         onArrayBegin: (offset) => begin([], offset),
         onObjectEnd: () => void open.pop(),
         onArrayEnd: () => void open.pop(),
-        onObjectProperty: (key, keyOffset) =>
-          void Object.assign(open.at(-1) as Container, { key, keyOffset }),
+        onObjectProperty(key, offset) {
+          const container = open.at(-1) as Container
+          if (++container.keys > MAX_KEYS) rejectAt(offset, 'too-many-values', {})
+          container.key = key
+          container.keyOffset = offset
+        },
         onLiteralValue: add,
         onError(code, offset) {
           // The parser splits 5s into a number and a word. Show all of it.

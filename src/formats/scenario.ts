@@ -12,7 +12,7 @@ import {
   readCode,
 } from '../sim/core/custom-protocol.ts'
 import type { Fault } from '../sim/core/fault.ts'
-import { type Parameter, readParams } from '../sim/core/parameter.ts'
+import { type Parameter, readParams, readValue } from '../sim/core/parameter.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import { abbreviateValue, type InputError } from '../sim/core/result.ts'
 import {
@@ -204,7 +204,7 @@ function cleanActions(field: Field, faults: readonly Fault[], timeBaseOf: TimeBa
 
 /** Returns an action in its clean form. It may lack `at`. */
 export function cleanAction(field: Field, faults: readonly Fault[], timeBaseOf: TimeBaseOf): unknown {
-  if (!isRecord(field.value)) return field.value
+  if (!isRecord(field.value) || isCleanAction(field.value, faults)) return field.value
   const kinds = faults.map(({ kind }) => kind)
   const named = required(fieldNamed(field, 'kind'))
   const fault = faults[kinds.indexOf(matchName(named.value, kinds) ?? '')]
@@ -220,6 +220,21 @@ export function cleanAction(field: Field, faults: readonly Fault[], timeBaseOf: 
     return typeof entry.value === 'string'
       ? cleanNumber(entry, { unit: 'ticks', timeBase: timeBaseOf() })
       : entry.value
+  })
+}
+
+/** A saved run can have half a million actions, nearly always in the clean form. This check is much cheaper. */
+function isCleanAction(action: Readonly<Record<string, unknown>>, faults: readonly Fault[]): boolean {
+  const fields = faults.find(({ kind }) => kind === action.kind)?.fields
+  if (fields === undefined) return false
+  return Object.keys(action).every((key) => {
+    if (key === 'kind' || key === 'at') return key === 'kind' || typeof action.at === 'number'
+    const parameter = fields.find(({ name }) => name === key)
+    const value = action[key]
+    if (parameter?.kind === 'number') return typeof value === 'number'
+    if (parameter?.kind === 'members')
+      return typeof value === 'string' && /^$|^\d+([,-]\d+){0,99}$/.test(value)
+    return parameter !== undefined && readValue(parameter, value).ok
   })
 }
 

@@ -140,6 +140,12 @@ describe('under a cap on memory and time, the command refuses', () => {
       () => write('a.json', `{"scenario":${'['.repeat(1e6)}`),
       'line 1, column 44: This is nested too deeply.',
     ],
+    [
+      'a million keys',
+      'run',
+      () => write('a.json', `{${range(1e6).map((i) => `"${i}":0`)}}`),
+      'too many values',
+    ],
     ['six million objects', 'run', () => write('a.json', `[${'{},'.repeat(6e6)}]`), 'too many values'],
     [
       'the last of 10,000 large partitions',
