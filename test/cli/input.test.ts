@@ -9,6 +9,7 @@ import type { Context } from '../../src/cli/context.ts'
 import { runCli } from '../../src/cli/program.ts'
 import { spreadsheetCsv } from '../../src/experiments/csv.ts'
 import { createSimulation, simulate } from '../../src/index.ts'
+import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import { cli } from '../support/cli.ts'
 import { sample, sampleJson, samplePath } from '../support/files.ts'
 
@@ -47,8 +48,9 @@ test('sweep takes a hand-written plan, and merge reads its results from standard
     '{ "Measure": "Noticing", "scenario": { "params": { "tFailMs": "1s" } }, // quick\n "across": { "name": "nodes", "values": ["3"] }, "trials": 2, "seed": 4, }'
   const out = join(folder, 'typed.jsonl')
   const table = await cli(['sweep', '-', '--out', out], { stdin })
-  expect(readFileSync(out, 'utf8')).toBe(release.results)
-  expect(await cli('merge -', { stdin: release.results })).toEqual(table)
+  const results = release.results.replace('"rules":4', `"rules":${RULES_EDITION}`)
+  expect(readFileSync(out, 'utf8')).toBe(results)
+  expect(await cli('merge -', { stdin: results })).toEqual(table)
 })
 
 test('the plan is found in every table that holds it', async () => {
