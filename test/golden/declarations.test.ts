@@ -20,8 +20,10 @@ function factsUnder(declaration: Declaration, given: Params): string[] {
   const checked = declaration.check(params)
   const hooks = ['canReply', 'streams', 'removes', 'names', 'checkTiming', 'gossipTiming'] as const
   return [
-    ...declaration.parameters.map(({ name, applies, first }) => {
-      const once = first ? ` (once ${first(params)})` : ''
+    ...declaration.parameters.map(({ name, applies, former }) => {
+      const once = former
+        ? ` (in editions 1 to 4: ${[1, 2, 3, 4].map((rules) => former(rules, params))})`
+        : ''
       return `${name} ${params[name]}${once}${applies && !applies(params) ? ' (idle)' : ''}`
     }),
     `sends ${kindsInUse(declaration, params).map(({ name }) => name)}`,
