@@ -10,13 +10,17 @@ import { inProject } from '../../scripts/project.mjs'
 import { createLazyApi } from '../../src/app/api/lazy-api.ts'
 import { readTabSnapshot } from '../../src/app/browser/session-snapshot.ts'
 import { readStoredResults } from '../../src/app/experiments/stored-results.ts'
-import { readCustomLesson, readCustomLessonFragment } from '../../src/app/lessons/custom/custom-lesson.ts'
+import {
+  customLessonFragment,
+  readCustomLesson,
+  readCustomLessonFragment,
+} from '../../src/app/lessons/custom/custom-lesson.ts'
 import { completedLessons } from '../../src/app/lessons/progress.ts'
 import { openPreferences } from '../../src/app/preferences.ts'
 import { simulate } from '../../src/index.ts'
 import { readDraft, readOwnCode } from '../../src/session/drafts.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
-import { readFragment, readLink } from '../../src/session/share/link.ts'
+import { readFragment, readLink, writeLink } from '../../src/session/share/link.ts'
 import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { measured } from '../support/cases.ts'
@@ -73,6 +77,22 @@ describe('links and files', () => {
       },
     })
   })
+
+  test.each([
+    [{ protocol: 'swim', params: { dialect: 'memberlist' } }, 'probeTimeoutMs', 400, 500],
+    [{ protocol: 'phi', params: { carrier: 'direct' } }, 'monitors', 0, 9],
+  ])(
+    '#ask= with %j keeps the defaults that its answer was written for',
+    (scenario, name, former, current) => {
+      const lesson = { ...release.lesson, questions: [{ ...release.lesson.questions[1], scenario }] }
+      const opening = (value: number) => ({
+        value: { lesson: { questions: [{ scenario: { params: { [name]: value } } }] }, warnings: [] },
+      })
+      const open = (fragment: string) => readCustomLessonFragment(fragment, LOCAL_REGISTRY)
+      expect(open(writeLink('ask', JSON.stringify(lesson)))).toMatchObject(opening(former))
+      expect(open(customLessonFragment(lesson))).toMatchObject(opening(current))
+    },
+  )
 
   test('a saved run opens with its branches', () => {
     const { text, value } = release.savedRun
@@ -153,6 +173,53 @@ describe('commands', () => {
   test('merge --csv', async () => {
     writeFileSync(join(folder, 'results.jsonl'), release.results)
     expect((await run('merge results.jsonl --csv')).stdout).toBe(release.csv.trimEnd())
+  })
+
+  // The keys are those that the release computed for these plans.
+  test.each([
+    ['93a7f4052997ba0c', { protocol: 'swim' }, 'nodes', [3]],
+    [
+      'a0d3544c51ac4714',
+      { protocol: 'swim', nodes: 3 },
+      'preset',
+      ['paper', 'round-robin', 'lan', 'wan', 'local', 'serf', 'no-lifeguard'],
+    ],
+    ['c7ad877ebced939d', { protocol: 'phi', nodes: 3 }, 'preset', ['pekko', 'cassandra', 'chitchat']],
+    [
+      '3d71b8e349499d1f',
+      { nodes: 3 },
+      'protocol',
+      ['timestamps', 'heartbeats', 'swim', 'phi', 'redis', 'all-to-all', 'ring', 'central'],
+    ],
+  ])('merge reads the results of plan %s, and only with that plan', async (key, scenario, name, values) => {
+    const merge = (trials: number) => {
+      const plan = { measure: 'noticing', scenario, across: { name, values }, trials }
+      const blocks = values.map((_, cell) => ({
+        plan: key,
+        rules: 4,
+        cell,
+        block: 0,
+        values: { allDead: [7] },
+      }))
+      writeFileSync(
+        join(folder, 'old.jsonl'),
+        [plan, ...blocks].map((line) => `${JSON.stringify(line)}\n`).join(''),
+      )
+      return run('merge old.jsonl')
+    }
+    const { stdout, stderr } = await merge(1)
+    expect(stderr).toContain('was measured under rules edition 4')
+    const rows: { happened: number }[] = JSON.parse(stdout).rows
+    expect(rows.filter(({ happened }) => happened === 1)).toHaveLength(values.length)
+    expect((await merge(2)).stderr).toContain('belong to another plan')
+  })
+
+  test('sweep keeps a copy of the results that it replaces', async () => {
+    writeFileSync(join(folder, 'plan.jsonl'), release.results)
+    const { stdout, stderr } = await run('sweep plan.json')
+    expect(JSON.parse(stdout).rules).toBe(RULES_EDITION)
+    expect(stderr).toContain('plan.jsonl.edition-4')
+    expect(readFileSync(join(folder, 'plan.jsonl.edition-4'), 'utf8')).toBe(release.results)
   })
 
   test('decode', async () => {

@@ -1,5 +1,5 @@
 /** The `sweep` command: runs a plan's trials, saves the results as they arrive, and prints the table. */
-import { appendFileSync, existsSync, renameSync, writeFileSync } from 'node:fs'
+import { appendFileSync, copyFileSync, existsSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
@@ -98,6 +98,13 @@ async function savedResults(
     const results = await loadFile(path, ['results'], context)
     if (results.plan.key !== plan.key)
       throw new CliError(`${path} holds the results of another plan. Delete it, or choose another --out.`)
+    // This version cannot measure them again, and the sweep is about to overwrite the file.
+    const other = results.found.find(({ rules }) => rules !== RULES_EDITION)
+    if (other) {
+      const copy = `${path}.edition-${other.rules}`
+      writing(copy, () => copyFileSync(path, copy))
+      context.stderr(`${path} has results of rules edition ${other.rules}. They are kept in ${copy}.\n`)
+    }
     for (const found of results.found)
       if (found.rules === RULES_EDITION) blocks.set(`${found.cell}/${found.block}`, found)
   }

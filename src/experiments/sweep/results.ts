@@ -1,6 +1,6 @@
 /** Reads and writes a sweep's results file: the plan on the first line, then one line per finished block. */
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import type { Registry } from '../../sim/core/scenario.ts'
+import { type Registry, readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { type BlockResult, blocksInCell, TRIALS_PER_BLOCK } from './block.ts'
 import { MAX_TOTAL_TRIALS, readPlan, type SweepPlan } from './plan.ts'
 
@@ -44,7 +44,28 @@ export function readResults(text: string, registry: Registry): Result<Results> {
       return err('not-a-block', { line: at + 2 })
     found.push(one.value)
   }
-  return ok({ text: head.trim(), plan: plan.value, found })
+  const { key } = plan.value
+  const former = found.some((one) => one.plan !== key) ? keyInEdition4(raw.value, registry) : null
+  const current = found.map((one) => (one.rules === 4 && one.plan === former ? { ...one, plan: key } : one))
+  return ok({ text: head.trim(), plan: plan.value, found: current })
+}
+
+/** By protocol, the parameters that edition 4 did not have. */
+const ADDED_SINCE_EDITION_4: Readonly<Record<string, readonly string[]>> = {
+  swim: ['reapLeft', 'conflictVote', 'coordinates'],
+  phi: ['monitors'],
+}
+
+/** Returns the key that a plan had in edition 4. A key covers every parameter, so a new default changes it. */
+function keyInEdition4(raw: unknown, registry: Registry): string | null {
+  const plan = readPlan(raw, registry, (written) => {
+    const read = readScenario(written, registry, 4)
+    if (!read.ok) return read
+    const added = ADDED_SINCE_EDITION_4[read.value.protocol] ?? []
+    const params = Object.entries(read.value.params).filter(([name]) => !added.includes(name))
+    return ok({ ...read.value, params: Object.fromEntries(params) as Scenario['params'] })
+  })
+  return plan.ok ? plan.value.key : null
 }
 
 function isFound(raw: unknown): raw is BlockResult {

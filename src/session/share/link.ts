@@ -29,9 +29,12 @@ export const MAXIMUM_CHARACTERS = 200_000
 const MAX_FORWARDED_CHARACTERS = 10 * MAXIMUM_CHARACTERS
 
 /** A run, an experiment's plan, a custom lesson, or a run in the format that large clusters used to have. */
-export type LinkKind = 'run' | 'plan' | 'ask' | 'crowd'
+const KINDS = ['run', 'plan', 'ask', 'crowd'] as const
+export type LinkKind = (typeof KINDS)[number]
 
 const LINK = /#(?:[^#]*?[&?/!])?(run|plan|ask|crowd)=(?:3D)?|#(run|plan|ask|crowd)\W*$/i
+/** A fragment of letters only, which may be a link that was cut inside its kind. */
+const LETTERS = /#([a-z]+)[^\w#]*$/i
 
 /** Returns the fragment, including its #, that holds a JSON text. */
 export function writeLink(kind: LinkKind, json: string): string {
@@ -65,7 +68,12 @@ export function readLink(text: string): Result<Record<string, unknown>> {
 function findLink(text: string): { readonly kind: LinkKind; readonly rest: string } | null {
   const plain = undoForwarding(text.slice(0, MAX_FORWARDED_CHARACTERS))
   const match = LINK.exec(plain)
-  if (match === null) return null
+  if (match === null) {
+    // An escaped # and a letter or two are too little to go by.
+    const start = text.includes('#') && LETTERS.exec(plain)?.[1]?.toLowerCase()
+    const kind = start && KINDS.find((one) => one.startsWith(start))
+    return kind ? { kind, rest: '' } : null
+  }
   const kind = String(match[1] ?? match[2]).toLowerCase() as LinkKind
   return { kind, rest: plain.slice(match.index + match[0].length) }
 }
@@ -152,12 +160,12 @@ export function readFragment(fragment: string, registry: Registry): Result<Share
 
 /** The 16-bit timestamps of a large cluster run out after this many rounds. */
 const MAX_CROWD_ROUNDS = 65_536
-/** Such links name no rules edition, and none were written after this one. */
-const LAST_CROWD_EDITION = 4
+/** The last rules edition whose links to large clusters and to lessons did not name it. */
+export const LAST_UNNAMED_EDITION = 4
 
 /** Reads the links that large clusters used to have. A mark is a round at which the user followed an update. */
 function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result<SharedRun> {
-  const read = readScenario(raw.scenario, registry, LAST_CROWD_EDITION)
+  const read = readScenario(raw.scenario, registry, LAST_UNNAMED_EDITION)
   if (!read.ok) return read
   const scenario = read.value
   const roundIn = (value: unknown): number => readNode(value, MAX_CROWD_ROUNDS) ?? 0

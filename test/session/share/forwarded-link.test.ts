@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { repairUrl } from '../../../src/app/browser/forwarded-url.ts'
+import { readCustomLessonFragment } from '../../../src/app/lessons/custom/custom-lesson.ts'
 import { readRoute } from '../../../src/app/route.ts'
+import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { simulate } from '../../../src/index.ts'
 import {
   type LinkKind,
@@ -11,6 +13,7 @@ import {
   readLink,
   writeLink,
 } from '../../../src/session/share/link.ts'
+import type { Result } from '../../../src/sim/core/result.ts'
 import { createRng } from '../../../src/sim/core/rng.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { CASES } from '../../support/cases.ts'
@@ -67,6 +70,31 @@ const forwardings = fc
 
 const contents = fc.dictionary(fc.string(), fc.oneof(fc.string({ unit: 'grapheme' }), fc.jsonValue()))
 
+function unwrap<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.problem.code)
+  return result.value
+}
+
+type ScenarioLink = readonly [contentOf: (scenario: object) => object, scenarioIn: (hash: string) => unknown]
+
+const RUN_LINK: ScenarioLink = [
+  (scenario) => ({ scenario }),
+  (hash) => unwrap(readFragment(hash, WORKER_REGISTRY)).scenario,
+]
+/** How each kind of link holds a scenario, and how the page gets it back. */
+const SCENARIO_LINKS: Readonly<Record<LinkKind, ScenarioLink>> = {
+  run: RUN_LINK,
+  crowd: RUN_LINK,
+  plan: [
+    (scenario) => ({ measure: 'noticing', scenario, across: { name: 'nodes', values: [4] } }),
+    (hash) => unwrap(readPlan(unwrap(readLink(hash)), WORKER_REGISTRY)).cells[0]?.scenario,
+  ],
+  ask: [
+    (scenario) => ({ ...release.lesson, questions: [{ ...release.lesson.questions[1], scenario }] }),
+    (hash) => unwrap(readCustomLessonFragment(hash, WORKER_REGISTRY)).lesson.questions[0]?.scenario,
+  ],
+}
+
 describe('a forwarded link', () => {
   test('of any kind holds what it held', () => {
     fc.assert(
@@ -94,16 +122,13 @@ describe('a forwarded link', () => {
     },
   )
 
-  test('to a run gives the same digest', () => {
+  test.each(KINDS)('gives the same digest (%s)', (kind) => {
+    const [contentOf, scenarioIn] = SCENARIO_LINKS[kind]
     fc.assert(
       fc.property(fc.nat(), forwardings, (seed, forward) => {
         const scenario = { nodes: 4, seed, actions: [{ at: 10, kind: 'kill', node: 1 }] }
-        const read = readFragment(
-          forward(writeLink('run', JSON.stringify({ scenario }))).hash,
-          WORKER_REGISTRY,
-        )
-        if (!read.ok) throw new Error(read.problem.code)
-        expect(simulate(read.value.scenario, { rounds: 3 }).digest).toBe(
+        const { hash } = forward(writeLink(kind, JSON.stringify(contentOf(scenario))))
+        expect(simulate(scenarioIn(hash), { rounds: 3 }).digest).toBe(
           simulate(scenario, { rounds: 3 }).digest,
         )
       }),
@@ -147,13 +172,21 @@ describe('a forwarded link', () => {
 describe('a link that was cut short', () => {
   test.each(KINDS)('says so wherever it was cut (%s)', (kind) => {
     const fragment = writeLink(kind, JSON.stringify({ a: { b: '}"\\中' }, c: [1, {}] }))
-    for (let length = kind.length + 1; length < fragment.length; length++)
+    for (let length = 2; length < fragment.length; length++)
       for (const ending of ['', '…', ').', '&utm_source=mail']) {
-        if (length === kind.length + 1 && ending.startsWith('&')) continue
+        if (length <= kind.length + 1 && ending.startsWith('&')) continue
         const cut = fragment.slice(0, length) + ending
         expect(linkKindOf(cut), cut).toBe(kind)
         expect(readLink(cut), cut).toMatchObject({ problem: { code: 'link-cut-short' } })
       }
+  })
+
+  test('inside its kind says so after the browser has escaped the ellipsis', () => {
+    expect(readLink(new URL(`${PAGE}#pla…`).hash)).toMatchObject({ problem: { code: 'link-cut-short' } })
+  })
+
+  test.each(['#', '#help', '#plant', '#a1', 'colour=%23c'])('is not what %j is', (text) => {
+    expect(linkKindOf(text)).toBeNull()
   })
 })
 

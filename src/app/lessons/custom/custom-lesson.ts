@@ -1,6 +1,6 @@
 /** Turns the JSON of a lesson that a teacher wrote into a lesson that the page can play, and into a link. */
 
-import { attempt, rootField } from '../../../formats/field.ts'
+import { attempt, check, rootField } from '../../../formats/field.ts'
 import {
   type AnswerFormJson,
   type LessonJson,
@@ -10,9 +10,10 @@ import {
 import type { Answer, AnswerForm, Lesson, Question } from '../../../lessons/lesson.ts'
 import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
 import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
-import { readLink, writeLink } from '../../../session/share/link.ts'
+import { LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
+import { RULES_EDITION } from '../../../sim/core/digest.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
-import type { Registry, Scenario } from '../../../sim/core/scenario.ts'
+import { type Registry, readScenario, type Scenario } from '../../../sim/core/scenario.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
 import { pageUrl } from '../../page-url.ts'
 
@@ -30,13 +31,15 @@ interface CustomLesson {
 /** How many rounds after the question to wait for the event: about two minutes of playback. */
 const MAX_ROUNDS_TO_EVENT = 500
 
-/** Validates the lesson of a link. Never throws. */
-export function readCustomLesson(raw: unknown, registry: Registry): Result<CustomLesson> {
+/** Validates the lesson of a link. With `rules`, uses the defaults of that rules edition. Never throws. */
+export function readCustomLesson(raw: unknown, registry: Registry, rules?: number): Result<CustomLesson> {
   return attempt(() => {
     const root = rootField(raw, true)
     const views = VIEW_NAMES
-    const { lesson, scenarios } = readWrittenLesson(root, registry, views)
-    const questions = lesson.questions.map((question, at) => toQuestion(question, scenarios[at] as Scenario))
+    const { lesson } = readWrittenLesson(root, registry, views)
+    const questions = lesson.questions.map((question) =>
+      toQuestion(question, check(root, readScenario(question.scenario, registry, rules))),
+    )
     return {
       title: lesson.title,
       lesson: { questions, turn: questions.at(-1) as Question },
@@ -106,11 +109,16 @@ export function customLessonLink(lesson: LessonJson): string {
 
 /** Encodes a lesson as a URL fragment. The whole lesson is in the link, so nothing is sent to a server. */
 export function customLessonFragment(lesson: object): string {
-  return writeLink('ask', JSON.stringify(lesson))
+  return writeLink('ask', JSON.stringify({ rules: RULES_EDITION, ...lesson }))
 }
 
 /** Parses a lesson from a URL fragment. Never throws. */
 export function readCustomLessonFragment(fragment: string, registry: Registry): Result<CustomLesson> {
   const raw = readLink(fragment)
-  return raw.ok ? readCustomLesson(raw.value, registry) : raw
+  if (!raw.ok) return raw
+  // The right answers hold for the defaults that the lesson was made with.
+  const { rules = LAST_UNNAMED_EDITION, ...lesson } = raw.value
+  return typeof rules === 'number'
+    ? readCustomLesson(lesson, registry, rules)
+    : readCustomLesson(raw.value, registry)
 }
