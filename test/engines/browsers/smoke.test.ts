@@ -233,11 +233,12 @@ for (const { name, program, start, documents } of ENGINES) {
 
     test('edits a script, with wrapped lines, indentation, completion, diagnostics and undo', async () => {
       await openPage()
-      await browser.resize(500, 900)
       await browser.click('.more-views')
+      await soon(() => see('.views-menu:popover-open button'))
       await browser.click(`.views-menu button:nth-child(${MENU_VIEWS.indexOf('code') + 1})`)
       await soon(() => see('.code-text li'))
       await browser.click('.code-bar > .quiet:not(.round)')
+      await browser.resize(500, 900)
       const editor = () =>
         browser.run(() => {
           const root = document.querySelector('.code-editor')?.shadowRoot
