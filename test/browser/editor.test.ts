@@ -115,6 +115,23 @@ test('an input method replaces the selection', async ({ page, context }) => {
   await expect(editor).toHaveText('心跳')
 })
 
+test('a scenario or a link that is pasted into the editor is only text', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-write'])
+  const editor = await startTyping(page)
+  const { nodes } = await call(page, 'state')
+  for (const text of [
+    '{"nodes":3}',
+    `${new URL(page.url()).origin}/#run=${btoa('{"scenario":{"nodes":3}}')}`,
+  ]) {
+    await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
+    await page.keyboard.press('ControlOrMeta+a')
+    await page.keyboard.press('ControlOrMeta+v')
+    await expect(editor).toHaveText(text)
+  }
+  await call(page, 'step', 1)
+  expect((await call(page, 'state')).nodes).toHaveLength(nodes.length)
+})
+
 test('a draft survives a reload, and discarding it can be undone', async ({ page }) => {
   const editor = await startTyping(page)
   await page.keyboard.type('// mine')

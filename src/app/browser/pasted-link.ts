@@ -15,7 +15,7 @@ export function openPastedLinks(run: Run, reload: () => void): void {
     else history.replaceState(history.state, '', oldURL)
   })
   addEventListener('paste', ({ target, clipboardData }) => {
-    if (target instanceof Element && target.closest('input, textarea, [contenteditable], dialog')) return
+    if (target instanceof Element && target.closest('input, textarea, [data-text-input], dialog')) return
     const text = clipboardData?.getData('text/plain') ?? ''
     const kind = linkKindOf(text)
     if (kind === null) return

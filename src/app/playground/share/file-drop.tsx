@@ -48,7 +48,7 @@ export function FileDrop({ run }: Props) {
     }
     const paste = (event: ClipboardEvent): void => {
       const { target, clipboardData } = event
-      if (target instanceof Element && target.closest('input, textarea, [contenteditable], dialog')) return
+      if (target instanceof Element && target.closest('input, textarea, [data-text-input], dialog')) return
       const text = clipboardData?.getData('text/plain') ?? ''
       const file = /^\s*(\{|\/[/*]|```)/.test(text) ? new Blob([text]) : clipboardData?.files[0]
       if (file === undefined || file.type.startsWith('image/')) return
