@@ -3,7 +3,6 @@ import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const enLargeCluster = ({ number, duration }: Format) => ({
-  believedAlive: 'Believed alive, on average',
   suspecting: (node: number): string => `Suspect ${nodeName(node)}`,
   givenUp: (node: number): string => `Declared ${nodeName(node)} dead or removed it`,
   node: 'Node number',

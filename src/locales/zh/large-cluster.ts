@@ -4,7 +4,6 @@ import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhLargeCluster = ({ number, duration }: Format): ReturnType<typeof enLargeCluster> => ({
-  believedAlive: '平均认为存活的成员数',
   suspecting: (node) => `怀疑 ${nodeName(node)}`,
   givenUp: (node) => `判定 ${nodeName(node)} 失效或已移除`,
   node: '节点编号',

@@ -3,9 +3,7 @@ import './cluster-summary.css'
 import { type FormEvent, useId, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { oneDecimal } from '../../ui/round-off.ts'
 import { nextUpdateOf } from '../follow/followed.ts'
 import { NumberField } from '../number-field.tsx'
 import { sampleCounts } from '../samples/counts.ts'
@@ -34,11 +32,6 @@ export function SampleSummary({ run }: { readonly run: Run }) {
   }
   const figures = [
     [views.truth.up(paused, 0, 0), views.truth.upOf(up, frame.nodes)],
-    detectsFailures(protocol) &&
-      up > 0 && [
-        largeCluster.believedAlive,
-        format.number(oneDecimal((sample.live * frame.nodes ** 2) / up)),
-      ],
     suspicious > 0 && [largeCluster.suspecting(node), format.number(suspicious)],
     declaredDead > 0 && [largeCluster.givenUp(node), format.number(declaredDead)],
   ].filter((figure) => figure !== false)

@@ -30,7 +30,10 @@ export interface RoundSample {
   readonly listStamps?: Float64Array<ArrayBuffer>
   /** The sampled belief matrix. It is slow to read, so it is present only on request. */
   readonly blocks?: BeliefBlocks
-  /** The fraction of all beliefs that are live: 1 in a converged cluster without suspicions. */
+  /**
+   * The fraction of all beliefs that are live: 1 in a converged cluster without suspicions. With timestamps it
+   * is up to a round old, because a node counts only when it sends.
+   */
   readonly live: number
   /** How many nodes are spreading a rumour. Absent in other protocols. */
   readonly spreaders?: number
