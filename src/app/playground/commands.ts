@@ -1,9 +1,11 @@
 /** The commands behind the opening page's buttons. The scripting API acts on the same run. */
 
+import { sameScenario } from '../../session/equality.ts'
 import { TOP_SPEED } from '../../session/player/player-state.ts'
 import { scaleUp } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
 import { showSecondaryView } from '../../session/view-state.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
 import { DEFAULT_VIEW, secondaryViewOf, supportedViews, viewAfter, viewByName } from '../../views/registry.ts'
 
 /** Playback speeds in rounds per second. The last shows each round as soon as it is computed. */
@@ -20,10 +22,21 @@ export function killOrRestart(run: Run, node: number): void {
   void run.inject({ kind: run.frame.up[node] === 1 ? 'kill' : 'restart', node })
 }
 
-/** Restarts the scenario with a new node count and no faults. A large cluster gets settings that suit it. */
-export function resize(run: Run, nodes: number): void {
-  const resized = { ...run.store.get().scenario, nodes, actions: [] }
-  void run.load(nodes > run.registry.maximumNodes ? scaleUp(resized) : resized)
+/** The last scenario that `resize` started in a run, and its settings before they were scaled up. */
+const lastResize = new WeakMap<Run, { readonly started: Scenario; readonly params: Scenario['params'] }>()
+
+/**
+ * Restarts the scenario with a new node count and no faults. A large cluster gets settings that suit it. The
+ * next size starts from the earlier settings again, unless the user has changed them since.
+ */
+export function resize(run: Run, nodes: number): Promise<unknown> {
+  const { scenario } = run.store.get()
+  const last = lastResize.get(run)
+  const isUnchanged = last && sameScenario(last.started, { ...scenario, actions: [] })
+  const resized = { ...scenario, nodes, params: (isUnchanged ? last : scenario).params, actions: [] }
+  const started = nodes > run.registry.maximumNodes ? scaleUp(resized) : resized
+  lastResize.set(run, { started, params: resized.params })
+  return run.load(started)
 }
 
 /** Toggles presentation mode: only the view, in large type. */
