@@ -7,11 +7,6 @@ import type { Frame } from '../sim/trace/frame.ts'
 
 type StampKind = Pick<Declaration, 'stamp'>
 
-/** Formats a stamp for a table cell, as a time or a number. */
-export function formatStamp({ stamp: kind }: StampKind, stamp: number, { format }: Messages): string {
-  return kind === 'timestamp' ? format.seconds(stamp) : format.number(stamp)
-}
-
 /** Formats a stamp with its kind, for use in a sentence. */
 export function describeStamp({ stamp: kind }: StampKind, stamp: number, { stamps }: Messages): string {
   return stamps[kind].of(stamp)

@@ -17,7 +17,6 @@ export const enNode = ({ number, plural }: Format) => ({
   },
   node: {
     worker: (name: string): string => `worker ${name}`,
-    clock: (time: string): string => `clock: ${time}`,
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',
     close: 'Close the member list',
@@ -56,7 +55,6 @@ export const enNode = ({ number, plural }: Format) => ({
     caption: (observer: number, time: string): string => `what ${nodeName(observer)} believes at ${time}`,
     member: 'member',
     none: '–',
-    ended: 'This process has ended and has no beliefs.',
     follow: (member: number, stamp: string): string => `Follow ${nodeName(member)}’s ${stamp}`,
     followTitle: 'Follow it through the cluster',
   },
@@ -102,7 +100,6 @@ export const enMatrix = ({ number, plural }: Format) => ({
 
 export const enHeartbeats = (format: Format) => ({
   phi: {
-    column: 'φ',
     heading: (node: number): string => `φ of ${nodeName(node)} at each other node`,
     summary: (highest: string, threshold: number, reached: number, all: number): string =>
       `highest ${highest} · ${format.number(reached)} of ${format.number(all)} reached ${format.number(threshold)}`,

@@ -42,7 +42,6 @@ export const enSettings = ({ number, plural }: Format) => ({
     starting: 'Starting …',
     cancel: 'Cancel',
     rounds: (rounds: number): string => `${number(rounds)} ${plural(rounds, 'round', 'rounds')}`,
-    range: (least: number, most: number): string => `${number(least)} to ${number(most)}`,
     on: 'on',
     off: 'off',
   },

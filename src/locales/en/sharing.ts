@@ -51,7 +51,6 @@ export const enSharing = (format: Format) => ({
     export: 'Export',
     exportHelp: 'The run so far, for other tools.',
     shivizParser: 'Parser expression for ShiViz:',
-    picture: 'Picture',
     svg: 'Picture (SVG)',
     png: 'Picture (PNG)',
     record: 'Record a video',

@@ -28,7 +28,6 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       frozen: (forMs: number): string => `paused for ${roughly(forMs)}`,
     },
     header: {
-      label: 'Playground',
       summary: (count: number, protocol: string, gossipMode: readonly string[], seed: number): string =>
         `${nodes(count)} · ${[protocol, ...gossipMode].join(', ')} · seed ${seed}`,
       change: 'Change settings',

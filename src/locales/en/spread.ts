@@ -194,7 +194,6 @@ export const enSpread = ({ number, plural }: Format) => {
         caption: (name: string | null, shown: number, all: number): string =>
           `Events in view${name === null ? '' : ` of ${name}`}${shown < all ? `: the last ${number(shown)} of ${number(all)}` : ''}`,
         time: 'when',
-        node: 'node',
         what: 'what',
       },
     },

@@ -70,7 +70,6 @@ export const enViews = ({ number, percent, plural }: Format) => ({
   observer: {
     body: (node: number): string => `body and ring: what ${nodeName(node)} believes`,
     sign: 'small badge: actual state',
-    inTruth: (name: string, truth: string): string => `${name}, actual state: ${truth}`,
   },
   truth: {
     heading: 'Cluster status',

@@ -16,7 +16,6 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
   },
   node: {
     worker: (name) => `Worker ${name}`,
-    clock: (time) => `本地时钟 ${time}`,
     actions: (node) => `对 ${nodeName(node)} 的操作`,
     more: '更多',
     close: '关闭成员列表',
@@ -50,7 +49,6 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     caption: (observer, time) => `${nodeName(observer)} 在 ${time}时的判断`,
     member: '成员',
     none: '–',
-    ended: '该进程已结束，没有任何判断。',
     follow: (member, stamp) => `跟踪 ${nodeName(member)} 的${stamp}`,
     followTitle: '跟踪它在集群中的传播',
   },
@@ -92,7 +90,6 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
 
 export const zhHeartbeats = (format: Format): ReturnType<typeof enHeartbeats> => ({
   phi: {
-    column: 'φ',
     heading: (node) => `其他节点对 ${nodeName(node)} 的 φ`,
     summary: (highest, threshold, reached, all) =>
       `最高 ${highest} · ${format.number(all)} 个节点中有 ${format.number(reached)} 个达到 ${format.number(threshold)}`,

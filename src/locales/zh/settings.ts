@@ -36,7 +36,6 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     starting: '正在启动…',
     cancel: '取消',
     rounds: (rounds) => `${number(rounds)} 轮`,
-    range: (least, most) => `${number(least)} 到 ${number(most)}`,
     on: '开',
     off: '关',
   },

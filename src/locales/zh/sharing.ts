@@ -50,7 +50,6 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
     export: '导出',
     exportHelp: '导出当前运行，供其他工具使用。',
     shivizParser: 'ShiViz 解析表达式：',
-    picture: '图片',
     svg: '图片（SVG）',
     png: '图片（PNG）',
     record: '录制视频',

@@ -27,7 +27,6 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     frozen: (forMs) => `已暂停 ${roughly(forMs)}`,
   },
   header: {
-    label: '工具栏',
     summary: (count, protocol, gossipMode, seed) =>
       `${number(count)} 个节点 · ${[protocol, ...gossipMode].join('，')} · 随机种子 ${seed}`,
     change: '更改设置',

@@ -157,7 +157,6 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         caption: (name, shown, all) =>
           `可见范围内${name === null ? '' : ` ${name} `}的事件${shown < all ? `：共 ${number(all)} 个，显示最后 ${number(shown)} 个` : ''}`,
         time: '时间',
-        node: '节点',
         what: '内容',
       },
     },

@@ -53,7 +53,6 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
   observer: {
     body: (node) => `圆心和圆环：${nodeName(node)} 的判断`,
     sign: '小标记：实际状态',
-    inTruth: (name, truth) => `${name}，实际状态：${truth}`,
   },
   truth: {
     heading: '集群状态',

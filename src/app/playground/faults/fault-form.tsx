@@ -26,8 +26,6 @@ interface Props {
   readonly first: FaultDraft
   /** The scheduled tick; null means now. */
   readonly firstTick: number | null
-  /** The hint under the round field. The default says that the action can be moved on the timeline. */
-  readonly whenHint?: string
   /** Builds the submit button's label from a short description of the action. */
   submitLabel(what: string): string
   /** Shown above the fields. */
@@ -108,7 +106,7 @@ export function FaultForm(props: Props) {
           <p className={isBadRound ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
             {isBadRound && error
               ? words.problems[error.code]({ ...errorInRounds(error, ticksPerRound).values, name: form.when })
-              : (props.whenHint ?? form.whenHint)}
+              : form.whenHint}
           </p>
         </div>
         {error && !['at', ...fields.map(({ name }) => name)].some(concerns) && (
