@@ -1,6 +1,6 @@
 /** The root component: the header, the page that the address names, and the open dialog. */
 import { Activity, useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import type { Run } from '../session/session.ts'
+import type { RunProps } from '../session/session.ts'
 import { DialogLoading } from '../ui/dialog.tsx'
 import { lazy } from '../ui/lazy.tsx'
 import { useMessages } from '../ui/messages.ts'
@@ -17,10 +17,6 @@ import { StageHead } from './playground/stage/stage-head.tsx'
 import { ProgressBar, Transport } from './playground/transport/transport.tsx'
 import { navigate, openLesson, route } from './route.ts'
 import './page.css'
-
-interface Props {
-  readonly run: Run
-}
 
 /**
  * Loaded lazily, since the first paint shows neither. A dialog opened before they arrive appears when they
@@ -39,7 +35,7 @@ const PAGE_COMPONENTS = {
 const openTasks = (): void => navigate({ page: 'lessons', at: 'tasks' })
 
 /** Lays out the current page and tracks which dialog is open. */
-export function App({ run }: Props) {
+export function App({ run }: RunProps) {
   const words = useMessages()
   const [open, setOpen] = useState<OpenDialog | null>(null)
   const page = useStore(route, (state) => state.page)

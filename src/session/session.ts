@@ -69,6 +69,11 @@ export interface Run extends BranchCommands, ScheduleCommands, ShareCommands {
   frameAtCursor(): Frame
 }
 
+/** The props of a component that needs only the run. */
+export interface RunProps {
+  readonly run: Run
+}
+
 export interface RunOptions {
   /** The protocols, faults and node count of the traced engine. A larger cluster runs on the fast engine. */
   readonly registry: Registry

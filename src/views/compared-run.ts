@@ -1,13 +1,7 @@
 /** Gives a view access to the other run of a comparison. */
 import { createContext } from 'react'
 import type { Run } from '../session/session.ts'
-
-/** Identifies a message across runs. */
-interface Message {
-  readonly from: number
-  readonly to: number
-  readonly sentTick: number
-}
+import type { Sent } from '../sim/trace/queries/shared-messages.ts'
 
 /** The other run of a comparison. */
 export interface ComparedRun {
@@ -15,7 +9,7 @@ export interface ComparedRun {
   /** Returns the badge for a node about which beliefs differ in the other run, or null. */
   badgeOf(node: number): string | null
   /** Whether the other run did not send this message. */
-  lacks(message: Message): boolean
+  lacks(message: Sent): boolean
 }
 
 /** Null outside a comparison. */

@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'react'
 import { blocksInCell } from '../../experiments/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { sweepRows } from '../../experiments/sweep/table.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { readLink } from '../../session/share/link.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
@@ -23,12 +23,8 @@ import { DEFAULT_TIMEOUT_QUESTION, timeoutPlanOf } from './timeout/timeout-plan.
 import { TimeoutResults } from './timeout/timeout-results.tsx'
 import './experiments-page.css'
 
-interface Props {
-  readonly run: Run
-}
-
 /** Shows what the address names, and runs the plan in it. */
-export function ExperimentsPage({ run }: Props) {
+export function ExperimentsPage({ run }: RunProps) {
   const { registry } = run
   const at = useStore(route, (state) => state.at)
   const fragment = useStore(route, (state) => state.fragment)
@@ -88,7 +84,7 @@ function QuestionList({ latest, error }: QuestionListProps) {
   )
 }
 
-interface ResultsProps extends Props {
+interface ResultsProps extends RunProps {
   /** Null until the experiment has started. */
   readonly progress: MeasurementProgress | null
 }

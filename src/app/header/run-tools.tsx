@@ -1,5 +1,5 @@
 /** The buttons that change the run: inject a fault, undo, and switch branch. */
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -12,11 +12,7 @@ const BranchesButton = lazy(
   async () => (await import('../playground/transport/branches-button.tsx')).BranchesButton,
 )
 
-interface Props {
-  readonly run: Run
-}
-
-interface ToolsProps extends Props {
+interface ToolsProps extends RunProps {
   /** Whether to include the branches button. */
   readonly branches: boolean
   openBreaking(): void
@@ -36,7 +32,7 @@ export function RunTools({ run, branches, openBreaking }: ToolsProps) {
 }
 
 /** The branches button, hidden while there is only one branch. */
-export function OtherBranches({ run }: Props) {
+export function OtherBranches({ run }: RunProps) {
   const branched = useRun(run, (state) => state.branches.length > 1)
   return branched ? <BranchesButton run={run} /> : null
 }

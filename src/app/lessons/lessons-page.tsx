@@ -3,18 +3,14 @@ import { useEffect, useRef } from 'react'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import { LESSONS } from '../../lessons/registry.ts'
 import { TASKS } from '../../lessons/tasks.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../content-page.tsx'
 import { route } from '../route.ts'
 import { QuestionEditor } from './custom/question-editor.tsx'
 import { CHALLENGE_PREFIX, completedLessons, TASK_PREFIX } from './progress.ts'
 
-interface Props {
-  readonly run: Run
-}
-
-export function LessonsPage({ run }: Props) {
+export function LessonsPage({ run }: RunProps) {
   const { pages, lessons, lessonTitles, challengeWords, taskWords, ownText } = useMessages()
   const done = completedLessons()
   const card = (lesson: string, title?: string, about?: string, remark?: string) => (

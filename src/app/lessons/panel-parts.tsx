@@ -1,6 +1,6 @@
 /** Parts that the lesson, challenge and task panels share. */
 
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useViewState } from '../../views/use-run.ts'
 import { NodePanel } from '../playground/node/node-panel.tsx'
@@ -22,12 +22,8 @@ export function LessonHeader({ title, leave, close }: HeaderProps) {
   )
 }
 
-interface SelectedNodeProps {
-  readonly run: Run
-}
-
 /** Shows the selected node's panel, so that the student can act on it without leaving the lesson. */
-export function SelectedNodePanel({ run }: SelectedNodeProps) {
+export function SelectedNodePanel({ run }: RunProps) {
   const selected = useViewState(run, (viewState) => viewState.selected)
   return selected === null ? null : <NodePanel key={selected} run={run} node={selected} />
 }

@@ -1,13 +1,9 @@
 /** The ARIA live region that announces the run's events. */
 import { useEffect, useRef, useState } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useEventFeed } from '../../views/events/event-feed.ts'
-
-interface Props {
-  readonly run: Run
-}
 
 /** Speech takes time, so events within this interval are announced together. */
 const PAUSE_MS = 2500
@@ -31,7 +27,7 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
 }
 
 /** Announces events to screen readers, a few at a time. */
-export function LiveRegion({ run }: Props) {
+export function LiveRegion({ run }: RunProps) {
   const words = useMessages()
   const { items: events, lines, describe } = useEventFeed(run)
   const [text, setText] = useState('')

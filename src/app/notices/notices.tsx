@@ -1,6 +1,6 @@
 /** The notices above the views: errors, worker crashes and custom scripts. */
 import { useState } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import { unpackDiagnostic } from '../../sim/core/diagnostic.ts'
 import { lazy } from '../../ui/lazy.tsx'
@@ -13,12 +13,8 @@ const ErrorNotice = lazy(async () => (await import('./error-notice.tsx')).ErrorN
 const MemoryNotice = lazy(async () => (await import('./error-notice.tsx')).MemoryNotice)
 const FailureNotice = lazy(async () => (await import('./error-notice.tsx')).FailureNotice)
 
-interface Props {
-  readonly run: Run
-}
-
 /** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
-export function Notices({ run }: Props) {
+export function Notices({ run }: RunProps) {
   const words = useMessages()
   const problem = useRun(run, (state) => state.problem)
   const failed = useRun(run, (state) => state.status === 'failed')
@@ -53,7 +49,7 @@ export function Notices({ run }: Props) {
 }
 
 /** Points out that the run uses a custom script, until the user has viewed it. */
-function CustomScriptNotice({ run }: { readonly run: Run }) {
+function CustomScriptNotice({ run }: RunProps) {
   const { codeView } = useMessages()
   const text = useRun(run, ({ scenario }) => scenario.code?.text)
   const isShown = useViewState(run, ({ view, beside }) => view === 'code' || beside === 'code')

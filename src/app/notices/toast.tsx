@@ -1,6 +1,6 @@
 /** The toasts that offer to restore the previous run or to load a new version. */
 import { useEffect, useState } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useStore } from '../../ui/use-store.ts'
@@ -9,15 +9,11 @@ import { newVersion } from '../browser/offline.ts'
 import '../../ui/notice.css'
 import './notices.css'
 
-interface Props {
-  readonly run: Run
-}
-
 /** Long enough to read the toast and find its button. The shortcut keeps working afterwards. */
 const SHOWN_FOR_MS = 20_000
 
 /** After a reset or a load, offers to restore the previous run. */
-export function Toast({ run }: Props) {
+export function Toast({ run }: RunProps) {
   const words = useMessages()
   // A run that never advanced is not worth restoring.
   const previous = useRun(run, ({ previous, branches }) =>

@@ -2,9 +2,10 @@
 import './chart.css'
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useState } from 'react'
 import { useMessages } from '../messages.ts'
+import { oneDecimal } from '../round-off.ts'
 import { type ChartLayout, type ChartSpec, layoutChart } from './layout.ts'
 import { type Target, targetAfterKey, targetAt } from './navigation.ts'
-import { Legend, positionOf, roundPx, type Series, SeriesMarks } from './series.tsx'
+import { Legend, positionOf, type Series, SeriesMarks } from './series.tsx'
 
 /** A vertical line across the plot area. */
 export interface Rule {
@@ -65,7 +66,7 @@ function Axes({ layout, xTitle, yTitle, height }: AxesProps) {
   return (
     <>
       {yTicks.map(({ value, text }) => (
-        <g key={value} transform={`translate(0 ${roundPx(y(value))})`}>
+        <g key={value} transform={`translate(0 ${oneDecimal(y(value))})`}>
           <line className="grid" x1={left} x2={right} />
           <text className="tick y" x={left - 6} y={linePx / 4}>
             {text}
@@ -73,7 +74,7 @@ function Axes({ layout, xTitle, yTitle, height }: AxesProps) {
         </g>
       ))}
       {xTicks.map(({ value, text, row }) => (
-        <text key={value} className="tick x" x={roundPx(x(value))} y={bottom + 2 + (row + 1) * linePx}>
+        <text key={value} className="tick x" x={oneDecimal(x(value))} y={bottom + 2 + (row + 1) * linePx}>
           {text}
         </text>
       ))}
@@ -95,7 +96,7 @@ interface RuleProps {
 }
 
 function RuleMark({ rule, row, layout: { x, left, right, top, bottom, linePx } }: RuleProps) {
-  const at = roundPx(x(rule.x))
+  const at = oneDecimal(x(rule.x))
   const isRight = at > (left + right) / 2
   return (
     <g className={rule.label ? 'rule labelled' : 'rule'}>

@@ -1,6 +1,7 @@
 /** A chart's series and their legend. Dashes and markers tell series apart without colour. */
 import { area, curveLinear, curveStepAfter, line } from 'd3'
 import type { CSSProperties } from 'react'
+import { oneDecimal } from '../round-off.ts'
 import type { ChartLayout } from './layout.ts'
 
 export interface Point {
@@ -65,11 +66,7 @@ export function seriesStyle(index: number): Required<SeriesStyle> {
 
 /** Returns a point's position in pixels. For a bar, that is the middle of its top. */
 export function positionOf({ mark }: Series, point: Point, { x, y }: ChartLayout): [number, number] {
-  return [roundPx(x(mark === 'bars' ? point.x + 0.5 : point.x)), roundPx(y(point.y))]
-}
-
-export function roundPx(px: number): number {
-  return Math.round(px * 10) / 10
+  return [oneDecimal(x(mark === 'bars' ? point.x + 0.5 : point.x)), oneDecimal(y(point.y))]
 }
 
 function colorOf({ color }: SeriesStyle): CSSProperties {
@@ -79,12 +76,12 @@ function colorOf({ color }: SeriesStyle): CSSProperties {
 /** Draws one series. */
 export function SeriesMarks({ series, layout }: { readonly series: Series; readonly layout: ChartLayout }) {
   const { mark, points, marker, dash = 'solid', className } = series
-  const x = (point: Point): number => roundPx(layout.x(point.x))
-  const y = (point: Point): number => roundPx(layout.y(point.y))
-  const low = (point: Point): number => roundPx(layout.y(point.low ?? point.y))
-  const high = (point: Point): number => roundPx(layout.y(point.high ?? point.y))
+  const x = (point: Point): number => oneDecimal(layout.x(point.x))
+  const y = (point: Point): number => oneDecimal(layout.y(point.y))
+  const low = (point: Point): number => oneDecimal(layout.y(point.low ?? point.y))
+  const high = (point: Point): number => oneDecimal(layout.y(point.high ?? point.y))
   const bar = (point: Point): string => {
-    const width = Math.max(1, roundPx(layout.x(point.x + 1) - x(point) - 1))
+    const width = Math.max(1, oneDecimal(layout.x(point.x + 1) - x(point) - 1))
     return `M${x(point)},${layout.bottom}V${y(point)}h${width}V${layout.bottom}z`
   }
   const whiskers = mark === 'band' ? [] : points.filter((point) => low(point) !== high(point))

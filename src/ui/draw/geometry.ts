@@ -23,6 +23,10 @@ export function centreOf({ x, y, width, height }: Box): Point {
   return { x: x + width / 2, y: y + height / 2 }
 }
 
+export function distance(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y)
+}
+
 export function scaled({ width, height }: Size, scale: number): Size {
   return { width: width * scale, height: height * scale }
 }

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { parameterLabel, protocolName } from '../../locales/label.ts'
 import { readDraft } from '../../session/drafts.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { type ProtocolListing, protocolListingOf } from '../../sim/script/listings/registry.ts'
 import { lazy } from '../../ui/lazy.tsx'
@@ -16,12 +16,8 @@ const EditPane = lazy(async () => (await import('./editor/edit-pane.tsx')).EditP
   prefetch: false,
 })
 
-interface Props {
-  readonly run: Run
-}
-
 /** Shows the protocol's script, in the debugger or in the editor. */
-export function CodeView({ run }: Props) {
+export function CodeView({ run }: RunProps) {
   const scenario = useRun(run, (state) => state.scenario)
   const [isEditing, setEditing] = useState(false)
   /** The editor's line (1-based), the source that editing started from, and the current source. */

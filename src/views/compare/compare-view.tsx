@@ -1,6 +1,6 @@
 /** Compare mode: the run next to a comparison run that differs in some way. */
 import { useEffect, useRef, useState } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -25,12 +25,8 @@ import { twinManagerOf } from './twin-manager.ts'
 import '../../ui/form.css'
 import './compare.css'
 
-interface Props {
-  readonly run: Run
-}
-
 /** Shows the run next to its comparison run or, until there is one, next to the suggestions. */
-export function CompareView({ run }: Props) {
+export function CompareView({ run }: RunProps) {
   const messages = useMessages()
   const { compare } = messages
   const manager = twinManagerOf(run)
@@ -100,7 +96,7 @@ export function CompareView({ run }: Props) {
 }
 
 /** Says when and how the runs diverge, and marks that point on the timeline. */
-function DivergenceSummary({ run, twin }: Props & { readonly twin: Run }) {
+function DivergenceSummary({ run, twin }: RunProps & { readonly twin: Run }) {
   useRefresh(run)
   useRefresh(twin)
   const messages = useMessages()

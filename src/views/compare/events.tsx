@@ -1,5 +1,5 @@
 /** The events of one run in a comparison. */
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { EventLog } from '../events/event-log.tsx'
@@ -10,12 +10,8 @@ import { TimelineAxis } from '../timeline/timeline-axis.tsx'
 import { TimelineMarks } from '../timeline/timeline-marks.tsx'
 import { useRefresh } from '../use-refresh.ts'
 
-interface Props {
-  readonly run: Run
-}
-
 /** Shows one side's events, on a timeline and as a list. */
-export function ComparedEvents({ run }: Props) {
+export function ComparedEvents({ run }: RunProps) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { roundMs } = runTimeBase(run)

@@ -1,7 +1,7 @@
 /** The event log: a filterable list of what happened, newest first. */
 import { useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import type { EventGroup, LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { Icon } from '../../ui/icon.tsx'
@@ -18,17 +18,13 @@ import {
 } from './event-filter.ts'
 import './event-log.css'
 
-interface Props {
-  readonly run: Run
-}
-
 /** The number of lines shown at first, and added on each request. */
 const PAGE_SIZE = 40
 
 const EVERYTHING: EventLogFilter = { groups: new Set(EVENT_CATEGORIES), node: null }
 
 /** The event list under its heading. Renders nothing until the cursor has passed an event. */
-export function EventLogSection({ run }: Props) {
+export function EventLogSection({ run }: RunProps) {
   const { events } = useMessages().views
   const feed = useEventFeed(run)
   if (!hasEvents(feed, run)) return null
@@ -41,7 +37,7 @@ export function EventLogSection({ run }: Props) {
 }
 
 /** The event list alone, for a view that would otherwise be blank. */
-export function EventLog({ run }: Props) {
+export function EventLog({ run }: RunProps) {
   const { eventLog } = useMessages()
   const feed = useEventFeed(run)
   return hasEvents(feed, run) ? <EventList run={run} feed={feed} /> : <p className="note">{eventLog.none}</p>
@@ -52,7 +48,7 @@ function hasEvents({ items: [first] }: EventFeed, { frame }: Run): boolean {
 }
 
 /** The events up to the cursor, newest first. Each one links to its moment. */
-function EventList({ run, feed: { items, lines, describe } }: Props & { readonly feed: EventFeed }) {
+function EventList({ run, feed: { items, lines, describe } }: RunProps & { readonly feed: EventFeed }) {
   const { eventLog } = useMessages()
   const [filter, setFilter] = useState(EVERYTHING)
   const [pages, setPages] = useState(1)

@@ -1,7 +1,7 @@
 /** Hit testing: finds the message, node or link under the pointer. */
 
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
-import { contains, type Point } from '../../ui/draw/geometry.ts'
+import { contains, distance, type Point } from '../../ui/draw/geometry.ts'
 import type { MenuTarget } from '../context-menu.ts'
 import { RING_REACH } from './geometry.ts'
 import { messagePosition } from './message-layout.ts'
@@ -60,10 +60,6 @@ function nearest<Item>(
     found = item
   }
   return found
-}
-
-function distance(a: Point, b: Point): number {
-  return Math.hypot(a.x - b.x, a.y - b.y)
 }
 
 /** Returns the distance from a point to the segment from `a` to `b`. */

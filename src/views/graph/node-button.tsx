@@ -1,9 +1,10 @@
 /** The transparent button over each node of the graph, for focus, selection and dragging. */
-import { type KeyboardEvent, memo, type PointerEvent, type RefObject, useRef } from 'react'
+import { type KeyboardEvent, memo, type RefObject, useRef } from 'react'
 import type { Run } from '../../session/session.ts'
 import { elementCentre, useOpenMenu } from '../context-menu.ts'
 import { toggleSide, usePartitionDraft } from '../partition-draft.ts'
 import type { GraphRenderer } from './renderer.ts'
+import type { DragHandlers } from './use-pointer.ts'
 
 interface Props {
   readonly run: Run
@@ -82,15 +83,6 @@ export const NodeButton = memo(function NodeButton({
     />
   )
 })
-
-/** Pointer handlers that make a button draggable and keep it clickable. */
-export interface DragHandlers {
-  onPointerDown(event: PointerEvent<HTMLElement>): void
-  onPointerMove(event: PointerEvent<HTMLElement>): void
-  onPointerUp(event: PointerEvent<HTMLElement>): void
-  /** Called when the system takes over the pointer for its own gesture. */
-  onPointerCancel(event: PointerEvent<HTMLElement>): void
-}
 
 /** Smaller movements count as a click. */
 const SLACK_PX = 5

@@ -2,7 +2,7 @@
 
 import { polygonContains } from 'd3'
 import { type PointerEvent, type RefObject, useState } from 'react'
-import type { Point } from '../../ui/draw/geometry.ts'
+import { distance, type Point } from '../../ui/draw/geometry.ts'
 import { type PartitionDraft, toggleSide } from '../partition-draft.ts'
 import type { GraphRenderer } from './renderer.ts'
 import './partition-layer.css'
@@ -130,10 +130,6 @@ function wayRound(from: Point, to: Point, centre: Point): readonly Point[] {
     const angle = start + (turn * step) / ROUND_STEPS
     return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) }
   })
-}
-
-function distance(a: Point, b: Point): number {
-  return Math.hypot(a.x - b.x, a.y - b.y)
 }
 
 function mean(values: readonly number[]): number {

@@ -4,12 +4,17 @@ import type { Run } from '../../session/session.ts'
 import { elementCentre, type MenuTarget, useOpenMenu } from '../context-menu.ts'
 import type { GraphRenderer } from './renderer.ts'
 
-/** The pointer handlers of the graph's container. */
-export interface PointerHandlers {
+/** The pointer handlers of something that can be dragged and clicked. */
+export interface DragHandlers {
   onPointerDown(event: PointerEvent<HTMLElement>): void
   onPointerMove(event: PointerEvent<HTMLElement>): void
   onPointerUp(event: PointerEvent<HTMLElement>): void
+  /** Called when the system takes over the pointer for its own gesture. */
   onPointerCancel(event: PointerEvent<HTMLElement>): void
+}
+
+/** The pointer handlers of the graph's container. */
+export interface PointerHandlers extends DragHandlers {
   onPointerLeave(event: PointerEvent<HTMLElement>): void
   onContextMenu(event: MouseEvent<HTMLElement>): void
   onClick(event: MouseEvent<HTMLElement>): void

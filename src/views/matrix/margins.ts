@@ -8,21 +8,12 @@ import type { MatrixInput } from './input.ts'
 /** The minimum distance between row labels, in font sizes. */
 const ROW_GAP = 1.1
 
-interface CellWindow {
-  readonly x: number
-  readonly y: number
-  readonly cell: number
-  readonly cells: number
-  readonly firstRow: number
-  readonly firstColumn: number
-}
-
 /** Returns the margins of the whole matrix, or of the lens. */
 export function marginShapes(input: MatrixInput, lens?: LensWindow): Scene {
   const { geometry } = input
   const { left, top, cell, nodes } = geometry
   const whole = { x: left, y: top, cell, cells: nodes, firstRow: 0, firstColumn: 0 }
-  const view: CellWindow = lens ?? whole
+  const view: LensWindow = lens ?? whole
   const shapes: Shape[] = []
   const widest = marginPx(nodes, geometry.textPx)
   const behind = lens ? paperBehind(view, widest) : []
@@ -45,7 +36,7 @@ export function marginShapes(input: MatrixInput, lens?: LensWindow): Scene {
 }
 
 /** A backing that separates the lens from the matrix beneath it. */
-function paperBehind({ x, y, cell, cells }: CellWindow, margin: number): Scene {
+function paperBehind({ x, y, cell, cells }: LensWindow, margin: number): Scene {
   const side = cells * cell + margin
   return [
     {
@@ -62,7 +53,7 @@ function paperBehind({ x, y, cell, cells }: CellWindow, margin: number): Scene {
   ]
 }
 
-function addRow(shapes: Shape[], input: MatrixInput, view: CellWindow, at: number, named: boolean): void {
+function addRow(shapes: Shape[], input: MatrixInput, view: LensWindow, at: number, named: boolean): void {
   const { order, names, geometry, selected, observer, frame } = input
   const node = order[view.firstRow + at] as number
   const { textPx } = geometry
@@ -94,7 +85,7 @@ function addRow(shapes: Shape[], input: MatrixInput, view: CellWindow, at: numbe
   })
 }
 
-function addColumn(shapes: Shape[], input: MatrixInput, view: CellWindow, at: number, named: boolean): void {
+function addColumn(shapes: Shape[], input: MatrixInput, view: LensWindow, at: number, named: boolean): void {
   const { order, names, geometry, selected, observer } = input
   const node = order[view.firstColumn + at] as number
   const { textPx } = geometry

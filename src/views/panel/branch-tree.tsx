@@ -3,15 +3,11 @@ import './branch-tree.css'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import type { Branch } from '../../session/branches.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { compareWithScenario } from '../compare/commands.ts'
 import { usePlayer, useRun } from '../use-run.ts'
-
-interface Props {
-  readonly run: Run
-}
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
 export function branchName(branch: Branch, words: Messages): string {
@@ -27,7 +23,7 @@ export function branchName(branch: Branch, words: Messages): string {
 }
 
 /** Lists all branches as a tree. Each can be renamed, compared or switched to. */
-export function BranchTree({ run }: Props) {
+export function BranchTree({ run }: RunProps) {
   const branches = useRun(run, (state) => state.branches)
   return <Branches run={run} branches={branches} parent={null} />
 }
@@ -36,7 +32,7 @@ function Branches({
   run,
   branches,
   parent,
-}: Props & { readonly branches: readonly Branch[]; readonly parent: number | null }) {
+}: RunProps & { readonly branches: readonly Branch[]; readonly parent: number | null }) {
   const children = branches.filter((branch) => branch.parent === parent)
   if (children.length === 0) return null
   return (
@@ -51,7 +47,7 @@ function Branches({
   )
 }
 
-function BranchRow({ run, branch }: Props & { readonly branch: Branch }) {
+function BranchRow({ run, branch }: RunProps & { readonly branch: Branch }) {
   const words = useMessages()
   const current = useRun(run, (state) => state.branch)
   const { branches } = words.recording

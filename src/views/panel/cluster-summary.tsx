@@ -1,7 +1,7 @@
 /** The side panel's cluster summary: how well the nodes' beliefs match the actual state. */
 
 import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { selectPair } from '../../session/view-state.ts'
 import { LEFT } from '../../sim/core/event.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -30,10 +30,6 @@ const LastAcked = lazy(async () => (await import('./last-acked.tsx')).LastAcked)
 
 const SampleSummary = lazy(async () => (await import('./sample-summary.tsx')).SampleSummary)
 
-interface Props {
-  readonly run: Run
-}
-
 const ICONS: Readonly<Record<Condition, IconName>> = {
   converged: 'check',
   waiting: 'pause',
@@ -43,12 +39,12 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
   meeting: 'more',
 }
 
-export function ClusterSummary({ run }: Props) {
+export function ClusterSummary({ run }: RunProps) {
   return useRun(run, () => run.kind) === 'samples' ? <SampleSummary run={run} /> : <TraceSummary run={run} />
 }
 
 /** Shows convergence, undetected failures and false positives for the whole cluster. */
-function TraceSummary({ run }: Props) {
+function TraceSummary({ run }: RunProps) {
   useRefresh(run)
   const { format, views } = useMessages()
   const { truth } = views
@@ -176,14 +172,10 @@ function DetectionList({ metrics, frame }: DetectionListProps) {
   )
 }
 
-interface OldestLiveStampProps {
-  readonly run: Run
-}
-
 /**
  * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
  */
-function OldestLiveStamp({ run }: OldestLiveStampProps) {
+function OldestLiveStamp({ run }: RunProps) {
   const { views, format } = useMessages()
   const { frame, protocol } = run
   const oldest = oldestTrusted(frame, stampAges(run))

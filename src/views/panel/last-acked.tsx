@@ -1,22 +1,18 @@
 /** The side panel's line for SWIM's oldest ack. */
 import './cluster-summary.css'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { longestUnacked } from '../../sim/trace/queries/acks.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { useRefresh } from '../use-refresh.ts'
 
-interface Props {
-  readonly run: Run
-}
-
 /**
  * Shows the member believed alive whose last ack is the oldest. SWIM detects failures by acks, not by stamp
  * age.
  */
-export function LastAcked({ run }: Props) {
+export function LastAcked({ run }: RunProps) {
   useRefresh(run)
   const { views, format } = useMessages()
   const { frame, trace, protocol } = run

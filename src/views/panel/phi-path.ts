@@ -1,6 +1,7 @@
 /** Computes the SVG path of the φ curve. */
 import type { PhiRules } from '../../sim/core/phi.ts'
 import type { SilentSpan } from '../../sim/trace/queries/silences.ts'
+import { oneDecimal } from '../../ui/round-off.ts'
 import { type ObserverClock, phiDuring } from './phi.ts'
 
 /** Scales from ticks and φ values to pixels. */
@@ -36,14 +37,10 @@ export function phiPath(
       const phi = phiDuring(silence, tick, rules, clock)
       if (phi === null) pen = 'M'
       else {
-        path += `${pen}${rounded(scales.x(tick))} ${rounded(scales.y(phi))}`
+        path += `${pen}${oneDecimal(scales.x(tick))} ${oneDecimal(scales.y(phi))}`
         pen = 'L'
       }
     }
   })
   return path
-}
-
-function rounded(pixels: number): number {
-  return Math.round(pixels * 10) / 10
 }

@@ -7,6 +7,7 @@ import { type CausalCone, stepKey } from '../../sim/trace/queries/causality.ts'
 import type { InfectionInterval } from '../../sim/trace/queries/infection.ts'
 import type { StepId } from '../../sim/trace/queries/lanes.ts'
 import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
+import { clamp } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import { axisTicks } from '../timeline/time-scale.ts'
 import { type ArrowStyle, addArrows } from './arrows.ts'
@@ -266,8 +267,4 @@ function line(
   opacity: number,
 ): Shape {
   return { shape: 'line', x1, y1, x2, y2, ink, width, opacity }
-}
-
-function clamp(x: number, min: number, max: number): number {
-  return Math.min(Math.max(x, min), max)
 }

@@ -1,7 +1,7 @@
 /** The space-time diagram view and its toolbar. */
 import { useCallback, useContext, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { registerPictureSource } from '../../ui/draw/picture-source.ts'
 import { useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
 import { LazyIcon } from '../../ui/lazy-icon.tsx'
@@ -18,15 +18,11 @@ import { type DiagramControls, useDiagramControls } from './use-controls.ts'
 import { useGestures } from './use-gestures.ts'
 import './space-time.css'
 
-interface Props {
-  readonly run: Run
-}
-
 /**
  * Shows a lane per node, time to the right and messages as arrows, with the causal past and future of the
  * selected step.
  */
-export function SpaceTimeView({ run }: Props) {
+export function SpaceTimeView({ run }: RunProps) {
   const words = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const branch = useRun(run, (state) => state.branch)

@@ -86,17 +86,11 @@ function SymbolLegend({ run }: { readonly run: Run }) {
   )
 }
 
-interface StepTableProps {
-  readonly run: Run
-  readonly stepChoices: DiagramControls
-  readonly picture: RefObject<SpaceTimeRenderer | null>
-}
-
 /** Only the latest rows are shown. */
 const MAX_ROWS = 120
 
 /** The diagram's table alternative: the visible steps of the selected node, or of all nodes, oldest first. */
-export function StepTable({ run, stepChoices, picture }: StepTableProps) {
+export function StepTable({ run, stepChoices, picture }: Props) {
   useRefresh(run)
   const words = useMessages()
   const { table } = words.spaceTime

@@ -1,7 +1,7 @@
 /** The spread view: charts of dissemination, failure detection and traffic. */
 import '../../ui/table.css'
 import './spread.css'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { SUSPECT } from '../../sim/core/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { outagesAt } from '../../sim/trace/queries/outages.ts'
@@ -14,15 +14,11 @@ import { BelievedSection, TrafficSection } from './history-sections.tsx'
 import { OutagesSection } from './outages-section.tsx'
 import { useOtherRoundMs } from './round-axis.ts'
 
-interface Props {
-  readonly run: Run
-}
-
 /** The number of recent rounds that fit in a chart. */
 const MAX_ROUNDS = 80
 
 /** Shows how a stamp spreads compared with theory, when outages were detected, and the traffic. */
-export function SpreadView({ run }: Props) {
+export function SpreadView({ run }: RunProps) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { trace, frame } = run

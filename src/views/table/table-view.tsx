@@ -4,7 +4,7 @@
 
 import { memo } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
@@ -20,12 +20,8 @@ import { useViewState } from '../use-run.ts'
 import '../../ui/table.css'
 import './table-view.css'
 
-interface Props {
-  readonly run: Run
-}
-
 /** Lists every node with its actual state and how many observers hold each belief about it. */
-export function TableView({ run }: Props) {
+export function TableView({ run }: RunProps) {
   useRefresh(run)
   const words = useMessages()
   const selected = useViewState(run, (viewState) => viewState.selected)

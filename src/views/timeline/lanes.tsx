@@ -14,17 +14,12 @@ import { LaneBar } from './lane-bar.tsx'
 import { createLaneEdits, createLaneKeys, type LaneKeys } from './lane-edits.ts'
 import { type LaneItem, layoutLanes, type PlacedBar, type PlacedGroup } from './lane-layout.ts'
 import { isResizable } from './scheduled-action.ts'
+import type { TrackProps } from './timeline-marks.tsx'
 import { type Reschedule, useReschedule } from './use-reschedule.ts'
 import './lanes.css'
 
-interface Props {
-  readonly run: Run
-  readonly spanRounds: number
-  readonly width: number
-}
-
 /** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
-export function Lanes({ run, spanRounds, width }: Props) {
+export function Lanes({ run, spanRounds, width }: TrackProps) {
   const words = useMessages()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)

@@ -6,16 +6,11 @@ import { useMessages } from '../../ui/messages.ts'
 import { addPainter } from '../../ui/painters.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { useRefresh } from '../use-refresh.ts'
+import type { TrackProps } from './timeline-marks.tsx'
 import './timeline.css'
 
-interface Props {
-  readonly run: Run
-  readonly spanRounds: number
-  readonly width: number
-}
-
 /** The cursor's slider. Drag it, or step a round at a time with the arrow keys. */
-export function Scrubber({ run, spanRounds, width }: Props) {
+export function Scrubber({ run, spanRounds, width }: TrackProps) {
   useRefresh(run)
   const words = useMessages()
   const [seeker] = useState(() => createSeeker(run))

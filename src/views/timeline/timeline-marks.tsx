@@ -15,7 +15,7 @@ import { usePlan, useViewState } from '../use-run.ts'
 import { extraMarks, layoutMarks, type PlacedMark, timelineMarks } from './marks.ts'
 import './timeline-marks.css'
 
-interface Props {
+export interface TrackProps {
   readonly run: Run
   readonly spanRounds: number
   readonly width: number
@@ -37,7 +37,7 @@ function isAction({ kind }: ClusterEvent): boolean {
 }
 
 /** Renders the event marks above the timeline. */
-export function TimelineMarks({ run, spanRounds, width }: Props) {
+export function TimelineMarks({ run, spanRounds, width }: TrackProps) {
   const words = useMessages()
   const { scenario } = usePlan(run)
   const hasLanes = !useMedia(NO_LANES)
@@ -128,14 +128,8 @@ function accessibleName(label: string, text: string): readonly string[] {
   return label.includes(text) ? [label] : [label, text]
 }
 
-interface GoalLineProps {
-  readonly run: Run
-  readonly spanRounds: number
-  readonly width: number
-}
-
 /** Marks the tick at which a challenge's goal is reached, or will be if nothing changes. */
-function GoalLine({ run, spanRounds, width }: GoalLineProps) {
+function GoalLine({ run, spanRounds, width }: TrackProps) {
   const { goal, goalAt } = useMessages().lessons
   const tick = useViewState(run, (viewState) => viewState.goal)
   if (tick === null) return null

@@ -1,7 +1,7 @@
 /** The timeline: the scrubber, the axis, event marks and the lanes of scheduled actions. */
 import './timeline.css'
 import { useMemo } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../actual-state.ts'
@@ -15,15 +15,11 @@ import { TimelineAxis } from './timeline-axis.tsx'
 const TimelineMarks = lazy(async () => (await import('./timeline-marks.tsx')).TimelineMarks)
 const Lanes = lazy(async () => (await import('./lanes.tsx')).Lanes)
 
-interface Props {
-  readonly run: Run
-}
-
 /** Actions scheduled within this many timeline lengths extend the timeline. */
 const SCHEDULE_LOOKAHEAD = 3
 
 /** Shows how far the run has been simulated, what happened, and where the cursor is. */
-export function Timeline({ run }: Props) {
+export function Timeline({ run }: RunProps) {
   useRefresh(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { activeFaults } = usePlan(run)

@@ -1,7 +1,7 @@
 /** The form in which a teacher turns the current moment of a run into a question. */
 import { useId, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/number-field.tsx'
 import { usePlayer } from '../../../views/use-run.ts'
@@ -10,12 +10,8 @@ import { readCustomLesson } from './custom-lesson.ts'
 import { ANSWER_KINDS, type DraftQuestion, draftToLesson, NEW_QUESTION } from './draft-question.ts'
 import './question-editor.css'
 
-interface Props {
-  readonly run: Run
-}
-
 /** Edits a question that is answered at the cursor, and opens the Share dialog for it. */
-export function QuestionEditor({ run }: Props) {
+export function QuestionEditor({ run }: RunProps) {
   const { lessons, problems } = useMessages()
   const { make } = lessons
   const id = useId()

@@ -5,6 +5,7 @@ import type { Answer, CurveForm } from '../../../lessons/lesson.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
 import { type ChartLayout, type ChartSpec, fontScale, layoutChart } from '../../../ui/chart/layout.ts'
 import type { Series } from '../../../ui/chart/series.tsx'
+import { clamp } from '../../../ui/draw/geometry.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import type { GuessProps } from './guess-parts.tsx'
@@ -172,10 +173,6 @@ function usePen(
       },
     },
   }
-}
-
-function clamp(value: number, min: number, max: number): number {
-  return Math.min(Math.max(value, min), max)
 }
 
 // A drawn curve, as one height per round. It never decreases, because informed nodes stay informed.

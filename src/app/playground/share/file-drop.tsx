@@ -1,14 +1,14 @@
 /** Lets the user drop a file on the page, or paste its text. */
 import './file-drop.css'
 import { useEffect, useState } from 'react'
-import type { Run } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 
 /** A component, so that a failure to load the reader shows with a button to retry. */
 const FileOpener = lazy(async () => {
   const { openAnyFile } = await import('./file-opener.ts')
-  return function Opener({ run, file }: Props & { readonly file: Blob }) {
+  return function Opener({ run, file }: RunProps & { readonly file: Blob }) {
     useEffect(() => void openAnyFile(run, file), [run, file])
     return null
   }
@@ -21,12 +21,8 @@ declare global {
   }
 }
 
-interface Props {
-  readonly run: Run
-}
-
 /** Accepts a file that is dropped anywhere on the page, and JSON that is pasted outside a field. */
-export function FileDrop({ run }: Props) {
+export function FileDrop({ run }: RunProps) {
   const { dropHere } = useMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<Blob | null>(window.droppedEarly ?? null)

@@ -1,7 +1,7 @@
 /** The area that holds the views. */
 import './stage.css'
 import { useCallback, useMemo, useRef, useState } from 'react'
-import type { Run } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { COMPARE, showView } from '../../../session/view-state.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -19,10 +19,6 @@ import {
 import { useRun } from '../../../views/use-run.ts'
 import { useSwipePages } from './use-swipe-pages.ts'
 
-interface Props {
-  readonly run: Run
-}
-
 const Compare = lazy(async () => (await import('../../../views/compare/compare-view.tsx')).CompareView)
 
 /** Compare mode takes the place of the views. */
@@ -35,7 +31,7 @@ const COMPARE_VIEW: View = {
 }
 
 /** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
-export function Stage({ run }: Props) {
+export function Stage({ run }: RunProps) {
   const views = useRun(run, () => viewsFor(run.kind))
   const names = useMemo(() => views.map(({ name }) => name), [views])
   const comparing = useComparing(run)
@@ -68,7 +64,7 @@ export function Stage({ run }: Props) {
   )
 }
 
-interface PaneProps extends Props {
+interface PaneProps extends RunProps {
   readonly view: View
   readonly place: 'first' | 'second'
   /** Whether the view is selected. */

@@ -1,19 +1,15 @@
 /** The button that opens the tree of a session's branches. */
 import './branches-button.css'
 import { useState } from 'react'
-import type { Run } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { LazyIcon } from '../../../ui/lazy-icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { BranchTree } from '../../../views/panel/branch-tree.tsx'
 import { useRun } from '../../../views/use-run.ts'
 
-interface Props {
-  readonly run: Run
-}
-
 /** Shows the current branch and opens the branch tree. */
-export function BranchesButton({ run }: Props) {
+export function BranchesButton({ run }: RunProps) {
   const { branches } = useMessages().recording
   const branch = useRun(run, (state) => state.branch)
   const count = useRun(run, (state) => state.branches.length)

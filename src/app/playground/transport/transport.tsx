@@ -1,7 +1,7 @@
 /** The playback controls: buttons, speed, the round and time readout, and the progress bar. */
 
 import { useId, useState } from 'react'
-import type { Run } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
@@ -16,12 +16,8 @@ import { killOrRestart, SPEEDS, togglePlay } from '../commands.ts'
 import '../../../ui/menu.css'
 import './transport.css'
 
-interface Props {
-  readonly run: Run
-}
-
 /** The playback controls: buttons, speed and timeline. */
-export function Transport({ run }: Props) {
+export function Transport({ run }: RunProps) {
   const { transport } = useMessages()
   const playing = usePlayer(run, (state) => state.playing)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
@@ -94,7 +90,7 @@ export function Transport({ run }: Props) {
 }
 
 /** Kills or restarts the focus member, for a presentation, which has no panel. */
-function KillButton({ run }: { readonly run: Run }) {
+function KillButton({ run }: RunProps) {
   useRefresh(run)
   const { transport } = useMessages()
   const node = focusMember(run)
@@ -105,14 +101,10 @@ function KillButton({ run }: { readonly run: Run }) {
   )
 }
 
-interface PositionProps {
-  readonly run: Run
-}
-
 /**
  * Shows the round and the virtual time. It is not announced during playback, which would never stop talking.
  */
-function Position({ run }: PositionProps) {
+function Position({ run }: RunProps) {
   useRefresh(run)
   const { transport } = useMessages()
   const playing = usePlayer(run, (state) => state.playing)
@@ -141,12 +133,8 @@ function Position({ run }: PositionProps) {
   )
 }
 
-interface SpeedSelectProps {
-  readonly run: Run
-}
-
 /** Selects the rounds per second, and shows the actual rate if the browser cannot keep up. */
-function SpeedSelect({ run }: SpeedSelectProps) {
+function SpeedSelect({ run }: RunProps) {
   const { transport } = useMessages()
   const speed = usePlayer(run, (state) => state.roundsPerSecond)
   const reached = usePlayer(run, (state) => state.reachedPerSecond)
@@ -175,7 +163,7 @@ function SpeedSelect({ run }: SpeedSelectProps) {
 const MoreMenuItems = lazy(async () => (await import('./more-menu-items.tsx')).MoreMenuItems)
 
 /** The menu of less common playback controls. */
-function MoreMenu({ run }: Props) {
+function MoreMenu({ run }: RunProps) {
   const { ways, recording: recordingWords } = useMessages().transport
   const id = useId()
   // The content stays mounted once opened, because recording continues while the menu is closed.
@@ -200,12 +188,8 @@ function MoreMenu({ run }: Props) {
   )
 }
 
-interface ProgressBarProps {
-  readonly run: Run
-}
-
 /** A thin progress bar, shown when computing or replaying rounds takes a while. */
-export function ProgressBar({ run }: ProgressBarProps) {
+export function ProgressBar({ run }: RunProps) {
   const { computing: label } = useMessages().transport
   const computing = usePlayer(run, (state) => state.computing)
   return computing ? <progress className="computing" aria-label={label} /> : null

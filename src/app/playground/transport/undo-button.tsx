@@ -2,19 +2,15 @@
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
 import type { UndoStep } from '../../../session/branches.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
 import { LazyIcon } from '../../../ui/lazy-icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { runTimeBase } from '../../../views/actual-state.ts'
 import { useRun } from '../../../views/use-run.ts'
 
-interface Props {
-  readonly run: Run
-}
-
 /** Redo appears after an undo. Undo then stays in its place, even if there is nothing more to undo. */
-export function UndoButtons({ run }: Props) {
+export function UndoButtons({ run }: RunProps) {
   const words = useMessages()
   const last = useRun(run, (state) => state.history.at(-1))
   const next = useRun(run, (state) => state.undone.at(-1))
