@@ -1,6 +1,6 @@
 /**
  * The reader of files, which the page, the command and the library share. It decodes bytes, parses text,
- * detects the kind of the content and validates it. `docs/input.md` states the rules and the limits.
+ * detects the kind of the content and validates it. `docs/files.md` states the rules and the limits.
  */
 
 import { MAX_PLAN_SIZE, PLAN_KEYS } from '../experiments/sweep/plan.ts'

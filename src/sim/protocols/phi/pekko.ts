@@ -5,7 +5,8 @@
  * The members form a ring, and each monitors the next few. Every round it sends them a heartbeat request, and
  * each reply is an arrival for φ. It then lists those whose φ is too high in its own reachability record.
  * Records spread by gossip, and a member is unreachable for everyone as long as any record lists it. Only the
- * record's observer can take that back. Unlike Cassandra, a node does not allow for its own pauses.
+ * record's observer can take that back, and until then it exchanges no gossip with that member. Unlike
+ * Cassandra, a node does not allow for its own pauses.
  *
  * Not modelled: the leader, the joining and exiting states, downing and the split brain resolver. So the
  * record of a crashed observer stays until it restarts, as it does without a downing provider. Counters stand
@@ -70,7 +71,9 @@ export function pekkoRound(state: PhiState, pekko: PekkoState, env: PhiEnv): Out
 export function pekkoReceive(state: PhiState, pekko: PekkoState, message: Message, env: PhiEnv): Outgoing[] {
   const { from, kind, body } = message
   if (kind === BEAT_REQUEST) return [heartbeatReply(from, state, pekko, env)]
-  if (kind === BEAT_REPLY || kind === FAREWELL) {
+  const isGossip = kind !== BEAT_REPLY && kind !== FAREWELL
+  if (isGossip && pekko.records[env.self]?.unreachable.includes(from)) return []
+  if (!isGossip) {
     const counter = (body as Float64Array)[from] as number
     if (kind === FAREWELL) pekko.leftAt[from] = Math.max(counter, pekko.leftAt[from] as number)
     else if (pekko.monitored[from] === 1 && counter <= maxAcceptedStamp(env.params, env)) {
