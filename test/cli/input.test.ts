@@ -9,7 +9,7 @@ import type { Context } from '../../src/cli/context.ts'
 import { runCli } from '../../src/cli/program.ts'
 import { spreadsheetCsv } from '../../src/experiments/csv.ts'
 import { createSimulation, simulate } from '../../src/index.ts'
-import { RULES_EDITION, RULES_EDITION } from '../../src/sim/core/digest.ts'
+import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import { cli } from '../support/cli.ts'
 import { sample, sampleJson, samplePath } from '../support/files.ts'
 
