@@ -50,12 +50,16 @@ export async function loadScenario(path: string, context: Context): Promise<Scen
   return (await loadFile(path, ['scenario', 'run'], context, LOCAL_REGISTRY)).scenario
 }
 
-function nameOf(path: string): string {
+export function nameOf(path: string): string {
   return path === '-' ? 'standard input' : path
 }
 
 /** Stops at the limit, since a pipe or a device may never end. */
-async function readBytes(path: string, context: Context, mayBeResults: boolean): Promise<Result<Uint8Array>> {
+export async function readBytes(
+  path: string,
+  context: Context,
+  mayBeResults: boolean,
+): Promise<Result<Uint8Array>> {
   const chunks: Uint8Array[] = []
   let [length, limit] = [0, MAX_FILE_BYTES]
   try {

@@ -1,5 +1,6 @@
 /** Assembles the subcommands into one program, and runs a command line. */
 import { Command, CommanderError } from 'commander'
+import { adviseCommand } from './commands/advise.ts'
 import { checkCommand } from './commands/check.ts'
 import { decodeCommand } from './commands/decode.ts'
 import { detectCommand } from './commands/detect.ts'
@@ -33,6 +34,7 @@ const COMMANDS: readonly ((context: Context) => Command)[] = [
   mistakeCommand,
   detectCommand,
   rumourCommand,
+  adviseCommand,
   sweepCommand,
   mergeCommand,
   checkCommand,

@@ -2,7 +2,7 @@
  * `npm run bench`: prints tables, then one line of JSON. A missed target is reported but does not fail the
  * command. A measurement that could not run does.
  *
- *     npm run bench -- --only crowd,fleet,frames,lab,limits,recording,size,sweep,texts,twins   some parts; all ten when left out
+ *     npm run bench -- --only advisor,crowd,fleet,frames,lab,limits,recording,size,sweep,texts,twins   some parts; all when left out
  *     npm run bench -- --only fleet --nodes 12,64 --repeats 9
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief     a quarter of the rounds, in a minute
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
@@ -16,6 +16,7 @@
  */
 import { parseArgs } from 'node:util'
 import { benchEngine } from './engine.ts'
+import { benchAdvisor } from './experiments/advisor.ts'
 import { benchSweep } from './experiments/sweep.ts'
 import { benchLab } from './experiments/trials.ts'
 import { benchFrames } from './frames.ts'
@@ -34,7 +35,10 @@ import { benchTwins } from './twins.ts'
 
 const { values } = parseArgs({
   options: {
-    only: { type: 'string', default: 'size,limits,lab,sweep,crowd,fleet,frames,recording,texts,twins' },
+    only: {
+      type: 'string',
+      default: 'size,limits,lab,sweep,advisor,crowd,fleet,frames,recording,texts,twins',
+    },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },
     size: { type: 'string', default: String(NODES) },
@@ -67,6 +71,7 @@ const parts: Readonly<Record<string, () => unknown>> = {
   lab: () => benchLab(Number(values.repeats)),
   limits: benchLimits,
   sweep: () => benchSweep(url),
+  advisor: () => benchAdvisor(url),
   recording: () => benchRecording(url),
   texts: () => benchTexts(url, Number(values.repeats)),
   twins: () => benchTwins(url, Number(values.repeats)),

@@ -175,28 +175,3 @@ test('a link runs its plan with any number of workers, and the exported picture 
   await call(page, 'step', 1)
   await expect.poll(() => page.url()).toContain('#run=')
 })
-
-test('a timeout is found, formatted for the real system, and shown in a run', async ({ page }) => {
-  await openPage(page)
-  await showPage(page, 'experiments')
-  await page.getByRole('link', { name: 'Which timeout' }).click()
-  await expect(page.getByRole('progressbar'), 'it starts in one click').toBeVisible()
-  await page.getByLabel('Nodes', { exact: true }).fill('5')
-  await page.getByLabel('Runs for each setting').fill('2')
-  await page.locator('.measure-form .prime').click()
-  await expect(page.getByText('10 runs, done.')).toBeVisible({ timeout: 60_000 })
-  const written = page.getByRole('region', { name: 'Configuration' })
-  await expect(written).toContainText('suspicion_mult = 4')
-  await page.getByRole('button', { name: '8, Consul LAN' }).click()
-  await expect(written).toContainText('suspicion_mult = 8')
-  expect(await violations(page)).toEqual([])
-  const address = await written.getByRole('link').getAttribute('href')
-  const opened = await page.context().newPage()
-  await openPage(opened, address ?? '')
-  await expect
-    // Two hundred rounds have to run first.
-    .poll(async () => (await call(opened, 'state')).nodes.filter(({ truth }) => truth === 'down').length, {
-      timeout: 45_000,
-    })
-    .toBe(1)
-})

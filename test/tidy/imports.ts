@@ -49,6 +49,8 @@ export const table: Readonly<Record<string, readonly string[]>> = {
   ],
   // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack/msgpack'],
+  // The page reads configuration files too, so this part may not use Node.
+  'interop/config': ['sim/core', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
   // It reaches into app only for the list of lessons, which it exports.
   cli: [
     'sim/core',
@@ -59,6 +61,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'experiments',
     'sim/invariants',
     'formats',
+    'interop/config',
     'interop',
     'lessons',
     'locales',
@@ -109,6 +112,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'session',
     'experiments',
     'formats',
+    'interop/config',
     'sim/invariants',
     'ui/chart',
     'ui/draw',

@@ -7,6 +7,7 @@ import type { RunProps } from '../../session/session.ts'
 import { readLink } from '../../session/share/link.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useRun } from '../../views/use-run.ts'
@@ -18,10 +19,13 @@ import { MAX_PAGE_BLOCKS, type MeasurementProgress, measurement, runsOf } from '
 import { answerOf, QUESTIONS, type Question } from './questions.ts'
 import { SweepForm } from './sweep-form.tsx'
 import { SweepResults } from './sweep-results.tsx'
-import { TimeoutForm } from './timeout/timeout-form.tsx'
-import { DEFAULT_TIMEOUT_QUESTION, timeoutPlanOf } from './timeout/timeout-plan.ts'
 import { TimeoutResults } from './timeout/timeout-results.tsx'
 import './experiments-page.css'
+
+/** Lazy, because it brings the parsers of configuration files. */
+const TimeoutForm = lazy(async () => (await import('./timeout/timeout-form.tsx')).TimeoutForm, undefined, {
+  prefetch: false,
+})
 
 /** Shows what the address names, and runs the plan in it. */
 export function ExperimentsPage({ run }: RunProps) {
@@ -36,7 +40,7 @@ export function ExperimentsPage({ run }: RunProps) {
     measurement.restore(registry)
     if (!linked) return
     if (linked.text !== measurement.get().progress?.text) measurement.start(linked.text, linked.plan)
-    if (!question) fillFormsFromPlan(linked.plan)
+    if (!question) fillFormsFromPlan(linked.plan, registry)
   }, [registry, linked, question])
   if (question) return <AnsweredQuestion run={run} question={question} progress={progress} />
   const form = linked ? formOf(linked.plan) : at
@@ -49,11 +53,9 @@ interface QuestionListProps {
   readonly error: LinkedPlan['error']
 }
 
-const TIMEOUT_PLAN = JSON.stringify(timeoutPlanOf(DEFAULT_TIMEOUT_QUESTION))
-
 function QuestionList({ latest, error }: QuestionListProps) {
   const { pages, experiments, measure, timeout, problems } = useMessages()
-  const isListed = latest?.text === TIMEOUT_PLAN || QUESTIONS.some(({ text }) => text === latest?.text)
+  const isListed = QUESTIONS.some(({ text }) => text === latest?.text)
   return (
     <ContentPage heading={pages.experiments}>
       <p className="hint">{experiments.lead}</p>
@@ -70,7 +72,7 @@ function QuestionList({ latest, error }: QuestionListProps) {
       </ul>
       <h3>{experiments.own}</h3>
       <ul className="cards">
-        <LinkCard to={planRoute(TIMEOUT_PLAN)} title={timeout.heading} about={experiments.timeoutAbout} />
+        <LinkCard to={formRoute('timeout')} title={timeout.heading} about={experiments.timeoutAbout} />
         <LinkCard to={formRoute('custom')} title={experiments.custom} about={experiments.customAbout} />
         {latest && !isListed && (
           <LinkCard

@@ -21,7 +21,7 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
   pending: 'The answer appears here when all runs are done.',
   own: 'For your own cluster',
   timeoutAbout:
-    'Weighs fast detection against false positives for real systems, and writes the configuration.',
+    'Paste the configuration of Consul, Cassandra, Redis or another system, and see whether other settings would do better.',
   custom: 'Design your own experiment',
   customAbout: 'Runs the playground’s cluster many times, and varies the settings that you choose.',
   latest: 'Your latest experiment',

@@ -1,4 +1,4 @@
-/** The forms and results of experiments, and the timeout advisor, in English. */
+/** The forms and results of experiments, in English. */
 import type { Format } from '../format.ts'
 
 export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
@@ -131,67 +131,3 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
 })
 
 /** The inputs that the advice repeats. */
-interface Asked {
-  readonly nodes: number
-  readonly loss: number
-  readonly regionMs: number
-}
-
-export const enTimeout = ({ number, duration }: Format) => ({
-  timeout: {
-    heading: 'Which timeout should I use?',
-    systems: 'Systems',
-    fields: {
-      nodes: 'Nodes',
-      loss: 'Lost messages (%)',
-      latencyMs: 'Latency, one way (ms)',
-      regionMs: 'Latency between two regions (ms), 0: one region',
-      pauseMs: 'Longest pause of a process (ms)',
-      trials: 'Runs for each setting',
-    },
-    about:
-      'Each run starts without faults. Then a random node pauses, as in a garbage collection, and finally one is killed. Each system is tried with several values of one setting.',
-    wrong: 'Choose at least one system, and whole numbers.',
-    pauses: 'Such pauses, per node and day',
-    up: 'Healthy nodes declared dead, per node and day (logarithmic scale)',
-    across: 'Time until all detect a failure (median, log scale)',
-    point: (setting: string, time: string, rate: string): string =>
-      `${setting}: ${time}, ${rate} false positives per node and day. Opens a run.`,
-    chart: 'Detection time against the false positive rate',
-    legend:
-      'Lower and further left is better. The labelled marker is the system’s default. Dotted: the 90 % confidence interval, which more runs would narrow.',
-    advice: {
-      heading: 'Recommendation',
-      quickest: (setting: string, time: string): string =>
-        `The fastest setting with no false positive so far: ${setting}. All nodes detect a failure after ${time}.`,
-      calmest: (setting: string, time: string, rate: string): string =>
-        `Every setting had false positives. The lowest rate was with ${setting}: ${rate} per node and day. All nodes detect a failure after ${time}.`,
-      bound: (most: string): string =>
-        `The true rate may still be up to ${most} per node and day. More runs would narrow the estimate.`,
-      amongAll: (most: string): string => `For the whole cluster, that is up to ${most} a day.`,
-      /** Used when the system's default is slower but had no false positive either. */
-      shipped: (value: string, time: string): string =>
-        `The default, ${value}, had no false positive either. It detects a failure after ${time}, and leaves a margin for conditions that these runs did not cover. Keep it unless you have a reason not to.`,
-      measuredFor: ({ nodes, loss, regionMs }: Asked): string =>
-        `Measured with ${number(nodes)} nodes, ${number(loss)}% of messages lost${regionMs > 0 ? `, two regions ${duration(regionMs)} apart` : ''}.`,
-      holds: (pauseMs: number): string =>
-        pauseMs > 0
-          ? `This holds if no node pauses for longer than ${duration(pauseMs)}.`
-          : 'This holds if no node ever pauses.',
-      tooFew: 'There are too few runs of each setting to recommend one.',
-      moreRuns: (runs: number): string => `Measure ${number(runs)} more of each`,
-      choose: 'Show its configuration',
-      more: (runs: number, goal: string): string =>
-        `Measure ${runs} more of each, to know whether it stays below ${goal}`,
-    },
-    write: 'Configuration',
-    openRun: 'Open a run with these settings',
-    table: {
-      setting: 'Setting',
-      noticed: 'Detection time: median (range of 90 % of runs)',
-      falseDeaths: 'False positives, per node and day (90 % confidence)',
-      bytes: 'Bytes per node and second',
-      shipped: '(default)',
-    },
-  },
-})

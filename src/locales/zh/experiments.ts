@@ -6,7 +6,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
   lead: '一次运行只是一个随机样本。选择一个问题，页面会在几秒内通过多次运行给出答案。',
   pending: '全部运行完成后，答案将显示在这里。',
   own: '针对你自己的集群',
-  timeoutAbout: '针对真实系统权衡检测速度与误报，并生成配置。',
+  timeoutAbout: '粘贴 Consul、Cassandra、Redis 等系统的配置，看看其他设置是否更好。',
   custom: '自己设计实验',
   customAbout: '多次运行演练场中的集群，并改变你选择的设置。',
   latest: '你最近的实验',

@@ -1,6 +1,6 @@
-/** The forms and results of experiments, and the timeout advisor, in Chinese. */
+/** The forms and results of experiments, in Chinese. */
 
-import type { enMeasure, enTimeout } from '../en/measure.ts'
+import type { enMeasure } from '../en/measure.ts'
 import type { Format } from '../format.ts'
 
 export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<typeof enMeasure> => ({
@@ -119,57 +119,5 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     planTooLarge: '链接中的计划太大，无法在页面中运行。可在终端运行。',
     planHint:
       '每个文件和链接都带有测量计划。任何人用它都会得到相同的数值，在终端也一样：npm run -s lab -- sweep PLAN.json',
-  },
-})
-
-export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTimeout> => ({
-  timeout: {
-    heading: '该用多长的超时？',
-    systems: '系统',
-    fields: {
-      nodes: '节点数',
-      loss: '丢包率（%）',
-      latencyMs: '单程延迟（毫秒）',
-      regionMs: '两个区域之间的延迟（毫秒），0 表示同一区域',
-      pauseMs: '进程最长暂停（毫秒）',
-      trials: '每个设置的运行次数',
-    },
-    about:
-      '每次运行先一切正常，然后一个随机节点暂停（例如垃圾回收），最后终止一个节点。每个系统用同一项设置的几个取值各试一遍。',
-    wrong: '请至少选择一个系统，并填写整数。',
-    pauses: '每节点每天的暂停次数',
-    up: '健康节点被判失效（每节点每天，对数刻度）',
-    across: '全体检测到故障所需的时间（中位数，对数刻度）',
-    point: (setting, time, rate) => `${setting}：${time}，每节点每天误报 ${rate} 次。可打开一次运行。`,
-    chart: '检测时间与误报率',
-    legend:
-      '越靠左下越好。带名称的标记是系统的默认值。点线：真实频率可能的范围（90% 置信），运行次数越多越短。',
-    advice: {
-      heading: '测量结论',
-      quickest: (setting, time) => `在尚未出现误报的设置中，最快的是 ${setting}：${time}后全体检测到故障。`,
-      calmest: (setting, time, rate) =>
-        `每个设置都出现了误报。误报最少的是 ${setting}：每节点每天 ${rate} 次，${time}后全体检测到故障。`,
-      bound: (most) => `实际误报率仍可能高达每节点每天 ${most} 次。增加运行次数可以缩小估计范围。`,
-      amongAll: (most) => `对全部节点而言，每天仍可能有 ${most} 次。`,
-      shipped: (value, time) =>
-        `默认值 ${value} 同样没有误报，检测时间为 ${time}，并且为测量未覆盖的情况留有余量。如无特殊理由，建议保留默认值。`,
-      measuredFor: ({ nodes, loss, regionMs }) =>
-        `测量条件：${number(nodes)} 个节点，丢包率 ${number(loss)}%${regionMs > 0 ? `，两个区域相隔 ${duration(regionMs)}` : ''}。`,
-      holds: (pauseMs) =>
-        pauseMs > 0 ? `前提：没有节点暂停超过 ${duration(pauseMs)}。` : '前提：没有节点暂停。',
-      tooFew: '每个设置的运行次数太少，还不能给出建议。',
-      moreRuns: (runs) => `每个设置再测 ${number(runs)} 次`,
-      choose: '查看它的配置',
-      more: (runs, goal) => `每个设置再测 ${runs} 次，以确认是否低于 ${goal}`,
-    },
-    write: '配置',
-    openRun: '用这些设置打开一次运行',
-    table: {
-      setting: '设置',
-      noticed: '检测时间：中位数（90% 的运行所在范围）',
-      falseDeaths: '误报，每节点每天（90% 置信）',
-      bytes: '每节点每秒字节数',
-      shipped: '（默认）',
-    },
   },
 })

@@ -4,10 +4,14 @@ import {
   formDiffersFromPlan,
   formState,
   planDraftOf,
-  timeoutQuestionOf,
 } from '../../../src/app/experiments/form-state.ts'
 import { planOfDraft } from '../../../src/app/experiments/plan-draft.ts'
-import { type TimeoutQuestion, timeoutPlanOf } from '../../../src/app/experiments/timeout/timeout-plan.ts'
+import {
+  DEFAULT_QUESTION,
+  type TimeoutQuestion,
+  timeoutPlanOf,
+  timeoutQuestionOf,
+} from '../../../src/experiments/advisor/plan.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
@@ -35,18 +39,19 @@ test('a measurement from a link fills in the form that would produce it', () => 
 
 test('a timeout query from a link does too, and later input is kept', () => {
   const question: TimeoutQuestion = {
+    ...DEFAULT_QUESTION,
     nodes: 200,
     loss: 2,
     latencyMs: 10,
     regionMs: 40,
     pauseMs: 5000,
     trials: 3,
-    systems: ['Consul LAN'],
+    settings: { suspicionMult: 6 },
   }
-  const plan = read(timeoutPlanOf(question))
-  expect(timeoutQuestionOf(plan)).toEqual(question)
+  const plan = read(timeoutPlanOf(question, LOCAL_REGISTRY))
+  expect(timeoutQuestionOf(plan, LOCAL_REGISTRY)).toEqual(question)
   formState.set({ question: { ...question, latencyMs: 1 } })
-  fillFormsFromPlan(plan)
+  fillFormsFromPlan(plan, LOCAL_REGISTRY)
   expect(formState.get().question?.latencyMs).toBe(1)
 })
 
@@ -55,15 +60,16 @@ test('results are outdated when the fields change, but not when only the number 
   if (!scenario.ok) throw new Error(scenario.problem.code)
   const cluster = { scenario: scenario.value, registry: LOCAL_REGISTRY }
   const question: TimeoutQuestion = {
+    ...DEFAULT_QUESTION,
     nodes: 200,
     loss: 2,
     latencyMs: 1,
     regionMs: 0,
     pauseMs: 5000,
     trials: 3,
-    systems: ['Consul LAN', 'Consul WAN'],
+    settings: { suspicionMult: 6 },
   }
-  const plan = read(timeoutPlanOf(question))
+  const plan = read(timeoutPlanOf(question, LOCAL_REGISTRY))
   const isOld = (part: Partial<TimeoutQuestion>, form: 'custom' | 'timeout' = 'timeout') =>
     formDiffersFromPlan({ draft: null, question: { ...question, ...part } }, form, plan, cluster)
   expect([isOld({}), isOld({ trials: 20 })]).toEqual([false, false])
@@ -72,6 +78,7 @@ test('results are outdated when the fields change, but not when only the number 
     true,
     true,
   ])
+  expect([isOld({ settings: {} }), isOld({ pausesPerDay: 3 })]).toEqual([true, true])
   expect(isOld({}, 'custom')).toBe(true)
 
   const draft = {

@@ -1,31 +1,34 @@
 /** The chart of detection time against false positives. */
+import type { Advice } from '../../../experiments/advisor/advice.ts'
+import { describeChange } from '../../../interop/config/describe.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
 import { logAxisFromZero } from '../../../ui/chart/layout.ts'
 import { seriesStyle } from '../../../ui/chart/series.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { axisLabel } from '../axis-labels.ts'
-import type { SettingResult } from './advice.ts'
-import { SYSTEMS } from './systems.ts'
 
 interface Props {
-  readonly settings: readonly SettingResult[]
-  /** The cell of the selected setting. */
-  readonly selected: number
+  readonly advice: Advice
   readonly width: number
   open(cell: number): void
 }
 
-const HEIGHT_PX = 380
+const HEIGHT_PX = 280
 /** The margin beyond the outermost points, as a factor. */
 const MARGIN_FACTOR = 1.25
 
-/** Plots one marker per setting, and labels each system's default. */
-export function TimeoutChart({ settings, selected, width, open }: Props) {
+/** Plots one marker per candidate, and labels the current and the recommended one. */
+export function TimeoutChart({ advice, width, open }: Props) {
   const messages = useMessages()
   const { timeout, format } = messages
-  const times = settings.map(({ noticedMs }) => noticedMs)
-  const rates = settings.flatMap(({ falseDeaths, high }) => [falseDeaths, high])
-  const systems = SYSTEMS.filter((system) => settings.some((one) => one.system === system))
+  const { current, recommended } = advice
+  const results = advice.results.flatMap((one) => (one.detectionMs ? [{ one, x: one.detectionMs.mean }] : []))
+  if (results.length === 0) return null
+  const times = results.map(({ x }) => x)
+  const rates = results.flatMap(({ one: { falsePositives } }) => [
+    falsePositives.mean,
+    falsePositives.interval?.high ?? 0,
+  ])
+  const systems = [...new Set(results.map(({ one }) => one.system))]
   return (
     <Chart
       className="timeout-chart"
@@ -41,23 +44,24 @@ export function TimeoutChart({ settings, selected, width, open }: Props) {
       y={logAxisFromZero([1, ...rates], format.brief)}
       series={systems.map((system, index) => ({
         ...seriesStyle(index),
+        ...(systems.length > 1 && { name: system.name }),
         mark: 'line',
         className: 'series',
-        points: settings
-          .filter((one) => one.system === system)
-          .map(({ cell, value, noticedMs, falseDeaths, low, high }) => ({
-            x: noticedMs,
-            y: falseDeaths,
-            low,
-            high,
-            selected: cell === selected,
-            ...(value === system.shipped && { size: 1.6, text: system.name }),
+        points: results
+          .filter(({ one }) => one.system === system)
+          .sort((a, b) => a.x - b.x)
+          .map(({ one, x }) => ({
+            x,
+            y: one.falsePositives.mean,
+            ...one.falsePositives.interval,
+            ...(one === recommended && { size: 1.6, text: timeout.recommended }),
+            ...(one === current && { size: 1.6, text: timeout.current }),
             label: timeout.point(
-              `${system.name}, ${axisLabel(system.knob, messages)} ${format.number(value)}`,
-              format.roughly(noticedMs),
-              format.brief(falseDeaths),
+              describeChange(one, advice, messages),
+              format.roughly(x),
+              format.brief(one.falsePositives.mean),
             ),
-            onSelect: () => open(cell),
+            onSelect: () => open(one.cell),
           })),
       }))}
     />

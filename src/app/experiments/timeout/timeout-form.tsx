@@ -1,79 +1,138 @@
-/** The form for comparing timeouts of real systems. */
+/** The advisor's form: the operator's configuration and cluster. */
 import { useId, useState } from 'react'
+import {
+  CONDITION_RANGES,
+  type Conditions,
+  DEFAULT_QUESTION,
+  probeOutlastsInterval,
+  type TimeoutQuestion,
+  timeoutPlanOf,
+} from '../../../experiments/advisor/plan.ts'
+import { defaultSettings, SYSTEMS, type System } from '../../../experiments/advisor/systems.ts'
 import { readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
-import type { NumberSpec } from '../../../sim/core/number-text.ts'
+import { describeConfigError } from '../../../interop/config/describe.ts'
+import { type Config, readConfig, settingsOf } from '../../../interop/config/read.ts'
+import { formatValue } from '../../../interop/config/write.ts'
+import type { Registry } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { NumberField } from '../../../views/number-field.tsx'
 import { formState } from '../form-state.ts'
 import type { PageCluster } from '../plan-draft.ts'
-import { SYSTEMS } from './systems.ts'
-import { DEFAULT_TIMEOUT_QUESTION, type TimeoutQuestion, timeoutPlanOf } from './timeout-plan.ts'
+import './timeout.css'
 
 interface Props {
   readonly cluster: PageCluster
   start(text: string, plan: SweepPlan): void
 }
 
-type Numbers = Omit<TimeoutQuestion, 'systems'>
+const FIELDS = Object.keys(CONDITION_RANGES) as (keyof Conditions)[]
+const NO_CONFIG: Config = { systems: [], errors: [] }
+const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
 
-const SPECS: Readonly<Record<keyof Numbers, NumberSpec>> = {
-  nodes: { minimum: 4, maximum: 512 },
-  loss: { unit: 'percent', minimum: 0, maximum: 90 },
-  latencyMs: { unit: 'ms', minimum: 0, maximum: 10_000 },
-  regionMs: { unit: 'ms', minimum: 0, maximum: 10_000 },
-  pauseMs: { unit: 'ms', minimum: 0, maximum: 60_000 },
-  trials: { minimum: 1, maximum: 1000 },
-}
-
-/** Asks for the cluster's size, loss, latency and longest process pause. */
-export function TimeoutForm({ cluster, start }: Props) {
-  const { measure, timeout } = useMessages()
-  const question = useStore(formState, (typed) => typed.question) ?? DEFAULT_TIMEOUT_QUESTION
-  const [isInvalid, setInvalid] = useState(false)
+/** Reads a pasted configuration, and asks for the cluster's size, loss, latency and pauses. */
+export function TimeoutForm({ cluster: { registry }, start }: Props) {
+  const messages = useMessages()
+  const { measure, timeout, problems } = messages
+  const id = useId()
+  const question = useStore(formState, (typed) => typed.question) ?? DEFAULT_QUESTION
+  const pasted = useStore(formState, (typed) => typed.pasted)
+  const config = pasted?.config ?? NO_CONFIG
+  const [refusal, setRefusal] = useState<string | null>(null)
   const change = (part: Partial<TimeoutQuestion>): void => {
-    setInvalid(false)
+    setRefusal(null)
     formState.set({ question: { ...question, ...part } })
   }
-  const toggle = (name: string): void => {
-    const others = question.systems.filter((one) => one !== name)
-    change({ systems: others.length < question.systems.length ? others : [...others, name] })
+  const paste = (text: string): void => {
+    const read = text.trim() === '' ? NO_CONFIG : readConfig(text)
+    const { system } =
+      read.systems.find((one) => one.system === question.system) ?? read.systems[0] ?? question
+    formState.set({ pasted: { text, config: read } })
+    change({ system, settings: settingsOf(read, system) })
+  }
+  const errors = config.errors.map((error) => describeConfigError(error, messages))
+  if (probeOutlastsInterval({ ...defaultSettings(question.system, registry), ...question.settings }))
+    errors.push(timeout.errors.probeTimeout)
+  const submit = (): string | null => {
+    if (errors.length > 0 || FIELDS.some((name) => Number.isNaN(question[name]))) return timeout.errors.fields
+    const raw = timeoutPlanOf(question, registry)
+    const plan = readPlan(raw, registry)
+    if (!plan.ok) return problems[plan.problem.code](plan.problem.values)
+    start(JSON.stringify(raw), plan.value)
+    return null
   }
   return (
     <form
       className="measure-form"
       onSubmit={(event) => {
         event.preventDefault()
-        const raw = timeoutPlanOf(question)
-        const plan = readPlan(raw, cluster.registry)
-        if (plan.ok) start(JSON.stringify(raw), plan.value)
-        else setInvalid(true)
+        setRefusal(submit())
       }}
     >
-      <fieldset className="timeout-systems">
-        <legend>{timeout.systems}</legend>
-        {SYSTEMS.map(({ name }) => (
-          <label key={name} className="toggle">
-            <input type="checkbox" checked={question.systems.includes(name)} onChange={() => toggle(name)} />
-            {name}
-          </label>
-        ))}
-      </fieldset>
-      {(Object.keys(SPECS) as (keyof Numbers)[]).map((name) => (
-        <LabelledNumber
-          key={name}
-          label={timeout.fields[name]}
-          value={question[name]}
-          spec={SPECS[name]}
-          change={(value) => change({ [name]: value })}
-        />
+      <section className="timeout-config">
+        <div>
+          <label htmlFor={`${id}-text`}>{timeout.paste}</label>
+          {/* A browser may send spell-checked text to a server, and keep autocompleted text on disk. */}
+          <textarea
+            id={`${id}-text`}
+            rows={7}
+            wrap="off"
+            spellCheck={false}
+            autoComplete="off"
+            autoCapitalize="off"
+            placeholder={EXAMPLE}
+            aria-invalid={errors.length > 0}
+            aria-describedby={`${id}-errors ${id}-hint`}
+            value={pasted?.text ?? ''}
+            onChange={({ target }) => paste(target.value)}
+          />
+          <div id={`${id}-errors`} aria-live="polite">
+            {errors.map((error) => (
+              <p key={error} className="refused">
+                {error}
+              </p>
+            ))}
+          </div>
+          <p id={`${id}-hint`} className="note">
+            {timeout.pasteHint}
+          </p>
+        </div>
+        <div>
+          <label htmlFor={`${id}-system`}>{timeout.system}</label>
+          <select
+            id={`${id}-system`}
+            value={question.system.id}
+            onChange={({ target }) => {
+              const system = SYSTEMS[target.selectedIndex] as System
+              change({ system, settings: settingsOf(config, system) })
+            }}
+          >
+            {SYSTEMS.map((system) => (
+              <option key={system.id} value={system.id}>
+                {system.name}
+              </option>
+            ))}
+          </select>
+          <CurrentSettings question={question} config={config} registry={registry} />
+        </div>
+      </section>
+      {FIELDS.map((name) => (
+        <div key={name}>
+          <label htmlFor={`${id}-${name}`}>{timeout.fields[name]}</label>
+          <NumberField
+            id={`${id}-${name}`}
+            spec={{ ...CONDITION_RANGES[name], ...(name === 'nodes' && { maximum: registry.maximumNodes }) }}
+            value={question[name]}
+            change={(value) => change({ [name]: value })}
+          />
+        </div>
       ))}
       <button type="submit" className="prime">
         {measure.start}
       </button>
-      {isInvalid && (
+      {refusal && (
         <p className="refused" role="alert">
-          {timeout.wrong}
+          {refusal}
         </p>
       )}
       <p className="hint">{timeout.about}</p>
@@ -81,20 +140,42 @@ export function TimeoutForm({ cluster, start }: Props) {
   )
 }
 
-interface LabelledNumberProps {
-  readonly label: string
-  readonly value: number
-  readonly spec: NumberSpec
-  change(value: number): void
+interface CurrentSettingsProps {
+  readonly question: TimeoutQuestion
+  readonly config: Config
+  readonly registry: Registry
 }
 
-/** A number field under its label. */
-export function LabelledNumber({ label, value, spec, change }: LabelledNumberProps) {
-  const id = useId()
+/** Lists the system's settings, each with its value and where that comes from. */
+function CurrentSettings({ question: { system, settings }, config, registry }: CurrentSettingsProps) {
+  const { timeout, format } = useMessages()
+  const defaults = defaultSettings(system, registry)
+  const found = config.systems.find((one) => one.system === system)?.found
+  const others = config.systems.filter((one) => one.system !== system).map((one) => one.system.name)
+  const sourceOf = (param: string): string => {
+    const one = found?.find(({ setting }) => setting.param === param)
+    if (one) return one.exact === null ? timeout.fromLine(one.line) : timeout.roundedFrom(one.line, one.exact)
+    return param in settings ? '' : timeout.isDefault
+  }
   return (
-    <div>
-      <label htmlFor={id}>{label}</label>
-      <NumberField id={id} spec={spec} value={value} change={change} />
-    </div>
+    <>
+      <table className="timeout-current" aria-label={timeout.settings}>
+        <tbody>
+          {system.settings.map((setting) => (
+            <tr key={setting.key} className={setting.param in settings ? 'is-set' : undefined}>
+              <th scope="row">{setting.key}</th>
+              <td>
+                {formatValue(system, setting, Number(settings[setting.param] ?? defaults[setting.param]))}
+              </td>
+              <td>{sourceOf(setting.param)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="note" aria-live="polite">
+        {found && config.errors.length === 0 && timeout.recognised(system.name, found.length)}{' '}
+        {others.length > 0 && timeout.alsoFound(format.list(others))}
+      </p>
+    </>
   )
 }

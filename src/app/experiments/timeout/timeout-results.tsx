@@ -1,26 +1,21 @@
-/** The results of a timeout comparison: the recommendation, the configuration to copy, and the table. */
+/** The advisor's answer: one sentence, current against recommended, and the configuration to copy. */
 import { useMemo, useRef, useState } from 'react'
+import { type Advice, advise } from '../../../experiments/advisor/advice.ts'
+import {
+  describeAdvice,
+  describeChange,
+  describeFigures,
+  type Figure,
+} from '../../../interop/config/describe.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import { RouteLink } from '../../route-link.tsx'
-import { axisLabel } from '../axis-labels.ts'
 import { ExperimentProgress } from '../experiment-progress.tsx'
-import { planKey, timeoutQuestionOf } from '../form-state.ts'
-import { openRun, runRoute, trialUrl } from '../links.ts'
+import { openRun, trialUrl } from '../links.ts'
 import { type MeasurementProgress, measurement } from '../measurement.ts'
-import {
-  DEFAULT_TIMEOUT_RUNS,
-  hasPause,
-  recommendTimeout,
-  type SettingResult,
-  summariseSettings,
-  type TimeoutRecommendation,
-} from './advice.ts'
-import { SYSTEMS } from './systems.ts'
+import { compareFragment } from './compare-link.ts'
 import { TimeoutChart } from './timeout-chart.tsx'
-import { LabelledNumber } from './timeout-form.tsx'
-import type { TimeoutQuestion } from './timeout-plan.ts'
 import '../../../ui/table.css'
 import './timeout.css'
 
@@ -29,200 +24,159 @@ interface Props {
   readonly registry: Registry
 }
 
-/** Shows detection time against false positives, and the configuration for the selected setting. */
+/** Shows the advice from the runs so far, and below it every setting that was tried. */
 export function TimeoutResults({ progress, registry }: Props) {
   const { timeout } = useMessages()
   const { plan, found, state } = progress
-  const [pauses, setPauses] = useState(1)
-  const [pick, setPick] = useState<{ readonly cell: number; readonly asked: string } | null>(null)
-  const configuration = useRef<HTMLElement>(null)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const settings = useMemo(() => summariseSettings(plan, found, pauses), [plan, found, pauses])
-  const recommendation = recommendTimeout(settings, plan.trials)
-  const asked = planKey(plan)
-  const choose = (cell: number): void => setPick({ cell, asked })
-  // Until the user selects a setting, show the recommended one, or else the first system's default.
-  const selected =
-    settings.find(({ cell }) => pick?.asked === asked && pick.cell === cell) ??
-    recommendation?.named ??
-    settings.find(({ system, value }) => system.shipped === value)
+  const advice = useMemo(() => advise(plan, found, registry), [plan, found, registry])
   return (
     <section className="measure-results" ref={ref} aria-label={timeout.heading}>
       <ExperimentProgress progress={progress} />
-      {hasPause(plan, 0) && (
-        <div className="measure-choices">
-          <LabelledNumber
-            label={timeout.pauses}
-            value={pauses}
-            spec={{ fractional: true, minimum: 0, maximum: 10_000 }}
-            change={(next) => Number.isNaN(next) || setPauses(next)}
-          />
-        </div>
-      )}
-      {settings.length > 0 && (
-        <TimeoutAdvice
-          said={recommendation}
-          question={timeoutQuestionOf(plan)}
-          trials={plan.trials}
-          isDone={state === 'done'}
-          show={() => {
-            setPick(null)
-            configuration.current?.scrollIntoView({ block: 'center' })
-            configuration.current?.focus({ preventScroll: true })
-          }}
-          measureMore={(trials) => measurement.extend(trials, registry)}
-        />
-      )}
-      {settings.length > 0 && width > 0 && (
+      {advice ? (
         <>
-          <h3>{timeout.up}</h3>
-          <TimeoutChart
-            settings={settings}
-            width={width}
-            selected={selected?.cell ?? -1}
-            open={(cell) => openRun(trialUrl(plan, cell, 0, registry))}
-          />
-          <p className="note">{timeout.legend}</p>
+          <Recommendation advice={advice} isDone={state === 'done'} registry={registry} />
+          <h3>{timeout.all}</h3>
+          <AllSettings advice={advice} />
+          <p className="note">{timeout.up}</p>
+          {width > 0 && (
+            <TimeoutChart
+              advice={advice}
+              width={width}
+              open={(cell) => openRun(trialUrl(plan, cell, 0, registry))}
+            />
+          )}
         </>
-      )}
-      {selected && (
-        <section className="timeout-setting" aria-label={timeout.write} ref={configuration} tabIndex={-1}>
-          <h3>{selected.system.name}</h3>
-          <pre>{selected.system.write(selected.value)}</pre>
-          <RouteLink to={runRoute(trialUrl(plan, selected.cell, 0, registry))}>{timeout.openRun}</RouteLink>
-        </section>
-      )}
-      {settings.length > 0 && (
-        <TimeoutTable settings={settings} chosen={selected?.cell ?? -1} choose={choose} />
+      ) : (
+        <p className="hint">{state === 'done' ? timeout.errors.foreignPlan : timeout.waiting}</p>
       )}
     </section>
   )
 }
 
-interface TimeoutAdviceProps {
-  /** Null if there are too few runs. */
-  readonly said: TimeoutRecommendation | null
-  /** The form's values; null if they cannot be recovered from the plan. */
-  readonly question: TimeoutQuestion | null
-  /** The planned runs per setting. */
-  readonly trials: number
-  /** Whether all of them have finished. */
+interface RecommendationProps {
+  readonly advice: Advice
   readonly isDone: boolean
-  /** Shows the recommended setting's configuration. */
-  show(): void
-  measureMore(trials: number): void
+  readonly registry: Registry
 }
 
-/** States the recommendation and its uncertainty, and offers the runs that would narrow it. */
-function TimeoutAdvice({ said, question, trials, isDone, show, measureMore }: TimeoutAdviceProps) {
-  const words = useMessages()
-  const { advice } = words.timeout
-  const measuredFor = question && <p className="note">{advice.measuredFor(question)}</p>
-  if (said === null)
-    return (
-      <section className="timeout-advice" aria-label={advice.heading}>
-        {measuredFor}
-        <p>{advice.tooFew}</p>
-        {isDone && (
-          <div className="measure-files">
-            <button type="button" onClick={() => measureMore(DEFAULT_TIMEOUT_RUNS)}>
-              {advice.moreRuns(DEFAULT_TIMEOUT_RUNS - trials)}
-            </button>
-          </div>
-        )}
-      </section>
-    )
-  const { quickest, calmest, shipped, goal, moreRuns } = said
-  const { system, value, noticedMs, falseDeaths, high } = quickest ?? calmest
-  const name = `${system.name}, ${axisLabel(system.knob, words)} ${words.format.number(value)}`
-  const short = (rate: number): string => words.format.number(Number(rate.toPrecision(2)))
+function Recommendation({ advice, isDone, registry }: RecommendationProps) {
+  const messages = useMessages()
+  const { timeout } = messages
+  const { question, current, alternative, recommended, moreTrials } = advice
+  const { sentence, columns, notes, configuration } = describeAdvice(advice, registry, messages)
   return (
-    <section className="timeout-advice" aria-label={advice.heading}>
-      {measuredFor}
-      <p>
-        {quickest
-          ? advice.quickest(name, words.format.roughly(noticedMs))
-          : advice.calmest(name, words.format.roughly(noticedMs), short(falseDeaths))}{' '}
-        {question && advice.holds(question.pauseMs)} {quickest && advice.bound(short(high))}{' '}
-        {question && quickest && advice.amongAll(short(high * question.nodes))}
+    <section className="timeout-advice" aria-label={timeout.advice}>
+      <p className="measure-answer" aria-live={isDone ? 'polite' : 'off'}>
+        {sentence}
       </p>
-      {shipped && (
-        <p>{advice.shipped(words.format.number(shipped.value), words.format.roughly(shipped.noticedMs))}</p>
-      )}
+      {!isDone && <p className="hint">{timeout.provisional}</p>}
+      <table className="twin timeout-table">
+        <thead>
+          <tr>
+            <td />
+            {columns.map(({ heading, change }) => (
+              <th key={heading} scope="col">
+                {heading} <code>{change}</code>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {timeout.figures.map((label, row) => (
+            <tr key={label}>
+              <th scope="row">{label}</th>
+              {columns.map(({ heading, figures }) => (
+                <FigureCell key={heading} figure={figures[row]} />
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <Configuration
+        label={recommended === current ? timeout.unchanged : timeout.configuration}
+        text={configuration}
+      />
       <div className="measure-files">
-        <button type="button" onClick={show}>
-          {advice.choose}
-        </button>
-        {isDone && moreRuns > 0 && (
-          <button type="button" onClick={() => measureMore(trials + moreRuns)}>
-            {advice.more(moreRuns, short(goal))}
+        {alternative && (
+          <RouteLink to={{ fragment: compareFragment(current, alternative, registry) }}>
+            {timeout.compare}
+          </RouteLink>
+        )}
+        {isDone && moreTrials !== null && (
+          <button type="button" onClick={() => measurement.extend(moreTrials, registry)}>
+            {timeout.moreRuns(moreTrials - question.trials)}
           </button>
         )}
       </div>
+      {notes.map((note) => (
+        <p key={note} className="note">
+          {note}
+        </p>
+      ))}
     </section>
   )
 }
 
-interface TimeoutTableProps {
-  readonly settings: readonly SettingResult[]
-  readonly chosen: number
-  choose(cell: number): void
+function FigureCell({ figure: [value, interval] = ['', ''] }: { readonly figure: Figure | undefined }) {
+  return (
+    <td>
+      {value} <span>{interval}</span>
+    </td>
+  )
 }
 
-/** The chart as a table, in which a setting can also be selected. */
-function TimeoutTable({ settings, chosen, choose }: TimeoutTableProps) {
-  const words = useMessages()
-  const { timeout, measure, format } = words
-  const { table } = timeout
-  const short = (value: number): string => format.number(Number(value.toPrecision(2)))
-  const rateOf = ({ falseDeaths, low, high }: SettingResult): string =>
-    falseDeaths === 0
-      ? measure.table.below(short(high))
-      : `${short(falseDeaths)} (${short(low)} – ${short(high)})`
+function Configuration({ label, text }: { readonly label: string; readonly text: string }) {
+  const { timeout, recording } = useMessages()
+  const block = useRef<HTMLPreElement>(null)
+  const [copied, setCopied] = useState<string | null>(null)
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(`${text}\n`)
+      setCopied(text)
+    } catch {
+      // Without clipboard access, select the text so that the user can copy it.
+      if (block.current) getSelection()?.selectAllChildren(block.current)
+    }
+  }
   return (
-    <table className="twin timeout-table">
+    <section className="timeout-block" aria-label={label}>
+      <h3>{label}</h3>
+      <pre ref={block}>{text}</pre>
+      <button type="button" className="prime" aria-live="polite" onClick={() => void copy()}>
+        {copied === text ? recording.share.copied : timeout.copy}
+      </button>
+    </section>
+  )
+}
+
+function AllSettings({ advice }: { readonly advice: Advice }) {
+  const messages = useMessages()
+  const { timeout } = messages
+  return (
+    <table className="twin timeout-table" aria-label={timeout.all}>
       <thead>
         <tr>
-          <th scope="col">{table.setting}</th>
-          <th scope="col">{table.noticed}</th>
-          <th scope="col">{table.falseDeaths}</th>
-          <th scope="col">{table.bytes}</th>
+          {[timeout.setting, ...timeout.figures].map((label) => (
+            <th key={label} scope="col">
+              {label}
+            </th>
+          ))}
         </tr>
       </thead>
-      {SYSTEMS.filter((system) => settings.some((one) => one.system === system)).map((system) => (
-        <tbody key={system.name}>
-          <tr>
-            <th scope="rowgroup" colSpan={4}>
-              <strong>{system.name}</strong> {axisLabel(system.knob, words)}
-            </th>
-          </tr>
-          {settings
-            .filter((one) => one.system === system)
-            .map((one) => (
-              <tr key={one.cell}>
-                <th scope="row">
-                  <button
-                    type="button"
-                    className="quiet"
-                    aria-label={`${format.number(one.value)}, ${system.name}`}
-                    aria-pressed={one.cell === chosen}
-                    onClick={() => choose(one.cell)}
-                  >
-                    {format.number(one.value)} {one.value === system.shipped && table.shipped}
-                  </button>
-                </th>
-                <td>
-                  {format.roughly(one.noticedMs)}{' '}
-                  <span>
-                    ({format.roughly(one.fromMs)} – {format.roughly(one.toMs)})
-                  </span>
-                </td>
-                <td>{rateOf(one)}</td>
-                <td>{short(one.bytes)}</td>
-              </tr>
-            ))}
-        </tbody>
-      ))}
+      <tbody>
+        {advice.results.map((one) => {
+          const figures = describeFigures(one, messages)
+          return (
+            <tr key={one.cell}>
+              <th scope="row">{describeChange(one, advice, messages)}</th>
+              {timeout.figures.map((label, column) => (
+                <FigureCell key={label} figure={figures[column]} />
+              ))}
+            </tr>
+          )
+        })}
+      </tbody>
     </table>
   )
 }

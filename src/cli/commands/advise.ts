@@ -1,0 +1,191 @@
+/** The `advise` command: reads a system's configuration and recommends a timeout, as the page does. */
+import { availableParallelism } from 'node:os'
+import { Command, Option } from 'commander'
+import { type Advice, advise, type CandidateResult } from '../../experiments/advisor/advice.ts'
+import {
+  CONDITION_RANGES,
+  type Conditions,
+  DEFAULT_QUESTION,
+  probeOutlastsInterval,
+  timeoutPlanOf,
+} from '../../experiments/advisor/plan.ts'
+import { defaultSettings, SYSTEMS } from '../../experiments/advisor/systems.ts'
+import { type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
+import { readPlan } from '../../experiments/sweep/plan.ts'
+import { decodeText } from '../../formats/encoding.ts'
+import { type Answer, describeAdvice, describeConfigError } from '../../interop/config/describe.ts'
+import { type Config, type FoundSetting, readConfig, settingsOf } from '../../interop/config/read.ts'
+import { formatValue } from '../../interop/config/write.ts'
+import { enTimeout } from '../../locales/en/timeout.ts'
+import { createFormat } from '../../locales/format.ts'
+import { number } from '../../sim/core/parameter.ts'
+import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
+import type { Context } from '../context.ts'
+import { CliError, unwrap } from '../errors.ts'
+import { nameOf, readBytes } from '../input.ts'
+import { countOption, optionFor } from '../options.ts'
+import { examples, printReport } from '../output.ts'
+import { runBlocks } from '../pool.ts'
+import { withProgress } from '../progress-bar.ts'
+
+interface Options extends Conditions {
+  readonly system?: string
+  readonly jobs: number
+  readonly json?: true
+}
+
+const format = createFormat('en')
+const messages = { ...enTimeout(format), format }
+const { timeout } = messages
+
+export function adviseCommand(context: Context): Command {
+  const condition = (name: Exclude<keyof Conditions, 'pausesPerDay'>, description: string): Option =>
+    optionFor(number(name, { ...CONDITION_RANGES[name], default: DEFAULT_QUESTION[name] }), description)
+  return new Command('advise')
+    .summary('recommend a timeout for a real configuration')
+    .description("Compare a system's current gossip settings with a few alternatives, and recommend one.")
+    .argument('[file]', 'a configuration, or - for standard input (default: the defaults of --system)')
+    .addOption(
+      new Option('--system <name>', 'the system, if not the one detected').choices(
+        SYSTEMS.map(({ id }) => id),
+      ),
+    )
+    .addOption(condition('nodes', 'cluster size'))
+    .addOption(condition('loss', 'message loss in percent'))
+    .addOption(condition('latencyMs', 'one-way latency'))
+    .addOption(condition('regionMs', 'latency between two regions (0: one region)'))
+    .addOption(condition('pauseMs', 'longest pause of a process'))
+    .option(
+      '--pauses-per-day <n>',
+      'such pauses per node and day',
+      parsePauses,
+      DEFAULT_QUESTION.pausesPerDay,
+    )
+    .addOption(condition('trials', 'runs for each setting'))
+    .addOption(
+      countOption('jobs', 'threads', { default: Math.min(8, availableParallelism()), maximum: 1024 }),
+    )
+    .option('--json', 'print one line of JSON')
+    .addHelpText(
+      'after',
+      examples('advise consul.hcl --nodes 200 --pause-ms 15s', 'advise --system redis --json'),
+    )
+    .action((path: string | undefined, options: Options) => run(path, options, context))
+}
+
+function parsePauses(text: string): number {
+  const { maximum } = CONDITION_RANGES.pausesPerDay
+  if (/^\d*\.?\d+$/.test(text) && Number(text) <= maximum) return Number(text)
+  throw new CliError(`--pauses-per-day must be a number between 0 and ${maximum}.`)
+}
+
+async function run(path: string | undefined, options: Options, context: Context): Promise<void> {
+  const { system: id, jobs, json, ...conditions } = options
+  const config = path === undefined ? { systems: [], errors: [] } : await loadConfig(path, context)
+  const system = SYSTEMS.find((one) => one.id === id) ?? config.systems[0]?.system
+  if (system === undefined)
+    throw new CliError('Give a configuration file, or --system to start from its defaults.')
+  for (const { system: other } of config.systems)
+    if (other !== system)
+      context.stderr(`note: The file also has ${other.name}. Use --system ${other.id} for it.\n`)
+  const settings = settingsOf(config, system)
+  if (probeOutlastsInterval({ ...defaultSettings(system, LOCAL_REGISTRY), ...settings }))
+    throw new CliError(timeout.errors.probeTimeout)
+
+  const raw = timeoutPlanOf({ ...conditions, system, settings }, LOCAL_REGISTRY)
+  const plan = unwrap(readPlan(raw, LOCAL_REGISTRY))
+  const blocks = blocksOf(plan)
+  const results: BlockResult[] = []
+  const { signal } = new AbortController()
+  await withProgress(context, (onProgress) =>
+    runBlocks(
+      blocks,
+      { text: JSON.stringify(raw), jobs, workerFile: context.workerFile, signal },
+      (result) => {
+        results.push(result)
+        onProgress?.(results.length, blocks.length)
+      },
+    ),
+  )
+  const advice = advise(plan, results, LOCAL_REGISTRY)
+  if (advice === null) throw new Error('the sweep gave no results')
+  const answer = describeAdvice(advice, LOCAL_REGISTRY, messages)
+  const found = config.systems.find((one) => one.system === system)?.found ?? []
+  if (json) printReport(context, { ...conditions, ...reportOf(advice, answer, found) })
+  else context.stdout(`${textOf(advice, answer, found)}\n`)
+}
+
+async function loadConfig(path: string, context: Context): Promise<Config> {
+  const bytes = unwrap(await readBytes(path, context, false), nameOf(path))
+  const config = readConfig(unwrap(decodeText(bytes), nameOf(path)))
+  if (config.errors.length === 0) return config
+  throw new CliError(
+    `${nameOf(path)}: ${config.errors.map((one) => describeConfigError(one, messages)).join(' ')}`,
+  )
+}
+
+function textOf(
+  { question: { system }, verdict, moreTrials }: Advice,
+  answer: Answer,
+  found: readonly FoundSetting[],
+): string {
+  const { sentence, columns, notes, configuration } = answer
+  const recognised = found.map(({ setting, value, exact, line }) => {
+    const source = exact === null ? timeout.fromLine(line) : timeout.roundedFrom(line, exact)
+    return `  ${setting.key} = ${formatValue(system, setting, value)} (${source})`
+  })
+  const rows = [
+    ['', ...columns.map(({ heading }) => heading)],
+    ['', ...columns.map(({ change }) => change)],
+    ...timeout.figures.map((label, row) => [
+      label,
+      ...columns.map(({ figures }) => figures[row]?.join(' ') ?? ''),
+    ]),
+  ]
+  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0))
+  const table = rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widthOf(column)))
+      .join('   ')
+      .trimEnd(),
+  )
+  const more = verdict === 'unclear' && moreTrials ? [`For more runs, add --trials ${moreTrials}.`] : []
+  const heading =
+    found.length > 0 ? timeout.recognised(system.name, found.length) : `${system.name}: default settings.`
+  return [[heading, ...recognised], [sentence, ...more], table, notes, [configuration]]
+    .map((lines) => lines.join('\n'))
+    .join('\n\n')
+    .replaceAll('\u00a0', ' ')
+}
+
+function reportOf(
+  advice: Advice,
+  { sentence, notes, configuration }: Answer,
+  found: readonly FoundSetting[],
+): object {
+  const resultOf = ({
+    system,
+    settings,
+    dailyByRun,
+    detectionMs,
+    falsePositives,
+    bytes,
+  }: CandidateResult) => ({
+    settings: Object.fromEntries(system.settings.map(({ key, param }) => [key, settings[param]])),
+    runs: dailyByRun.length,
+    detectionMs,
+    falsePositivesPerDay: falsePositives,
+    bytesPerNodeAndSecond: bytes,
+  })
+  return {
+    system: advice.question.system.id,
+    recognised: found.map(({ setting, value, line }) => ({ key: setting.key, value, line })),
+    verdict: advice.verdict,
+    sentence,
+    notes,
+    configuration,
+    current: resultOf(advice.current),
+    recommended: resultOf(advice.recommended),
+    candidates: advice.results.slice(1).map(resultOf),
+  }
+}

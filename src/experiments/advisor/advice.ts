@@ -1,0 +1,179 @@
+/** Summarises the runs of each candidate, and decides whether one is better than the current settings. */
+import type { Registry } from '../../sim/core/scenario.ts'
+import { type ConfidenceInterval, intervalOfCounts, intervalOfMean, summarize } from '../statistics.ts'
+import type { BlockResult } from '../sweep/block.ts'
+import { STEADY_ROUNDS } from '../sweep/measure.ts'
+import type { SweepPlan } from '../sweep/plan.ts'
+import {
+  type Candidate,
+  CONDITION_RANGES,
+  candidatesIn,
+  type TimeoutQuestion,
+  timeoutQuestionOf,
+} from './plan.ts'
+import { defaultSettings, type Settings } from './systems.ts'
+
+/** A mean and its 90 % confidence interval, which one run may not give. */
+export interface Estimate {
+  readonly mean: number
+  readonly interval: ConfidenceInterval | null
+}
+
+export interface CandidateResult extends Candidate {
+  /** For each run, the false positives per day that it stands for. */
+  readonly dailyByRun: readonly number[]
+  /** Until all nodes have detected a failure; null if a run ended first. */
+  readonly detectionMs: Estimate | null
+  /** Healthy nodes declared failed per day, in the whole cluster. */
+  readonly falsePositives: Estimate
+  /** Sent per node and second. */
+  readonly bytes: Estimate
+}
+
+/**
+ * - `fewer`: the alternative has fewer false positives.
+ * - `faster`: it detects failures sooner, and neither had a false positive.
+ * - `unclear`: the runs cannot tell it from the current settings.
+ * - `no-false-positives`: the current settings had none, and nothing speaks for a change.
+ * - `no-better`: they had false positives, and so had every alternative.
+ */
+export type Verdict = 'fewer' | 'faster' | 'unclear' | 'no-false-positives' | 'no-better'
+
+export interface Advice {
+  readonly question: TimeoutQuestion
+  readonly verdict: Verdict
+  readonly current: CandidateResult
+  /** The best of the other candidates; null until one has a run. */
+  readonly alternative: CandidateResult | null
+  /** `alternative` or `current`. */
+  readonly recommended: CandidateResult
+  /** Every candidate that has a run. */
+  readonly results: readonly CandidateResult[]
+  /** The runs per setting to offer next; null at the limit. */
+  readonly moreTrials: number | null
+}
+
+const MS_PER_DAY = 86_400_000
+/** Fewer runs are too few to say that nothing happens, or that nothing helps. */
+const MIN_RUNS = 10
+
+/** Returns the advice from the results so far; null until the current settings have a run. */
+export function advise(plan: SweepPlan, found: readonly BlockResult[], registry: Registry): Advice | null {
+  const question = timeoutQuestionOf(plan, registry)
+  if (question === null) return null
+  const [current, ...others] = candidatesIn(plan, registry).map((one) => summarise(one, found, question))
+  if (!current) return null
+  const results = others.filter((one) => one !== null)
+  const alternatives = results.filter(({ system }) => system === current.system)
+  const { verdict, alternative } = decide(current, alternatives, defaultSettings(current.system, registry))
+  const recommended = alternative && (verdict === 'fewer' || verdict === 'faster') ? alternative : current
+  const more = Math.min(CONDITION_RANGES.trials.maximum, Math.max(2 * MIN_RUNS, 3 * plan.trials))
+  const moreTrials = more > plan.trials ? more : null
+  return { question, verdict, current, alternative, recommended, results: [current, ...results], moreTrials }
+}
+
+/** Picks the best alternative, and says whether the runs show it to be better. */
+export function decide(
+  current: CandidateResult,
+  alternatives: readonly CandidateResult[],
+  defaults: Settings,
+): Pick<Advice, 'verdict' | 'alternative'> {
+  const timeOf = ({ detectionMs }: CandidateResult): number => detectionMs?.mean ?? Number.MAX_VALUE
+  const ranked = [...alternatives].sort(
+    (a, b) => a.falsePositives.mean - b.falsePositives.mean || timeOf(a) - timeOf(b),
+  )
+  const usable = ranked.filter(({ detectionMs }) => detectionMs !== null)
+  const best = usable[0] ?? ranked[0] ?? null
+  const hasEnoughRuns = [current, ...ranked].every(({ dailyByRun }) => dailyByRun.length >= MIN_RUNS)
+  if (current.falsePositives.mean > 0) {
+    const better = usable.find((one) => hasFewerFalsePositives(one, current))
+    if (better) return { verdict: 'fewer', alternative: better }
+    const isPromising = best !== null && best.falsePositives.mean < current.falsePositives.mean
+    return { verdict: isPromising || !hasEnoughRuns ? 'unclear' : 'no-better', alternative: best }
+  }
+  if (!hasEnoughRuns) return { verdict: 'unclear', alternative: best }
+  // Minutes of simulated time cannot justify a timeout below the one that the system's authors chose.
+  const isConservative = ({ settings }: CandidateResult): boolean =>
+    [current.system.timeoutParam ?? '', 'roundMs'].every(
+      (name) => (settings[name] ?? 0) >= (defaults[name] ?? 0),
+    )
+  const quiet = usable.filter((one) => one.falsePositives.mean === 0 && isFaster(one, current))
+  const faster = quiet.find(isConservative)
+  if (faster) return { verdict: 'faster', alternative: faster }
+  return { verdict: quiet[0] ? 'unclear' : 'no-false-positives', alternative: quiet[0] ?? best }
+}
+
+/** A smaller gain is not worth a change, however certain it is. */
+const MIN_SPEED_UP = 1.1
+
+function isFaster({ detectionMs: one }: CandidateResult, { detectionMs: other }: CandidateResult): boolean {
+  if (!one?.interval) return false
+  if (other === null) return true
+  return one.interval.high < (other.interval?.low ?? 0) && one.mean * MIN_SPEED_UP < other.mean
+}
+
+const SIGNIFICANCE = 0.05
+
+/** A one-sided sign test. Runs with the same number share their seed, so they are compared in pairs. */
+function hasFewerFalsePositives(one: CandidateResult, other: CandidateResult): boolean {
+  const differences = one.dailyByRun
+    .slice(0, other.dailyByRun.length)
+    .map((daily, run) => daily - (other.dailyByRun[run] ?? 0))
+    .filter((difference) => difference !== 0)
+  const losses = differences.filter((difference) => difference > 0).length
+  let term = differences.reduce((probability) => probability / 2, 1)
+  let tail = term
+  for (let k = 1; k <= losses; k++) {
+    term *= (differences.length - k + 1) / k
+    tail += term
+  }
+  return differences.length > 0 && tail <= SIGNIFICANCE && one.falsePositives.mean < other.falsePositives.mean
+}
+
+function summarise(
+  candidate: Candidate,
+  found: readonly BlockResult[],
+  { pauseMs, pausesPerDay }: TimeoutQuestion,
+): CandidateResult | null {
+  const { nodes, params } = candidate.scenario
+  const blocks = found.filter(({ cell }) => cell === candidate.cell).sort((a, b) => a.block - b.block)
+  const outcome = (name: string): (number | null)[] => blocks.flatMap(({ values }) => values[name] ?? [])
+  const [steady, paused] = [outcome('falseDeaths').map(Number), outcome('pausedDeaths').map(Number)]
+  const [detected, bytes] = [outcome('noticed'), outcome('bytes')]
+  if ([steady, paused, detected, bytes].some(({ length }) => length === 0)) return null
+  const steadyMs = STEADY_ROUNDS * params.roundMs
+  const pauses = pauseMs > 0 ? pausesPerDay * nodes : 0
+  const daily = (perRun: number, perPause: number): number =>
+    (perRun * MS_PER_DAY) / steadyMs + perPause * pauses
+  const dailyByRun = steady.map((count, run) => daily(count, paused[run] ?? 0))
+  const [perRun, perPause] = [intervalOfCounts(steady), intervalOfShare(paused)]
+  const tickMs = params.roundMs / params.ticksPerRound
+  return {
+    ...candidate,
+    dailyByRun,
+    detectionMs: detected.includes(null) ? null : estimate(detected.map((ticks) => Number(ticks) * tickMs)),
+    falsePositives: {
+      mean: estimate(dailyByRun).mean,
+      interval: { low: daily(perRun.low, perPause.low), high: daily(perRun.high, perPause.high) },
+    },
+    bytes: estimate(bytes.map((sum) => (Number(sum) * 1000) / steadyMs / nodes)),
+  }
+}
+
+function estimate(values: readonly number[]): Estimate {
+  const { mean, sd } = summarize(Float64Array.from(values))
+  const interval = intervalOfMean(mean, sd, values.length)
+  return { mean, interval: interval && { low: Math.max(0, interval.low), high: interval.high } }
+}
+
+/** The square of the normal distribution's 95 % quantile. */
+const Z2 = 2.705543
+
+/** Wilson's 90 % interval for the share of ones. */
+function intervalOfShare(outcomes: readonly number[]): ConfidenceInterval {
+  const all = outcomes.length
+  const ones = outcomes.filter((one) => one > 0).length
+  const centre = (ones + Z2 / 2) / (all + Z2)
+  const halfWidth = Math.sqrt(Z2 * ((ones * (all - ones)) / all + Z2 / 4)) / (all + Z2)
+  return { low: ones === 0 ? 0 : centre - halfWidth, high: ones === all ? 1 : centre + halfWidth }
+}

@@ -1,0 +1,132 @@
+/** The advisor's answer and errors as text, so that the page and the command say the same. */
+import type { Advice, CandidateResult, Estimate } from '../../experiments/advisor/advice.ts'
+import { simulatedTimes } from '../../experiments/advisor/plan.ts'
+import { changedSettings, defaultSettings } from '../../experiments/advisor/systems.ts'
+import type { enTimeout } from '../../locales/en/timeout.ts'
+import type { Format } from '../../locales/format.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
+import type { ConfigError } from './read.ts'
+import { formatValue, writeConfig } from './write.ts'
+
+type Messages = ReturnType<typeof enTimeout> & { readonly format: Format }
+
+export function describeConfigError(error: ConfigError, { timeout: { errors } }: Messages): string {
+  switch (error.code) {
+    case 'too-long':
+      return errors.tooLong(error.maximum)
+    case 'unknown-system':
+      return errors.unknownSystem
+    case 'nomad':
+      return errors.nomad
+    case 'syntax':
+      return errors.syntax(error.line)
+    default: {
+      const { code, line, system, setting } = error
+      const [minimum, maximum] = [setting.minimum, setting.maximum].map((one) =>
+        formatValue(system, setting, one),
+      )
+      if (code === 'out-of-range')
+        return errors.outOfRange(line, setting.key, String(minimum), String(maximum))
+      return errors.badValue(
+        line,
+        setting.key,
+        setting.unit === 'ms' && system.id === 'redis' ? 'count' : setting.unit,
+      )
+    }
+  }
+}
+
+/** Names a candidate by the settings in which it differs from the current ones. */
+export function describeChange(one: CandidateResult, { current }: Advice, { timeout }: Messages): string {
+  if (one === current) return timeout.current
+  const { system, settings } = one
+  const isOther = system !== current.system
+  const changed = isOther
+    ? system.settings.filter(({ param }) => param === system.timeoutParam)
+    : changedSettings(system, current.settings, settings)
+  const values = changed.map(
+    (each) => `${each.key} = ${formatValue(system, each, Number(settings[each.param]))}`,
+  )
+  return [...(isOther ? [system.name] : []), ...values].join(', ')
+}
+
+/** A figure and, if known, its interval. */
+export type Figure = readonly [value: string, interval: string]
+
+function rounded(value: number, { number }: Format, digits = 2): string {
+  return number(Number(value.toPrecision(digits)))
+}
+
+/** Returns a candidate's figures, in the order of `timeout.figures`. */
+export function describeFigures(one: CandidateResult, { timeout, format }: Messages): readonly Figure[] {
+  const figure = ({ mean, interval }: Estimate, write: (value: number) => string): Figure => [
+    write(mean),
+    interval ? `(${write(interval.low)} – ${write(interval.high)})` : '',
+  ]
+  return [
+    one.detectionMs ? figure(one.detectionMs, format.roughly) : [timeout.notDetected, ''],
+    figure(one.falsePositives, (rate) => rounded(rate, format)),
+    [timeout.runsOf(one.dailyByRun.filter((daily) => daily > 0).length, one.dailyByRun.length), ''],
+    figure(one.bytes, (bytes) => rounded(bytes, format, 3)),
+  ]
+}
+
+export interface Answer {
+  readonly sentence: string
+  /** The current settings and, once it has a run, the recommended or best other candidate. */
+  readonly columns: readonly {
+    readonly heading: string
+    readonly change: string
+    readonly figures: readonly Figure[]
+  }[]
+  /** The conditions, and whatever in the figures needs an explanation. */
+  readonly notes: readonly string[]
+  /** The recommended settings in the system's syntax. */
+  readonly configuration: string
+}
+
+/** A smaller increase in bandwidth is noise. */
+const NOTABLE_INCREASE = 1.02
+
+export function describeAdvice(advice: Advice, registry: Registry, messages: Messages): Answer {
+  const { timeout, format } = messages
+  const { question, verdict, current, alternative, recommended } = advice
+  const other = alternative ?? current
+  const time = ({ detectionMs }: CandidateResult): string =>
+    detectionMs ? format.roughly(detectionMs.mean) : timeout.notDetected
+  const sentence = timeout.verdicts[verdict]({
+    change: alternative && describeChange(alternative, advice, messages),
+    runs: Math.min(current.dailyByRun.length, other.dailyByRun.length),
+    rateBefore: rounded(current.falsePositives.mean, format),
+    rateAfter: other.falsePositives.mean > 0 ? rounded(other.falsePositives.mean, format) : null,
+    timeBefore: time(current),
+    timeAfter: time(other),
+  })
+  const shown = alternative ? [current, alternative] : [current]
+  const columns = shown.map((one) => ({
+    heading:
+      one === current ? timeout.current : one === recommended ? timeout.recommended : timeout.alternative,
+    change: one === current ? '' : describeChange(one, advice, messages),
+    figures: describeFigures(one, messages),
+  }))
+  const roundings = shown.flatMap(({ scenario }, column) => {
+    const simulated = simulatedTimes(scenario)
+    return (['latencyMs', 'regionMs', 'pauseMs'] as const)
+      .filter((name) => simulated[name] !== question[name])
+      .map((name) =>
+        timeout.notes.rounded(columns[column]?.heading ?? '', name, question[name], simulated[name]),
+      )
+  })
+  const highOf = ({ falsePositives }: CandidateResult): number => falsePositives.interval?.high ?? 0
+  const notes = [
+    timeout.notes.conditions(question.system.name, question),
+    timeout.notes.intervals,
+    ...(highOf(recommended) > highOf(current) ? [timeout.notes.widerInterval] : []),
+    ...(recommended.bytes.mean > current.bytes.mean * NOTABLE_INCREASE ? [timeout.notes.moreTraffic] : []),
+    ...(question.system.timeoutParam === null ? [timeout.notes.fixedTimeout(question.system.name)] : []),
+    ...roundings,
+  ]
+  const defaults = defaultSettings(current.system, registry)
+  const configuration = writeConfig(current.system, recommended.settings, current.settings, defaults)
+  return { sentence, columns, notes, configuration }
+}

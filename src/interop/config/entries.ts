@@ -1,0 +1,157 @@
+/** Flattens JSON, YAML, HCL and HOCON into a list of values, each with its path and line. */
+import { visit } from 'jsonc-parser'
+import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml'
+
+export interface Entry {
+  /** The keys from the root, joined by dots. List positions are left out. */
+  readonly path: string
+  /** The value as written, without quotes. Empty for a list or a block. */
+  readonly text: string
+  /** The line on which the value starts, counted from 1. */
+  readonly line: number
+}
+
+export interface Parsed {
+  readonly entries: readonly Entry[]
+  /** The line of the first syntax error, or null. */
+  readonly errorLine: number | null
+}
+
+/** Real files nest a few levels. The limits keep aliases and deep nesting from taking long. */
+const MAX_DEPTH = 32
+const MAX_NODES = 100_000
+
+const join = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`)
+
+export function parseJson(text: string): Parsed {
+  const entries: Entry[] = []
+  let errorLine: number | null = null
+  visit(
+    text,
+    {
+      onLiteralValue(value: unknown, _offset, _length, line, _column, pathOf) {
+        const keys = pathOf().filter((step) => typeof step === 'string')
+        if (value !== null) entries.push({ path: keys.join('.'), text: String(value), line: line + 1 })
+      },
+      onError(_code, _offset, _length, line) {
+        errorLine ??= line + 1
+      },
+    },
+    { allowTrailingComma: true },
+  )
+  return { entries, errorLine }
+}
+
+export function parseYaml(text: string): Parsed {
+  // Helm's templates are not YAML: drop their control lines, and leave a placeholder for their values.
+  const plain = text.replace(/^[ \t]*\{\{.*\}\}[ \t]*$/gm, '').replace(/\{\{[^{}\n]*\}\}/g, 'template')
+  const lineCounter = new LineCounter()
+  const documents = parseAllDocuments(plain, { lineCounter, uniqueKeys: false, prettyErrors: false })
+  const lineAt = (offset: number): number => lineCounter.linePos(offset).line
+  const entries: Entry[] = []
+  const anchors = new Map<string, unknown>()
+  let visited = 0
+  const walk = (node: unknown, path: string, depth: number): void => {
+    if (depth > MAX_DEPTH || ++visited > MAX_NODES) return
+    if (isAlias(node)) walk(anchors.get(node.source), path, depth + 1)
+    if (!isScalar(node) && !isMap(node) && !isSeq(node)) return
+    if (node.anchor) anchors.set(node.anchor, node)
+    const line = lineAt(node.range?.[0] ?? 0)
+    if (isScalar(node)) {
+      const isBlock = node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED'
+      // Folding would join the lines of an embedded file.
+      const value = isBlock ? plain.slice(node.range?.[0], node.range?.[1]).replace(/^.*/, '') : node.source
+      if (node.value !== null) entries.push({ path, text: value ?? '', line })
+      return
+    }
+    entries.push({ path, text: '', line })
+    if (isSeq(node)) for (const item of node.items) walk(item, path, depth + 1)
+    else
+      for (const { key, value } of node.items) {
+        const name = isScalar(key) ? String(key.source) : ''
+        walk(value, name === '<<' ? path : join(path, name), depth + 1)
+      }
+  }
+  for (const { contents } of documents) walk(contents, '', 0)
+  const [error] = documents.flatMap(({ errors }) => errors)
+  return { entries, errorLine: error ? lineAt(error.pos[0]) : null }
+}
+
+/** Comments, heredocs, strings, substitutions, punctuation and bare words. */
+const TOKEN =
+  /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|<<-?(\w+)\n[\s\S]*?(?:\n[ \t]*\1\b|$)|"""[\s\S]*?(?:"""|$)|"(?:[^"\\\n]|\\.)*"?|\$\{[^}\n]*\}?|[{}[\]=:,\n]|(?:[^\s{}[\]=:,#"'/]|\/(?![/*]))+/g
+
+interface Token {
+  readonly text: string
+  readonly line: number
+}
+
+function tokenize(text: string): readonly Token[] {
+  const tokens: Token[] = []
+  let line = 1
+  for (const [token] of text.matchAll(TOKEN)) {
+    if (!/^(#|\/\/|\/\*)/.test(token)) tokens.push({ text: token, line })
+    line += token.split('\n').length - 1
+  }
+  return tokens
+}
+
+const isWord = (token?: Token): boolean => token !== undefined && !/^[{}[\]=:,\n]$/.test(token.text)
+const unquote = ({ text }: Token): string => text.replace(/^<<-?\w+|^"+|"+$/g, '').replaceAll('\\"', '"')
+
+/**
+ * Reads HCL and HOCON, which share `key = value` and `key { … }`. No maintained parser of either reports lines
+ * and runs in a browser, and only plain values are needed. An excerpt may leave its blocks open.
+ */
+export function parseBlocks(text: string): Parsed {
+  const tokens = tokenize(text)
+  const entries: Entry[] = []
+  const open: string[] = []
+  let key = ''
+  for (let at = 0; at < tokens.length; at++) {
+    const token = tokens[at] as Token
+    const path = join(open.at(-1) ?? '', key).replace(/\.$/, '')
+    if (isWord(token)) {
+      const isContinued = key !== '' && tokens[at - 1]?.text !== '\n'
+      key = isContinued
+        ? join(key, unquote(token))
+            .replace(/\.{2,}/g, '.')
+            .slice(-200)
+        : unquote(token)
+    } else if (token.text === '{' || token.text === '[') {
+      entries.push({ path, text: '', line: token.line })
+      open.push(open.length < MAX_DEPTH ? path : '')
+      key = ''
+    } else if (token.text === '=' || token.text === ':') {
+      if (
+        /^[{[]$/.test(
+          tokens[at + 1]?.text === '\n' ? (tokens[at + 2]?.text ?? '') : (tokens[at + 1]?.text ?? ''),
+        )
+      )
+        continue
+      const words: string[] = []
+      // HOCON's values may have spaces, as in `3 s`, while HCL allows the next assignment on the same line.
+      while (isWord(tokens[at + 1]) && !/^[={]$/.test(tokens[at + 2]?.text ?? ''))
+        words.push(unquote(tokens[++at] as Token))
+      entries.push({ path, text: words.join(' '), line: token.line })
+      key = ''
+    } else if (token.text !== '\n') {
+      if (token.text !== ',') open.pop()
+      key = ''
+    }
+  }
+  return { entries: substitute(entries), errorLine: null }
+}
+
+/** Resolves HOCON's `${path}`. An unresolved `${?NAME}` leaves the earlier value in force. */
+function substitute(entries: readonly Entry[]): readonly Entry[] {
+  const values = new Map(
+    entries.filter(({ text }) => !text.startsWith('${')).map((one) => [one.path, one.text]),
+  )
+  return entries.flatMap((entry) => {
+    const [, isOptional, path = ''] = /^\$\{(\?)?([^}]+)\}$/.exec(entry.text) ?? []
+    const text = values.get(path)
+    if (path !== '' && text !== undefined) return [{ ...entry, text }]
+    return isOptional ? [] : [entry]
+  })
+}

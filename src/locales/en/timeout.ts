@@ -1,0 +1,126 @@
+/** The timeout advisor, in English. The `advise` command prints these too. */
+import type { Format } from '../format.ts'
+
+interface Conditions {
+  readonly nodes: number
+  readonly loss: number
+  readonly latencyMs: number
+  readonly regionMs: number
+  readonly pauseMs: number
+  readonly pausesPerDay: number
+}
+
+/** The current settings against the best alternative. */
+interface Comparison {
+  /** Null until an alternative has a run. */
+  readonly change: string | null
+  readonly runs: number
+  readonly rateBefore: string
+  /** Null if there was no false positive. */
+  readonly rateAfter: string | null
+  readonly timeBefore: string
+  readonly timeAfter: string
+}
+
+const EXPECTED = { ms: 'a duration such as 500ms or 2s', count: 'a whole number', decimal: 'a number' }
+const TIMES = { latencyMs: 'latency', regionMs: 'latency between regions', pauseMs: 'pause' }
+
+export const enTimeout = ({ number, duration, plural }: Format) => ({
+  timeout: {
+    heading: 'Which timeout should I use?',
+    paste: 'Your configuration (optional)',
+    pasteHint:
+      'Consul HCL or JSON, Loki or Mimir YAML, Alertmanager flags, cassandra.yaml, redis.conf, Pekko or Akka HOCON. The text stays on this page; links hold only the settings listed here.',
+    system: 'System',
+    settings: 'Current settings',
+    recognised: (system: string, count: number): string =>
+      count > 0
+        ? `${system}: ${number(count)} ${plural(count, 'setting', 'settings')} recognised.`
+        : `${system}: the text sets none of these, so the defaults apply.`,
+    alsoFound: (systems: string): string => `Also found: ${systems}. Choose it under System.`,
+    fromLine: (line: number): string => `line ${line}`,
+    roundedFrom: (line: number, exact: number): string => `line ${line}, rounded from ${exact}`,
+    isDefault: 'default',
+    errors: {
+      tooLong: (maximum: number): string =>
+        `The configuration is longer than ${number(maximum)} characters. Give only the part about gossip.`,
+      unknownSystem: 'This does not look like the configuration of a supported system.',
+      nomad: 'This looks like Nomad, whose gossip timing cannot be configured.',
+      syntax: (line: number): string => `Line ${line}: the syntax is not valid here.`,
+      badValue: (line: number, key: string, unit: keyof typeof EXPECTED): string =>
+        `Line ${line}: ${key} must be ${EXPECTED[unit]}.`,
+      outOfRange: (line: number, key: string, minimum: string, maximum: string): string =>
+        `Line ${line}: ${key} must be between ${minimum} and ${maximum}.`,
+      probeTimeout: 'The probe timeout must not be longer than the probe interval. Set both.',
+      fields: 'Correct the marked fields first.',
+      foreignPlan: 'This plan names no system, so there is no advice. You can still save its results.',
+    },
+    fields: {
+      nodes: 'Nodes',
+      loss: 'Lost messages (%)',
+      latencyMs: 'Latency, one way (ms)',
+      regionMs: 'Latency between two regions (ms), 0: one region',
+      pauseMs: 'Longest pause of a process (ms)',
+      pausesPerDay: 'Such pauses, per node and day',
+      trials: 'Runs for each setting',
+    },
+    about:
+      'In each run a random node pauses, as in a garbage collection, and later one is killed. Your settings are compared with a few alternatives.',
+    advice: 'Recommendation',
+    waiting: 'The first estimate appears after one run.',
+    provisional: 'This is an early estimate. It may change until the runs finish.',
+    verdicts: {
+      fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }: Comparison): string =>
+        `Set ${change}: false positives fall from about ${rateBefore} a day to ${rateAfter ? `about ${rateAfter}` : `none in ${number(runs)} runs`}, and detecting a real failure takes ${timeAfter} instead of ${timeBefore}.`,
+      faster: ({ change, runs, timeBefore, timeAfter }: Comparison): string =>
+        `Set ${change}: detecting a failure takes ${timeAfter} instead of ${timeBefore}, still with no false positive in ${number(runs)} runs.`,
+      unclear: ({ change, runs }: Comparison): string =>
+        change === null
+          ? 'Keep your current settings for now: no alternative has been measured yet.'
+          : `Keep your current settings for now: ${number(runs)} ${plural(runs, 'run', 'runs')} cannot tell their false positive rate from that of ${change}.`,
+      'no-false-positives': ({ runs }: Comparison): string =>
+        `Keep your current settings: they had no false positive in ${number(runs)} runs, and no alternative was clearly faster without one.`,
+      'no-better': ({ rateBefore }: Comparison): string =>
+        `Keep your current settings and reduce the pauses or the loss: they give about ${rateBefore} false positives a day, but no alternative gave fewer.`,
+    },
+    current: 'Current',
+    recommended: 'Recommended',
+    alternative: 'Best alternative',
+    figures: [
+      'Time until all detect a failure',
+      'False positives per day, whole cluster',
+      'Runs with a false positive',
+      'Bytes per node and second',
+    ],
+    notDetected: 'longer than a run',
+    runsOf: (some: number, all: number): string => `${number(some)} of ${number(all)}`,
+    notes: {
+      conditions: (
+        system: string,
+        { nodes, loss, latencyMs, regionMs, pauseMs, pausesPerDay }: Conditions,
+      ): string =>
+        `${system} with ${number(nodes)} nodes, ${number(loss)}% loss and ${duration(latencyMs)} latency${regionMs > 0 ? `, in two regions ${duration(regionMs)} apart` : ''}. ${pauseMs > 0 ? `Each node pauses for ${duration(pauseMs)}, ${pausesPerDay === 1 ? 'once' : `${number(pausesPerDay)} times`} a day.` : 'No node pauses.'}`,
+      intervals:
+        'Parentheses give 90% confidence intervals. A run covers minutes, so the upper bound per day allows for false positives too rare to have appeared; more runs lower it.',
+      widerInterval:
+        'The recommended settings have the higher upper bound only because their runs covered less simulated time.',
+      moreTraffic: 'The recommended settings send more traffic, because they probe or gossip more often.',
+      fixedTimeout: (system: string): string =>
+        `${system} has a fixed probe interval and suspicion timeout. Its ring’s heartbeat_timeout is not simulated.`,
+      rounded: (column: string, name: keyof typeof TIMES, entered: number, simulated: number): string =>
+        `${column}: the ${TIMES[name]} of ${number(entered)} ms is simulated as ${number(simulated)} ms, the nearest step at this interval.`,
+    },
+    moreRuns: (runs: number): string => `Measure ${number(runs)} more runs of each`,
+    configuration: 'Configuration',
+    unchanged: 'Configuration (unchanged)',
+    copy: 'Copy',
+    compare: 'Watch both side by side',
+    all: 'All settings tried',
+    setting: 'Setting',
+    chart: 'Detection time against the false positive rate',
+    up: 'False positives per day (logarithmic scale)',
+    across: 'Time until all detect a failure (log scale)',
+    point: (setting: string, time: string, rate: string): string =>
+      `${setting}: ${time}, ${rate} false positives per day. Opens a run.`,
+  },
+})

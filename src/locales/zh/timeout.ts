@@ -1,0 +1,93 @@
+/** The timeout advisor, in Chinese. */
+import type { enTimeout } from '../en/timeout.ts'
+import type { Format } from '../format.ts'
+
+const EXPECTED = { ms: '时长，例如 500ms 或 2s', count: '整数', decimal: '数字' }
+const TIMES = { latencyMs: '延迟', regionMs: '区域间延迟', pauseMs: '暂停' }
+
+export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTimeout> => ({
+  timeout: {
+    heading: '该用多长的超时？',
+    paste: '你的配置（可选）',
+    pasteHint:
+      '支持 Consul 的 HCL 或 JSON、Loki 或 Mimir 的 YAML、Alertmanager 的命令行参数、cassandra.yaml、redis.conf，以及 Pekko 或 Akka 的 HOCON。文本不会离开本页，链接中只含这里列出的设置。',
+    system: '系统',
+    settings: '当前设置',
+    recognised: (system, count) =>
+      count > 0
+        ? `${system}：识别出 ${number(count)} 项设置。`
+        : `${system}：文本中没有这些设置，使用默认值。`,
+    alsoFound: (systems) => `还识别出：${systems}。可在“系统”中选择。`,
+    fromLine: (line) => `第 ${line} 行`,
+    roundedFrom: (line, exact) => `第 ${line} 行，由 ${exact} 取整`,
+    isDefault: '默认',
+    errors: {
+      tooLong: (maximum) => `配置超过 ${number(maximum)} 个字符。请只提供与 gossip 有关的部分。`,
+      unknownSystem: '这不像是受支持系统的配置。',
+      nomad: '这像是 Nomad 的配置，它的 gossip 时间参数不可配置。',
+      syntax: (line) => `第 ${line} 行：语法有误。`,
+      badValue: (line, key, unit) => `第 ${line} 行：${key} 必须是${EXPECTED[unit]}。`,
+      outOfRange: (line, key, minimum, maximum) =>
+        `第 ${line} 行：${key} 必须在 ${minimum} 到 ${maximum} 之间。`,
+      probeTimeout: '探测超时不能长于探测间隔。请同时设置这两项。',
+      fields: '请先更正标出的字段。',
+      foreignPlan: '该计划没有指明系统，因此无法给出建议。你仍可保存其结果。',
+    },
+    fields: {
+      nodes: '节点数',
+      loss: '丢包率（%）',
+      latencyMs: '单程延迟（毫秒）',
+      regionMs: '两个区域之间的延迟（毫秒），0 表示同一区域',
+      pauseMs: '进程最长暂停（毫秒）',
+      pausesPerDay: '每节点每天的暂停次数',
+      trials: '每个设置的运行次数',
+    },
+    about: '每次运行中，一个随机节点先暂停（例如垃圾回收），之后终止一个节点。你的设置会与几个备选设置比较。',
+    advice: '建议',
+    waiting: '完成一次运行后即显示初步估计。',
+    provisional: '这是初步估计，在全部运行完成前仍可能变化。',
+    verdicts: {
+      fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }) =>
+        `建议设置 ${change}：误报从每天约 ${rateBefore} 次降到${rateAfter ? `约 ${rateAfter} 次` : ` ${number(runs)} 次运行中一次也没有`}，检测真实故障的时间从 ${timeBefore}变为 ${timeAfter}。`,
+      faster: ({ change, runs, timeBefore, timeAfter }) =>
+        `建议设置 ${change}：故障检测时间从 ${timeBefore}缩短到 ${timeAfter}，且 ${number(runs)} 次运行中仍无误报。`,
+      unclear: ({ change, runs }) =>
+        change === null
+          ? '暂时保留当前设置：备选设置尚未测量。'
+          : `暂时保留当前设置：${number(runs)} 次运行还无法区分它与 ${change} 的误报率。`,
+      'no-false-positives': ({ runs }) =>
+        `保留当前设置：${number(runs)} 次运行中没有误报，也没有既明显更快又无误报的备选设置。`,
+      'no-better': ({ rateBefore }) =>
+        `保留当前设置，并设法减少暂停或丢包：目前每天约误报 ${rateBefore} 次，但没有误报更少的备选设置。`,
+    },
+    current: '当前',
+    recommended: '推荐',
+    alternative: '最佳备选',
+    figures: ['全体检测到故障的时间', '整个集群每天的误报次数', '出现误报的运行', '每节点每秒字节数'],
+    notDetected: '超过一次运行的时长',
+    runsOf: (some, all) => `${number(some)} / ${number(all)}`,
+    notes: {
+      conditions: (system, { nodes, loss, latencyMs, regionMs, pauseMs, pausesPerDay }) =>
+        `${system}，${number(nodes)} 个节点，丢包率 ${number(loss)}%，延迟 ${duration(latencyMs)}${regionMs > 0 ? `，两个区域相隔 ${duration(regionMs)}` : ''}。${pauseMs > 0 ? `每个节点每天暂停 ${number(pausesPerDay)} 次，每次 ${duration(pauseMs)}。` : '没有节点暂停。'}`,
+      intervals:
+        '括号内为 90% 置信区间。一次运行只模拟几分钟，所以每天的上界包含了因过于罕见而未出现的误报；增加运行次数可以降低上界。',
+      widerInterval: '推荐设置的上界更高，只是因为它的运行覆盖的模拟时间更短。',
+      moreTraffic: '推荐设置的探测或 gossip 更频繁，因此流量更大。',
+      fixedTimeout: (system) =>
+        `${system} 的探测间隔和怀疑超时是固定的。其哈希环的 heartbeat_timeout 不在模拟范围内。`,
+      rounded: (column, name, entered, simulated) =>
+        `${column}：${number(entered)} 毫秒的${TIMES[name]}按 ${number(simulated)} 毫秒模拟，这是该间隔下最接近的步长。`,
+    },
+    moreRuns: (runs) => `每个设置再运行 ${number(runs)} 次`,
+    configuration: '配置',
+    unchanged: '配置（未改动）',
+    copy: '复制',
+    compare: '并排观看两者',
+    all: '尝试过的所有设置',
+    setting: '设置',
+    chart: '检测时间与误报率',
+    up: '每天的误报次数（对数刻度）',
+    across: '全体检测到故障的时间（对数刻度）',
+    point: (setting, time, rate) => `${setting}：${time}，每天误报 ${rate} 次。可打开一次运行。`,
+  },
+})

@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs'
+import { inProject } from '../../scripts/project.mjs'
+import { readLink } from '../../src/session/share/link.ts'
+import { violations } from './axe.ts'
+import { showPage } from './controls.ts'
+import { call, expect, openPage, test } from './fixture.ts'
+
+test('a pasted Consul block leads to a copied recommendation and a comparison', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openPage(page)
+  await showPage(page, 'experiments')
+  await page.getByRole('link', { name: 'Which timeout' }).click()
+  const text = page.getByLabel('Your configuration')
+  await text.fill('gossip_lan {\n  probe_interval = "soon"\n}')
+  await expect(text).toHaveAccessibleDescription(/^Line 2: probe_interval must be a duration/)
+  await text.fill('encrypt = "hunter2"\ngossip_lan {\n  suspicion_mult = 2\n}')
+  await expect(page.getByRole('row', { name: 'suspicion_mult 2 line 3' })).toBeVisible()
+  await page.getByLabel('Nodes', { exact: true }).fill('5')
+  await page.getByLabel('Runs for each setting').fill('6')
+  await page.getByRole('button', { name: 'Measure', exact: true }).click()
+  await expect(page.getByText('36 runs, done.')).toBeVisible({ timeout: 60_000 })
+  const advice = page.getByRole('region', { name: 'Recommendation' })
+  await expect(advice).toContainText(
+    'Set suspicion_mult = 10: false positives fall from about 5 a day to none',
+  )
+  await advice.getByRole('button', { name: 'Copy' }).click()
+  await expect(advice.getByRole('button', { name: 'Copied' })).toBeVisible()
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+    /^gossip_lan \{\s+suspicion_mult = 10\s+\}/,
+  )
+  expect(await violations(page)).toEqual([])
+
+  const stored = await page.evaluate(() => {
+    dispatchEvent(new Event('pagehide'))
+    return JSON.stringify([{ ...sessionStorage }, { ...localStorage }, history.state])
+  })
+  for (const published of [stored, JSON.stringify(readLink(page.url()))]) {
+    expect(published).toContain('suspicionMult')
+    expect(published).not.toContain('hunter2')
+  }
+
+  await advice.getByRole('link', { name: 'side by side' }).click()
+  await expect.poll(async () => (await call(page, 'state')).nodes.length).toBe(5)
+  await expect
+    .poll(async () => (await call(page, 'twin'))?.scenario)
+    .toMatchObject({
+      params: { suspicionMult: 10, ticksPerRound: 1000, latencyMinTicks: 1, latencyMaxTicks: 1 },
+    })
+})
+
+test('a link of the former advisor opens with all its systems', async ({ page }) => {
+  const plan = JSON.parse(
+    readFileSync(inProject('docs/plans/timeouts.json'), 'utf8').replaceAll('"nodes": 32', '"nodes": 5'),
+  )
+  await openPage(page, `/#plan=${Buffer.from(JSON.stringify({ ...plan, trials: 1 })).toString('base64url')}`)
+  await expect(page.getByRole('table', { name: 'All settings tried' }).getByRole('rowheader')).toHaveText(
+    ['Current', /^Consul WAN/, /^Cassandra/, 'Redis Cluster, cluster-node-timeout = 15000'],
+    { timeout: 60_000 },
+  )
+  await expect(page.getByLabel('Nodes', { exact: true })).toHaveValue('5')
+  await expect(page.getByText('The fields above have changed')).toHaveCount(0)
+})

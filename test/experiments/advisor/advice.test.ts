@@ -1,0 +1,208 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { inProject } from '../../../scripts/project.mjs'
+import { compareFragment } from '../../../src/app/experiments/timeout/compare-link.ts'
+import { advise } from '../../../src/experiments/advisor/advice.ts'
+import {
+  candidatesIn,
+  DEFAULT_QUESTION,
+  simulatedTimes,
+  type TimeoutQuestion,
+  timeoutPlanOf,
+  timeoutQuestionOf,
+} from '../../../src/experiments/advisor/plan.ts'
+import { SYSTEMS } from '../../../src/experiments/advisor/systems.ts'
+import { toBlockResult } from '../../../src/experiments/sweep/block.ts'
+import { readPlan } from '../../../src/experiments/sweep/plan.ts'
+import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
+import { describeAdvice } from '../../../src/interop/config/describe.ts'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { readFragment } from '../../../src/session/share/link.ts'
+import { readComparison, twinOf } from '../../../src/session/twin/comparison.ts'
+import type { Result } from '../../../src/sim/core/result.ts'
+import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
+import { cli } from '../../support/cli.ts'
+
+function unwrap<T>(result: Result<T> | null): T {
+  if (!result?.ok) throw new Error(JSON.stringify(result))
+  return result.value
+}
+
+const planOf = (part: Partial<TimeoutQuestion>) =>
+  unwrap(readPlan(timeoutPlanOf({ ...DEFAULT_QUESTION, ...part }, registry), registry))
+
+/** Advises on invented runs: by cell, the detection time in seconds and how many pauses were fatal. */
+function answerFor(
+  part: Partial<TimeoutQuestion>,
+  runs: number,
+  cells: readonly (readonly [number, number])[],
+) {
+  const plan = planOf({ nodes: 200, ...part })
+  const found = cells.map(([seconds, fatal], cell) => {
+    const outcomes = Array.from({ length: runs }, (_, run) => ({
+      noticed: seconds * 1000,
+      falseDeaths: 0,
+      pausedDeaths: run < fatal ? 1 : 0,
+      bytes: 200 * 120 * 300,
+    }))
+    return toBlockResult(plan, { cell, block: 0 }, outcomes)
+  })
+  const advice = advise(plan, found, registry)
+  if (advice === null) throw new Error('there is no advice')
+  const answer = describeAdvice(advice, registry, enLazy)
+  return { ...advice, ...answer, sentence: answer.sentence.replaceAll('\u00a0', ' ') }
+}
+
+test.each(SYSTEMS)('$name has alternatives, and its plan gives back what was entered', (system) => {
+  const question = { ...DEFAULT_QUESTION, system, regionMs: 33, pausesPerDay: 0.5 }
+  const plan = planOf(question)
+  expect(plan.cells.length).toBeGreaterThanOrEqual(3)
+  expect(timeoutQuestionOf(plan, registry)).toEqual(question)
+})
+
+test('the current settings come first, then a timeout that outlasts the pause', () => {
+  expect(planOf({ nodes: 200, pauseMs: 15_000, settings: { suspicionMult: 3 } }).across.values).toEqual([
+    'Consul LAN, current (latency 1 ms, regions 0 ms, pause 15000 ms, 1 a day)',
+    'Consul LAN, suspicionMult 8',
+    'Consul LAN, suspicionMult 6',
+    'Consul LAN, suspicionMult 12',
+    'Consul LAN, roundMs 2000, probeTimeoutMs 1000',
+    'Consul LAN, suspicionMult 4',
+  ])
+})
+
+test("a longer probe interval leaves Consul's other defaults alone", () => {
+  expect(planOf({ settings: { roundMs: 3000 } }).cells[0]?.scenario.params).toMatchObject({
+    roundMs: 3000,
+    probeTimeoutMs: 500,
+    gossipIntervalMs: 200,
+    deadReclaimMs: 30_000,
+  })
+})
+
+test('only a node that pauses for longer than the suspicion timeout is declared dead', () => {
+  const valuesOf = (pauseMs: number) =>
+    runSweepBlock(planOf({ nodes: 6, loss: 0, trials: 2, pauseMs }), { cell: 0, block: 0 }).values
+  expect(valuesOf(30_000)).toMatchObject({ falseDeaths: [0, 0], pausedDeaths: [1, 1] })
+  expect(valuesOf(500)).toMatchObject({ falseDeaths: [0, 0], pausedDeaths: [0, 0] })
+})
+
+test('the fastest setting with the fewest false positives is recommended', () => {
+  const answer = answerFor({ pauseMs: 15_000 }, 10, [
+    [11, 10],
+    [20, 0],
+    [16, 2],
+    [30, 0],
+  ])
+  expect(answer.sentence).toBe(
+    'Set suspicion_mult = 8: false positives fall from about 200 a day to none in 10 runs, and detecting a real failure takes 20.0 s instead of 11.0 s.',
+  )
+  expect(answer.configuration).toBe('gossip_lan {\n  suspicion_mult = 8\n}')
+  // No event in 20 minutes allows 216 a day, and Wilson's bound on 0 of 10 pauses adds 43.
+  expect(answer.columns[1]?.figures.slice(1)).toEqual([
+    ['0', '(0 – 260)'],
+    ['0 of 10', ''],
+    ['300', '(300 – 300)'],
+  ])
+})
+
+test('a difference that may be chance keeps the current settings and offers more runs', () => {
+  const answer = answerFor({ pauseMs: 15_000 }, 10, [
+    [11, 4],
+    [20, 0],
+  ])
+  expect(answer).toMatchObject({ verdict: 'unclear', recommended: { cell: 0 }, moreTrials: 60 })
+  expect(answer.sentence).toContain(
+    '10 runs cannot tell their false positive rate from that of suspicion_mult = 8',
+  )
+  expect(
+    answerFor({}, 10, [
+      [11, 5],
+      [20, 0],
+    ]).verdict,
+  ).toBe('fewer')
+  expect(
+    answerFor({}, 10, [
+      [11, 10],
+      [20, 10],
+    ]).verdict,
+  ).toBe('no-better')
+})
+
+test('a faster timeout is recommended down to the default, but not below it', () => {
+  const cells = [
+    [30, 0],
+    [45, 0],
+    [60, 0],
+    [22, 0],
+  ] as const
+  expect(answerFor({ pauseMs: 0, settings: { suspicionMult: 12 } }, 10, cells)).toMatchObject({
+    verdict: 'faster',
+    recommended: { settings: { suspicionMult: 9 } },
+  })
+  expect(answerFor({ pauseMs: 0 }, 10, cells)).toMatchObject({ verdict: 'unclear', recommended: { cell: 0 } })
+  expect(answerFor({ pauseMs: 0 }, 10, cells.slice(0, 3)).verdict).toBe('no-false-positives')
+})
+
+test('a latency that ticks cannot express is stated', () => {
+  expect(answerFor({ settings: { roundMs: 5000 } }, 1, [[50, 0]]).notes.at(-1)).toContain(
+    '1 ms is simulated as 5 ms',
+  )
+  expect(answerFor({}, 1, [[11, 0]]).notes.join()).not.toContain('simulated as')
+})
+
+test('the comparison has the values that were entered', () => {
+  const [current, other] = candidatesIn(planOf({ nodes: 200, settings: { suspicionMult: 3 } }), registry)
+  if (!current || !other) throw new Error('there are no candidates')
+  const { scenario, looks } = unwrap(readFragment(compareFragment(current, other, registry), registry))
+  const comparison = readComparison(looks.twin ?? null, scenario, registry)
+  const twin = unwrap(comparison && twinOf(scenario, comparison, registry))
+  expect([scenario.params, twin.params]).toEqual([current.scenario.params, other.scenario.params])
+  expect(simulatedTimes(twin)).toEqual({ latencyMs: 1, regionMs: 0, pauseMs: 10_000 })
+  expect([looks.view, twin.nodes, twin.actions]).toEqual(['compare', 200, scenario.actions])
+})
+
+test('a plan of the former advisor names its systems, and takes the default as current', () => {
+  const raw = JSON.parse(readFileSync(inProject('docs/plans/timeouts.json'), 'utf8'))
+  const lan = raw.clusters['Consul LAN, suspicionMult 4']
+  raw.clusters['Consul LAN, suspicionMult 2'] = { ...lan, params: { ...lan.params, suspicionMult: 2 } }
+  raw.across.values.unshift('Consul LAN, suspicionMult 2')
+  const plan = unwrap(readPlan(raw, registry))
+  expect(candidatesIn(plan, registry).map(({ cell, system }) => `${cell} ${system.id}`)).toEqual([
+    '1 consul',
+    '0 consul',
+    '2 consul-wan',
+    '3 cassandra',
+    '4 redis',
+  ])
+  expect(timeoutQuestionOf(plan, registry)).toMatchObject({
+    nodes: 32,
+    loss: 2,
+    latencyMs: 10,
+    pauseMs: 5000,
+  })
+})
+
+test('the command prints the same answer as text and as JSON', async () => {
+  const stdin = 'encrypt = "hunter2"\ngossip_lan {\n  suspicion_mult = 2\n}'
+  const line = 'advise - --nodes 5 --trials 6 --pause-ms 8s'
+  const [text, json] = [await cli(line, { stdin }), await cli(`${line} --json`, { stdin })]
+  const report = JSON.parse(json.stdout)
+  expect(report).toMatchObject({
+    verdict: 'fewer',
+    recognised: [{ key: 'suspicion_mult', value: 2, line: 3 }],
+    current: { falsePositivesPerDay: { mean: 5 } },
+    recommended: { settings: { suspicion_mult: 8 }, falsePositivesPerDay: { mean: 0 } },
+  })
+  expect(text.stdout).toContain(report.sentence.replaceAll('\u00a0', ' '))
+  expect(text.stdout).toContain('gossip_lan {\n  suspicion_mult = 8\n}')
+  expect(text.stdout + json.stdout).not.toContain('hunter2')
+})
+
+test('the command names the line of a bad value', async () => {
+  expect(await cli('advise -', { stdin: '\ncluster-node-timeout 5s' })).toMatchObject({
+    code: 2,
+    stderr: 'error: standard input: Line 2: cluster-node-timeout must be a whole number.',
+  })
+  expect((await cli('advise -', { stdin: 'probe_interval = "300ms"' })).stderr).toContain('probe timeout')
+})
