@@ -118,9 +118,12 @@ export function describeAdvice(advice: Advice, registry: Registry, messages: Mes
       )
   })
   const highOf = ({ falsePositives }: CandidateResult): number => falsePositives.interval?.high ?? 0
+  const lowest = current.falsePositives.interval?.low ?? 0
   const notes = [
     timeout.notes.conditions(question.system.name, question),
+    ...(current.falsePositives.mean === 0 ? [timeout.notes.notReproduced] : []),
     timeout.notes.intervals,
+    ...(verdict === 'fewer' && highOf(recommended) >= lowest ? [timeout.notes.overlap] : []),
     ...(highOf(recommended) > highOf(current) ? [timeout.notes.widerInterval] : []),
     ...(recommended.bytes.mean > current.bytes.mean * NOTABLE_INCREASE ? [timeout.notes.moreTraffic] : []),
     ...(question.system.timeoutParam === null ? [timeout.notes.fixedTimeout(question.system.name)] : []),

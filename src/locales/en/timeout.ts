@@ -102,8 +102,12 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `${system} with ${number(nodes)} nodes, ${number(loss)}% loss and ${duration(latencyMs)} latency${regionMs > 0 ? `, in two regions ${duration(regionMs)} apart` : ''}. ${pauseMs > 0 ? `Each node pauses for ${duration(pauseMs)}, ${pausesPerDay === 1 ? 'once' : `${number(pausesPerDay)} times`} a day.` : 'No node pauses.'}`,
       intervals:
         'Parentheses give 90% confidence intervals. A run covers minutes, so the upper bound per day allows for false positives too rare to have appeared; more runs lower it.',
+      overlap:
+        'The intervals overlap for that reason, but in runs with the same seed the recommended settings clearly did better.',
+      notReproduced:
+        'If your cluster flaps all the same, enter longer pauses or more loss, or look for a blocked port.',
       widerInterval:
-        'The recommended settings have the higher upper bound only because their runs covered less simulated time.',
+        'The recommended settings have the higher upper bound only because their runs were fewer or shorter.',
       moreTraffic: 'The recommended settings send more traffic, because they probe or gossip more often.',
       fixedTimeout: (system: string): string =>
         `${system} has a fixed probe interval and suspicion timeout. Its ring’s heartbeat_timeout is not simulated.`,

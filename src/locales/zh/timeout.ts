@@ -71,7 +71,9 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         `${system}，${number(nodes)} 个节点，丢包率 ${number(loss)}%，延迟 ${duration(latencyMs)}${regionMs > 0 ? `，两个区域相隔 ${duration(regionMs)}` : ''}。${pauseMs > 0 ? `每个节点每天暂停 ${number(pausesPerDay)} 次，每次 ${duration(pauseMs)}。` : '没有节点暂停。'}`,
       intervals:
         '括号内为 90% 置信区间。一次运行只模拟几分钟，所以每天的上界包含了因过于罕见而未出现的误报；增加运行次数可以降低上界。',
-      widerInterval: '推荐设置的上界更高，只是因为它的运行覆盖的模拟时间更短。',
+      overlap: '两个区间因此有重叠，但在种子相同的运行中，推荐设置明显更好。',
+      notReproduced: '如果你的集群仍在抖动，请填入更长的暂停或更高的丢包率，或检查端口是否被阻断。',
+      widerInterval: '推荐设置的上界更高，只是因为它的运行更少或更短。',
       moreTraffic: '推荐设置的探测或 gossip 更频繁，因此流量更大。',
       fixedTimeout: (system) =>
         `${system} 的探测间隔和怀疑超时是固定的。其哈希环的 heartbeat_timeout 不在模拟范围内。`,

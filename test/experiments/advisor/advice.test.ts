@@ -98,6 +98,7 @@ test('the fastest setting with the fewest false positives is recommended', () =>
     'Set suspicion_mult = 8: false positives fall from about 200 a day to none in 10 runs, and detecting a real failure takes 20.0 s instead of 11.0 s.',
   )
   expect(answer.configuration).toBe('gossip_lan {\n  suspicion_mult = 8\n}')
+  expect(answer.notes).toContain(enLazy.timeout.notes.overlap)
   // No event in 20 minutes allows 216 a day, and Wilson's bound on 0 of 10 pauses adds 43.
   expect(answer.columns[1]?.figures.slice(1)).toEqual([
     ['0', '(0 – 260)'],
