@@ -100,7 +100,7 @@ export function createRecorder({
     cursor.recording.dispose()
     viewState.fit(scenario.nodes)
     cursor.continueIn(larger, seenTick)
-    store.set({ scenario, problem: null })
+    store.set({ scenario, kind: larger.kind, problem: null })
     early.forEach(recordCrash)
   }
 

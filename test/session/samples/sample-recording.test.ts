@@ -188,3 +188,12 @@ test('SWIM gets all cores but one, at most four; phones and full-list protocols 
   expect(workersOn({ cores: 16, isPhone: false }, { protocol: 'timestamps' })).toBe(1)
   expect(shardsFor(scenarioOf({ nodes: 3 }), 4), 'no shard is without nodes').toBe(3)
 })
+
+test('removing the join that made a cluster large returns to a full trace, and undo to samples', async () => {
+  const scenario = scenarioOf({ nodes: 5, actions: [{ at: 30, kind: 'join', node: 4, through: 0 }] })
+  const run = openLocalRun(scenario, { ...OPTIONS, registry: SMALL_REGISTRY })
+  await run.edit(0, null)
+  expect(stateOf(run)).toMatchObject({ kind: 'trace', scenario: { nodes: 4 } })
+  await run.undo()
+  expect(stateOf(run)).toMatchObject({ kind: 'samples', scenario: { nodes: 5 } })
+})
