@@ -20,20 +20,12 @@ import { LessonCard } from './lesson-card.tsx'
 import { type LessonSession, startLesson } from './lesson-session.ts'
 import { readLessonPosition, writeLessonPosition } from './lesson-url.ts'
 import { NextSteps } from './next-steps.tsx'
-import { LessonHeader } from './panel-parts.tsx'
+import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './progress.ts'
 import { waitForRestore } from './student-run.ts'
 
 const ChallengePanel = lazy(async () => (await import('./challenge-panel.tsx')).ChallengePanel)
 const TaskPanel = lazy(async () => (await import('./task-panel.tsx')).TaskPanel)
-
-interface Props {
-  readonly run: Run
-  /** The name of a lesson, challenge or task. It may come from a link, and so be unknown. */
-  readonly name: string
-  /** Opens another lesson, or closes this one if `name` is null. */
-  learn(name: string | null): void
-}
 
 interface OpenLesson {
   readonly title: string
@@ -46,13 +38,13 @@ interface OpenLesson {
 }
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
-export function LessonPanel(props: Props) {
+export function LessonPanel(props: LessonPanelProps) {
   // Two history entries can hold the same name with another position or another custom lesson.
   const navigations = useStore(route, (state) => state.navigations)
   return <NamedLesson key={navigations} {...props} />
 }
 
-function NamedLesson({ run, name, learn }: Props) {
+function NamedLesson({ run, name, learn }: LessonPanelProps) {
   const { pages, lessons, lessonTitles, challengeWords, taskWords } = useMessages()
   const heading =
     lessonTitles[name] ??
@@ -84,7 +76,7 @@ function NamedLesson({ run, name, learn }: Props) {
   )
 }
 
-interface ActiveLessonProps extends Omit<Props, 'learn'> {
+interface ActiveLessonProps extends Omit<LessonPanelProps, 'learn'> {
   close(): void
   finish(): void
 }

@@ -1,9 +1,17 @@
 /** Parts that the lesson, challenge and task panels share. */
 
-import type { RunProps } from '../../session/session.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useViewState } from '../../views/use-run.ts'
 import { NodePanel } from '../playground/node/node-panel.tsx'
+
+export interface LessonPanelProps {
+  readonly run: Run
+  /** The name of a lesson, challenge or task. It may come from a link, and so be unknown. */
+  readonly name: string
+  /** Opens another lesson, or closes this one if `name` is null. */
+  learn(name: string | null): void
+}
 
 interface HeaderProps {
   readonly title: string

@@ -4,7 +4,6 @@
 import './lesson-panel.css'
 import { useEffect, useMemo } from 'react'
 import { plantBug, TASK_PROTOCOL, TASKS, type Task } from '../../lessons/tasks.ts'
-import type { Run } from '../../session/session.ts'
 import { protocolListingOf } from '../../sim/script/listings/registry.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { EXTRA_WIDE } from '../../ui/use-media.ts'
@@ -12,20 +11,12 @@ import { useRun } from '../../views/use-run.ts'
 import { BackToOwnRun, CannotRun, ScriptResults } from '../playground/script/script-results.tsx'
 import { useScriptTests } from '../playground/script/use-script-tests.ts'
 import { navigate } from '../route.ts'
-import { LessonHeader } from './panel-parts.tsx'
+import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { completedLessons, markCompleted, TASK_PREFIX } from './progress.ts'
 import { useChallengeRun } from './use-challenge-run.ts'
 
-interface Props {
-  readonly run: Run
-  /** The task's name. It may come from a link, and so be unknown. */
-  readonly name: string
-  /** Opens another lesson or task, or closes this one if `name` is null. */
-  learn(name: string | null): void
-}
-
 /** Opens the named task, or closes the panel if there is none. */
-export function TaskPanel({ run, name, learn }: Props) {
+export function TaskPanel({ run, name, learn }: LessonPanelProps) {
   const task = TASKS.find((one) => one.name === name)
   useEffect(() => {
     if (!task) navigate({}, { replace: true })
@@ -33,7 +24,7 @@ export function TaskPanel({ run, name, learn }: Props) {
   return task ? <OpenTask run={run} task={task} learn={learn} /> : null
 }
 
-interface OpenProps extends Omit<Props, 'name'> {
+interface OpenProps extends Omit<LessonPanelProps, 'name'> {
   readonly task: Task
 }
 
@@ -98,7 +89,7 @@ function OpenTask({ run, task, learn }: OpenProps) {
 }
 
 /** Links to the next unsolved task, wrapping around to the first. */
-function NextTask({ after, learn }: { readonly after: Task; readonly learn: Props['learn'] }) {
+function NextTask({ after, learn }: { readonly after: Task; readonly learn: LessonPanelProps['learn'] }) {
   const { ownText, taskWords } = useMessages()
   const done = completedLessons()
   const index = TASKS.indexOf(after)

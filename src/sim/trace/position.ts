@@ -3,7 +3,7 @@
  * tick 12. A tick consists of steps, each one action of a node or the loss of one message, and k of tick 12's
  * m steps have happened at 12 + k/m. Every message therefore has its own position.
  */
-import { type EventListener, readEvents, type WordSpan } from './reader.ts'
+import { type EventListener, readEvents } from './reader.ts'
 
 /** The event that starts a step. `pause` covers both pausing and resuming. */
 export type StepKind = 'up' | 'down' | 'wake' | 'deliver' | 'drop' | 'pause'
@@ -39,11 +39,6 @@ export function wordsBefore(words: Uint32Array, position: number): number {
   const starts = stepStarts(words, tick, start)
   const done = Math.floor(fraction * (starts.length - 1) + EPSILON)
   return done === 0 ? start : (starts[done] as number)
-}
-
-/** The words between two positions of one round. */
-export function wordsBetween(words: Uint32Array, from: number, to: number): WordSpan {
-  return { start: wordsBefore(words, from), end: wordsBefore(words, to), tick: Math.floor(from) }
 }
 
 /** The step in which a message is delivered or lost. */

@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
-import { messagePositions, wordsBefore, wordsBetween } from '../../../src/sim/trace/position.ts'
+import { messagePositions, wordsBefore } from '../../../src/sim/trace/position.ts'
 import { readEvents } from '../../../src/sim/trace/reader.ts'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
+
+/** The words between two positions of one round. */
+function wordsBetween(words: Uint32Array, from: number, to: number) {
+  return { start: wordsBefore(words, from), end: wordsBefore(words, to), tick: Math.floor(from) }
+}
 
 const scenario = scenarioOf({
   nodes: 6,
