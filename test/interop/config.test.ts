@@ -24,6 +24,10 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['retry_join = [\n"a",\n"b"\n]\n"gossip_lan" = [{ gossip_nodes = 5 }]', 'consul gossip_nodes=5@5'],
   ["consul agent -hcl='gossip_wan { suspicion_mult = 5 }'", 'consul-wan suspicion_mult=5@1'],
   ['config = <<EOF\ngossip_wan {\n  gossip_nodes = 5\n}\nEOF', 'consul-wan gossip_nodes=5@3'],
+  ['gossip_lan {\n  suspicion_mult 6\n}', 'consul suspicion_mult=6@2'],
+  ['```yaml\nmemberlist:\n  gossip_nodes: 5\n```', 'loki gossip_nodes=5@3'],
+  ['retransmit_factor: 2', 'loki retransmit_factor=2@1'],
+  ['{"server": true, "datacenter": "dc1"}', 'consul'],
   ['suspicion_mult = 5', 'consul suspicion_mult=5@1'],
   [
     '\ufeff{\n"ports": {"http": 1},\n"gossip_lan": {\n"probe_interval": "0m2s", // why\n}}',
@@ -105,8 +109,12 @@ test('no text of the file is in the result', () => {
 })
 
 test('oversized and deeply nested text gets an error', () => {
-  expect(summary('x'.repeat(MAX_CONFIG_LENGTH + 1))).toBe('too-long')
-  expect(summary(`{"gossip_lan":${'['.repeat(100_000)}`)).toBe('syntax@1')
+  expect(summary('#'.repeat(MAX_CONFIG_LENGTH + 1))).toBe('too-long')
+  expect(summary('x'.repeat(100_001))).toBe('too-long')
+  expect(summary(`${'# note\n'.repeat(40_000)}phi_convict_threshold: 9`)).toBe(
+    'cassandra phi_convict_threshold=9@40001',
+  )
+  expect(summary(`{"gossip_lan":${'['.repeat(90_000)}`)).toBe('syntax@1')
 })
 
 test.each(SYSTEMS.slice(0, 8))('what is written for $name is read back', (system) => {

@@ -113,6 +113,9 @@ export function parseBlocks(text: string): Parsed {
     const path = join(open.at(-1) ?? '', key).replace(/\.$/, '')
     if (isWord(token)) {
       const isContinued = key !== '' && tokens[at - 1]?.text !== '\n'
+      // A forgotten `=` must not hide the setting.
+      if (isContinued && /^[\n}]?$/.test(tokens[at + 1]?.text ?? ''))
+        entries.push({ path, text: unquote(token), line: token.line })
       key = isContinued
         ? join(key, unquote(token))
             .replace(/\.{2,}/g, '.')

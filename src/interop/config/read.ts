@@ -7,6 +7,8 @@ import { type Entry, type Parsed, parseBlocks, parseJson, parseYaml } from './en
 
 /** The stock redis.conf and cassandra.yaml have about 100,000 characters. */
 export const MAX_CONFIG_LENGTH = 300_000
+/** Most of that is comments. The rest is slow to parse, and the page parses it as you type. */
+const MAX_CODE_LENGTH = 100_000
 
 export interface FoundSetting {
   readonly setting: Setting
@@ -47,17 +49,17 @@ interface Syntax {
   flag?(key: string): string
 }
 
-/** By the systems' ids. A bare key, as in an excerpt, belongs to the first system that has it. */
+/** By the systems' ids. A bare key, as in an excerpt, belongs to every system that has it. */
 const SYNTAXES: Readonly<Record<string, Syntax>> = {
   consul: {
     parent: /(^|(^|\.)gossip_lan\.)$/,
     marker:
-      /\b(gossip_lan|retry_join|bootstrap_expect|ui_config|client_addr|datacenter"?\s*=|encrypt"?\s*[=:])/,
+      /\b(gossip_lan|retry_join|bootstrap_expect|ui_config|client_addr|data_dir|datacenter(":|\s*=)|encrypt"?\s*[=:])/,
   },
   'consul-wan': { parent: /(^|\.)gossip_wan\.$/, marker: /\bgossip_wan\b/ },
   loki: {
-    parent: /(^|\.)memberlist\.$/,
-    marker: /\b(memberlist"?:|join_members|memberlist\.join|schema_config)/,
+    parent: /(^|(^|\.)memberlist\.)$/,
+    marker: /\b(memberlist"?:|join_members|memberlist\.join|schema_config|auth_enabled)/,
     flag: (key) => `memberlist.${key.replace('pull_push', 'pullpush').replaceAll('_', '-')}`,
   },
   alertmanager: {
@@ -66,7 +68,11 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
     flag: (key) => `cluster.${key}`,
   },
   cassandra: { parent: /(^|\.)$/, marker: /\b(seed_provider|endpoint_snitch|num_tokens|commitlog_sync)\b/ },
-  redis: { parent: /(^|\.)$/, marker: /\bcluster-(enabled|config-file)\b/, flag: (key) => key },
+  redis: {
+    parent: /(^|\.)$/,
+    marker: /\b(cluster-enabled|cluster-config-file|appendonly)\b/,
+    flag: (key) => key,
+  },
   akka: { parent: /(^|\.)akka\.cluster\.failure-detector\.$/, marker: /(^|[\s"])akka["\s]*[.{:=]/ },
   pekko: {
     parent: /((^|\.)pekko\.cluster\.|^cluster\.|^)failure-detector\.$/,
@@ -77,7 +83,8 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
 /** Only Nomad has blocks of these names. */
 const NOMAD = /^[ \t]*(server|client|server_join)[ \t]*\{/m
 /** Text without any of these has no setting that needs a parser. */
-const KEYWORDS = /gossip_|probe[_-]|_mult|memberlist|phi_convict|failure-detector|cluster\.\w+-\w+: /
+const KEYWORDS =
+  /gossip_|probe[_-]|_mult|retransmit_|pull_push_|_reclaim_|memberlist|phi_convict|failure-detector|cluster\.\w+-\w+: /
 
 /** Detects the system and reads its settings. Never throws. */
 export function readConfig(input: string): Config {
@@ -86,9 +93,12 @@ export function readConfig(input: string): Config {
   const text = input
     .replace(/^\ufeff/, '')
     .replace(/\r\n?/g, '\n')
+    .replace(/^```\w*$/gm, '')
     .replace(/[“”]/g, '"')
     .replaceAll('\u00a0', ' ')
   const code = text.replace(/(^|[ \t])(#|\/\/).*/gm, '')
+  if (code.replace(/\s/g, '').length > MAX_CODE_LENGTH)
+    return { systems: [], errors: [{ code: 'too-long', maximum: MAX_CODE_LENGTH }] }
   const { entries, errorLine } = parseAny(text, 0)
   const errors: ConfigError[] = errorLine === null ? [] : [{ code: 'syntax', line: errorLine }]
   const systems = SYSTEMS.flatMap((system) => {
