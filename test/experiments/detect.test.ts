@@ -22,7 +22,8 @@ describe('a simulated memberlist cluster detects failures like a real one', () =
   measured(
     'of eight members: the first after 2.07 periods, all after 6.22',
     async () => {
-      const trials = IS_FULL ? 400 : 40
+      // Late nacks make a rare trial very long, so the standard deviation needs many.
+      const trials = IS_FULL ? 1000 : 40
       const { firstSuspicion, allDead, unfinished } = await detect(
         `--protocol swim --nodes 8 --trials ${trials} --seed 1 --param dialect=memberlist --quiet-rounds 1`,
       )
