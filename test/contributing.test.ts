@@ -39,7 +39,7 @@ function beliefsAfter(kind: string, protocol: Protocol<never>, faults: readonly 
   const registry = { ...LOCAL_REGISTRY, protocols: [protocol], faults }
   const raw = { protocol: protocol.name, nodes: 4, actions: [{ at: 100, kind, node: 1 }] }
   const read = readScenario(raw, registry)
-  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
   const engine = createLocalEngine({ scenario: read.value, registry })
   engine.run(200)
   return [engine.hosts[0]?.members().beliefs[1], engine.hosts[1]?.members().beliefs[0]]

@@ -36,7 +36,7 @@ const openTasks = (): void => navigate({ page: 'lessons', at: 'tasks' })
 
 /** Lays out the current page and tracks which dialog is open. */
 export function App({ run }: RunProps) {
-  const words = useMessages()
+  const t = useMessages()
   const [open, setOpen] = useState<OpenDialog | null>(null)
   const page = useStore(route, (state) => state.page)
   const lesson = useStore(route, (state) => state.lesson)
@@ -74,7 +74,7 @@ export function App({ run }: RunProps) {
     <OpenMenuContext value={point}>
       <div className="page">
         <button type="button" className="skip" onClick={() => (content.current ?? main.current)?.focus()}>
-          {Page ? words.skipToContent : words.skip}
+          {Page ? t.skipToContent : t.skip}
         </button>
         <Header
           run={run}

@@ -6,7 +6,7 @@ import type { ViewStateStore } from '../session/view-state.ts'
 import type { Preferences } from './preferences.ts'
 
 export interface PageLanguage {
-  readonly words: Messages
+  readonly t: Messages
 }
 
 /** Loads the current language and follows later changes. Keeps the document's title and `lang` in step. */
@@ -17,9 +17,9 @@ export async function openPageLanguage(
   const requestedLanguage = (): Language =>
     LANGUAGES.find((language) => language === viewState.get().language) ?? preferences.get().language
   let wanted = requestedLanguage()
-  const store = createStore<PageLanguage>({ words: await loadMessages(wanted) })
+  const store = createStore<PageLanguage>({ t: await loadMessages(wanted) })
   const name = (): void => {
-    const { title, language } = store.get().words
+    const { title, language } = store.get().t
     document.title = title
     document.documentElement.lang = LANGUAGE_TAGS[language]
   }
@@ -28,9 +28,9 @@ export async function openPageLanguage(
     if (language === wanted) return
     wanted = language
     // Load the lazy messages too, so that no open component stays in the old language.
-    const [words] = await Promise.all([loadMessages(language), loadAllMessages(language)])
+    const [t] = await Promise.all([loadMessages(language), loadAllMessages(language)])
     // The user may have picked another language while this one loaded.
-    if (wanted === language) store.set({ words })
+    if (wanted === language) store.set({ t })
   }
   // If a language fails to load, the page stays in the current one.
   const change = (): void => void follow().catch(() => undefined)

@@ -15,10 +15,10 @@ interface Props {
 
 /** Provides the messages and the preferences to the page. */
 export function Shell({ run, preferences, pageLanguage }: Props) {
-  const words = useStore(pageLanguage, (language) => language.words)
+  const t = useStore(pageLanguage, (language) => language.t)
   return (
     <PreferencesContext value={preferences}>
-      <MessagesContext value={words}>
+      <MessagesContext value={t}>
         <App run={run} />
       </MessagesContext>
     </PreferencesContext>

@@ -22,7 +22,7 @@ export class CliError extends Error {
 /** Returns the value, or throws the problem as a sentence. `source` names the file that it came from. */
 export function unwrap<T>(result: Result<T>, source?: string): T {
   if (result.ok) return result.value
-  const sentence = describeError(result.problem)
+  const sentence = describeError(result.error)
   throw new CliError(source === undefined ? sentence : `${source}: ${sentence}`)
 }
 

@@ -20,7 +20,7 @@ const plain = (text: string): string => text.replace(/[~=#{}:\\]/g, (sign) => `\
 /** Runs a question to its answer, on one thread. */
 const play = (question: Question): { readonly played: ScenarioTrace; readonly tick: number } => {
   const scenario = readScenario(question.scenario, LOCAL_REGISTRY)
-  if (!scenario.ok) throw new Error(scenario.problem.code)
+  if (!scenario.ok) throw new Error(scenario.error.code)
   const { nodes, params } = scenario.value
   const trace = createTrace({ nodes, ticksPerRound: params.ticksPerRound })
   const engine = createLocalEngine({ scenario: scenario.value, registry: LOCAL_REGISTRY })
@@ -55,16 +55,16 @@ const answersOf = ({ form }: Question, answer: Answer, said: QuestionText): stri
 
 /** All questions in a language. */
 export const gift = async (language: Language): Promise<string> => {
-  const words = await loadAllMessages(language)
+  const t = await loadAllMessages(language)
   const parts: string[] = []
   for (const { name, load } of LESSONS) {
     const [{ questions }, texts] = await load()
-    const title = words.lessonTitles[name]?.title ?? name
+    const title = t.lessonTitles[name]?.title ?? name
     for (const [at, question] of questions.entries()) {
       const said = texts[language].questions[at]
       if (said === undefined) continue
       const { played, tick } = play(question)
-      const happened = fillFigures(said.happened, question.figures(played, tick), words)
+      const happened = fillFigures(said.happened, question.figures(played, tick), t)
       const unit = question.form.kind === 'number' ? ` (${question.form.unit})` : ''
       const answers = answersOf(question, question.answer(played, tick), said)
       const why = plain(`${happened} ${said.why}`)

@@ -12,7 +12,7 @@ import {
 } from '../formats/reader.ts'
 import { err, ok, type Result } from '../sim/core/result.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Context } from './context.ts'
 import { CliError, reasonOf, unwrap } from './errors.ts'
 
@@ -29,7 +29,7 @@ export async function loadFile<K extends Kind>(
   path: string,
   kinds: readonly K[],
   context: Context,
-  registry = CROWD_REGISTRY,
+  registry = LARGE_CLUSTER_REGISTRY,
 ): Promise<ContentOf<K>> {
   const bytes = await readBytes(
     path,
@@ -38,8 +38,8 @@ export async function loadFile<K extends Kind>(
   )
   const source = nameOf(path)
   const read = bytes.ok ? readFile(bytes.value, kinds, { registry }) : bytes
-  if (!read.ok && kinds.join() === 'results' && read.problem.code === 'wrong-kind')
-    throw new CliError(`${source} is not a results file written by sweep. ${describeError(read.problem)}`)
+  if (!read.ok && kinds.join() === 'results' && read.error.code === 'wrong-kind')
+    throw new CliError(`${source} is not a results file written by sweep. ${describeError(read.error)}`)
   const content = unwrap(read, source)
   for (const warning of content.warnings) context.stderr(`warning: ${source}: ${describeError(warning)}\n`)
   return content

@@ -8,7 +8,7 @@ import {
   type FastEngineOptions,
   supportsFastEngine,
 } from '../sim/engine/fast/fast-engine.ts'
-import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
 import { timestamps } from '../sim/protocols/timestamps.ts'
 
@@ -29,7 +29,7 @@ export function quietScenario(
     params: { ...params, latencyMinTicks: 1, latencyMaxTicks: 1 },
     actions,
   }
-  return readScenario(raw, CROWD_REGISTRY)
+  return readScenario(raw, LARGE_CLUSTER_REGISTRY)
 }
 
 /** Creates an engine that records no trace: the fast engine if it supports the scenario. */

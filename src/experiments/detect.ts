@@ -8,7 +8,7 @@ import { createRng } from '../sim/core/rng.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { createLargeClusterEngine, hasCompactVariant } from '../sim/engine/fast/large-cluster.ts'
-import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { MAX_COPIED_NODES } from './cluster.ts'
 import { measureSteadyState, type SteadyState } from './counters.ts'
 import {
@@ -79,7 +79,7 @@ export function detect(
   const base = { protocol: protocol.name, nodes, seed }
   const isLarge = nodes > MAX_COPIED_NODES && hasCompactVariant(protocol.name)
   const params = { ...NETWORK, ...protocol.measured, ...(isLarge && startAcquainted(protocol)), ...given }
-  const registry = isLarge ? CROWD_REGISTRY : LOCAL_REGISTRY
+  const registry = isLarge ? LARGE_CLUSTER_REGISTRY : LOCAL_REGISTRY
   const scenario = readScenario({ ...base, params, actions: lossActions(loss) }, registry)
   if (!scenario.ok) return scenario
   if (isLarge) {

@@ -8,7 +8,7 @@ import { ok, type Result } from '../sim/core/result.ts'
 import { createRng } from '../sim/core/rng.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
-import { CROWD_REGISTRY } from '../sim/engine/registry.ts'
+import { LARGE_CLUSTER_REGISTRY } from '../sim/engine/registry.ts'
 import { INFECTIVE, rumour as protocol, type RumourState, SUSCEPTIBLE } from '../sim/protocols/rumour.ts'
 import { createUntracedEngine } from './cluster.ts'
 import { type OnProgress, runTrials } from './progress.ts'
@@ -42,7 +42,7 @@ export function measureRumour(
   onProgress?: OnProgress,
 ): Result<RumourReport> {
   const params = { ...overrides, ticksPerRound: TICKS_PER_ROUND, latencyMinTicks: 1, latencyMaxTicks: 1 }
-  const scenario = readScenario({ protocol: protocol.name, nodes, params }, CROWD_REGISTRY)
+  const scenario = readScenario({ protocol: protocol.name, nodes, params }, LARGE_CLUSTER_REGISTRY)
   if (!scenario.ok) return scenario
   const ends = runTrials(
     trials,

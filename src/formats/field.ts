@@ -31,11 +31,11 @@ const MAX_WARNINGS = 20
 const MAX_REMARKS = 50
 
 export class Rejection extends Error {
-  readonly problem: InputError
+  readonly error: InputError
 
-  constructor(problem: InputError) {
-    super(problem.code)
-    this.problem = problem
+  constructor(error: InputError) {
+    super(error.code)
+    this.error = error
   }
 }
 
@@ -44,7 +44,7 @@ export function attempt<T>(read: () => T): Result<T> {
   try {
     return ok(read())
   } catch (error) {
-    if (error instanceof Rejection) return { ok: false, problem: error.problem }
+    if (error instanceof Rejection) return { ok: false, error: error.error }
     throw error
   }
 }
@@ -75,7 +75,7 @@ export function warn(field: Field, code: InputErrorCode, details: Details = {}):
 
 /** Returns the result's value, or rejects the field with its error. */
 export function check<T>(field: Field, result: Result<T>): T {
-  return result.ok ? result.value : reject(field, result.problem.code, result.problem.values)
+  return result.ok ? result.value : reject(field, result.error.code, result.error.values)
 }
 
 /** The details of an error about an unknown name: the names that exist, and the nearest one. */

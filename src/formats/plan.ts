@@ -115,12 +115,12 @@ export function readWrittenPlan(field: Field, registry: Registry): WrittenPlan {
       checkScenario(cluster ? clusterField(String(cluster.value)) : base, scenario, registry),
     )
     if (read.ok) return read
-    const name = nameIn(read.problem)
+    const name = nameIn(read.error)
     const blamed = given.find(
       ({ axis }) => axis?.name === name || (axis?.name === LOSS.name && name === 'percent'),
     )
     const item = blamed?.axis?.items[blamed.values?.indexOf(blamed.value ?? '') ?? 0]
-    return item ? reject(item, read.problem.code, read.problem.values) : read
+    return item ? reject(item, read.error.code, read.error.values) : read
   }
   return { plan: check(field, readPlan(clean, registry, readCell)), text: JSON.stringify(clean) }
 }

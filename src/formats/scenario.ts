@@ -87,15 +87,15 @@ export function checkScenario(field: Field, clean: RawScenario, registry: Regist
   if (read.ok) return read.value
   const bare = readScenario({ ...clean, actions: [] }, registry)
   if (!bare.ok) {
-    const name = nameIn(bare.problem)
+    const name = nameIn(bare.error)
     const isParameter = matchName(name, SCENARIO_KEYS) === undefined
-    return rejectInside(isParameter ? childOf(field, 'params') : field, bare.problem)
+    return rejectInside(isParameter ? childOf(field, 'params') : field, bare.error)
   }
   const actions: readonly unknown[] = Array.isArray(clean.actions) ? clean.actions : []
   const context = { faults: registry.faults, nodes: bare.value.nodes }
   const index = actions.findIndex((action) => !readAction(action, context).ok)
   const list = childOf(field, 'actions')
-  return rejectInside(index < 0 ? list : childOf(list, index), read.problem)
+  return rejectInside(index < 0 ? list : childOf(list, index), read.error)
 }
 
 /** The key that an error is about. */
@@ -104,10 +104,10 @@ export function nameIn({ values }: InputError): string | undefined {
 }
 
 /** Rejects the key of an object that the error names, or else the object. */
-function rejectInside(parent: Field, problem: InputError): never {
-  const name = nameIn(problem)
-  const isAbsent = name === undefined || problem.code === 'missing' || problem.code === 'unknown-parameter'
-  return reject(isAbsent ? parent : childOf(parent, name), problem.code, problem.values)
+function rejectInside(parent: Field, error: InputError): never {
+  const name = nameIn(error)
+  const isAbsent = name === undefined || error.code === 'missing' || error.code === 'unknown-parameter'
+  return reject(isAbsent ? parent : childOf(parent, name), error.code, error.values)
 }
 
 /** The parameters of several protocols, each name once and with the choices of all. */
@@ -182,7 +182,7 @@ function cleanParams(
   const timeBaseOf: TimeBaseOf = () => {
     if (varied.timeBase || timeBase) return timeBase
     const read = readParams(declared, basis)
-    if (!read.ok) return rejectInside(field, read.problem)
+    if (!read.ok) return rejectInside(field, read.error)
     timeBase = { roundMs: Number(read.value.roundMs), ticksPerRound: Number(read.value.ticksPerRound) }
     return timeBase
   }

@@ -107,7 +107,7 @@ export function realNodeScenario(profile: JoinOptions['profile'], name: string):
     },
     LOCAL_REGISTRY,
   )
-  if (!scenario.ok) throw new Error(`no scenario for a real cluster: ${scenario.problem.code}`)
+  if (!scenario.ok) throw new Error(`no scenario for a real cluster: ${scenario.error.code}`)
   return scenario.value
 }
 

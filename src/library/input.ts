@@ -33,5 +33,5 @@ export interface ActionInput {
 /** Returns the value, or throws an error that says what is wrong. */
 export function orThrow<T>(result: Result<T>): T {
   if (result.ok) return result.value
-  throw new Error(describeError(result.problem))
+  throw new Error(describeError(result.error))
 }

@@ -26,7 +26,7 @@ import { en } from './en.ts'
 import { faultNames } from './label.ts'
 
 const { format } = en
-const faultWords = enFaults(format)
+const faultMessages = enFaults(format)
 
 export const enLazy = {
   ...en,
@@ -42,29 +42,29 @@ export const enLazy = {
   ...enTimeout(format),
   experiments: enExperiments(format),
   /** By kind. */
-  faultWords,
+  faultMessages,
   faultFields: enFaultFields,
-  faults: faultNames(faultWords),
+  faults: faultNames(faultMessages),
   acting: enFaultMenu(format),
   exports: enExportNames,
   recording: enSharing(format),
   lessons: enLessons(format),
   lessonTitles: enLessonTitles,
-  challengeWords: enChallenges,
-  taskWords: enTasks,
+  challengeMessages: enChallenges,
+  taskMessages: enTasks,
   help: enHelp,
   guide: enGuide,
   glossary: enGlossary,
   parameters: enParameters,
   numbers: enNumbers,
-  problems: enErrors(format, { ...enFaultFields, ...enParameters }),
+  errors: enErrors(format, { ...enFaultFields, ...enParameters }),
   protocols: enProtocols,
   swim: enSwim(format),
   code: enCodeErrors(format),
   codeView: enCodeView(format),
   largeCluster: enLargeCluster(format),
   codeNames: enBuiltins,
-  codeWords: enKeywords,
+  codeMessages: enKeywords,
   ownText: enScriptTests(format),
 }
 

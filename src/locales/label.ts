@@ -9,52 +9,48 @@ import type { ErrorMessages, FaultText, ParameterText } from './types.ts'
 const MAX_NAME_LENGTH = 40
 
 /** Returns the label of a parameter, or its declared name if it has none. */
-export function parameterLabel(words: Readonly<Record<string, ParameterText>>, name: string): string {
-  return (Object.hasOwn(words, name) ? words[name]?.label : undefined) ?? name.slice(0, MAX_NAME_LENGTH)
+export function parameterLabel(t: Readonly<Record<string, ParameterText>>, name: string): string {
+  return (Object.hasOwn(t, name) ? t[name]?.label : undefined) ?? name.slice(0, MAX_NAME_LENGTH)
 }
 
 /** Returns the label of a choice, or its declared name if it has none. */
 export function choiceLabel(
-  words: Readonly<Record<string, Readonly<Record<string, string>>>>,
+  t: Readonly<Record<string, Readonly<Record<string, string>>>>,
   name: string,
   choice: string,
 ): string {
-  const choices = Object.hasOwn(words, name) ? words[name] : undefined
+  const choices = Object.hasOwn(t, name) ? t[name] : undefined
   return choices ? lookUpLabel(choices, choice) : choice
 }
 
 /** Returns the display name of a protocol, or its declared name if it has none. */
-export function protocolName(words: Readonly<Record<string, string>>, name: string): string {
-  return lookUpLabel(words, name).slice(0, MAX_NAME_LENGTH)
+export function protocolName(t: Readonly<Record<string, string>>, name: string): string {
+  return lookUpLabel(t, name).slice(0, MAX_NAME_LENGTH)
 }
 
 /** Returns the display name of a message kind. User-defined kinds are not translated. */
 export function kindName(
-  words: Readonly<Record<string, string>>,
+  t: Readonly<Record<string, string>>,
   kind: Pick<MessageKind, 'name' | 'isOwn'> | undefined,
 ): string {
   if (kind === undefined) return ''
-  return kind.isOwn ? kind.name : lookUpLabel(words, kind.name)
+  return kind.isOwn ? kind.name : lookUpLabel(t, kind.name)
 }
 
 /** Returns the display names of the faults, by kind. */
-export function faultNames(words: Readonly<Record<string, FaultText>>): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(words).map(([kind, { name }]) => [kind, name]))
+export function faultNames(t: Readonly<Record<string, FaultText>>): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(t).map(([kind, { name }]) => [kind, name]))
 }
 
 /** Returns a short label for an action and its target, or just its kind if that is unknown. */
-export function actionLabel(
-  words: Readonly<Record<string, FaultText>>,
-  action: Action,
-  pace: TimeBase,
-): string {
-  const found = Object.hasOwn(words, action.kind) ? words[action.kind] : undefined
+export function actionLabel(t: Readonly<Record<string, FaultText>>, action: Action, pace: TimeBase): string {
+  const found = Object.hasOwn(t, action.kind) ? t[action.kind] : undefined
   return found ? found.of(action, pace) : action.kind.slice(0, MAX_NAME_LENGTH)
 }
 
 /** Looks up `name` in a table, falling back to `name` itself. */
-export function lookUpLabel(words: Readonly<Record<string, string>>, name: string): string {
-  return (Object.hasOwn(words, name) ? words[name] : undefined) ?? name
+export function lookUpLabel(t: Readonly<Record<string, string>>, name: string): string {
+  return (Object.hasOwn(t, name) ? t[name] : undefined) ?? name
 }
 
 /** Passes every error's sentence through `wrap`, which adds what all errors can have, such as a place. */

@@ -27,7 +27,7 @@ import { zhTimeout } from './zh/timeout.ts'
 import { zh } from './zh.ts'
 
 const { format } = zh
-const faultWords = zhFaults(format)
+const faultMessages = zhFaults(format)
 
 export const zhLazy: Messages = {
   ...zh,
@@ -42,28 +42,28 @@ export const zhLazy: Messages = {
   ...zhMeasure(format),
   ...zhTimeout(format),
   experiments: zhExperiments(format),
-  faultWords,
+  faultMessages,
   faultFields: zhFaultFields,
-  faults: faultNames(faultWords),
+  faults: faultNames(faultMessages),
   acting: zhFaultMenu(format),
   exports: zhExportNames,
   recording: zhSharing(format),
   lessons: zhLessons(format),
   lessonTitles: zhLessonTitles,
-  challengeWords: zhChallenges,
-  taskWords: zhTasks,
+  challengeMessages: zhChallenges,
+  taskMessages: zhTasks,
   help: zhHelp,
   guide: zhGuide,
   glossary: zhGlossary,
   parameters: zhParameters,
   numbers: zhNumbers,
-  problems: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
+  errors: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
   protocols: zhProtocols,
   swim: zhSwim(format),
   code: zhCodeErrors(format),
   codeView: zhCodeView(format),
   largeCluster: zhLargeCluster(format),
   codeNames: zhBuiltins,
-  codeWords: zhKeywords,
+  codeMessages: zhKeywords,
   ownText: zhScriptTests(format),
 }

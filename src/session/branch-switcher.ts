@@ -58,7 +58,7 @@ export function createBranchSwitcher({
     viewState.leave()
     if (recordingKindOf(scenario, registry) !== 'trace') viewState.set({ twin: null })
     const opened = { branches, branch: id, previous, scenario }
-    store.set({ ...opened, status: 'starting', failure: null, crashes: [], problem: null })
+    store.set({ ...opened, status: 'starting', failure: null, crashes: [], error: null })
     recorder.begin(scenario, seenTick)
   }
   const savedBranches = (): readonly Branch[] => {

@@ -40,7 +40,7 @@ export function createRecorder({
   startWorkers,
   ...options
 }: RecorderOptions): Recorder {
-  const onError = (problem: InputError): void => store.set({ problem })
+  const onError = (error: InputError): void => store.set({ error })
   const recordCrash = (crash: Crash): void => {
     let { scenario, crashes } = store.get()
     if (!crash.recurs)
@@ -100,7 +100,7 @@ export function createRecorder({
     cursor.recording.dispose()
     viewState.fit(scenario.nodes)
     cursor.continueIn(larger, seenTick)
-    store.set({ scenario, kind: larger.kind, problem: null })
+    store.set({ scenario, kind: larger.kind, error: null })
     early.forEach(recordCrash)
   }
 
@@ -117,7 +117,7 @@ export function createRecorder({
       const cursorTick = Math.min(Math.max(cursor.store.get().cursorTick, shownTick), seenTick)
       const round = Math.ceil(cursorTick / ticksPerRound)
       if (scenario.nodes !== nodes) return grow(scenario, round, seenTick)
-      store.set({ scenario, problem: null })
+      store.set({ scenario, error: null })
       await recording.fork(scenario, tick, round)
       cursor.rewind(tick, seenTick)
     },

@@ -88,7 +88,7 @@ export interface RunOptions {
   /** The position and view state from a link. Defaults to the start. */
   readonly shared?: SharedRun
   /** An error to show from the start, such as a broken link. */
-  readonly problem?: InputError | null
+  readonly error?: InputError | null
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes?: number | undefined
   /** The nodes start only after this promise resolves. */
@@ -99,14 +99,14 @@ const DEFAULT_DEVICE: Device = { cores: 1, isPhone: false }
 
 /** Creates a session and starts its engine. */
 export function createRun({ registry, startEngine, scenario, ...options }: RunOptions): Run {
-  const { shared, problem = null, budgetBytes, after, startWorkers, device = DEFAULT_DEVICE } = options
+  const { shared, error = null, budgetBytes, after, startWorkers, device = DEFAULT_DEVICE } = options
   const loadRegistry = withLargeClusters(registry, device)
-  const store = createStore<RunState>({ ...initialRunState(scenario), problem })
+  const store = createStore<RunState>({ ...initialRunState(scenario), error })
   const viewState = createViewState(options.viewState)
   const enqueue = createCommandQueue()
-  const showError = (problem: InputError): void => store.set({ problem })
+  const showError = (error: InputError): void => store.set({ error })
   const reportError = <T>(result: Result<T>): Result<T> => {
-    if (!result.ok) showError(result.problem)
+    if (!result.ok) showError(result.error)
     return result
   }
   const recorder = createRecorder({
@@ -170,7 +170,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
       return scheduleOf(store.get().scenario, registry.faults)
     },
     reportError,
-    dismiss: () => store.set({ problem: null }),
+    dismiss: () => store.set({ error: null }),
     digest: cursor.digest,
     frameAtCursor: cursor.frameAtCursor,
   }
@@ -185,12 +185,12 @@ export function openRun(
   {
     isConfirmed,
     ...options
-  }: Omit<RunOptions, 'scenario' | 'shared' | 'problem'> & { readonly isConfirmed?: boolean },
+  }: Omit<RunOptions, 'scenario' | 'shared' | 'error'> & { readonly isConfirmed?: boolean },
 ): Run {
   const { registry, device = DEFAULT_DEVICE } = options
   const read = isRunFragment(fragment) ? readFragment(fragment, withLargeClusters(registry, device)) : null
   if (!read?.ok)
-    return createRun({ ...options, scenario: defaultScenario(registry), problem: read?.problem ?? null })
+    return createRun({ ...options, scenario: defaultScenario(registry), error: read?.error ?? null })
   const shared = read.value
   const asks = !isConfirmed && megabytesToConfirm(shared.scenario, registry, device) !== null
   return createRun({ ...options, scenario: asks ? defaultScenario(registry) : shared.scenario, shared })

@@ -32,7 +32,7 @@ export interface RunState {
   readonly question: MemoryQuestion | null
   readonly crashes: readonly Crash[]
   /** The last error, until a command succeeds. */
-  readonly problem: InputError | null
+  readonly error: InputError | null
 }
 
 export function initialRunState(scenario: Scenario): RunState {
@@ -48,6 +48,6 @@ export function initialRunState(scenario: Scenario): RunState {
     undone: [],
     question: null,
     crashes: [],
-    problem: null,
+    error: null,
   }
 }

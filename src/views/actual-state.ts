@@ -14,16 +14,14 @@ export function runTimeBase(run: Run): TimeBase {
 }
 
 /** Describes a node's actual state: up since when, frozen for how long, or how and when it stopped. */
-export function describeActualState(frame: Frame, node: number, timeBase: TimeBase, words: Messages): string {
+export function describeActualState(frame: Frame, node: number, timeBase: TimeBase, t: Messages): string {
   const nowMs = clockAt(frame.tick, timeBase)
   const sinceMs = clockAt(frame.sinceTick[node] as number, timeBase)
   if (frame.frozen[node] === 1)
-    return words.truth.frozen(nowMs - clockAt(frame.frozenTick[node] as number, timeBase))
-  if (frame.up[node] === 1) return words.truth.up(sinceMs)
+    return t.truth.frozen(nowMs - clockAt(frame.frozenTick[node] as number, timeBase))
+  if (frame.up[node] === 1) return t.truth.up(sinceMs)
   const reason = frame.reason[node] as number
-  return reason === NOT_YET
-    ? words.truth.absent
-    : words.truth.ended(words.ends[exitReasonKey(reason)], nowMs - sinceMs)
+  return reason === NOT_YET ? t.truth.absent : t.truth.ended(t.ends[exitReasonKey(reason)], nowMs - sinceMs)
 }
 
 /** Maps `reason`, an index into REASONS, to its message key. Defaults to "killed". */
@@ -38,10 +36,10 @@ export function clockSkewMs(run: Run, node: number, timeBase: TimeBase = runTime
 }
 
 /** Describes a node's actual state and the faults that affect it. */
-export function describeNodeState(run: Run, node: number, words: Messages): string {
-  const { clock, slow } = nodeBadges(run, node, words)
-  const { signs } = words.graph
-  const parts = [describeActualState(run.frame, node, runTimeBase(run), words)]
+export function describeNodeState(run: Run, node: number, t: Messages): string {
+  const { clock, slow } = nodeBadges(run, node, t)
+  const { signs } = t.graph
+  const parts = [describeActualState(run.frame, node, runTimeBase(run), t)]
   if (clock) parts.push(signs.clock(clock))
   if (slow) parts.push(signs.slow(slow))
   const cutOff = countUnreachable(run, node)

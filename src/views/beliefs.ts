@@ -35,24 +35,24 @@ export function describeBelief({ frame }: Run, { observer, subject }: Pair, { vi
 }
 
 /** Describes in one sentence an observer's belief about a member, its evidence, and the actual state. */
-export function describeCell(run: Run, { observer, subject }: Pair, words: Messages): string {
+export function describeCell(run: Run, { observer, subject }: Pair, t: Messages): string {
   const { frame, protocol } = run
-  const { cell, believes } = words.views
+  const { cell, believes } = t.views
   if (frame.up[observer] !== 1) return cell.ended(observer)
   const timeBase = runTimeBase(run)
   const pair = observer * frame.nodes + subject
   const stamp = frame.stamps[pair] as number
   if (observer === subject)
-    return cell.self(observer, stamp === ABSENT ? null : describeStamp(protocol, stamp, words))
+    return cell.self(observer, stamp === ABSENT ? null : describeStamp(protocol, stamp, t))
   const belief = believes[beliefName(frame.beliefs[pair] as number)](observer, subject)
   const ageMs = stampAges(run)(pair)
   const evidence =
     stamp === ABSENT
       ? null
-      : cell.by(describeStamp(protocol, stamp, words), words.format.seconds(ageMs), protocol.stamp)
+      : cell.by(describeStamp(protocol, stamp, t), t.format.seconds(ageMs), protocol.stamp)
   return cell.sentence(
     belief,
     evidence,
-    cell.truth(subject, describeActualState(frame, subject, timeBase, words)),
+    cell.truth(subject, describeActualState(frame, subject, timeBase, t)),
   )
 }

@@ -20,7 +20,7 @@ interface Props extends InputAttributes {
 
 /** A field for one number. Rounds with a time base go to the nearest tick, and the note says so. */
 export function NumberField({ spec, value, optional, checkedByForm, change, ...attributes }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const { minimum = Number.NEGATIVE_INFINITY, maximum = Number.POSITIVE_INFINITY } = spec
   const ticksPerRound = spec.unit === 'rounds' && spec.fractional ? spec.timeBase?.ticksPerRound : undefined
   const onTick = (number: number): number =>
@@ -32,18 +32,18 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
       return { value: Number.NaN, note: '', isInvalid: false }
     if (reading.kind !== 'value') {
       const choices = valuesOf(reading).map((one) => ({
-        label: choiceLabel([one], spec, words),
+        label: choiceLabel([one], spec, t),
         value: onTick(one),
       }))
-      return { value: Number.NaN, note: unreadable(reading, spec, false, words), isInvalid: true, choices }
+      return { value: Number.NaN, note: unreadable(reading, spec, false, t), isInvalid: true, choices }
     }
     const number = onTick(reading.value)
     const isPlain = typed === null || typed.trim() === plain(number)
     const sign = plain(number) === plain(reading.value) ? '=' : '≈'
     // A form's own error names the value too, and the note would cover it.
     const isQuiet = isPlain || (checkedByForm && !fitsSpec(number, spec))
-    const note = isQuiet ? '' : `${sign} ${describe([Number(plain(number))], spec, words)}`
-    const error = checkedByForm ? null : misfit(Number(plain(number)), number, spec, words)
+    const note = isQuiet ? '' : `${sign} ${describe([Number(plain(number))], spec, t)}`
+    const error = checkedByForm ? null : misfit(Number(plain(number)), number, spec, t)
     return error
       ? { value: Number.NaN, note: error, isInvalid: true }
       : { value: number, note, isInvalid: false }
@@ -81,21 +81,21 @@ interface ListProps extends InputAttributes {
 
 /** A field for a list of numbers. */
 export function NumberListField({ spec, value, change, ...attributes }: ListProps) {
-  const words = useMessages()
+  const t = useMessages()
   const judge = (typed: string | null): Verdict<string> => {
     if (typed === null) return { value, note: '', isInvalid: false }
     const reading = parseNumberList(typed, spec)
     if (reading.kind !== 'value') {
       const choices = valuesOf(reading).map((list) => ({
-        label: choiceLabel(list, spec, words),
+        label: choiceLabel(list, spec, t),
         value: list.join(' '),
       }))
-      return { value: '', note: unreadable(reading, spec, true, words), isInvalid: true, choices }
+      return { value: '', note: unreadable(reading, spec, true, t), isInvalid: true, choices }
     }
-    const error = reading.value.map((one) => misfit(one, one, spec, words)).find(Boolean)
+    const error = reading.value.map((one) => misfit(one, one, spec, t)).find(Boolean)
     if (error) return { value: '', note: error, isInvalid: true }
     const plain = reading.value.join(' ')
-    const note = typed.trim() === plain ? '' : `= ${describe(reading.value, spec, words)}`
+    const note = typed.trim() === plain ? '' : `= ${describe(reading.value, spec, t)}`
     return { value: plain, note, isInvalid: false }
   }
   return (
@@ -126,29 +126,25 @@ function unreadable(
 }
 
 /** Explains why a number does not fit the spec; null if it does. */
-function misfit(shown: number, exact: number, spec: NumberSpec, words: Messages): string | null {
+function misfit(shown: number, exact: number, spec: NumberSpec, t: Messages): string | null {
   if (fitsSpec(exact, spec)) return null
   const { minimum = exact, maximum = exact } = spec
-  const text = (number: number): string => describe([number], spec, words)
-  if (exact < minimum) return words.numbers.tooSmall(text(shown), text(minimum))
-  return exact > maximum
-    ? words.numbers.tooLarge(text(shown), text(maximum))
-    : words.numbers.notWhole(text(shown))
+  const text = (number: number): string => describe([number], spec, t)
+  if (exact < minimum) return t.numbers.tooSmall(text(shown), text(minimum))
+  return exact > maximum ? t.numbers.tooLarge(text(shown), text(maximum)) : t.numbers.notWhole(text(shown))
 }
 
 /** A longer list is shown by its start and its end. */
 const MAX_SHOWN = 12
 
-function describe(values: readonly number[], { unit }: NumberSpec, words: Messages, grouped = true): string {
+function describe(values: readonly number[], { unit }: NumberSpec, t: Messages, grouped = true): string {
   // The locale's format would round a fraction to three decimals.
-  const texts = values.map((one) =>
-    grouped && Number.isInteger(one) ? words.format.number(one) : String(one),
-  )
+  const texts = values.map((one) => (grouped && Number.isInteger(one) ? t.format.number(one) : String(one)))
   if (texts.length > MAX_SHOWN) texts.splice(MAX_SHOWN - 1, texts.length - MAX_SHOWN, '…')
-  return words.numbers.withUnit(texts.join('; '), unit)
+  return t.numbers.withUnit(texts.join('; '), unit)
 }
 
 /** Without digit groups, which are what the question is about. */
-function choiceLabel(values: readonly number[], spec: NumberSpec, words: Messages): string {
-  return describe(values, spec, words, false)
+function choiceLabel(values: readonly number[], spec: NumberSpec, t: Messages): string {
+  return describe(values, spec, t, false)
 }

@@ -44,7 +44,7 @@ test("many runs are measured alongside the page's run, and the command line give
 
   const text = await saved(page, 'Save the plan')
   const plan = readPlan(JSON.parse(text), LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   const table = sweepTable(
     plan.value,
     blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block)),
@@ -153,7 +153,7 @@ test('a link runs its plan with any number of workers, and the exported picture 
     lines: { name: 'fanout', values: [1, 2] },
   })
   const plan = readPlan(JSON.parse(text), LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   const table = sweepTable(
     plan.value,
     blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block)),

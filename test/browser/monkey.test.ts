@@ -49,8 +49,7 @@ async function whereabouts(page: Page): Promise<Whereabouts> {
   // The last command may still be queued. This zero-round step runs after it.
   await call(page, 'step', 0)
   const read = readFragment(new URL(await call(page, 'link')).hash, WORKER_REGISTRY)
-  if (!read.ok)
-    throw new Error(`the page gives a link that it would not open: ${JSON.stringify(read.problem)}`)
+  if (!read.ok) throw new Error(`the page gives a link that it would not open: ${JSON.stringify(read.error)}`)
   return { tick: (await call(page, 'state')).tick, scenario: read.value.scenario }
 }
 

@@ -3,7 +3,7 @@ import { switchToChinese } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 /** Returns a command's error message, or an empty string if it succeeds. */
-const refusal = (page: Page, command: string, ...args: unknown[]): Promise<string> =>
+const rejection = (page: Page, command: string, ...args: unknown[]): Promise<string> =>
   page.evaluate(
     ([name, given]) => {
       const api = window.playground as unknown as Record<string, (...all: unknown[]) => Promise<unknown>>
@@ -75,22 +75,22 @@ test('an invalid scenario is rejected, and the running cluster continues', async
 test("the API rejects invalid input in the page's language", async ({ page }) => {
   await openPage(page)
   const before = await call(page, 'digest')
-  expect(await refusal(page, 'step', 1.5)).toContain('The number of rounds must be a whole number')
-  expect(await refusal(page, 'step', 'two')).toContain('must be a number')
-  expect(await refusal(page, 'seek', -1)).toContain('The tick must be between 0')
-  expect(await refusal(page, 'seek')).toContain('The tick must be a number')
-  expect(await refusal(page, 'select', 12)).toContain('The node must be between 0 and 11')
-  expect(await refusal(page, 'follow', 3, 'soon')).toContain('The timestamp must be a number')
-  expect(await refusal(page, 'follow', 99, 250)).toContain('The node must be between 0 and 11')
-  expect(await refusal(page, 'act', { kind: 'kill' })).toContain('is incomplete')
-  expect(await refusal(page, 'act', { kind: 'kill', node: 12 })).toContain('must be between 0 and 11')
-  expect(await refusal(page, 'act', null)).toContain('no action')
+  expect(await rejection(page, 'step', 1.5)).toContain('The number of rounds must be a whole number')
+  expect(await rejection(page, 'step', 'two')).toContain('must be a number')
+  expect(await rejection(page, 'seek', -1)).toContain('The tick must be between 0')
+  expect(await rejection(page, 'seek')).toContain('The tick must be a number')
+  expect(await rejection(page, 'select', 12)).toContain('The node must be between 0 and 11')
+  expect(await rejection(page, 'follow', 3, 'soon')).toContain('The timestamp must be a number')
+  expect(await rejection(page, 'follow', 99, 250)).toContain('The node must be between 0 and 11')
+  expect(await rejection(page, 'act', { kind: 'kill' })).toContain('is incomplete')
+  expect(await rejection(page, 'act', { kind: 'kill', node: 12 })).toContain('must be between 0 and 11')
+  expect(await rejection(page, 'act', null)).toContain('no action')
   expect(await call(page, 'digest')).toBe(before)
   expect((await call(page, 'state')).tick).toBe(0)
   await switchToChinese(page)
   // Messages load on demand, and the page keeps the previous language until they arrive.
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
-  expect(await refusal(page, 'step', 1.5)).toContain('必须是整数')
+  expect(await rejection(page, 'step', 1.5)).toContain('必须是整数')
 })
 
 for (const { what, fragment, message } of [

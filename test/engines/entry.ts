@@ -8,7 +8,7 @@ import { logarithmDigest } from './logarithms.ts'
 /** The digest of a scenario after some rounds. */
 function digestOf(scenario: string, rounds: number): string {
   const read = readScenario(JSON.parse(scenario), LOCAL_REGISTRY)
-  if (!read.ok) return read.problem.code
+  if (!read.ok) return read.error.code
   const engine = createLocalEngine({ scenario: read.value, registry: LOCAL_REGISTRY })
   const chunks = engine.run(rounds * read.value.params.ticksPerRound)
   const last = chunks[chunks.length - 1]

@@ -55,7 +55,7 @@ function shareAt(loss: number): number {
   const known = found.get(loss)
   if (known !== undefined) return known
   const result = measureStaleness(NODES, T_FAIL, ROUNDS, 1, loss)
-  if (!result.ok) throw new Error(result.problem.code)
+  if (!result.ok) throw new Error(result.error.code)
   found.set(loss, result.value.share)
   return result.value.share
 }

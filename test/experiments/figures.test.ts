@@ -37,7 +37,7 @@ function spreadOf(
   params: Readonly<Record<string, string | number | boolean>>,
 ) {
   const measured = measureSpread(nodes, trials, 1, params)
-  if (!measured.ok) throw new Error(measured.problem.code)
+  if (!measured.ok) throw new Error(measured.error.code)
   return measured.value
 }
 
@@ -95,7 +95,7 @@ describe('the fraction of healthy pairs marked stale at T_fail = 5 rounds', () =
       `is ${share} for ${n} nodes`,
       () => {
         const measured = measureStaleness(n, 5, ROUNDS, 1)
-        if (!measured.ok) throw new Error(measured.problem.code)
+        if (!measured.ok) throw new Error(measured.error.code)
         expect(Math.abs(measured.value.share / share - 1)).toBeLessThan(0.08 * Math.sqrt(800 / ROUNDS))
       },
       TIMEOUT_MS,

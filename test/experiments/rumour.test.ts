@@ -82,7 +82,7 @@ describe.each(TABLES)('$name', ({ params, rows }) => {
       `k = ${k}, ${trials} trials: ${showsNone(s, trials) ? s : `no more than ${s}`} are left over, at the cost and in the time that are printed`,
       () => {
         const found = measureRumour(NODES, trials, 1, { ...params, k } as Params)
-        if (!found.ok) throw new Error(found.problem.code)
+        if (!found.ok) throw new Error(found.error.code)
         expectPrinted(found.value.s, s, 0.1 * s, rareSd(s), trials)
         expectPrinted(found.value.m, m, 0.05 * m, MIN_SD.m, trials)
         expectPrinted(found.value.tLast, tLast, 0.5, MIN_SD.tLast, trials)

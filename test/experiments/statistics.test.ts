@@ -12,7 +12,7 @@ import { measured, TIMEOUT_MS } from '../support/cases.ts'
 /** The row of one outcome, under a plan with one cell. */
 function measure(raw: object, seed: number, outcome: string) {
   const plan = readPlan({ ...raw, seed }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
   return sweepRows(plan.value, found, [outcome])[0]
 }

@@ -219,7 +219,7 @@ test('a damaged file opens or gets a whole sentence in each language', { timeout
         ),
     )()
     const result = read(input)
-    for (const error of result.ok ? result.value.warnings : [result.problem]) {
+    for (const error of result.ok ? result.value.warnings : [result.error]) {
       codes.add(error.code)
       for (const sentence of [sentenceOf(error), sentenceOf(error, zhLazy), describeError(error)])
         expect(sentence, String(input)).toMatch(

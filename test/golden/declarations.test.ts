@@ -15,7 +15,7 @@ const inWords = (value: unknown): string =>
 /** Lists everything derived from the given settings. */
 function factsUnder(declaration: Declaration, given: Params): string[] {
   const read = readParams(parametersOf(declaration), given)
-  if (!read.ok) return [inWords(read.problem)]
+  if (!read.ok) return [inWords(read.error)]
   const params = read.value
   const checked = declaration.check(params)
   const hooks = ['canReply', 'streams', 'removes', 'names', 'checkTiming', 'gossipTiming'] as const
@@ -28,7 +28,7 @@ function factsUnder(declaration: Declaration, given: Params): string[] {
     }),
     `sends ${kindsInUse(declaration, params).map(({ name }) => name)}`,
     ...hooks.map((what) => `${what} ${inWords(declaration[what]?.(params))}`),
-    checked.ok ? 'allowed' : `refused ${inWords(checked.problem)}`,
+    checked.ok ? 'allowed' : `refused ${inWords(checked.error)}`,
   ]
 }
 

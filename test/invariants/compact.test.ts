@@ -146,7 +146,7 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
       const cut = { at: 20, kind: 'partition', members: `0-${nodes / 2 - 1}`, forTicks: 120 }
       const params = { dialect, acquainted: true, ticksPerRound: 10 }
       const read = readScenario({ protocol: 'swim', nodes, params, actions: [cut] }, registry)
-      if (!read.ok) throw new Error(read.problem.code)
+      if (!read.ok) throw new Error(read.error.code)
       agree({ scenario: read.value, rounds: 20 })
     },
   )

@@ -43,7 +43,7 @@ function linesOf(chunks: readonly Chunk[]): readonly (readonly [tick: number, li
 function compared(number: number, differenceIn: (scenario: Scenario) => Partial<Difference>) {
   const { scenario, rounds } = drawScenario(number)
   const made = twinOf(scenario, { ...NO_DIFFERENCE, ...differenceIn(scenario) }, LOCAL_REGISTRY)
-  if (!made.ok) throw new Error(made.problem.code)
+  if (!made.ok) throw new Error(made.error.code)
   const [here, there] = [play(scenario, rounds), play(made.value, rounds)]
   const end = endTick(scenario, rounds)
   const divergence = findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end)

@@ -5,7 +5,7 @@ import { shardsFor } from '../../src/session/samples/runner.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
-import { columnFrom, openCrowdHere } from '../support/crowd.ts'
+import { columnFrom, openLocalCluster } from '../support/crowd.ts'
 import { invariant } from '../support/invariant.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
@@ -13,8 +13,8 @@ import type { Case } from '../support/scenarios.ts'
 /** The shards receive each action only in its round, as they do when a user injects it. */
 async function agree(scenario: Scenario, rounds: number, ...shardCounts: number[]): Promise<void> {
   const { nodes, params } = scenario
-  const one = openCrowdHere(1)
-  const several = shardCounts.map((shards) => openCrowdHere(shardsFor(scenario, shards)))
+  const one = openLocalCluster(1)
+  const several = shardCounts.map((shards) => openLocalCluster(shardsFor(scenario, shards)))
   try {
     for (let round = 1; round <= rounds; round++) {
       const actions = scenario.actions.filter(({ at }) => at < round * params.ticksPerRound)

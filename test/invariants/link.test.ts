@@ -17,7 +17,7 @@ test(sentence, { timeout: TIMEOUT_MS }, () => {
   for (let i = 0; i < LINKS; i++) {
     const read = readFragment(mutateLink(rng), WORKER_REGISTRY)
     if (!read.ok) {
-      expect(read.problem.code.length).toBeGreaterThan(0)
+      expect(read.error.code.length).toBeGreaterThan(0)
       continue
     }
     opened++
@@ -35,5 +35,5 @@ test(sentence, { timeout: TIMEOUT_MS }, () => {
 
 test('an oversized link is rejected before it is decoded', () => {
   const bomb = `#run=${'A'.repeat(50_000_000)}`
-  expect(readFragment(bomb, WORKER_REGISTRY)).toMatchObject({ ok: false, problem: { code: 'too-long' } })
+  expect(readFragment(bomb, WORKER_REGISTRY)).toMatchObject({ ok: false, error: { code: 'too-long' } })
 })

@@ -37,7 +37,7 @@ describe('the page’s statements are true after every round of any run', () => 
 /** A planted error: the page reads the wrong data, or misreports what it reads. */
 interface Lie {
   run?(run: Run): Partial<Run>
-  words?(words: Messages): Partial<Messages>
+  t?(t: Messages): Partial<Messages>
 }
 
 /** The page reads the wrong frame. */
@@ -55,7 +55,7 @@ const mistaking = (one: number, other: number): Lie =>
 
 const { truth } = enLazy.views
 const inTruth = (lie: Partial<typeof truth>): Lie => ({
-  words: ({ views }) => ({ views: { ...views, truth: { ...truth, ...lie } } }),
+  t: ({ views }) => ({ views: { ...views, truth: { ...truth, ...lie } } }),
 })
 
 const LIES: Readonly<Record<string, Lie>> = {
@@ -102,7 +102,7 @@ const LIES: Readonly<Record<string, Lie>> = {
     }),
   },
   'the last detection is reported as the first': {
-    words: ({ spread }) => ({
+    t: ({ spread }) => ({
       spread: {
         ...spread,
         noticed: (name, count, all, delays, about) =>
@@ -135,15 +135,15 @@ test('a planted false statement is caught, and a true one is not', { timeout: 5 
   for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
     if (free.size === 0) break
     const should = TEXT_CHECKS.map((one) => one.should(witness, run, enLazy))
-    const isSo = (shown: Run, words: Messages): boolean =>
-      TEXT_CHECKS.every(({ says }, i) => JSON.stringify(says(shown, words)) === JSON.stringify(should[i]))
+    const isSo = (shown: Run, t: Messages): boolean =>
+      TEXT_CHECKS.every(({ says }, i) => JSON.stringify(says(shown, t)) === JSON.stringify(should[i]))
     TEXT_CHECKS.forEach((one, i) => {
       expect(one.says({ ...run }, enLazy), `${one.name}, after ${round} rounds`).toEqual(should[i])
     })
     for (const name of free) {
       const lie = LIES[name] as Lie
       const shown: Run = { ...run, ...lie.run?.(run) }
-      if (!isSo(shown, { ...enLazy, ...lie.words?.(enLazy) })) free.delete(name)
+      if (!isSo(shown, { ...enLazy, ...lie.t?.(enLazy) })) free.delete(name)
     }
   }
   expect([...free]).toEqual([])

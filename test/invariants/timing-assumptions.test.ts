@@ -14,7 +14,7 @@ const HEALTH = 1
 /** Returns the message code of the assumption that the settings break, or null. */
 function brokenBy(declaration: Declaration, given: Params): string | null {
   const read = readParams(parametersOf(declaration), given)
-  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
   return declaration.checkTiming?.(read.value)?.code ?? null
 }
 

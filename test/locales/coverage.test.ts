@@ -14,96 +14,91 @@ import { VIEWS } from '../../src/views/registry.ts'
 type Words = Readonly<Record<string, unknown>>
 
 /** Returns a description of each missing message. */
-const lacking = (language: string, what: string, words: unknown, wanted: readonly string[]): string[] =>
+const lacking = (language: string, what: string, t: unknown, wanted: readonly string[]): string[] =>
   wanted
     .filter((name) => {
-      const word = Object.hasOwn((words ?? {}) as Words, name) ? (words as Words)[name] : undefined
+      const word = Object.hasOwn((t ?? {}) as Words, name) ? (t as Words)[name] : undefined
       return typeof word === 'string' ? word.trim() === '' : !word
     })
     .map((name) => `${language} has no word for ${what} "${name}"`)
 
-const lackingOf = (language: string, what: string, words: Words, name: string, parts: readonly string[]) => {
-  const whole = lacking(language, what, words, [name])
+const lackingOf = (language: string, what: string, t: Words, name: string, parts: readonly string[]) => {
+  const whole = lacking(language, what, t, [name])
   return whole.length > 0
     ? whole
     : parts.flatMap((part) =>
-        lacking(language, `the ${part} of`, { [name]: (words[name] as Words)[part] }, [name]),
+        lacking(language, `the ${part} of`, { [name]: (t[name] as Words)[part] }, [name]),
       )
 }
 
 const namesOf = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name)
 
-const ofParameters = (language: string, what: string, words: Words, list: readonly Parameter[]) =>
-  list.flatMap(({ name }) => lackingOf(language, what, words, name, ['label', 'hint']))
+const ofParameters = (language: string, what: string, t: Words, list: readonly Parameter[]) =>
+  list.flatMap(({ name }) => lackingOf(language, what, t, name, ['label', 'hint']))
 
-function ofProtocol(declaration: Declaration, language: string, words: Messages): string[] {
+function ofProtocol(declaration: Declaration, language: string, t: Messages): string[] {
   const { name, messageKinds, presets = [] } = declaration
   const parameters = parametersOf(declaration)
   const choices = parameters.flatMap((parameter) =>
     parameter.kind === 'choice'
-      ? lacking(
-          language,
-          `the choice of "${parameter.name}"`,
-          words.choices[parameter.name],
-          parameter.choices,
-        )
+      ? lacking(language, `the choice of "${parameter.name}"`, t.choices[parameter.name], parameter.choices)
       : [],
   )
   return [
-    ...lacking(language, 'the protocol', words.protocolNames, [name]),
-    ...lackingOf(language, 'what is said of', words.protocols, name, ['sentence', 'source', 'watch']),
-    ...lacking(language, `the preset of "${name}"`, words.protocols[name]?.presets, namesOf(presets)),
-    ...lacking(language, 'the message', words.messageKinds, namesOf(messageKinds)),
-    ...ofParameters(language, 'the parameter', words.parameters, parameters),
+    ...lacking(language, 'the protocol', t.protocolNames, [name]),
+    ...lackingOf(language, 'what is said of', t.protocols, name, ['sentence', 'source', 'watch']),
+    ...lacking(language, `the preset of "${name}"`, t.protocols[name]?.presets, namesOf(presets)),
+    ...lacking(language, 'the message', t.messageKinds, namesOf(messageKinds)),
+    ...ofParameters(language, 'the parameter', t.parameters, parameters),
     ...choices,
   ]
 }
 
-function ofFault({ kind, fields }: Fault, language: string, words: Messages): string[] {
-  const missing = lackingOf(language, 'the fault', words.faultWords, kind, ['name', 'does', 'expect'])
+function ofFault({ kind, fields }: Fault, language: string, t: Messages): string[] {
+  const missing = lackingOf(language, 'the fault', t.faultMessages, kind, ['name', 'does', 'expect'])
   const usual = Object.fromEntries(fields.map((field) => [field.name, field.default]))
-  const action = { ...usual, at: 0, kind } as Parameters<Messages['faultWords'][string]['of']>[0]
-  const said = { [kind]: words.faultWords[kind]?.of(action, { roundMs: 250, ticksPerRound: 10 }) }
+  const action = { ...usual, at: 0, kind } as Parameters<Messages['faultMessages'][string]['of']>[0]
+  const said = { [kind]: t.faultMessages[kind]?.of(action, { roundMs: 250, ticksPerRound: 10 }) }
   return [
     ...missing,
     ...(missing.length > 0 ? [] : lacking(language, 'what is done by', said, [kind])),
-    ...ofParameters(language, 'the field', words.faultFields, fields),
+    ...ofParameters(language, 'the field', t.faultFields, fields),
   ]
 }
 
 describe.each(LANGUAGES)('in %s', (language) => {
   test('every protocol has its messages', async () => {
-    const words = await loadAllMessages(language)
-    expect(DECLARATIONS.flatMap((declaration) => ofProtocol(declaration, language, words))).toEqual([])
+    const t = await loadAllMessages(language)
+    expect(DECLARATIONS.flatMap((declaration) => ofProtocol(declaration, language, t))).toEqual([])
   })
 
   test('every fault has its messages', async () => {
-    const words = await loadAllMessages(language)
-    expect(FAULTS.flatMap((fault) => ofFault(fault, language, words))).toEqual([])
+    const t = await loadAllMessages(language)
+    expect(FAULTS.flatMap((fault) => ofFault(fault, language, t))).toEqual([])
   })
 
   test('every view and every export has a name', async () => {
-    const words = await loadAllMessages(language)
-    expect(lacking(language, 'the view', words.views.names, namesOf(VIEWS))).toEqual([])
-    expect(lacking(language, 'the export', words.exports, namesOf(EXPORTS))).toEqual([])
+    const t = await loadAllMessages(language)
+    expect(lacking(language, 'the view', t.views.names, namesOf(VIEWS))).toEqual([])
+    expect(lacking(language, 'the export', t.exports, namesOf(EXPORTS))).toEqual([])
   })
 
   test('a missing message is reported by name', async () => {
-    const words = await loadAllMessages(language)
+    const t = await loadAllMessages(language)
     const [first] = FAULTS
     const [protocol] = DECLARATIONS
-    expect(ofFault({ ...(first as Fault), kind: 'no-fault' }, language, words)).toEqual([
+    expect(ofFault({ ...(first as Fault), kind: 'no-fault' }, language, t)).toEqual([
       `${language} has no word for the fault "no-fault"`,
     ])
-    expect(ofProtocol({ ...(protocol as Declaration), name: 'no-protocol' }, language, words)).toEqual([
+    expect(ofProtocol({ ...(protocol as Declaration), name: 'no-protocol' }, language, t)).toEqual([
       `${language} has no word for the protocol "no-protocol"`,
       `${language} has no word for what is said of "no-protocol"`,
     ])
-    const half = { ...words, protocols: { 'no-protocol': { sentence: '.', source: '.', watch: ' ' } } }
+    const half = { ...t, protocols: { 'no-protocol': { sentence: '.', source: '.', watch: ' ' } } }
     const named = { ...half, protocolNames: { 'no-protocol': '.' } }
     expect(ofProtocol({ ...(protocol as Declaration), name: 'no-protocol' }, language, named)).toEqual([
       `${language} has no word for the watch of "no-protocol"`,
     ])
-    expect(lacking(language, 'the view', words.views.names, ['constructor'])).toHaveLength(1)
+    expect(lacking(language, 'the view', t.views.names, ['constructor'])).toHaveLength(1)
   })
 })

@@ -8,8 +8,7 @@ const PACE = { roundMs: 250, ticksPerRound: 250 }
 
 test('the label of a cut names the transport if only one is cut', () => {
   const cut = (transport: string) => ({ at: 0, kind: 'cut', from: 0, to: 1, transport })
-  const said = (words: typeof enLazy, transport: string) =>
-    actionLabel(words.faultWords, cut(transport), PACE)
+  const said = (t: typeof enLazy, transport: string) => actionLabel(t.faultMessages, cut(transport), PACE)
   expect(['both', 'datagrams', 'streams'].map((one) => said(enLazy, one))).toEqual([
     'Cut n0 – n1',
     'Cut n0 – n1 (UDP only)',

@@ -22,7 +22,7 @@ import { readDraft, readOwnCode } from '../../src/session/drafts.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
 import { readFragment, readLink, writeLink } from '../../src/session/share/link.ts'
 import { RULES_EDITION } from '../../src/sim/core/digest.ts'
-import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { measured } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
@@ -47,7 +47,7 @@ describe('links and files', () => {
   test('#crowd= opens', () => {
     const { fragment, value } = release.crowdLink
     const { scenario, member, close } = value.view
-    expect(readFragment(fragment, CROWD_REGISTRY)).toMatchObject({
+    expect(readFragment(fragment, LARGE_CLUSTER_REGISTRY)).toMatchObject({
       ok: true,
       value: {
         scenario,
@@ -123,7 +123,7 @@ describe('browser storage', () => {
     expect(readFragment(readTabSnapshot()?.fragment ?? '', LOCAL_REGISTRY)).toMatchObject({
       value: { tick: 120 },
     })
-    expect(readStoredResults(CROWD_REGISTRY)).toMatchObject({
+    expect(readStoredResults(LARGE_CLUSTER_REGISTRY)).toMatchObject({
       text: JSON.stringify(release.plan),
       found: { length: 1 },
     })

@@ -104,7 +104,7 @@ describe('loading', () => {
     for (const raw of bads) {
       const result = await run.load(raw)
       expect(result.ok).toBe(false)
-      if (!result.ok) expect(run.store.get().problem).toEqual(result.problem)
+      if (!result.ok) expect(run.store.get().error).toEqual(result.error)
       expect(pictureOf(run)).toEqual(before)
     }
     expect(engines).toHaveLength(1)
@@ -122,11 +122,11 @@ describe('at the branch limit', () => {
     await run.player.step(1)
     expect((await openFile(run, file)).ok).toBe(true)
     const before = pictureOf(run)
-    const refused = { ok: false, problem: { code: 'too-many-branches' } }
+    const refused = { ok: false, error: { code: 'too-many-branches' } }
     expect(await run.load({ nodes: 3 })).toMatchObject(refused)
     expect(await openFile(run, file)).toMatchObject(refused)
     await run.reset()
-    expect(run.store.get().problem).toMatchObject(refused.problem)
+    expect(run.store.get().error).toMatchObject(refused.error)
     expect(pictureOf(run)).toEqual(before)
     expect(engines).toHaveLength(2)
     expect(parseRunFile(savedText(run), WORKER_REGISTRY).ok).toBe(true)
@@ -140,8 +140,8 @@ describe('at the branch limit', () => {
     const refused = { code: 'too-many-branches', values: { maximum: MAXIMUM_BRANCHES } }
     const full = pictureOf(run)
     expect(full.branches).toHaveLength(MAXIMUM_BRANCHES)
-    expect(await run.act({ kind: 'kill', node: 2 })).toEqual({ ok: false, problem: refused })
-    expect(await run.revise([{ old: null, next: { kind: 'heal' } }])).toEqual({ ok: false, problem: refused })
+    expect(await run.act({ kind: 'kill', node: 2 })).toEqual({ ok: false, error: refused })
+    expect(await run.revise([{ old: null, next: { kind: 'heal' } }])).toEqual({ ok: false, error: refused })
     expect(pictureOf(run)).toEqual(full)
     // The first undo returns to an existing branch; the second would create one.
     await run.undo()
@@ -149,7 +149,7 @@ describe('at the branch limit', () => {
     expect(before.history).toHaveLength(1)
     run.dismiss()
     await run.undo()
-    expect(run.store.get().problem).toEqual(refused)
+    expect(run.store.get().error).toEqual(refused)
     expect(pictureOf(run)).toEqual(before)
   })
 })

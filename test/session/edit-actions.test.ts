@@ -104,7 +104,7 @@ describe('an edit of a scheduled action', () => {
   test('that is invalid is rejected and changes nothing', async () => {
     const run = open()
     await run.player.seek(120)
-    const { problem: _, ...before } = stateOf(run)
+    const { error: _, ...before } = stateOf(run)
     const digest = run.digest()
     for (const [index, raw] of [
       [2, null],
@@ -117,8 +117,8 @@ describe('an edit of a scheduled action', () => {
       [1, { ...PARTITION, forTicks: -1 }],
     ] as const) {
       expect((await run.edit(index, raw)).ok).toBe(false)
-      const { problem, ...after } = stateOf(run)
-      expect(problem).not.toBeNull()
+      const { error, ...after } = stateOf(run)
+      expect(error).not.toBeNull()
       expect(after).toEqual(before)
       expect(run.digest()).toBe(digest)
     }
@@ -248,7 +248,7 @@ describe('a node that joins late', () => {
     await run.act({ at: 90, kind: 'kill', node: 5 })
     expect((await run.edit(0, { at: 70, kind: 'join', node: 5, through: 0 })).ok).toBe(true)
     expect(await run.edit(0, { at: 95, kind: 'join', node: 5, through: 0 })).toMatchObject({
-      problem: { code: 'not-there-yet' },
+      error: { code: 'not-there-yet' },
     })
     expect(run.store.get().scenario.nodes).toBe(6)
   })

@@ -58,7 +58,7 @@ describe('evicted rounds', () => {
     for (const tick of [405, 1200, 20]) {
       for (const run of [roomy, tight]) await run.player.seek(tick)
       expect(tight.frameAtCursor()).toEqual(roomy.frameAtCursor())
-      expect(tight.store.get().problem).toBeNull()
+      expect(tight.store.get().error).toBeNull()
     }
   })
 
@@ -71,7 +71,7 @@ describe('evicted rounds', () => {
     })
     await run.player.seek(2000)
     await run.player.seek(405)
-    expect(stateOf(run)).toMatchObject({ cursorTick: 2000, problem: { code: 'other-digest' } })
+    expect(stateOf(run)).toMatchObject({ cursorTick: 2000, error: { code: 'other-digest' } })
   })
 })
 

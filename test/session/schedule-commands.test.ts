@@ -66,11 +66,11 @@ describe('an action', () => {
       { at: -1, kind: 'kill', node: 1 },
     ]) {
       expect((await run.act(raw)).ok).toBe(false)
-      expect(run.store.get().problem).not.toBe(null)
+      expect(run.store.get().error).not.toBe(null)
       expect(pictureOf(run)).toEqual(before)
     }
     await run.act({ kind: 'kill', node: 1 })
-    expect(run.store.get().problem).toBe(null)
+    expect(run.store.get().error).toBe(null)
   })
 })
 

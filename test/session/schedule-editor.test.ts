@@ -73,7 +73,7 @@ describe('a node that joins a run', () => {
     expect(run.digest()).toBe(before)
     expect(run.frameAtCursor().up[3]).toBe(1)
     expect(await run.act({ kind: 'join', node: 7, through: 0 })).toMatchObject({
-      problem: { code: 'out-of-range' },
+      error: { code: 'out-of-range' },
     })
     expect(await run.act({ kind: 'join', node: 6, through: 6 })).toMatchObject({ ok: false })
     await run.act({ kind: 'kill', node: 3 })
@@ -85,7 +85,7 @@ describe('a node that joins a run', () => {
     await run.player.seek(100)
     await run.act({ at: 200, kind: 'join', node: 6, through: 0 })
     expect(await run.act({ at: 150, kind: 'kill', node: 6 })).toMatchObject({
-      problem: { code: 'not-there-yet', values: { node: 6 } },
+      error: { code: 'not-there-yet', values: { node: 6 } },
     })
     expect(await run.act({ at: 250, kind: 'kill', node: 6 })).toMatchObject({ ok: true })
   })

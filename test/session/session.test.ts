@@ -18,7 +18,7 @@ test('the page opens with the run of its link, at its tick', async () => {
   const link = shared.fragment()
   const run = open(link.ok ? link.value : '')
   await run.player.seek(40)
-  expect(stateOf(run)).toMatchObject({ scenario: shared.store.get().scenario, problem: null })
+  expect(stateOf(run)).toMatchObject({ scenario: shared.store.get().scenario, error: null })
   expect(run.digest()).toBe(shared.digest())
 })
 
@@ -32,7 +32,7 @@ test('a run takes its view and speed from its link, and reports a digest mismatc
   expect(stateOf(run)).toMatchObject({
     cursorTick: 40,
     roundsPerSecond: 8,
-    problem: { code: 'other-digest' },
+    error: { code: 'other-digest' },
   })
 })
 
@@ -71,7 +71,7 @@ const opening = scenarioOf({
 
 test('the page opens the default run if the link has none', () => {
   for (const fragment of ['', '#', '#somewhere'])
-    expect(stateOf(open(fragment))).toMatchObject({ scenario: opening, problem: null })
+    expect(stateOf(open(fragment))).toMatchObject({ scenario: opening, error: null })
 })
 
 test('in the default run, all detect a killed node within ten seconds, with no false positive', async () => {
@@ -91,6 +91,6 @@ test('the page opens the default run for an invalid link, and shows the error', 
   const wrong = `#run=${btoa(JSON.stringify({ scenario: { nodes: 50_000 } }))}`
   expect(stateOf(open(wrong))).toMatchObject({
     scenario: opening,
-    problem: { code: 'out-of-range', values: { name: 'nodes', value: 50_000 } },
+    error: { code: 'out-of-range', values: { name: 'nodes', value: 50_000 } },
   })
 })

@@ -10,7 +10,7 @@ import {
   createClusterWorkers,
 } from '../../src/sim/engine/workers/large-cluster/cluster-workers.ts'
 
-export function openCrowdHere(shards: number): ClusterWorkers {
+export function openLocalCluster(shards: number): ClusterWorkers {
   return createClusterWorkers(shards, () => {
     const { port1: here, port2: there } = new MessageChannel()
     const ports = [here]

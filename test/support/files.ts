@@ -21,12 +21,12 @@ export const sentenceOf = ({ code, values }: InputError, messages = enLazy): str
 /** Returns the content, or throws the error's sentence. */
 export function contentOf(input: unknown): Content {
   const content = read(input)
-  if (!content.ok) throw new Error(sentenceOf(content.problem))
+  if (!content.ok) throw new Error(sentenceOf(content.error))
   return content.value
 }
 
 /** Returns the sentence with which the page rejects the input. */
 export function errorOf(input: unknown, messages = enLazy): string {
   const content = read(input)
-  return content.ok ? 'accepted' : sentenceOf(content.problem, messages)
+  return content.ok ? 'accepted' : sentenceOf(content.error, messages)
 }

@@ -12,22 +12,22 @@ export const SCREENS = {
 }
 
 /** Returns the stage of a paused run. */
-export function stageOf(run, view = {}, words = en) {
+export function stageOf(run, view = {}, t = en) {
   const viewport = { ...SCREENS.laptop, zoom: NO_ZOOM, hovered: null, ...view }
-  const stage = createGraphStage(run, viewport, words)
+  const stage = createGraphStage(run, viewport, t)
   const settle = () => {
-    while (stage.step(viewport, words));
+    while (stage.step(viewport, t));
     return stage.staging()
   }
-  return { stage, settle, step: () => stage.step(viewport, words) }
+  return { stage, settle, step: () => stage.step(viewport, t) }
 }
 
 /** Draws the current moment, once the layout has settled and the messages' contents have loaded. */
-export async function drawGraph(run, view = {}, words = en) {
-  const staging = stageOf(run, view, words).settle()
+export async function drawGraph(run, view = {}, t = en) {
+  const staging = stageOf(run, view, t).settle()
   for (;;) {
     const { version } = run.details
-    const input = readGraphInput(run, staging, { words, beside: null, pointed: null, sideA: null })
+    const input = readGraphInput(run, staging, { t, beside: null, pointed: null, sideA: null })
     const [ground, front] = [graphBackground(input), graphForeground(input)]
     await run.details.idle()
     if (run.details.version === version) return { input, ground, front }

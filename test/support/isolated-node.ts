@@ -32,7 +32,7 @@ export function isolatedNode<State extends NodeState, Parameters extends readonl
   { nodes, self = 0, clockMs = 0, seeds = [], params = {} }: IsolatedNodeOptions,
 ): IsolatedNode<State, Parameters> {
   const read = readParams(parametersOf(protocol), params)
-  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
   const envAt = (tick: number, nextRoundTick: number): Env<SettingsOf<Parameters>> => ({
     self,
     nodeIndex: self,

@@ -26,6 +26,6 @@ export function drawListingCase(listing: ProtocolListing, seed: number, number: 
   const registry = { ...LOCAL_REGISTRY, protocols: [protocol] }
   const { scenario, rounds } = generateFuzzCase(seed, number, registry)
   const read = readScenario({ ...scenario, params: { ...scenario.params, ...listing.without } }, registry)
-  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
   return { scenario: read.value, rounds }
 }

@@ -35,7 +35,7 @@ export interface MemberOptions {
 export function memberOf({ nodes, self = 0, tick = 0, params = {} }: MemberOptions): Member {
   const { dialect = 'paper' } = params
   const read = readParams(parametersOf(swim), { dialect })
-  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
   const quiet = { gossipIntervalMs: 0, pushPullMs: 0 }
   const given = { ...read.value, ...quiet, ...params }
   const all = {

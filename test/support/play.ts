@@ -11,7 +11,7 @@ import { createTrace, type Trace } from '../../src/sim/trace/trace.ts'
 /** Parses a scenario from its compact form. Throws if it is invalid. */
 export function scenarioOf(raw: unknown): Scenario {
   const read = readScenario(raw, LOCAL_REGISTRY)
-  if (!read.ok) throw new Error(`no scenario: ${JSON.stringify(read.problem)}`)
+  if (!read.ok) throw new Error(`no scenario: ${JSON.stringify(read.error)}`)
   return read.value
 }
 

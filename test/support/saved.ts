@@ -5,6 +5,6 @@ import { saveFile } from '../../src/session/share/saving.ts'
 /** Returns the text of a saved file, which must be within the size limit. */
 export function savedText(saved: Run | SavedRun): string {
   const text = 'store' in saved ? saveFile(saved) : serializeRunFile(saved)
-  if (!text.ok) throw new Error(text.problem.code)
+  if (!text.ok) throw new Error(text.error.code)
   return text.value
 }

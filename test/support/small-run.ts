@@ -22,7 +22,7 @@ export function openSmallRun(one: Scenario = scenario, budgetBytes?: number) {
 
 /** Returns the state of a run that a rejected command must not change. */
 export function pictureOf(run: Run) {
-  const { problem: _, ...state } = stateOf(run)
+  const { error: _, ...state } = stateOf(run)
   return { ...state, digest: run.digest(), frame: run.frameAtCursor() }
 }
 

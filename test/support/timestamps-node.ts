@@ -31,7 +31,7 @@ export interface ObserverOptions {
 export function observer(options: ObserverOptions): Observer {
   const { nodes, self = 0, clockMs = 0, seeds = [], params = {}, knows = {} } = options
   const read = readParams(parametersOf(timestamps), params)
-  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
   const envAt = (tick: number): Env<TimestampsSettings> => ({
     self,
     nodeIndex: self,

@@ -2,7 +2,7 @@
 import { deepStrictEqual } from 'node:assert'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { joinRoundSamples } from '../../src/sim/engine/fast/round-sample.ts'
-import { columnFrom, openCrowdHere } from './crowd.ts'
+import { columnFrom, openLocalCluster } from './crowd.ts'
 
 /** One protocol sends its lists in packed buffers, the other sends objects. */
 export const LARGE_SCENARIOS = [
@@ -29,7 +29,7 @@ interface WorkerResponses {
 export async function expectAsInOneThread(
   record: (workers: number, rounds: number) => Promise<WorkerResponses>,
 ): Promise<void> {
-  const here = openCrowdHere(1)
+  const here = openLocalCluster(1)
   try {
     for (const workers of [1, 2, 3, 4]) {
       const { scenario, member, responses } = await record(workers, ROUNDS)

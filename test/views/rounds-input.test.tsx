@@ -31,12 +31,12 @@ test('a range error is restated in rounds', () => {
   })
 })
 
-test.each([enLazy, zhLazy])('no field of a fault mentions ticks ($language)', (words) => {
+test.each([enLazy, zhLazy])('no field of a fault mentions ticks ($language)', (t) => {
   const timeBase = { roundMs: 250, ticksPerRound: 10 }
-  const props = { value: '20', nodes: 24, newcomer: false, timeBase, problem: null, change() {} }
+  const props = { value: '20', nodes: 24, newcomer: false, timeBase, error: null, change() {} }
   const texts = FAULTS.flatMap(({ fields }) => fields)
     .filter(({ kind }) => kind === 'number')
-    .map((field) => plain(markupOf(<FaultField field={field} {...props} />, words)))
+    .map((field) => plain(markupOf(<FaultField field={field} {...props} />, t)))
   expect(texts.filter((text) => /tick/i.test(text))).toEqual([])
 })
 

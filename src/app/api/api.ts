@@ -22,14 +22,14 @@ export type { Playground }
 export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Playground {
   const unwrap = async <T>(result: Result<T>): Promise<T> => {
     if (result.ok) return result.value
-    const { problems } = await fetchMessages()
-    throw new Error(problems[result.problem.code](result.problem.values))
+    const { errors } = await fetchMessages()
+    throw new Error(errors[result.error.code](result.error.values))
   }
   /** Rejects a call that needs the cluster if the cluster has failed. */
   const requireCluster = async <T>(done: Promise<T>): Promise<T> => {
     const answer = await done
     const { status, failure } = run.store.get()
-    if (status === 'failed') await unwrap(failure ? { ok: false, problem: failure } : err('no-cluster'))
+    if (status === 'failed') await unwrap(failure ? { ok: false, error: failure } : err('no-cluster'))
     return answer
   }
   /** Passes on the action's clean form without waiting, so that calls keep their order. */
@@ -48,8 +48,8 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
       const read = run.reportError(readScenarioFile(input, run.loadRegistry))
       if (!read.ok) return unwrap(read)
       const loaded = await requireCluster(run.load(read.value.scenario))
-      const [problem] = read.value.warnings
-      if (loaded.ok && problem) run.reportError({ ok: false, problem })
+      const [error] = read.value.warnings
+      if (loaded.ok && error) run.reportError({ ok: false, error })
       return unwrap(loaded)
     },
     async step(rounds = 1) {

@@ -31,9 +31,9 @@ export async function setTwin(run: Run, scenario: unknown): Promise<Result<Playg
 async function awaitTwin(run: Run, now: () => TwinState): Promise<Result<PlaygroundTwin | null>> {
   for (;;) {
     await new Promise(requestAnimationFrame)
-    const { comparison, twin, problem } = now()
+    const { comparison, twin, error } = now()
     if (comparison === null) return ok(null)
-    if (problem) return { ok: false, problem }
+    if (error) return { ok: false, error }
     if (twin === null || !isCaughtUp(run, twin)) continue
     const partedAt = currentDivergence(run, twin)?.tick ?? null
     return ok({

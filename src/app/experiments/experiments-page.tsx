@@ -54,14 +54,14 @@ interface QuestionListProps {
 }
 
 function QuestionList({ latest, error }: QuestionListProps) {
-  const { pages, experiments, measure, timeout, problems } = useMessages()
+  const { pages, experiments, measure, timeout, errors } = useMessages()
   const isListed = QUESTIONS.some(({ text }) => text === latest?.text)
   return (
     <ContentPage heading={pages.experiments}>
       <p className="hint">{experiments.lead}</p>
       {error && (
         <p className="refused" role="alert">
-          {error === 'too-large' ? measure.planTooLarge : problems[error.code](error.values)}
+          {error === 'too-large' ? measure.planTooLarge : errors[error.code](error.values)}
         </p>
       )}
       <ul className="cards">
@@ -93,15 +93,15 @@ interface ResultsProps extends RunProps {
 
 /** A ready-made question, with its answer above the chart. */
 function AnsweredQuestion({ run, question, progress }: ResultsProps & { readonly question: Question }) {
-  const words = useMessages()
-  const { title, about } = words.experiments.questions[question.name]
+  const t = useMessages()
+  const { title, about } = t.experiments.questions[question.name]
   const rows = progress?.state === 'done' && sweepRows(progress.plan, progress.found, [question.outcome])
   return (
     <ContentPage heading={title} parent="experiments">
       <div className="measure">
         <p className="hint">{about}</p>
         <p className="measure-answer" role="status">
-          {rows ? answerOf(question, rows, words) : <span className="hint">{words.experiments.pending}</span>}
+          {rows ? answerOf(question, rows, t) : <span className="hint">{t.experiments.pending}</span>}
         </p>
         {progress && <SweepResults progress={progress} registry={run.registry} first={question.outcome} />}
       </div>
@@ -155,9 +155,9 @@ interface LinkedPlan {
 function readLinkedPlan(fragment: string, registry: Registry): LinkedPlan {
   if (fragment === '') return {}
   const link = readLink(fragment)
-  if (!link.ok) return { error: link.problem }
+  if (!link.ok) return { error: link.error }
   const plan = readPlan(link.value, registry)
-  if (!plan.ok) return { error: plan.problem }
+  if (!plan.ok) return { error: plan.error }
   if (plan.value.cells.length * blocksInCell(plan.value) > MAX_PAGE_BLOCKS) return { error: 'too-large' }
   return { linked: { text: JSON.stringify(link.value), plan: plan.value } }
 }

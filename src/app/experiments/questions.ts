@@ -53,7 +53,7 @@ export const QUESTIONS: readonly Question[] = [
 ]
 
 /** States a question's answer, from the rows of its outcome. */
-export function answerOf({ name }: Question, rows: readonly Row[], words: Messages): string {
+export function answerOf({ name }: Question, rows: readonly Row[], t: Messages): string {
   const lines = [...new Set(rows.map(({ line }) => line))].map((line) => {
     // The same values as the chart: the median of a time and the mean of anything else.
     const points = rows
@@ -63,5 +63,5 @@ export function answerOf({ name }: Question, rows: readonly Row[], words: Messag
     return { first, last: points.at(-1) ?? first }
   })
   const [line] = lines
-  return line ? words.experiments.questions[name].answer(line, lines[1] ?? line) : ''
+  return line ? t.experiments.questions[name].answer(line, lines[1] ?? line) : ''
 }

@@ -29,8 +29,8 @@ const TRIALS = [20, 100, 400, 1000]
 
 /** The form for a sweep: the measure, the axes and the number of trials. */
 export function SweepForm({ cluster, start }: Props) {
-  const words = useMessages()
-  const { measure } = words
+  const t = useMessages()
+  const { measure } = t
   const axes = sweepAxesOf(cluster)
   const measures = applicableMeasures(cluster)
   const typed = useStore(formState, ({ draft }) => draft)
@@ -49,7 +49,7 @@ export function SweepForm({ cluster, start }: Props) {
     const parameter = axes.find((one) => one.name === name)
     return parameter?.kind === 'number' ? { ...parameter, timeBase: cluster.scenario.params } : {}
   }
-  const nameOf = (name: string): string => axisLabel(name, words)
+  const nameOf = (name: string): string => axisLabel(name, t)
   const [set, raised] = [cluster.scenario, measuredScenario(draft, cluster)].map(
     ({ params }) => params.tFailMs,
   )
@@ -117,7 +117,7 @@ export function SweepForm({ cluster, start }: Props) {
       >
         {[...new Set([...TRIALS, draft.trials])].map((count) => (
           <option key={count} value={count}>
-            {words.format.number(count)}
+            {t.format.number(count)}
           </option>
         ))}
       </LabelledSelect>

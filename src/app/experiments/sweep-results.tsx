@@ -31,8 +31,8 @@ const MAX_DOTS = 3000
 
 /** Shows the results so far. */
 export function SweepResults({ progress, registry, first = '' }: Props) {
-  const words = useMessages()
-  const { measure } = words
+  const t = useMessages()
+  const { measure } = t
   const { plan, found } = progress
   const outcomes = Object.keys(plan.measure.outcomes)
   const [selected, setSelected] = useState(first)
@@ -72,7 +72,7 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
         </span>
       </div>
       <h3>{heading}</h3>
-      <p className="note">{describeSweepCluster(plan, words)}</p>
+      <p className="note">{describeSweepCluster(plan, t)}</p>
       {width > 0 && (
         <SweepChart
           plan={plan}
@@ -92,7 +92,7 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
           }
           dots={dots}
           shownDots={showsDots ? MAX_DOTS : 0}
-          label={`${heading}. ${axisTitle(plan.across.name, words)}`}
+          label={`${heading}. ${axisTitle(plan.across.name, t)}`}
         />
       )}
       {progress.state === 'done' && rows.every(({ happened }) => happened === 0) && (
@@ -101,7 +101,7 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
       <p className="note">
         {rows[0]?.unit === 'ms' ? measure.legend : measure.legendOfCounts}{' '}
         {expected.theory && measure.theories[expected.theory]}
-        {expected.lack && words.spread.lacks[expected.lack]}{' '}
+        {expected.lack && t.spread.lacks[expected.lack]}{' '}
         {showsDots && dots.length > MAX_DOTS && measure.someDots(MAX_DOTS)}
       </p>
       <details>
@@ -150,10 +150,10 @@ interface SweepTableProps {
 
 /** The chart as a table, with links to each cell's median and highest run. */
 function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
-  const words = useMessages()
-  const { measure } = words
+  const t = useMessages()
+  const { measure } = t
   const figureOf = (row: Row, value: number | null): string =>
-    value === null ? '–' : formatOutcome(row.unit, value, words)
+    value === null ? '–' : formatOutcome(row.unit, value, t)
   /** An outcome that never occurred is shown as an upper bound, and a constant one needs no interval. */
   const meanOf = (row: Row): string => {
     const { mean, low, high } = row
@@ -182,11 +182,8 @@ function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
       rows={rows}
       headers={lines ? 2 : 1}
       columns={[
-        lines && [
-          axisTitle(lines.name, words),
-          (row) => axisValueLabel(lines.name, row.line ?? '', plan, words),
-        ],
-        [axisTitle(across.name, words), (row) => axisValueLabel(across.name, row.across, plan, words)],
+        lines && [axisTitle(lines.name, t), (row) => axisValueLabel(lines.name, row.line ?? '', plan, t)],
+        [axisTitle(across.name, t), (row) => axisValueLabel(across.name, row.across, plan, t)],
         [measure.table.median, (row) => figureOf(row, row.p50)],
         [measure.table.ninth, (row) => `${figureOf(row, row.p05)} – ${figureOf(row, row.p95)}`],
         [measure.table.mean, meanOf],

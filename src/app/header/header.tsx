@@ -32,18 +32,18 @@ interface Props {
 
 /** The header of every page. Only the playground has the controls of the run. */
 export function Header({ run, openBreaking, openSettings, openHelp }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const narrow = useMedia(NARROW)
   const isPlayground = useStore(route, ({ page }) => page === 'playground')
   return (
     <header>
-      <h1>{words.title}</h1>
+      <h1>{t.title}</h1>
       {isPlayground && (
         <>
-          <button type="button" className="chip" title={words.header.change} onClick={openSettings}>
+          <button type="button" className="chip" title={t.header.change} onClick={openSettings}>
             <Icon name="tune" />
-            <span>{describeScenario(scenario, words)}</span>
+            <span>{describeScenario(scenario, t)}</span>
           </button>
           <SizePresets run={run} />
           {narrow && <RunTools run={run} openBreaking={openBreaking} branches />}
@@ -54,11 +54,11 @@ export function Header({ run, openBreaking, openSettings, openHelp }: Props) {
       <button
         type="button"
         className="share"
-        title={isPlayground ? words.header.shareTitle : undefined}
+        title={isPlayground ? t.header.shareTitle : undefined}
         onClick={() => shareRequest.set({ subject: isPlayground ? 'run' : 'page' })}
       >
         <Icon name="share" />
-        <span className="word">{words.header.share}</span>
+        <span className="word">{t.header.share}</span>
       </button>
       <PageMenu run={run} openHelp={openHelp} />
     </header>
@@ -149,23 +149,23 @@ const PHONE_SIZES = [5, 12, 64, 1024]
 
 /** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
 function SizePresets({ run }: { readonly run: Run }) {
-  const words = useMessages()
+  const t = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const sizes = useMedia(NARROW) ? PHONE_SIZES : SIZES
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
-    <div className="sizes" role="group" aria-label={words.header.sizesLabel}>
-      <span aria-hidden="true">{words.header.sizes}</span>
+    <div className="sizes" role="group" aria-label={t.header.sizesLabel}>
+      <span aria-hidden="true">{t.header.sizes}</span>
       {sizes.map((size) => (
         <button
           key={size}
           type="button"
           className="quiet"
-          aria-label={words.nodes(size)}
+          aria-label={t.nodes(size)}
           aria-pressed={size === nodes}
           onClick={() => size !== nodes && resize(run, size)}
         >
-          {words.format.number(size)}
+          {t.format.number(size)}
         </button>
       ))}
     </div>
@@ -173,7 +173,7 @@ function SizePresets({ run }: { readonly run: Run }) {
 }
 
 /** Summarises a scenario in one line: node count, protocol, gossip mode and seed. */
-function describeScenario(scenario: Scenario, words: Messages): string {
+function describeScenario(scenario: Scenario, t: Messages): string {
   const protocol = DECLARATIONS.find(({ name }) => name === scenario.protocol)
   const choices = (protocol ? parametersOf(protocol) : []).filter(({ kind }) => kind === 'choice')
   // The last choice is the gossip mode. The others are shown only if they differ from the default.
@@ -181,10 +181,10 @@ function describeScenario(scenario: Scenario, words: Messages): string {
     ({ name, default: defaultValue }, i) =>
       i === choices.length - 1 || scenario.params[name] !== defaultValue,
   )
-  const modes = shown.map(({ name }) => choiceLabel(words.choices, name, String(scenario.params[name])))
-  return words.header.summary(
+  const modes = shown.map(({ name }) => choiceLabel(t.choices, name, String(scenario.params[name])))
+  return t.header.summary(
     scenario.nodes,
-    protocolName(words.protocolNames, scenario.protocol),
+    protocolName(t.protocolNames, scenario.protocol),
     modes,
     scenario.seed,
   )

@@ -44,7 +44,7 @@ export function HelpText() {
           <Explained>{paragraph}</Explained>
         </p>
       ))}
-      <h3>{help.words}</h3>
+      <h3>{help.glossary}</h3>
       <dl className="glossary">
         {Object.values(glossary).map(({ word, means }) => (
           <div key={word}>

@@ -40,9 +40,9 @@ interface OpenProps {
 
 function OpenChallenge({ run, challenge, close }: OpenProps) {
   const messages = useMessages()
-  const { lessons, challengeWords } = messages
-  const { challenges: words } = lessons
-  const text = challengeWords[challenge.name]
+  const { lessons, challengeMessages } = messages
+  const { challenges: t } = lessons
+  const text = challengeMessages[challenge.name]
   const title = text?.title ?? ''
   const initialActions = useChallengeRun(run, challenge, { title, home: lessons.home })
   const { played, reachedTick, withstands } = useGoal(run, challenge, initialActions !== null)
@@ -51,15 +51,15 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
     if (isWon) markCompleted(CHALLENGE_PREFIX + challenge.name)
   }, [challenge, isWon])
   const statusText = (): string => {
-    if (reachedTick === null) return challenge.par === 0 ? words.notYetSet : words.notYet(challenge.par)
-    if (withstands === null) return words.comparing
+    if (reachedTick === null) return challenge.par === 0 ? t.notYetSet : t.notYet(challenge.par)
+    if (withstands === null) return t.comparing
     if (!withstands) return text?.tooMuch ?? ''
     const round = Math.ceil(reachedTick / run.trace.ticksPerRound)
-    return words.won(round, played.scenario.actions.length - (initialActions ?? 0))
+    return t.won(round, played.scenario.actions.length - (initialActions ?? 0))
   }
   return (
     <section className="lesson" aria-label={title}>
-      <LessonHeader title={words.one} leave={words.leave} close={close} />
+      <LessonHeader title={t.one} leave={t.leave} close={close} />
       <div className="lesson-place">
         <h2>{title}</h2>
         <p>{text?.goal}</p>
@@ -75,11 +75,11 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
           </button>
         )}
         <details>
-          <summary>{words.hint}</summary>
+          <summary>{t.hint}</summary>
           <p>{text?.hint}</p>
         </details>
         <button type="button" onClick={() => void run.load(challenge.scenario)}>
-          {words.again}
+          {t.again}
         </button>
         <SelectedNodePanel run={run} />
       </div>

@@ -45,11 +45,11 @@ export function LessonPanel(props: LessonPanelProps) {
 }
 
 function NamedLesson({ run, name, learn }: LessonPanelProps) {
-  const { pages, lessons, lessonTitles, challengeWords, taskWords } = useMessages()
+  const { pages, lessons, lessonTitles, challengeMessages, taskMessages } = useMessages()
   const heading =
     lessonTitles[name] ??
-    challengeWords[name.slice(CHALLENGE_PREFIX.length)] ??
-    taskWords[name.slice(TASK_PREFIX.length)]
+    challengeMessages[name.slice(CHALLENGE_PREFIX.length)] ??
+    taskMessages[name.slice(TASK_PREFIX.length)]
   useDocumentTitle(heading?.title ?? pages.lessons)
   const [isDone, setDone] = useState(false)
   const close = (): void => learn(null)
@@ -117,7 +117,7 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
     <section className="lesson" aria-label={title}>
       <LessonHeader title={title} leave={lessons.leave} close={close} />
       {failed && <p role="alert">{sentences.failed}</p>}
-      {warning && <ErrorNotice problem={warning} dismiss={() => setDismissed(dismissed + 1)} />}
+      {warning && <ErrorNotice error={warning} dismiss={() => setDismissed(dismissed + 1)} />}
       {open && (
         <LessonCard
           run={run}

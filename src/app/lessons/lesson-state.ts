@@ -66,7 +66,7 @@ export function createLessonContext(
 
 function parseScenario({ scenario }: LessonSetup, run: Run): Scenario {
   const read = readScenario(scenario, run.registry)
-  if (!read.ok) throw new Error(`invalid lesson scenario: ${read.problem.code}`)
+  if (!read.ok) throw new Error(`invalid lesson scenario: ${read.error.code}`)
   return read.value
 }
 

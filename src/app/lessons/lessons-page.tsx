@@ -11,7 +11,7 @@ import { QuestionEditor } from './custom/question-editor.tsx'
 import { CHALLENGE_PREFIX, completedLessons, TASK_PREFIX } from './progress.ts'
 
 export function LessonsPage({ run }: RunProps) {
-  const { pages, lessons, lessonTitles, challengeWords, taskWords, ownText } = useMessages()
+  const { pages, lessons, lessonTitles, challengeMessages, taskMessages, ownText } = useMessages()
   const done = completedLessons()
   const card = (lesson: string, title?: string, about?: string, remark?: string) => (
     <LinkCard
@@ -40,7 +40,7 @@ export function LessonsPage({ run }: RunProps) {
       <p className="hint">{lessons.challenges.lead}</p>
       <ol className="cards" aria-label={lessons.challenges.heading}>
         {CHALLENGES.map(({ name }) =>
-          card(CHALLENGE_PREFIX + name, challengeWords[name]?.title, challengeWords[name]?.goal),
+          card(CHALLENGE_PREFIX + name, challengeMessages[name]?.title, challengeMessages[name]?.goal),
         )}
       </ol>
       <h3 ref={tasks} tabIndex={-1}>
@@ -48,7 +48,9 @@ export function LessonsPage({ run }: RunProps) {
       </h3>
       <p className="hint">{ownText.tasksLead}</p>
       <ol className="cards" aria-label={ownText.tasks}>
-        {TASKS.map(({ name }) => card(TASK_PREFIX + name, taskWords[name]?.title, taskWords[name]?.seen))}
+        {TASKS.map(({ name }) =>
+          card(TASK_PREFIX + name, taskMessages[name]?.title, taskMessages[name]?.seen),
+        )}
       </ol>
       <details className="question-editor">
         <summary>{lessons.make.heading}</summary>

@@ -10,7 +10,7 @@ interface Props {
 }
 
 export function NextSteps({ learn }: Props) {
-  const { lessons, lessonTitles, challengeWords } = useMessages()
+  const { lessons, lessonTitles, challengeMessages } = useMessages()
   const done = completedLessons()
   const last = LESSONS.findIndex(({ name }) => name === lastCompleted.get().name)
   const remaining = LESSONS.filter(({ name }) => !done.has(name))
@@ -27,7 +27,7 @@ export function NextSteps({ learn }: Props) {
       {challenge && (
         <button type="button" onClick={() => learn(CHALLENGE_PREFIX + challenge.name)}>
           <span>{lessons.yourTurn}</span>
-          <strong>{challengeWords[challenge.name]?.title}</strong>
+          <strong>{challengeMessages[challenge.name]?.title}</strong>
         </button>
       )}
     </div>

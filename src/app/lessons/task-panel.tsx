@@ -35,8 +35,8 @@ interface OpenProps extends Omit<LessonPanelProps, 'name'> {
 const TEST_OPTIONS = { runs: 100, hasTrueClocks: true }
 
 function OpenTask({ run, task, learn }: OpenProps) {
-  const { lessons, ownText, taskWords } = useMessages()
-  const taskText = taskWords[task.name]
+  const { lessons, ownText, taskMessages } = useMessages()
+  const taskText = taskMessages[task.name]
   const title = taskText?.title ?? ''
   const experiment = useMemo(() => taskExperiment(task), [task])
   useChallengeRun(run, experiment, { title, home: lessons.home })
@@ -90,7 +90,7 @@ function OpenTask({ run, task, learn }: OpenProps) {
 
 /** Links to the next unsolved task, wrapping around to the first. */
 function NextTask({ after, learn }: { readonly after: Task; readonly learn: LessonPanelProps['learn'] }) {
-  const { ownText, taskWords } = useMessages()
+  const { ownText, taskMessages } = useMessages()
   const done = completedLessons()
   const index = TASKS.indexOf(after)
   const next = [...TASKS.slice(index + 1), ...TASKS.slice(0, index)].find(
@@ -99,7 +99,7 @@ function NextTask({ after, learn }: { readonly after: Task; readonly learn: Less
   if (!next) return <p>{ownText.allFixed}</p>
   return (
     <button type="button" className="prime" onClick={() => learn(TASK_PREFIX + next.name)}>
-      {ownText.nextTask(taskWords[next.name]?.title ?? next.name)}
+      {ownText.nextTask(taskMessages[next.name]?.title ?? next.name)}
     </button>
   )
 }

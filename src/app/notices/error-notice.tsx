@@ -6,21 +6,21 @@ import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
 
 interface Props {
-  readonly problem: InputError
+  readonly error: InputError
   dismiss(): void
 }
 
 /** Shows an error and how to fix it. */
-export function ErrorNotice({ problem, dismiss }: Props) {
-  const words = useMessages()
-  return <Notice text={words.problems[problem.code](problem.values)} label={words.dismiss} act={dismiss} />
+export function ErrorNotice({ error, dismiss }: Props) {
+  const t = useMessages()
+  return <Notice text={t.errors[error.code](error.values)} label={t.dismiss} act={dismiss} />
 }
 
 /** Says why a large cluster has stopped. Trying again replays it and runs the next round. */
 export function FailureNotice({ run, failure }: { readonly run: Run; readonly failure: InputError }) {
-  const words = useMessages()
+  const t = useMessages()
   const retry = (): void => void run.player.seek((run.trace.rounds + 1) * run.trace.ticksPerRound)
-  return <Notice text={words.problems[failure.code](failure.values)} label={words.later.again} act={retry} />
+  return <Notice text={t.errors[failure.code](failure.values)} label={t.later.again} act={retry} />
 }
 
 /** States the memory that a link or file needs, before any of it is allocated. */

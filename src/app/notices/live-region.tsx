@@ -28,7 +28,7 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
 
 /** Announces events to screen readers, a few at a time. */
 export function LiveRegion({ run }: RunProps) {
-  const words = useMessages()
+  const t = useMessages()
   const { items: events, lines, describe } = useEventFeed(run)
   const [text, setText] = useState('')
   const items = useRef(0)
@@ -47,12 +47,12 @@ export function LiveRegion({ run }: RunProps) {
       items.current = count
       announcedAtMs.current = performance.now()
       const sentences = fresh.slice(0, MAX_SENTENCES).map(describe)
-      if (fresh.length > MAX_SENTENCES) sentences.push(words.eventLog.more(fresh.length - MAX_SENTENCES))
-      setText(words.happened.joined(sentences))
+      if (fresh.length > MAX_SENTENCES) sentences.push(t.eventLog.more(fresh.length - MAX_SENTENCES))
+      setText(t.happened.joined(sentences))
     }
     const timer = setTimeout(announce, Math.max(0, announcedAtMs.current + PAUSE_MS - performance.now()))
     return () => clearTimeout(timer)
-  }, [count, words])
+  }, [count, t])
   return (
     <p className="unseen" aria-live="polite">
       {text}

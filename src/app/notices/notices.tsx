@@ -15,8 +15,8 @@ const FailureNotice = lazy(async () => (await import('./error-notice.tsx')).Fail
 
 /** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
 export function Notices({ run }: RunProps) {
-  const words = useMessages()
-  const problem = useRun(run, (state) => state.problem)
+  const t = useMessages()
+  const error = useRun(run, (state) => state.error)
   const failed = useRun(run, (state) => state.status === 'failed')
   const failure = useRun(run, (state) => state.failure)
   const question = useRun(run, (state) => state.question)
@@ -30,20 +30,20 @@ export function Notices({ run }: RunProps) {
       {question && <MemoryNotice question={question} />}
       {failure && <FailureNotice run={run} failure={failure} />}
       {failed && !failure && (
-        <Notice text={words.news.failed} label={words.later.again} act={() => location.reload()} />
+        <Notice text={t.news.failed} label={t.later.again} act={() => location.reload()} />
       )}
       {crash && (
         <Notice
           text={
             diagnostic
-              ? words.codeView.crashedBecause(crash.nodes[0] ?? 0, words.code.diagnostic(diagnostic))
-              : words.acting.crashNotice(crash.nodes, crash.message)
+              ? t.codeView.crashedBecause(crash.nodes[0] ?? 0, t.code.diagnostic(diagnostic))
+              : t.acting.crashNotice(crash.nodes, crash.message)
           }
-          label={words.dismiss}
+          label={t.dismiss}
           act={() => setRead(crashes)}
         />
       )}
-      {problem && <ErrorNotice problem={problem} dismiss={() => run.dismiss()} />}
+      {error && <ErrorNotice error={error} dismiss={() => run.dismiss()} />}
     </div>
   )
 }

@@ -14,7 +14,7 @@ const SHOWN_FOR_MS = 20_000
 
 /** After a reset or a load, offers to restore the previous run. */
 export function Toast({ run }: RunProps) {
-  const words = useMessages()
+  const t = useMessages()
   // A run that never advanced is not worth restoring.
   const previous = useRun(run, ({ previous, branches }) =>
     branches.some(({ id, seenTick }) => id === previous && seenTick > 0) ? previous : null,
@@ -38,11 +38,11 @@ export function Toast({ run }: RunProps) {
     >
       {shown && (
         <div className="toast">
-          <p>{words.toast.started}</p>
+          <p>{t.toast.started}</p>
           <button type="button" onClick={() => void run.restore()}>
-            {words.toast.restore}
+            {t.toast.restore}
           </button>
-          <RoundButton icon="close" label={words.dismiss} onClick={() => setDismissed(previous)} />
+          <RoundButton icon="close" label={t.dismiss} onClick={() => setDismissed(previous)} />
         </div>
       )}
       <NewVersion />
@@ -52,17 +52,17 @@ export function Toast({ run }: RunProps) {
 
 /** Offers to load a newer version of the page. It stays until dismissed. */
 function NewVersion() {
-  const words = useMessages()
+  const t = useMessages()
   const isThere = useStore(newVersion, (version) => version.isThere)
   const [isRead, setRead] = useState(false)
   if (!isThere || isRead) return null
   return (
     <div className="toast">
-      <p>{words.newVersion.isThere}</p>
+      <p>{t.newVersion.isThere}</p>
       <button type="button" onClick={() => location.reload()}>
-        {words.newVersion.load}
+        {t.newVersion.load}
       </button>
-      <RoundButton icon="close" label={words.dismiss} onClick={() => setRead(true)} />
+      <RoundButton icon="close" label={t.dismiss} onClick={() => setRead(true)} />
     </div>
   )
 }

@@ -40,7 +40,7 @@ export function mergeCommand(context: Context): Command {
         )
       if (rows.ok)
         return context.stdout(`${csv ? asCsv(rows.value, text) : asJson(rows.value, text, edition)}\n`)
-      const { code, values } = rows.problem
+      const { code, values } = rows.error
       if (code === 'other-rules')
         throw new CliError(`The results for ${values.value} belong to another plan.`)
       const fault = code === 'missing' ? 'are missing' : 'appear twice'

@@ -1,5 +1,5 @@
 /** Runs a sweep's trials and blocks inside a worker thread. */
-import { CROWD_REGISTRY } from '../../sim/engine/registry.ts'
+import { LARGE_CLUSTER_REGISTRY } from '../../sim/engine/registry.ts'
 import {
   type BlockResult,
   type Outcomes,
@@ -26,8 +26,8 @@ export function runSweepTask({ text, ...block }: SweepTask): BlockResult {
 /** Parses a plan's JSON, caching the last result. */
 export function parsePlanCached(text: string): SweepPlan {
   if (last?.text !== text) {
-    const plan = readPlan(JSON.parse(text), CROWD_REGISTRY)
-    if (!plan.ok) throw new Error(`invalid plan: ${plan.problem.code}`)
+    const plan = readPlan(JSON.parse(text), LARGE_CLUSTER_REGISTRY)
+    if (!plan.ok) throw new Error(`invalid plan: ${plan.error.code}`)
     last = { text, plan: plan.value }
   }
   return last.plan

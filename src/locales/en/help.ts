@@ -9,7 +9,7 @@ export const enHelp = {
     'No node is told that another has failed. A member whose timestamp gets too old is marked stale, and later removed. Detection takes time, and can produce false positives.',
     'In the graph, the centre of a node shows its actual state, and the ring around it shows what the others believe. Each node shows as much of its list as there is room for: zoom in, or point at a node, to see more. Click a message to see what it carries.',
   ] as readonly string[],
-  words: 'Glossary',
+  glossary: 'Glossary',
   keys: 'Keys',
   keyNames: {
     space: 'Space',

@@ -52,7 +52,7 @@ export interface Cursor {
 }
 
 /** Creates a cursor at the start of a recording. */
-export function createCursor(first: Recording, onError: (problem: InputError) => void): Cursor {
+export function createCursor(first: Recording, onError: (error: InputError) => void): Cursor {
   const store = createStore(INITIAL_PLAYER_STATE)
   const busy = createBusyTracker(() => store.set({ computing: false }))
   let recording = first

@@ -40,11 +40,7 @@ export interface Player {
 }
 
 /** Creates a player whose moves go through the session's command queue. */
-export function createPlayer(
-  cursor: Cursor,
-  enqueue: Enqueue,
-  onError: (problem: InputError) => void,
-): Player {
+export function createPlayer(cursor: Cursor, enqueue: Enqueue, onError: (error: InputError) => void): Player {
   const { store } = cursor
   /** The number of unfinished seeks. */
   let pendingSeeks = 0

@@ -33,7 +33,7 @@ function matchesFilter({ kind }: ClusterEvent, wanted: EventFilter): boolean {
 export function goToNextEvent(
   cursor: Cursor,
   isActive: () => boolean,
-  onError: (problem: InputError) => void,
+  onError: (error: InputError) => void,
 ): Promise<ClusterEvent | null> {
   return cursor.busy.during(async () => {
     const { cursorTick, eventFilter } = cursor.store.get()

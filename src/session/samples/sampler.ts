@@ -251,7 +251,7 @@ export function createSampler(options: SamplerOptions): Sampler {
         const runner = runnerFor(role, round)
         await (runner.pending ??
           runner.run({ scenario, rounds: round, member, close: node, block: null }, (response) => {
-            result = 'code' in response ? { ok: false, problem: response } : ok(response)
+            result = 'code' in response ? { ok: false, error: response } : ok(response)
             if ('code' in response) fail(role, response)
           }))
       }

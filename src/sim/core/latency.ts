@@ -56,5 +56,5 @@ export function checkTimeoutAssumption(
   params: ScenarioParams & { readonly tFailMs: number },
 ): InputError | null {
   const neededMs = params.roundMs + maxLatencyMs(params)
-  return params.tFailMs > neededMs ? null : err('silence-too-short', { name: 'tFailMs', neededMs }).problem
+  return params.tFailMs > neededMs ? null : err('silence-too-short', { name: 'tFailMs', neededMs }).error
 }

@@ -117,7 +117,7 @@ export type FileKind =
 /** A value or a validation error. */
 export type Result<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: InputError }
+  | { readonly ok: false; readonly error: InputError }
 
 export function ok<T>(value: T): Result<T> {
   return { ok: true, value }
@@ -126,8 +126,8 @@ export function ok<T>(value: T): Result<T> {
 export function err(
   code: InputErrorCode,
   values: InputError['values'] = {},
-): { ok: false; problem: InputError } {
-  return { ok: false, problem: { code, values } }
+): { ok: false; error: InputError } {
+  return { ok: false, error: { code, values } }
 }
 
 /**

@@ -25,4 +25,4 @@ export const LOCAL_REGISTRY: EngineRegistry = {
 }
 
 /** The registry for large clusters, with as many nodes as a trace event can address. */
-export const CROWD_REGISTRY: EngineRegistry = { ...LOCAL_REGISTRY, maximumNodes: MAXIMUM_MEMBERS }
+export const LARGE_CLUSTER_REGISTRY: EngineRegistry = { ...LOCAL_REGISTRY, maximumNodes: MAXIMUM_MEMBERS }

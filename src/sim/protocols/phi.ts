@@ -88,7 +88,7 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   check: ok,
   checkTiming: ({ form, maxIntervalMs, roundMs }) =>
     form !== 'pekko' && maxIntervalMs < roundMs
-      ? err('intervals-too-long', { name: 'maxIntervalMs', neededMs: roundMs }).problem
+      ? err('intervals-too-long', { name: 'maxIntervalMs', neededMs: roundMs }).error
       : null,
   removes: ({ form }) => form === 'cassandra',
   streams: usesTcp,

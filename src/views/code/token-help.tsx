@@ -88,8 +88,8 @@ export function useTokenTooltip(params: Params): TokenTooltip {
  * Returns a token's meaning, or null for names that the script defines. `params` are the run's parameters.
  */
 export function helpFor(word: string, params: Params, messages: Messages): ReferenceEntry | null {
-  const { codeNames, codeWords, format, parameters } = messages
-  for (const table of [codeNames, codeWords])
+  const { codeNames, codeMessages, format, parameters } = messages
+  for (const table of [codeNames, codeMessages])
     if (Object.hasOwn(table, word)) return (table[word] as ReferenceEntry) ?? null
   const value = Object.hasOwn(params, word) ? params[word] : undefined
   if (value === undefined) return null

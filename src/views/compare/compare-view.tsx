@@ -32,7 +32,7 @@ export function CompareView({ run }: RunProps) {
   const manager = twinManagerOf(run)
   // The comparison run lives as long as this view is mounted.
   useEffect(() => manager.retain(), [manager])
-  const { comparison, twin, problem } = useStore(manager.store, (state) => state)
+  const { comparison, twin, error } = useStore(manager.store, (state) => state)
   const view = useViewState(run, shownView)
   const wide = useMedia(WIDE)
   const [isChanging, setChanging] = useState(false)
@@ -45,9 +45,9 @@ export function CompareView({ run }: RunProps) {
   return (
     <div className="compare">
       <div className="compare-bar" ref={bar} tabIndex={-1}>
-        {problem && (
+        {error && (
           <p className="refused" role="alert">
-            {messages.problems[problem.code](problem.values)}
+            {messages.errors[error.code](error.values)}
           </p>
         )}
         {twin && <DivergenceSummary run={run} twin={twin} />}

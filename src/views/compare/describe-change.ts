@@ -35,7 +35,7 @@ export function describeChange({ name, value }: Variation, run: Run, messages: M
 
 /** Describes all differences, for the comparison run's heading. */
 export function describeDifference(difference: Difference, run: Run, messages: Messages): string {
-  const { compare, faultWords } = messages
+  const { compare, faultMessages } = messages
   const { changes, without, also } = difference
   const { actions, params } = run.store.get().scenario
   const isWithoutAll = without.length > 1 && without.length === actions.length
@@ -43,8 +43,8 @@ export function describeDifference(difference: Difference, run: Run, messages: M
     ...changes.map((change) => describeChange(change, run, messages)),
     ...(isWithoutAll
       ? [compare.noFaults]
-      : without.map((action) => compare.without(actionLabel(faultWords, action, params)))),
-    ...also.map((action) => compare.with(actionLabel(faultWords, action, params))),
+      : without.map((action) => compare.without(actionLabel(faultMessages, action, params)))),
+    ...also.map((action) => compare.with(actionLabel(faultMessages, action, params))),
   ]
   if (named.length === 0) return compare.nothing
   const rest = named.length - MAX_NAMED

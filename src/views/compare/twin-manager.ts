@@ -18,7 +18,7 @@ export interface TwinState {
   readonly comparison: Comparison | null
   /** Null if there is no comparison or the comparison run cannot be created. */
   readonly twin: Run | null
-  readonly problem: InputError | null
+  readonly error: InputError | null
 }
 
 export interface TwinManager {
@@ -30,7 +30,7 @@ export interface TwinManager {
   retain(): () => void
 }
 
-const NOTHING: TwinState = { comparison: null, twin: null, problem: null }
+const NOTHING: TwinState = { comparison: null, twin: null, error: null }
 const managers = new WeakMap<Run, TwinManager>()
 
 /** Returns the manager of a run's comparison, creating it on first use. */
@@ -74,11 +74,11 @@ function createManager(run: Run): TwinManager {
     const next = comparison && twinOf(scenario, comparison, run.registry)
     if (!next?.ok) {
       close()
-      store.set({ comparison, twin: null, problem: next?.problem ?? null })
+      store.set({ comparison, twin: null, error: next?.error ?? null })
       return
     }
     const isReusable = twin !== null && target !== null && baseOf(target) === baseOf(next.value)
-    if (!isReusable) store.set({ comparison, twin: open(next.value), problem: null })
+    if (!isReusable) store.set({ comparison, twin: open(next.value), error: null })
     else {
       store.set({ comparison })
       if (twin && target && !sameScenario(target, next.value)) void update(twin, next.value)

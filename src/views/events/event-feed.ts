@@ -34,7 +34,7 @@ export interface EventFeed {
  * show the faults.
  */
 export function useEventFeed(run: Run): EventFeed {
-  const words = useMessages()
+  const t = useMessages()
   const { events, horizonTick } = useSeenEvents(run)
   const { activeFaults } = usePlan(run)
   const faults = useMemo(() => faultEventsOf(activeFaults), [activeFaults])
@@ -43,10 +43,10 @@ export function useEventFeed(run: Run): EventFeed {
   const describe = (line: EventGroup): string => {
     const [item] = line
     const passing = line.filter(isMinorEvent)
-    if (isSome(passing)) return describeTransientEvents(passing, passing.every(isCutOff), words)
-    if (!('activeFault' in item)) return describeEvent(item, words)
-    const what = actionLabel(words.faultWords, item.activeFault.action, runTimeBase(run))
-    return item.kind === 'fault-begun' ? what : words.happened.over(what)
+    if (isSome(passing)) return describeTransientEvents(passing, passing.every(isCutOff), t)
+    if (!('activeFault' in item)) return describeEvent(item, t)
+    const what = actionLabel(t.faultMessages, item.activeFault.action, runTimeBase(run))
+    return item.kind === 'fault-begun' ? what : t.happened.over(what)
   }
   return { items: mergeFaultEvents(begun, events), lines: (items) => groupEvents(items, isCutOff), describe }
 }

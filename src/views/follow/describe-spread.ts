@@ -13,12 +13,12 @@ export function describeFollowed(
   run: Run,
   { member, stamp, next }: Followed,
   spread: { readonly first: { readonly stamp: number } | null },
-  words: Messages,
+  t: Messages,
 ): string {
   const made = next ? spread.first?.stamp : stamp
   return made === undefined
-    ? words.followed.next(nodeName(member), words.stamps[run.protocol.stamp].name)
-    : words.followed.heading(member, describeStamp(run.protocol, made, words))
+    ? t.followed.next(nodeName(member), t.stamps[run.protocol.stamp].name)
+    : t.followed.heading(member, describeStamp(run.protocol, made, t))
 }
 
 /** Says how many running nodes have the update and, once all do, how many rounds that took. */

@@ -16,38 +16,33 @@ interface Props {
   readonly followed: Followed
 }
 
-function describe(
-  run: Run,
-  followed: Followed,
-  selected: number | null,
-  words: Messages,
-): [string, ...string[]] {
+function describe(run: Run, followed: Followed, selected: number | null, t: Messages): [string, ...string[]] {
   const { samples } = run
   if (samples) {
     const sampled = followedIn(run) ?? followed
     const stamp = followedStamp(samples, sampled)
     const first = stamp === null ? null : { stamp }
-    return [describeFollowed(run, sampled, { first }, words), describeSampledSpread(samples, sampled, words)]
+    return [describeFollowed(run, sampled, { first }, t), describeSampledSpread(samples, sampled, t)]
   }
   const spread = spreadOf(run.trace, followed.member, followed.stamp, run.frame.tick)
-  const path = selected === null ? null : describeInfectionPath(spread, selected, words)
-  return [describeFollowed(run, followed, spread, words), describeSpread(run, spread, words), path ?? '']
+  const path = selected === null ? null : describeInfectionPath(spread, selected, t)
+  return [describeFollowed(run, followed, spread, t), describeSpread(run, spread, t), path ?? '']
 }
 
 /** The banner that names the followed update and says how far it has spread. */
 export function FollowCaption({ run, followed }: Props) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const selected = useViewState(run, (viewState) => viewState.selected)
-  const [heading, ...sentences] = describe(run, followed, selected, words)
+  const [heading, ...sentences] = describe(run, followed, selected, t)
   return (
-    <section className="follow-caption" aria-label={words.members.followTitle}>
+    <section className="follow-caption" aria-label={t.members.followTitle}>
       <p>
-        <strong>{words.followed.announced(heading)}</strong> {sentences.join(' ')}
+        <strong>{t.followed.announced(heading)}</strong> {sentences.join(' ')}
       </p>
       <RoundButton
         icon="close"
-        label={words.followed.stop}
+        label={t.followed.stop}
         onClick={() => run.viewState.set({ followed: null })}
       />
     </section>

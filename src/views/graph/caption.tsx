@@ -28,12 +28,12 @@ export interface GraphCaption {
   readonly text: string
 }
 
-export function graphCaption(run: Run, words: Messages): GraphCaption {
-  const merge = mergeOf(run, words)
-  if (merge) return { phase: null, text: mergeInWords(merge, words) }
+export function graphCaption(run: Run, t: Messages): GraphCaption {
+  const merge = mergeOf(run, t)
+  if (merge) return { phase: null, text: mergeInWords(merge, t) }
   const { lastMove, cursorTick } = run.player.store.get()
-  const phase = lastMove === 'slow-round' && run.shownTick < cursorTick ? phaseOf(run, words) : null
-  return phase ?? { phase: null, text: focusInWords(run, words) }
+  const phase = lastMove === 'slow-round' && run.shownTick < cursorTick ? phaseOf(run, t) : null
+  return phase ?? { phase: null, text: focusInWords(run, t) }
 }
 
 function mergeInWords(merge: Merge, { narration }: Messages): string {
@@ -99,14 +99,14 @@ function phaseOf(run: Run, { narration }: Messages): GraphCaption | null {
     : { phase: 'send', text: narration.sending(flights.length) }
 }
 
-function focusInWords(run: Run, words: Messages): string {
+function focusInWords(run: Run, t: Messages): string {
   const { frame, protocol } = run
-  const { narration } = words
+  const { narration } = t
   const running = [...frame.up.keys()].filter((node) => isRunning(frame, node))
   if (frame.tick === 0) return narration.start
   if (!detectsFailures(protocol)) return narration.informed(informedIn(frame), running.length)
   const focus = focusMember(run)
-  const lists = readMemberLists(run, words)
+  const lists = readMemberLists(run, t)
   const others = running.filter((node) => node !== focus)
   const { truth, believers, detected, observers } = detectionCountsOf(frame, focus)
   if (truth === 'down' && frame.reason[focus] === NOT_YET) return narration.notJoined(focus)
@@ -129,7 +129,7 @@ function focusInWords(run: Run, words: Messages): string {
   if (detected > 0) return narration.falsePositive(focus, detected, observers)
   if (protocol.stamp === 'incarnation' || own === ABSENT) return narration.listed(focus, believers, observers)
   const held = others.map((node) => frame.stamps[node * frame.nodes + focus] as number)
-  const stamp = words.stamps[protocol.stamp].of(own)
+  const stamp = t.stamps[protocol.stamp].of(own)
   // After a restart, a clock jump or a flipped bit.
   const higher = held.filter((value) => value > own).length
   if (higher > 0) return narration.outdone(focus, stamp, higher, observers)
@@ -139,12 +139,12 @@ function focusInWords(run: Run, words: Messages): string {
 /** One line under the graph that says what is happening in it. Only a step by message is announced. */
 export function Caption({ run }: { readonly run: Run }) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const isAnnounced = usePlayer(run, (state) => state.lastMove === 'message')
-  const { phase, text } = graphCaption(run, words)
+  const { phase, text } = graphCaption(run, t)
   return (
     <p className="graph-caption" aria-live={isAnnounced ? 'polite' : 'off'}>
-      {phase && <b>{words.narration.phases[phase]}</b>} {text}
+      {phase && <b>{t.narration.phases[phase]}</b>} {text}
     </p>
   )
 }

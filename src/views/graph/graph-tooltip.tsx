@@ -17,7 +17,7 @@ interface Props {
   readonly stage: RefObject<HTMLElement | null>
   readonly picture: RefObject<GraphRenderer | null>
   /** A dot has no ring, and one description. */
-  readonly describeDot: ((run: Run, node: number, words: Messages) => string) | undefined
+  readonly describeDot: ((run: Run, node: number, t: Messages) => string) | undefined
 }
 
 /** The pointer's position in the graph, or the node that has the keyboard focus. */
@@ -31,7 +31,7 @@ const MESSAGE_PX = 12
 /** Describes the body, ring or message under the pointer or keyboard focus. */
 export function GraphTooltip({ run, stage, picture, describeDot }: Props) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const [spot, setSpot] = useState<Spot | null>(null)
   useEffect(() => {
     const over = new AbortController()
@@ -54,8 +54,8 @@ export function GraphTooltip({ run, stage, picture, describeDot }: Props) {
   }, [stage])
   if (!spot || !picture.current) return null
   const tip = describeDot
-    ? dotTipAt(spot, picture.current, (node) => describeDot(run, node, words))
-    : tipAt(run, spot, picture.current, words)
+    ? dotTipAt(spot, picture.current, (node) => describeDot(run, node, t))
+    : tipAt(run, spot, picture.current, t)
   return tip && <ViewTooltip {...tip.place}>{tip.text}</ViewTooltip>
 }
 
@@ -71,19 +71,19 @@ function dotTipAt(spot: Spot, picture: GraphRenderer, describe: (node: number) =
   return found && { text: describe(target.node), place: found.place }
 }
 
-function tipAt(run: Run, spot: Spot, picture: GraphRenderer, words: Messages): Tip | null {
+function tipAt(run: Run, spot: Spot, picture: GraphRenderer, t: Messages): Tip | null {
   if ('node' in spot) {
     const { place } = nodeAt(picture, spot.node) ?? {}
-    const text = `${bodyInWords(run, spot.node, words)} · ${ringInWords(run, spot.node, words)}`
+    const text = `${bodyInWords(run, spot.node, t)} · ${ringInWords(run, spot.node, t)}`
     return place ? { text, place } : null
   }
   const target = picture.targetAt(spot, 'mouse')
   if (target.kind === 'message') {
     const flight = picture.input.flights.find(({ from, seq }) => from === target.from && seq === target.seq)
     if (!flight) return null
-    const kind = kindName(words.messageKinds, run.protocol.messageKinds[flight.kind])
+    const kind = kindName(t.messageKinds, run.protocol.messageKinds[flight.kind])
     return {
-      text: words.tips.message(kind, nodeName(flight.from), nodeName(flight.to)),
+      text: t.tips.message(kind, nodeName(flight.from), nodeName(flight.to)),
       place: { x: spot.x, top: spot.y - MESSAGE_PX, bottom: spot.y + MESSAGE_PX },
     }
   }
@@ -94,7 +94,7 @@ function tipAt(run: Run, spot: Spot, picture: GraphRenderer, words: Messages): T
   // The rest of the node is its list, which needs no tooltip.
   if (radii > RING_RADII) return null
   const isBody = radii < BODY_RADII
-  return { text: (isBody ? bodyInWords : ringInWords)(run, target.node, words), place: found.place }
+  return { text: (isBody ? bodyInWords : ringInWords)(run, target.node, t), place: found.place }
 }
 
 function nodeAt({ input }: GraphRenderer, node: number) {
@@ -105,18 +105,18 @@ function nodeAt({ input }: GraphRenderer, node: number) {
 }
 
 /** Describes a node's actual state or, in an observer's view, the observer's belief about it. */
-function bodyInWords(run: Run, node: number, words: Messages): string {
+function bodyInWords(run: Run, node: number, t: Messages): string {
   const { observer } = run.viewState.get()
-  if (observer !== null && observer !== node) return describeCell(run, { observer, subject: node }, words)
-  return words.tips.body(nodeName(node), describeNodeState(run, node, words))
+  if (observer !== null && observer !== node) return describeCell(run, { observer, subject: node }, t)
+  return t.tips.body(nodeName(node), describeNodeState(run, node, t))
 }
 
 /** Summarises the other nodes' beliefs about a node. */
-function ringInWords(run: Run, node: number, words: Messages): string {
+function ringInWords(run: Run, node: number, t: Messages): string {
   const opinions = beliefCountsOf(run.frame, node)
   const held = beliefsShown(run.protocol).filter((belief) => (opinions[belief] as number) > 0)
-  return words.tips.ring(
+  return t.tips.ring(
     nodeName(node),
-    held.map((belief) => words.graph.opinions[beliefName(belief)](opinions[belief] as number)),
+    held.map((belief) => t.graph.opinions[beliefName(belief)](opinions[belief] as number)),
   )
 }

@@ -52,8 +52,8 @@ const MAX_DESCRIBED_NODES = 64
 /** What differs in a large cluster, where each node is a dot. */
 export interface Dots {
   readonly createRenderer: typeof createGraphRenderer
-  describeNode(run: Run, node: number, words: Messages): string
-  caption(run: Run, words: Messages): string
+  describeNode(run: Run, node: number, t: Messages): string
+  caption(run: Run, t: Messages): string
 }
 
 interface Props {
@@ -67,15 +67,15 @@ interface Props {
  * with the tab stop has a button.
  */
 export function GraphView({ run, dots }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   useRefresh(run)
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const selected = useViewState(run, (viewState) => viewState.selected)
   useViewState(run, (viewState) => viewState.observer)
   const stage = useRef<HTMLDivElement>(null)
   const beside = useContext(ComparedRunContext)
-  const painted = useRef({ words, beside })
-  painted.current = { words, beside }
+  const painted = useRef({ t, beside })
+  painted.current = { t, beside }
   const picture = useGraphRenderer(run, nodes, stage, painted, dots)
   const pointer = useGraphPointer(run, picture)
   const { control, isZoomed } = useZoom(stage, picture, nodes)
@@ -137,13 +137,13 @@ export function GraphView({ run, dots }: Props) {
         className={isZoomed ? 'graph zoomed' : 'graph'}
         ref={stage}
         role="group"
-        aria-label={words.graph.label}
+        aria-label={t.graph.label}
         onKeyDown={walk}
         {...pointer}
       >
         <canvas className="graph-canvas" />
         {/* biome-ignore lint/a11y/useSemanticElements: SVG text has no table element. */}
-        <svg className="graph-text" role="group" aria-label={words.lists.label} textAnchor="middle">
+        <svg className="graph-text" role="group" aria-label={t.lists.label} textAnchor="middle">
           <g />
           <g />
         </svg>
@@ -152,7 +152,7 @@ export function GraphView({ run, dots }: Props) {
             key={nodeName(node)}
             run={run}
             node={node}
-            label={isBusy && node !== stop ? nodeName(node) : describeNode(run, node, words)}
+            label={isBusy && node !== stop ? nodeName(node) : describeNode(run, node, t)}
             selected={selected === node}
             isStop={stop === node}
             reach={reach}
@@ -163,10 +163,10 @@ export function GraphView({ run, dots }: Props) {
         {cutting && <CutLayer cutting={cutting} picture={picture} />}
       </div>
       <div className="graph-foot">
-        {dots ? <p className="graph-caption">{dots.caption(run, words)}</p> : <Caption run={run} />}
+        {dots ? <p className="graph-caption">{dots.caption(run, t)}</p> : <Caption run={run} />}
         <div className="zoom">
-          {isZoomed && <RoundButton icon="zoomOut" label={words.graph.zoomOut} onClick={zoomOut} />}
-          <RoundButton icon="zoomIn" label={words.graph.zoomIn} onClick={() => zoomBy(ZOOM_STEP)} />
+          {isZoomed && <RoundButton icon="zoomOut" label={t.graph.zoomOut} onClick={zoomOut} />}
+          <RoundButton icon="zoomIn" label={t.graph.zoomIn} onClick={() => zoomBy(ZOOM_STEP)} />
         </div>
       </div>
     </div>
@@ -174,18 +174,18 @@ export function GraphView({ run, dots }: Props) {
 }
 
 /** Returns a node's accessible name: its actual state and the others' beliefs about it. */
-export function nodeAccessibleName(run: Run, node: number, words: Messages): string {
+export function nodeAccessibleName(run: Run, node: number, t: Messages): string {
   const { frame, protocol } = run
   const { observer } = run.viewState.get()
   const name = nodeName(node)
   if (node >= frame.nodes) return name
   if (observer !== null && node !== observer)
-    return `${name}: ${describeCell(run, { observer, subject: node }, words)}`
+    return `${name}: ${describeCell(run, { observer, subject: node }, t)}`
   const opinions = beliefCountsOf(frame, node)
   const sentences = beliefsShown(protocol).map((belief) =>
-    words.graph.opinions[beliefName(belief)](opinions[belief] as number),
+    t.graph.opinions[beliefName(belief)](opinions[belief] as number),
   )
-  return words.graph.node(name, describeNodeState(run, node, words), sentences)
+  return t.graph.node(name, describeNodeState(run, node, t), sentences)
 }
 
 /**
@@ -196,7 +196,7 @@ function useGraphRenderer(
   run: Run,
   nodes: number,
   stage: RefObject<HTMLDivElement | null>,
-  words: RefObject<RendererContext>,
+  context: RefObject<RendererContext>,
   dots: Dots | undefined,
 ): RefObject<GraphRenderer | null> {
   const picture = useRef<GraphRenderer | null>(null)
@@ -209,12 +209,12 @@ function useGraphRenderer(
     const [texts, front] = box?.querySelector('.graph-text')?.children ?? []
     if (!box || !canvas || !texts || !front) return
     const create = dots?.createRenderer ?? createGraphRenderer
-    picture.current = create(run, { canvas, texts, front }, sizeOf(box), words.current)
+    picture.current = create(run, { canvas, texts, front }, sizeOf(box), context.current)
     picture.current.resize(sizeOf(box), pixelRatio())
     return () => {
       picture.current = null
     }
-  }, [run, nodes, stage, words, dots])
+  }, [run, nodes, stage, context, dots])
   useCanvasHost(stage, picture)
   useEffect(() => {
     if (!visible) return
@@ -226,9 +226,9 @@ function useGraphRenderer(
     })
   }, [visible, dots, stage])
   const paint = useCallback(() => {
-    if (stage.current && picture.current?.paint(words.current, glides))
+    if (stage.current && picture.current?.paint(context.current, glides))
       moveButtons(stage.current, picture.current)
-  }, [stage, words, glides])
+  }, [stage, context, glides])
   usePainter(paint)
   return picture
 }

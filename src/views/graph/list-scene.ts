@@ -75,7 +75,7 @@ function drawEntry(pen: Pen, input: GraphSceneInput, node: number, { width, heig
 
 /** Says what became of a node that is down, or what the observer holds for it. */
 function drawNote(pen: Pen, input: GraphSceneInput, node: number, size: Size): void {
-  const { frame, lists, observer, words, level } = input
+  const { frame, lists, observer, t, level } = input
   const name = nodeName(node)
   const truth = input.actualStateOf(node)
   const row = observer === null || observer === node ? null : lists.row(observer, node)
@@ -84,7 +84,7 @@ function drawNote(pen: Pen, input: GraphSceneInput, node: number, size: Size): v
       ? [name, truth]
       : [
           `${row.value} · ${row.state}`,
-          ...(isFalsePositive(frame, observer, node) ? [words.lists.actually(truth)] : []),
+          ...(isFalsePositive(frame, observer, node) ? [t.lists.actually(truth)] : []),
         ]
   const textSize = level === 'table' ? TEXT_SIZE : 12
   // A line that is only a little too long is set smaller instead.

@@ -37,7 +37,7 @@ export interface MergeScene {
 }
 
 export function mergeScene(input: GraphSceneInput, merge: Merge): MergeScene {
-  const { area, textScale, words } = input
+  const { area, textScale, t } = input
   const { flight, sent, merged, changes, changed, isLost } = merge
   const { from, to } = flight
   const rows = merge.rows ?? []
@@ -100,7 +100,7 @@ export function mergeScene(input: GraphSceneInput, merge: Merge): MergeScene {
       maxWidth: width - 8,
     })
 
-  column('sender', words.merge.sender(from), senderWidth, (pen) => {
+  column('sender', t.merge.sender(from), senderWidth, (pen) => {
     drawCard(pen, { width: senderWidth, height })
     arrow(pen, senderWidth)
     if (sent === null) return
@@ -115,7 +115,7 @@ export function mergeScene(input: GraphSceneInput, merge: Merge): MergeScene {
         })
       }
   })
-  column('message', words.merge.message, messageWidth, (pen) => {
+  column('message', t.merge.message, messageWidth, (pen) => {
     pen.rect({ x: 0, y: 0, width: messageWidth, height }, { fill: 'ink', radius: CORNER })
     pen.text(merge.kind, messageWidth / 2, HEAD_HEIGHT / 2 + 1, {
       size: SMALL_TEXT,
@@ -124,7 +124,7 @@ export function mergeScene(input: GraphSceneInput, merge: Merge): MergeScene {
       maxWidth: messageWidth - 8,
     })
     if (merge.rows?.length === 0)
-      note(pen, merge.isScripted ? words.merge.opaque : words.merge.empty, messageWidth, 'line')
+      note(pen, merge.isScripted ? t.merge.opaque : t.merge.empty, messageWidth, 'line')
     for (const [line, member] of members.entries()) {
       const row = rows.findLast((one) => one.member === member)
       // The trace has the last word: a receiver may refuse an entry that is newer than its own.
@@ -132,7 +132,7 @@ export function mergeScene(input: GraphSceneInput, merge: Merge): MergeScene {
         drawMessageRow(pen, { ...row, isNew: changed.includes(member) }, messageWidth, lineY(line), TEXT_SIZE)
       // Where a message is a copy of the list, a gap needs explaining.
       else if (merged.drains && rows.length > 0)
-        pen.text(words.merge.unsent, messageWidth / 2, lineY(line), {
+        pen.text(t.merge.unsent, messageWidth / 2, lineY(line), {
           size: SMALL_TEXT,
           ink: 'line',
           anchor: 'middle',
@@ -146,15 +146,10 @@ export function mergeScene(input: GraphSceneInput, merge: Merge): MergeScene {
         anchor: 'middle',
       })
   })
-  column(
-    'receiver',
-    isLost ? words.merge.missed(to) : words.merge.receiver(to),
-    receiver.size.width,
-    (pen) => {
-      drawReceiver(pen, input, merge, receiver, members)
-      if (merged.frame.up[to] !== 1) note(pen, words.merge.down(to), receiver.size.width, 'soft')
-    },
-  )
+  column('receiver', isLost ? t.merge.missed(to) : t.merge.receiver(to), receiver.size.width, (pen) => {
+    drawReceiver(pen, input, merge, receiver, members)
+    if (merged.frame.up[to] !== 1) note(pen, t.merge.down(to), receiver.size.width, 'soft')
+  })
   return { box, groups }
 }
 

@@ -27,7 +27,7 @@ import { readGraphInput, type SceneContext } from './scene-reader.ts'
 import { graphShown } from './shown.ts'
 import { createGraphStage, type GraphStage, NO_ZOOM, type Viewport, type Zoom } from './stage.ts'
 
-export type RendererContext = Pick<SceneContext, 'words' | 'beside'>
+export type RendererContext = Pick<SceneContext, 't' | 'beside'>
 
 export interface GraphElements {
   readonly canvas: HTMLCanvasElement
@@ -48,7 +48,7 @@ export interface GraphRenderer extends Pick<GraphStage, 'pin' | 'release' | 'max
   repaintTheme(): void
   painted(): PaintedScene
   /** Paints the run's drawn moment. Returns whether the nodes' buttons have to follow. */
-  paint(words: RendererContext, glides: boolean): boolean
+  paint(t: RendererContext, glides: boolean): boolean
   targetAt(at: Point, by: 'mouse' | 'touch'): MenuTarget
   /** Previews a partition's sides. Null clears the preview. */
   showPartition(sideA: ReadonlySet<number> | null): void
@@ -81,7 +81,7 @@ export function createGraphRenderer(
   let density = 1
   let viewport: Viewport = { area, textScale: palette.textScale, zoom: NO_ZOOM, hovered: null }
   let marks: Pick<SceneContext, 'pointed' | 'sideA'> = { pointed: null, sideA: null }
-  const stage = createGraphStage(run, viewport, first.words)
+  const stage = createGraphStage(run, viewport, first.t)
   let input = readGraphInput(run, stage.staging(), { ...first, ...marks })
   let ground: GraphBackground = { shapes: [], texts: [] }
   let front: GraphForeground = { envelopes: [], groups: [], cover: null }
@@ -133,7 +133,7 @@ export function createGraphRenderer(
       scene: flattenLayers(ground, front),
       palette,
       size: viewport.area,
-      caption: graphCaption(run, input.words).text,
+      caption: graphCaption(run, input.t).text,
     }),
     showPartition(sideA) {
       marks = { ...marks, sideA }
@@ -160,28 +160,28 @@ export function createGraphRenderer(
       look({ textScale: palette.textScale })
       for (const cache of [shapeCache, textCache]) cache.invalidate()
     },
-    paint(words, glides) {
+    paint(given, glides) {
       const { shownTick, trace, details } = run
       // Until React has made the picture for another number of nodes, this one stays as it is.
       if (trace.nodes !== input.frame.nodes) return false
       const { cursorTick, lastMove, playing, backward } = run.player.store.get()
       const round = Math.floor(shownTick / trace.ticksPerRound)
-      const moved = stage.step(viewport, words.words)
-      while (moved && !glides && stage.step(viewport, words.words));
+      const moved = stage.step(viewport, given.t)
+      while (moved && !glides && stage.step(viewport, given.t));
       // The round on screen comes first, since one round is fetched at a time.
       if (input.level !== 'ring')
         for (const wanted of [round, round + (playing && backward ? -1 : 1)])
           details.prefetch(clamp(wanted, 0, trace.rounds))
 
       const stepped = [playing ? null : cursorTick, lastMove]
-      const settings = [viewport, marks, run.viewState.get(), words.words, run.schedule, ...stepped]
-      const data = [words.beside && words, trace.wordsOf(round), details.version]
+      const settings = [viewport, marks, run.viewState.get(), given.t, run.schedule, ...stepped]
+      const data = [given.beside && given, trace.wordsOf(round), details.version]
       const isSame = !moved && areSame(settings, painted.settings)
       const isUnchanged = isSame && areSame(data, painted.data)
       if (isUnchanged && shownTick === painted.tick && !isGroundStale) return false
       painted = { settings, data, tick: shownTick }
 
-      input = readGraphInput(run, stage.staging(), { ...words, ...marks })
+      input = readGraphInput(run, stage.staging(), { ...given, ...marks })
       front = graphForeground(input)
       const isMoving = playing || (shownTick !== cursorTick && input.level === 'ring')
       isGroundStale = isSame && isMoving && performance.now() - groundMs < groundIntervalMs(trace.nodes)

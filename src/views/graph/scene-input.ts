@@ -24,7 +24,7 @@ export interface OpenTable {
 }
 
 export interface GraphSceneInput extends GraphGeometry, TableInput, MessageInput {
-  readonly words: Messages
+  readonly t: Messages
   readonly formats: Formats
   readonly messages: PlacedMessages
   /** The protocol's kinds of messages. */

@@ -31,7 +31,7 @@ import type { Staging } from './stage.ts'
 
 /** What the page adds to the run. */
 export interface SceneContext extends Pick<GraphSceneInput, 'pointed' | 'sideA'> {
-  readonly words: Messages
+  readonly t: Messages
   /** The other run, in a comparison. */
   readonly beside: ComparedRun | null
 }
@@ -45,7 +45,7 @@ const cutsBySchedule = new WeakMap<FaultSchedule, Cuts>()
 export function readGraphInput(
   run: Run,
   staging: Staging,
-  { words, beside, pointed, sideA }: SceneContext,
+  { t, beside, pointed, sideA }: SceneContext,
 ): GraphSceneInput {
   const { frame, shownTick, trace, protocol, schedule } = run
   const { ticksPerRound } = trace
@@ -56,8 +56,8 @@ export function readGraphInput(
   const kinds = protocol.messageKinds
   const muted = mutedOf(hidden, kinds)
   const flights = recentFlights(run).filter(({ kind }) => !muted.kinds.has(kind))
-  const lists = readMemberLists(run, words)
-  const merge = mergeOf(run, words)
+  const lists = readMemberLists(run, t)
+  const merge = mergeOf(run, t)
   const following = followed && followedSpread(run, followed)
   const inkOf = ({ from, to, seq }: InFlightMessage): Ink => {
     if (following?.bringers.has(messageKey(frame.nodes, from, seq))) return 'follow'
@@ -66,8 +66,8 @@ export function readGraphInput(
   const ofNodes: Staging & SignInput = {
     ...staging,
     frame,
-    badgesOf: (node) => ({ ...nodeBadges(run, node, words), different: beside?.badgeOf(node) }),
-    actualStateOf: (node) => describeActualState(frame, node, runTimeBase(run), words),
+    badgesOf: (node) => ({ ...nodeBadges(run, node, t), different: beside?.badgeOf(node) }),
+    actualStateOf: (node) => describeActualState(frame, node, runTimeBase(run), t),
   }
   const base = {
     ...ofNodes,
@@ -76,12 +76,12 @@ export function readGraphInput(
     isCut: cuts.isCut,
     obstacles: obstaclesOf(ofNodes),
     cardScale: Math.max(MIN_TEXT_SCALE * 1.1, scale * 0.9),
-    cardOf: cardsOf(run, words, lists, level, flights, inkOf),
+    cardOf: cardsOf(run, t, lists, level, flights, inkOf),
     isUnread: unreadAt(run),
   }
   return {
     ...base,
-    words,
+    t,
     lists,
     kinds,
     muted,
@@ -98,9 +98,9 @@ export function readGraphInput(
     // The merge is the one message that is shown then.
     messages: merge ? { cards: [], envelopes: [] } : placeMessages(base),
     changes:
-      merge?.changes ?? (level === 'ring' && open === null ? NO_CHANGES : changesInRound(run, words, lists)),
+      merge?.changes ?? (level === 'ring' && open === null ? NO_CHANGES : changesInRound(run, t, lists)),
     focus: lists.members.length === 1 ? (lists.members[0] as number) : focusMember(run),
-    more: words.lists.more,
+    more: t.lists.more,
     names: Array.from({ length: frame.nodes }, (_, node) => nodeName(node)),
     calls: recentLinks(flights, frame.nodes, shownTick, ticksPerRound),
     cutLinks: cuts.linksAt(shownTick),
@@ -149,7 +149,7 @@ function obstaclesOf(input: Staging & SignInput): Box[] {
 
 function cardsOf(
   run: Run,
-  words: Messages,
+  t: Messages,
   lists: MemberLists,
   level: Staging['level'],
   flights: readonly InFlightMessage[],
@@ -174,13 +174,10 @@ function cardsOf(
     const isList = lists.drains && entries.length > 0 && entries.every(({ belief }) => belief === UNKNOWN)
     if (level === 'strip' && isList) return stripCard(rows, nodes, style)
     // Without its explanation in brackets, which would make the card twice as wide.
-    const name = kindName(words.messageKinds, run.protocol.messageKinds[kind]).replace(
-      /^.*[(（](.*)[)）]$/,
-      '$1',
-    )
+    const name = kindName(t.messageKinds, run.protocol.messageKinds[kind]).replace(/^.*[(（](.*)[)）]$/, '$1')
     const route = `${nodeName(from)} → ${nodeName(to)}`
     const heading = level === 'strip' ? name : isList ? route : `${name} ${route}`
-    return tableCard(heading, rows, CARD_LINES[level], words.lists.more, style)
+    return tableCard(heading, rows, CARD_LINES[level], t.lists.more, style)
   }
   return (flight) => {
     if (!cards.has(flight)) cards.set(flight, cardOf(flight))

@@ -38,7 +38,7 @@ export interface GraphForeground {
 const DIMMING = 0.8
 
 export function graphBackground(input: GraphSceneInput): GraphBackground {
-  const { frame, boxes, area, following, hubs, radius, selected, words } = input
+  const { frame, boxes, area, following, hubs, radius, selected, t } = input
   const shapes: Shape[] = []
   const texts: Group[] = []
   addLinks(shapes, input)
@@ -51,7 +51,7 @@ export function graphBackground(input: GraphSceneInput): GraphBackground {
     shapes.push(...own.filter(({ shape }) => shape !== 'label'))
     texts.push({
       kind: 'list',
-      label: words.lists.of(node),
+      label: t.lists.of(node),
       shapes: own.filter(({ shape }) => shape === 'label'),
     })
   }
@@ -59,7 +59,7 @@ export function graphBackground(input: GraphSceneInput): GraphBackground {
 }
 
 export function graphForeground(input: GraphSceneInput): GraphForeground {
-  const { merge, open, messages, words } = input
+  const { merge, open, messages, t } = input
   if (merge) {
     const { box, groups } = mergeScene(input, merge)
     return {
@@ -75,11 +75,11 @@ export function graphForeground(input: GraphSceneInput): GraphForeground {
     .filter(({ box }) => open === null || !overlaps(box, open.box))
     .map((placed) => ({
       kind: 'message',
-      label: words.lists.message(nodeName(placed.flight.from), nodeName(placed.flight.to)),
+      label: t.lists.message(nodeName(placed.flight.from), nodeName(placed.flight.to)),
       shapes: cardScene(input, placed),
     }))
   if (open)
-    groups.push({ kind: 'list open', label: words.lists.of(open.node), shapes: openTableScene(input, open) })
+    groups.push({ kind: 'list open', label: t.lists.of(open.node), shapes: openTableScene(input, open) })
   return { envelopes, groups, cover: open?.box ?? null }
 }
 

@@ -47,7 +47,7 @@ export interface Staging extends GraphGeometry, Pick<Viewport, 'area' | 'textSca
 
 export interface GraphStage {
   /** Follows the run and the viewport, and moves the nodes by one step. Returns whether any has moved. */
-  step(viewport: Viewport, words: Messages): boolean
+  step(viewport: Viewport, t: Messages): boolean
   /** Where everything stands after the last step. */
   staging(): Staging
   /** Puts a node's body at a point of the screen, and keeps it there. */
@@ -76,14 +76,14 @@ export function createGraphStage(run: Run, first: Viewport, firstWords: Messages
   const layout: ForceLayout = createForceLayout(roomFor(null))
 
   /** A node that is down keeps its place, so that a kill moves nothing. */
-  function planFor(words: Messages, old: Plan | null): Plan {
+  function planFor(t: Messages, old: Plan | null): Plan {
     const { area, textScale } = viewport
     const now = actualSides(run)
     const last = Math.max(0, ...now)
     sides = Array.from(now, (side, node) => (side === NO_SIDE ? Math.min(sides[node] ?? 0, last) : side))
     const key = [area.width, area.height, textScale, run.protocol.name, run.protocol.stamp, ...sides].join()
     if (key === old?.key) return old
-    const formats = formatsOf(readMemberLists(run, words), area, textScale)
+    const formats = formatsOf(readMemberLists(run, t), area, textScale)
     return { key, formats, arrangement: arrangeNodes(sides, area, formats.sizes, textScale) }
   }
 
@@ -124,9 +124,9 @@ export function createGraphStage(run: Run, first: Viewport, firstWords: Messages
     get maxZoom() {
       return plan.arrangement.maxZoom
     },
-    step(next, words) {
+    step(next, t) {
       viewport = next
-      plan = planFor(words, plan)
+      plan = planFor(t, plan)
       const room = roomFor(obstacle())
       const key = `${plan.key} ${JSON.stringify(room.obstacle)}`
       const isNew = key !== roomKey

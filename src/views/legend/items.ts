@@ -33,7 +33,7 @@ export interface LegendItem {
   readonly hides?: true
 }
 
-export function legendItems(run: Run, words: Messages): LegendItem[] {
+export function legendItems(run: Run, t: Messages): LegendItem[] {
   const signs = legendOf(supportedViews(run.viewState.get(), run.kind))
   if (signs === null) return []
   const states = statesShown(run)
@@ -41,12 +41,12 @@ export function legendItems(run: Run, words: Messages): LegendItem[] {
     .map((state) => ({
       name: `state ${state}`,
       sign: STATE_SYMBOLS[state],
-      text: words.legend.states[state],
+      text: t.legend.states[state],
     }))
-  const ofNodes = [...beliefItems(run, words, signs), ...states]
-  if (run.samples && signs === 'all') return [...dotItems(run, words), ...ofNodes]
+  const ofNodes = [...beliefItems(run, t, signs), ...states]
+  if (run.samples && signs === 'all') return [...dotItems(run, t), ...ofNodes]
   const shown = signs === 'all' ? graphShown(run).get() : null
-  return shown ? [...listItems(run, words, shown), ...ofNodes, ...messageItems(run, words, shown)] : ofNodes
+  return shown ? [...listItems(run, t, shown), ...ofNodes, ...messageItems(run, t, shown)] : ofNodes
 }
 
 function dotItems({ samples, protocol, viewState }: Run, { legend: { dots } }: Messages): LegendItem[] {
@@ -70,10 +70,10 @@ function dotItems({ samples, protocol, viewState }: Run, { legend: { dots } }: M
     : [focus]
 }
 
-function listItems(run: Run, words: Messages, { level, focus }: GraphContents): LegendItem[] {
-  const { legend, views } = words
+function listItems(run: Run, t: Messages, { level, focus }: GraphContents): LegendItem[] {
+  const { legend, views } = t
   const { observer, followed } = run.viewState.get()
-  const lists = readMemberLists(run, words)
+  const lists = readMemberLists(run, t)
   const hasLists = level !== 'ring' && run.frame.tick > 0
   const items: (LegendItem | false)[] = [
     {
@@ -102,11 +102,11 @@ function listItems(run: Run, words: Messages, { level, focus }: GraphContents): 
   return items.filter((item) => item !== false)
 }
 
-function beliefItems(run: Run, words: Messages, signs: 'all' | 'beliefs'): LegendItem[] {
+function beliefItems(run: Run, t: Messages, signs: 'all' | 'beliefs'): LegendItem[] {
   const { frame, protocol, viewState } = run
   const { nodes, up, reason, beliefs } = frame
   const { muted } = viewState.get()
-  const lists = readMemberLists(run, words)
+  const lists = readMemberLists(run, t)
   const sample = run.samples?.current
   const isHeld = (belief: number): boolean => {
     if (sample && signs === 'beliefs') return true
@@ -128,22 +128,22 @@ function beliefItems(run: Run, words: Messages, signs: 'all' | 'beliefs'): Legen
     })
   const isKilled = up.some((isUp, node) => isUp !== 1 && reason[node] !== LEFT && reason[node] !== NOT_YET)
   if (isKilled || muted.includes(MUTED_DOWN))
-    items.push({ name: MUTED_DOWN, sign: LEGEND_SYMBOLS.killed, text: words.ends.killed, hides: true })
+    items.push({ name: MUTED_DOWN, sign: LEGEND_SYMBOLS.killed, text: t.ends.killed, hides: true })
   return items
 }
 
-function messageItems(run: Run, words: Messages, shown: GraphContents): LegendItem[] {
+function messageItems(run: Run, t: Messages, shown: GraphContents): LegendItem[] {
   const { protocol, schedule, viewState } = run
-  const { legend } = words
+  const { legend } = t
   const lettered = needsKindLetters(protocol, schedule.scenario.params)
   const items = protocol.messageKinds.flatMap((kind, index): LegendItem[] => {
     const name = mutedMessage(kind.name)
     if (!shown.kinds.has(index) && !viewState.get().muted.includes(name)) return []
     const card = kind.shape === 'answer' ? LEGEND_SYMBOLS.replyCard : LEGEND_SYMBOLS.card
     const sign = shown.hasCards ? card : envelopeSymbol(kind, lettered)
-    return [{ name, sign, text: kindName(words.messageKinds, kind), hides: true }]
+    return [{ name, sign, text: kindName(t.messageKinds, kind), hides: true }]
   })
-  const isBars = shown.level === 'strip' && !shown.hasMerge && readMemberLists(run, words).drains
+  const isBars = shown.level === 'strip' && !shown.hasMerge && readMemberLists(run, t).drains
   if (shown.hasCards)
     items.push({
       name: 'new',

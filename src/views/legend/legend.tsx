@@ -13,23 +13,23 @@ import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */
 export function Legend({ run }: { readonly run: Run }) {
-  const words = useMessages()
+  const t = useMessages()
   useRefresh(run)
   const muted = useViewState(run, (viewState) => viewState.muted)
   if (useSupportedViews(run, legendOf) === null) return null
   return (
-    <ul className="legend" aria-label={words.legend.label}>
-      {legendItems(run, words).map(({ name, sign, text, hides }) => (
+    <ul className="legend" aria-label={t.legend.label}>
+      {legendItems(run, t).map(({ name, sign, text, hides }) => (
         <li key={name} className={name}>
           {hides ? (
             <button
               type="button"
               className="bare sign-button"
-              title={words.views.filter.title}
+              title={t.views.filter.title}
               aria-pressed={!muted.includes(name)}
               onClick={() => setLegendItemHidden(run.viewState, name, !muted.includes(name))}
             >
-              <span className="unseen">{words.views.filter.show}</span> <SignMark sign={sign} /> {text}
+              <span className="unseen">{t.views.filter.show}</span> <SignMark sign={sign} /> {text}
             </button>
           ) : (
             <>

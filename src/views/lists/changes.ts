@@ -31,11 +31,11 @@ export function changesBetween(before: MemberLists, now: MemberLists, ownRow = f
 const roundStartFrame = createFrameReader()
 
 /** What has changed in the round that is drawn; at the end of a round, in that whole round. */
-export function changesInRound(run: Run, words: Messages, now: MemberLists): RowChanges {
+export function changesInRound(run: Run, t: Messages, now: MemberLists): RowChanges {
   const { trace } = run
   const round = Math.ceil(now.frame.tick / trace.ticksPerRound) - 1
   if (round < 0 || trace.missing({ from: round, to: round + 1 }) !== null) return NO_CHANGES
-  const before = readMemberLists(run, words, roundStartFrame(trace, round * trace.ticksPerRound))
+  const before = readMemberLists(run, t, roundStartFrame(trace, round * trace.ticksPerRound))
   // An incarnation only grows when its node refutes a suspicion, which is worth seeing.
   return changesBetween(before, now, run.protocol.stamp === 'incarnation')
 }

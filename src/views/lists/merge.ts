@@ -37,7 +37,7 @@ export function isSteppingMessages({ player }: Pick<Run, 'player'>): boolean {
 }
 
 /** The merge that the cursor stands right after; null unless it was stepped there by message. */
-export function mergeOf(run: Run, words: Messages): Merge | null {
+export function mergeOf(run: Run, t: Messages): Merge | null {
   const { trace, protocol } = run
   const arrival = isSteppingMessages(run) ? arrivalAt(trace, run.player.store.get().cursorTick) : null
   if (arrival === null) return null
@@ -51,8 +51,8 @@ export function mergeOf(run: Run, words: Messages): Merge | null {
   )
   if (flight === undefined) return null
 
-  const old = readMemberLists(run, words, frameBefore(trace, before))
-  const merged = readMemberLists(run, words, frameAfter(trace, after))
+  const old = readMemberLists(run, t, frameBefore(trace, before))
+  const merged = readMemberLists(run, t, frameAfter(trace, after))
   const sentAt = sendPosition(trace, flight)
   const entries = run.details.contentOf(flight, after)
   const changes = isLost ? NO_CHANGES : changesBetween(old, merged, true)
@@ -62,8 +62,8 @@ export function mergeOf(run: Run, words: Messages): Merge | null {
     isScripted: scriptForNode(run.schedule.scenario, from) !== undefined,
     merged,
     changes,
-    kind: kindName(words.messageKinds, protocol.messageKinds[flight.kind]),
-    sent: sentAt === null ? null : readMemberLists(run, words, sentFrame(trace, sentAt)),
+    kind: kindName(t.messageKinds, protocol.messageKinds[flight.kind]),
+    sent: sentAt === null ? null : readMemberLists(run, t, sentFrame(trace, sentAt)),
     rows: entries && messageRows(old, to, entries),
     changed: merged.members.filter((member) => changes(to, member) !== null),
   }

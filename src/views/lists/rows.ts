@@ -69,7 +69,7 @@ interface Columns {
 interface Source {
   readonly run: Run
   readonly frame: Frame
-  readonly words: Messages
+  readonly t: Messages
 }
 
 const NO_TIMEOUT: Timeout = { left: null, leftMs: null }
@@ -78,17 +78,16 @@ const NOT_LISTED = '–'
 const LONGEST_PLAIN = 1e7
 
 /** The member lists of a frame, by default the one that is drawn. */
-export function readMemberLists(run: Run, words: Messages, frame: Frame = run.frame): MemberLists {
+export function readMemberLists(run: Run, t: Messages, frame: Frame = run.frame): MemberLists {
   const { nodes, stamps, beliefs } = frame
-  const columns = columnsOf({ run, frame, words })
-  const stateText = (belief: number): string =>
-    columns.stateText?.(belief) ?? words.beliefs[beliefName(belief)]
+  const columns = columnsOf({ run, frame, t })
+  const stateText = (belief: number): string => columns.stateText?.(belief) ?? t.beliefs[beliefName(belief)]
   const stampText = (stamp: number): string => {
     if (stamp === ABSENT) return NOT_LISTED
     const isTime = run.protocol.stamp === 'timestamp'
     const number = isTime ? stamp / 1000 : stamp
-    if (Math.abs(number) >= LONGEST_PLAIN) return words.format.brief(number)
-    return isTime ? words.format.hundredths(number) : String(number)
+    if (Math.abs(number) >= LONGEST_PLAIN) return t.format.brief(number)
+    return isTime ? t.format.hundredths(number) : String(number)
   }
   const timeoutOf = (observer: number, member: number): Timeout =>
     (observer !== member && columns.timeout?.(observer, member)) || NO_TIMEOUT
@@ -103,7 +102,7 @@ export function readMemberLists(run: Run, words: Messages, frame: Frame = run.fr
     row(observer, member) {
       const belief = beliefs[observer * nodes + member] as number
       const value = stampText(stamps[observer * nodes + member] as number)
-      const state = observer === member ? words.beliefs.self : stateText(belief)
+      const state = observer === member ? t.beliefs.self : stateText(belief)
       const plain = { member, belief, value, detail: '', state, brief: value, ...timeoutOf(observer, member) }
       return { ...plain, ...columns.cells?.(observer, member, plain) }
     },
@@ -113,7 +112,7 @@ export function readMemberLists(run: Run, words: Messages, frame: Frame = run.fr
 function columnsOf(source: Source): Columns {
   const { protocol, store } = source.run
   const { params } = store.get().scenario
-  const { lists } = source.words
+  const { lists } = source.t
   const rules = phiRules(protocol, params)
   if (rules) return phiColumns(source, rules)
   if (protocol.bySilence && typeof params.tFailMs === 'number') return timeoutColumns(source, params.tFailMs)
@@ -124,9 +123,9 @@ function columnsOf(source: Source): Columns {
 }
 
 /** An entry goes stale after T_fail, counted from its timestamp or from when its counter last grew. */
-function timeoutColumns({ run, frame, words }: Source, failMs: number): Columns {
+function timeoutColumns({ run, frame, t }: Source, failMs: number): Columns {
   const { nodes, stamps, beliefs, learnedTicks } = frame
-  const { lists, format } = words
+  const { lists, format } = t
   const ageMs = stampAges(run, frame)
   const isCounter = run.protocol.stamp !== 'timestamp'
   return {
@@ -151,8 +150,8 @@ function timeoutColumns({ run, frame, words }: Source, failMs: number): Columns 
   }
 }
 
-function phiColumns({ run, frame, words }: Source, rules: NonNullable<ReturnType<typeof phiRules>>): Columns {
-  const { lists, format } = words
+function phiColumns({ run, frame, t }: Source, rules: NonNullable<ReturnType<typeof phiRules>>): Columns {
+  const { lists, format } = t
   const phiOf = (observer: number, member: number): number | null => {
     const pair = observer * frame.nodes + member
     return frame.stamps[pair] === ABSENT
@@ -175,8 +174,8 @@ function phiColumns({ run, frame, words }: Source, rules: NonNullable<ReturnType
   }
 }
 
-function suspicionColumns({ run, frame, words }: Source): Columns {
-  const { lists, format } = words
+function suspicionColumns({ run, frame, t }: Source): Columns {
+  const { lists, format } = t
   const { params } = run.store.get().scenario
   return {
     headings: { value: lists.stamps.incarnation, detail: lists.timer, state: lists.state },
@@ -199,8 +198,8 @@ function suspicionColumns({ run, frame, words }: Source): Columns {
 }
 
 /** Redis Cluster's epoch never changes here, so its column gives way to the failure reports. */
-function reportColumns({ run, frame, words }: Source): Columns {
-  const { lists } = words
+function reportColumns({ run, frame, t }: Source): Columns {
+  const { lists } = t
   return {
     headings: { value: lists.reports, detail: null, state: lists.state },
     stateText: (belief) => (belief === SUSPECT ? lists.pfail : belief === DEAD ? lists.fail : undefined),
@@ -218,8 +217,8 @@ function reportColumns({ run, frame, words }: Source): Columns {
 const PHASE_BELIEFS = [UNKNOWN, LIVE, REMOVED]
 
 /** There is one rumour, which starts at node 0, so the list has one row: what the node does with it. */
-function rumourColumns({ run, frame, words }: Source): Columns {
-  const { lists } = words
+function rumourColumns({ run, frame, t }: Source): Columns {
+  const { lists } = t
   return {
     headings: { value: lists.stamps.rumour, detail: lists.sent, state: lists.state },
     members: [0],

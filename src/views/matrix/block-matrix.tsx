@@ -30,7 +30,7 @@ interface Surface {
 
 export function BlockMatrix({ run }: { readonly run: Run }) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const muted = useViewState(run, (viewState) => viewState.muted)
   const visible = useVisible()
@@ -56,7 +56,7 @@ export function BlockMatrix({ run }: { readonly run: Run }) {
   })
   useCanvasHost(stage, host)
   const blocks = samples?.current?.blocks
-  const caption = blocks ? describeBlocks(blocks, nodes, words) : words.largeCluster.blocks.sampling
+  const caption = blocks ? describeBlocks(blocks, nodes, t) : t.largeCluster.blocks.sampling
   useEffect(() => {
     const context = canvas.current?.getContext('2d')
     if (!context || !surface || !visible) return
@@ -71,7 +71,7 @@ export function BlockMatrix({ run }: { readonly run: Run }) {
       hidden,
       box: squareBox(surface, index, cells.across),
     }))
-    const axes = axisShapes(blocks, nodes, surface, words)
+    const axes = axisShapes(blocks, nodes, surface, t)
     for (const square of squares) paintCells(context, square, palette, density)
     paintScene(context, axes, palette, density)
     const painted = (): PaintedScene => ({
@@ -81,7 +81,7 @@ export function BlockMatrix({ run }: { readonly run: Run }) {
       caption,
     })
     return registerPictureSource({ painted, canvas: context.canvas })
-  }, [blocks, nodes, surface, muted, words, caption, visible])
+  }, [blocks, nodes, surface, muted, t, caption, visible])
 
   const pickAt = (at: Point | null, isClick: boolean): void => {
     const box = surface && squareBox(surface, 0, across)
@@ -115,13 +115,13 @@ function rangeOf(block: number, side: number, nodes: number): readonly [string, 
   return [nodeName(block * side), nodeName(Math.min(nodes, (block + 1) * side) - 1)]
 }
 
-function describeBlocks(blocks: BeliefBlocks, nodes: number, words: Messages): string {
+function describeBlocks(blocks: BeliefBlocks, nodes: number, t: Messages): string {
   const { side, place, pairs, asked } = blocks
-  const { all, selected, sampled } = words.largeCluster.blocks
+  const { all, selected, sampled } = t.largeCluster.blocks
   const share = liveShare(blocks)
   const [observers, members] = [place.row, place.column].map((block) => rangeOf(block, side, nodes).join('–'))
-  const block = selected(observers ?? '', members ?? '', describeBeliefCounts(pairs, words))
-  return `${all(words.format.percent(share === 1 ? 1 : Math.min(0.99, share)))} ${block} ${sampled(side, asked)}`
+  const block = selected(observers ?? '', members ?? '', describeBeliefCounts(pairs, t))
+  return `${all(t.format.percent(share === 1 ? 1 : Math.min(0.99, share)))} ${block} ${sampled(side, asked)}`
 }
 
 /** Room for the labels, in units of the text scale. */
@@ -147,9 +147,9 @@ function squareBox({ size, density, palette }: Surface, index: number, across: n
 }
 
 /** Draws both squares' titles and node ranges, and the frame around the selected block. */
-function axisShapes(blocks: BeliefBlocks, nodes: number, surface: Surface, words: Messages): Scene {
+function axisShapes(blocks: BeliefBlocks, nodes: number, surface: Surface, t: Messages): Scene {
   const { side, across, place } = blocks
-  const { overview, detail, observer, member } = words.largeCluster.blocks
+  const { overview, detail, observer, member } = t.largeCluster.blocks
   const scale = surface.palette.textScale
   const shapes: Shape[] = []
   const everyone = rangeOf(0, nodes, nodes)

@@ -36,7 +36,7 @@ export function MatrixView({ run }: { readonly run: Run }) {
 
 function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number }) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const asked = useViewState(run, (viewState) => viewState.pair)
   const choices = useViewOptionsStore()
   const sort = useStore(choices, (all) => all.sort)
@@ -78,13 +78,13 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
     togglePair(pairAt(spot))
   }
   const shown = active ?? asked
-  const lead = hasMeaningfulAge(run.protocol) ? words.matrix.leadAges : words.matrix.lead
+  const lead = hasMeaningfulAge(run.protocol) ? t.matrix.leadAges : t.matrix.lead
   const anchor = active && matrix.current && cellAnchor(matrix.current.geometry, spotOf(active))
   return (
     <div className="matrix">
       <div className="matrix-head">
         <SortControl sort={sort} change={(next) => choices.set({ sort: next })} />
-        <p className="matrix-caption">{shown ? describeCell(run, shown, words) : lead}</p>
+        <p className="matrix-caption">{shown ? describeCell(run, shown, t) : lead}</p>
       </div>
       <div className="matrix-stage" ref={stage}>
         <canvas ref={cells} />
@@ -93,7 +93,7 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
           nodes={nodes}
           spot={spotOf(cursor)}
           pair={cursor}
-          text={describeCell(run, cursor, words)}
+          text={describeCell(run, cursor, t)}
           asked={isSame(cursor, asked)}
           move={(spot) => {
             setHovered(null)
@@ -104,7 +104,7 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
           focus={setFocused}
           point={point}
         />
-        {anchor && <ViewTooltip {...anchor}>{describeBelief(run, active, words)}</ViewTooltip>}
+        {anchor && <ViewTooltip {...anchor}>{describeBelief(run, active, t)}</ViewTooltip>}
       </div>
     </div>
   )

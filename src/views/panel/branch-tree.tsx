@@ -10,16 +10,13 @@ import { compareWithScenario } from '../compare/commands.ts'
 import { usePlayer, useRun } from '../use-run.ts'
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
-export function branchName(branch: Branch, words: Messages): string {
-  const { branches } = words.recording
+export function branchName(branch: Branch, t: Messages): string {
+  const { branches } = t.recording
   if (branch.name) return branch.name
   if (branch.cause === null) return branches.name(branch.id + 1)
   const { params } = branch.scenario
-  const what = actionLabel(words.faultWords, branch.cause, params)
-  return branches.cause[branch.change](
-    what,
-    words.time.moment(roundOf(branch.cause.at, params), params.roundMs),
-  )
+  const what = actionLabel(t.faultMessages, branch.cause, params)
+  return branches.cause[branch.change](what, t.time.moment(roundOf(branch.cause.at, params), params.roundMs))
 }
 
 /** Lists all branches as a tree. Each can be renamed, compared or switched to. */
@@ -48,11 +45,11 @@ function Branches({
 }
 
 function BranchRow({ run, branch }: RunProps & { readonly branch: Branch }) {
-  const words = useMessages()
+  const t = useMessages()
   const current = useRun(run, (state) => state.branch)
-  const { branches } = words.recording
+  const { branches } = t.recording
   const { ticksPerRound, roundMs } = branch.scenario.params
-  const name = branchName(branch, words)
+  const name = branchName(branch, t)
   const isCurrent = branch.id === current
   // The current branch's `seenTick` is only updated on leaving it, so use the cursor too.
   const seenTick = usePlayer(run, (state) =>
@@ -69,7 +66,7 @@ function BranchRow({ run, branch }: RunProps & { readonly branch: Branch }) {
         onChange={(event) => run.rename(branch.id, event.target.value || null)}
       />
       <span className="hint">
-        {branches.seen(words.time.duration(Math.ceil(seenTick / ticksPerRound), roundMs))}
+        {branches.seen(t.time.duration(Math.ceil(seenTick / ticksPerRound), roundMs))}
       </span>
       {isCurrent ? (
         <strong>{branches.current}</strong>
@@ -77,11 +74,11 @@ function BranchRow({ run, branch }: RunProps & { readonly branch: Branch }) {
         <>
           <button
             type="button"
-            title={words.compare.branchTitle(name)}
-            aria-label={words.compare.branchTitle(name)}
+            title={t.compare.branchTitle(name)}
+            aria-label={t.compare.branchTitle(name)}
             onClick={() => void compareWithScenario(run, branch.scenario)}
           >
-            {words.compare.branch}
+            {t.compare.branch}
           </button>
           <button
             type="button"

@@ -20,10 +20,10 @@ interface Props {
 /** What each of the other nodes holds for a member, and how long is left until that times out. */
 export function MemberEntries({ run, member }: Props) {
   useRefresh(run)
-  const words = useMessages()
-  const { entries } = words.node
+  const t = useMessages()
+  const { entries } = t.node
   const { frame, protocol, schedule } = run
-  const lists = memberListsOf(run, words)
+  const lists = memberListsOf(run, t)
   const others = [...frame.up.keys()].filter((node) => node !== member && frame.up[node] === 1)
   const [shown, more] = useFirstRows(run, others)
   if (run.samples && run.samples.current?.member !== member) return null
@@ -36,7 +36,7 @@ export function MemberEntries({ run, member }: Props) {
     <section className="member-entries">
       <h3>{entries.heading(member)}</h3>
       <table className="member-list">
-        <EntryHeadings first={words.twin.node} headings={lists.headings} />
+        <EntryHeadings first={t.twin.node} headings={lists.headings} />
         <tbody>
           {rows.map(({ node, row }) => (
             <tr key={node}>
@@ -51,7 +51,7 @@ export function MemberEntries({ run, member }: Props) {
         <p className="note">
           <Explained>
             {entries.rule[protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat'](
-              words.format.duration(tFailMs),
+              t.format.duration(tFailMs),
             )}
           </Explained>
         </p>

@@ -22,32 +22,29 @@ interface Props {
 /** Shows a node's whole member list. Clicking a member's name follows the spread of the stamp held for it. */
 export function MemberList({ run, observer }: Props) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run
-  const lists = memberListsOf(run, words)
+  const lists = memberListsOf(run, t)
   const sample = run.samples?.current
   const list = sample?.close === observer ? sample.list : null
   const [members, more] = useFirstRows(run, list ? failedFirst(lists.members, list) : lists.members)
-  if (run.samples && !list) return <p className="note">{words.later.loading}</p>
+  if (run.samples && !list) return <p className="note">{t.later.loading}</p>
   const remarkOn = (member: number): string => {
     const note = (name: string): number => noteOf(protocol, frame, name, observer, member) ?? 0
     const confirmed = protocol.evidence === 'suspicion' ? note('confirmations') : 0
-    return [confirmed > 0 && words.swim.confirmed(confirmed), note('conflicts') > 0 && words.swim.conflict]
+    return [confirmed > 0 && t.swim.confirmed(confirmed), note('conflicts') > 0 && t.swim.conflict]
       .filter(Boolean)
       .join(' · ')
   }
   return (
     <>
-      {list && lists.members.length > 1 && <p className="note figure">{describeBeliefCounts(list, words)}</p>}
+      {list && lists.members.length > 1 && <p className="note figure">{describeBeliefCounts(list, t)}</p>}
       <table className="member-list">
         <caption>
-          {words.members.caption(
-            observer,
-            words.format.seconds(run.schedule.clockOf(observer).at(frame.tick)),
-          )}
+          {t.members.caption(observer, t.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}
         </caption>
-        <EntryHeadings first={words.members.member} headings={lists.headings} />
+        <EntryHeadings first={t.members.member} headings={lists.headings} />
         <tbody>
           {members.map((member) => {
             const stamp = sample
@@ -63,8 +60,8 @@ export function MemberList({ run, observer }: Props) {
                       type="button"
                       className="member"
                       aria-pressed={followed === member}
-                      aria-label={words.members.follow(member, describeStamp(protocol, stamp, words))}
-                      title={words.members.followTitle}
+                      aria-label={t.members.follow(member, describeStamp(protocol, stamp, t))}
+                      title={t.members.followTitle}
                       onClick={() =>
                         run.viewState.set({ followed: followed === member ? null : { member, stamp } })
                       }

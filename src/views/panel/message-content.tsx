@@ -23,17 +23,17 @@ interface Props {
 /** What an in-flight message carries, beside what its receiver holds now. */
 export function MessageContent({ run, from, seq }: Props) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const { protocol, frame } = run
   const flight = recentFlights(run).find((one) => one.from === from && one.seq === seq)
   if (flight === undefined) return null
-  const { message } = words
-  const lists = readMemberLists(run, words)
+  const { message } = t
+  const lists = readMemberLists(run, t)
   const entries = run.details.contentOf(flight, frame.tick)
   const rows = entries && messageRows(lists, flight.to, entries)
   const isScripted = scriptForNode(run.schedule.scenario, from) !== undefined
   const receiver = nodeName(flight.to)
-  const kind = kindName(words.messageKinds, protocol.messageKinds[flight.kind])
+  const kind = kindName(t.messageKinds, protocol.messageKinds[flight.kind])
   const agoMs = clockAt(frame.tick, runTimeBase(run)) - clockAt(flight.sentTick, runTimeBase(run))
   const heldFor = (member: number): string => {
     const { value, state } = lists.row(flight.to, member)
@@ -41,8 +41,8 @@ export function MessageContent({ run, from, seq }: Props) {
   }
   return (
     <section className="message-content">
-      <p>{message.sent(kind, words.format.seconds(agoMs), flight.bytes)}</p>
-      {rows === null && <p className="note">{words.later.loading}</p>}
+      <p>{message.sent(kind, t.format.seconds(agoMs), flight.bytes)}</p>
+      {rows === null && <p className="note">{t.later.loading}</p>}
       {rows?.length === 0 && <p className="note">{isScripted ? message.opaque : message.empty}</p>}
       {rows !== null && rows.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
@@ -50,7 +50,7 @@ export function MessageContent({ run, from, seq }: Props) {
           <table>
             <thead>
               <tr>
-                <th scope="col">{words.members.member}</th>
+                <th scope="col">{t.members.member}</th>
                 <th scope="col">{message.carries}</th>
                 <th scope="col">{message.held(receiver)}</th>
               </tr>

@@ -18,15 +18,15 @@ interface Props {
  */
 export function ObserverBanner({ run, observer }: Props) {
   useRefresh(run)
-  const { observer: words, views } = useMessages()
+  const { observer: t, views } = useMessages()
   const { frame } = run
   const close = (
-    <RoundButton icon="close" label={words.stop} onClick={() => run.viewState.set({ observer: null })} />
+    <RoundButton icon="close" label={t.stop} onClick={() => run.viewState.set({ observer: null })} />
   )
   if (run.kind !== 'trace')
     return (
       <section className="follow-caption observer-banner">
-        <p>{views.needsTrace(words.see(observer))}</p>
+        <p>{views.needsTrace(t.see(observer))}</p>
         {close}
       </section>
     )
@@ -35,12 +35,12 @@ export function ObserverBanner({ run, observer }: Props) {
     if (subject !== observer && isFalsePositive(frame, observer, subject)) mistaken++
   const up = frame.up[observer] === 1
   return (
-    <section className="follow-caption observer-banner" aria-label={words.heading(observer)}>
+    <section className="follow-caption observer-banner" aria-label={t.heading(observer)}>
       <p>
         <strong>
-          <Icon name="eye" /> {words.heading(observer)}
+          <Icon name="eye" /> {t.heading(observer)}
         </strong>{' '}
-        {up ? words.mistaken(mistaken) : words.ended} {up && <span className="explains">{words.text}</span>}
+        {up ? t.mistaken(mistaken) : t.ended} {up && <span className="explains">{t.text}</span>}
       </p>
       {close}
     </section>

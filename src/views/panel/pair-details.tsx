@@ -21,20 +21,20 @@ interface Props {
 /** Shows what an observer believes about a member, and the chain of messages that brought the stamp. */
 export function PairDetails({ run, pair }: Props) {
   useRefresh(run)
-  const words = useMessages()
-  const { answer } = words
+  const t = useMessages()
+  const { answer } = t
   const { observer, subject } = pair
   const { frame, trace } = run
   const stamp = frame.stamps[observer * frame.nodes + subject] as number
   const path = observer === subject ? null : pathIn(trace, frame, observer, subject)
-  const timeOf = (tick: number): string => words.format.seconds(clockAt(tick, runTimeBase(run)))
+  const timeOf = (tick: number): string => t.format.seconds(clockAt(tick, runTimeBase(run)))
   return (
     <section className="pair-answer" aria-label={answer.heading(observer, subject)}>
       <div className="panel-head">
         <h3>{answer.heading(observer, subject)}</h3>
         <RoundButton icon="close" label={answer.close} onClick={() => selectPair(run.viewState, null)} />
       </div>
-      <p>{describeCell(run, pair, words)}.</p>
+      <p>{describeCell(run, pair, t)}.</p>
       {path !== null && (
         <>
           <p className="note">{answer.chain(path.hops.length)}</p>

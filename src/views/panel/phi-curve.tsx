@@ -31,7 +31,7 @@ export function PhiPanel({ run, node }: Props) {
 /** Draws one curve per observer over the recent rounds. */
 function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
   const { frame, trace } = run
   const fromTick = Math.max(0, frame.tick - ROUNDS * trace.ticksPerRound)
@@ -47,15 +47,15 @@ function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
   })
   const reached = observers.filter(({ phi }) => phi !== null && phi >= rules.threshold).length
   const highest = Math.max(...observers.map(({ phi }) => phi ?? 0), 0)
-  const summary = words.phi.summary(formatPhi(highest, words), rules.threshold, reached, observers.length)
+  const summary = t.phi.summary(formatPhi(highest, t), rules.threshold, reached, observers.length)
   return (
     <section className="phi-curve" ref={ref}>
-      <h3>{words.phi.heading(node)}</h3>
+      <h3>{t.phi.heading(node)}</h3>
       <p className="note figure">{summary}</p>
       <Chart
         width={width}
         height={HEIGHT_PX}
-        label={words.phi.heading(node)}
+        label={t.phi.heading(node)}
         x={{ domain: [fromTick, fromTick + ROUNDS * trace.ticksPerRound], ticks: [] }}
         y={{ domain: [0, HEADROOM * rules.threshold], ticks: [0, rules.threshold] }}
         series={[]}

@@ -13,15 +13,15 @@ interface Props {
  * spent.
  */
 export function RumourState({ run, node }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const { frame } = run
   if (frame.up[node] !== 1) return null
   const [phase = 0, misses = 0, sent = 0] = frame.notes.map((values) => values[node * frame.nodes + node])
   return (
     <section className="rumour-state">
-      <h3>{words.rumour.heading}</h3>
-      <p>{words.rumour.phases[phase]}</p>
-      <p className="note figure">{words.rumour.sent(sent, misses)}</p>
+      <h3>{t.rumour.heading}</h3>
+      <p>{t.rumour.phases[phase]}</p>
+      <p className="note figure">{t.rumour.sent(sent, misses)}</p>
     </section>
   )
 }

@@ -14,8 +14,8 @@ import { useRefresh } from '../use-refresh.ts'
 
 export function SampleSummary({ run }: { readonly run: Run }) {
   useRefresh(run)
-  const words = useMessages()
-  const { format, largeCluster, views } = words
+  const t = useMessages()
+  const { format, largeCluster, views } = t
   const { samples, protocol, frame, viewState } = run
   const id = useId()
   const [typed, setTyped] = useState(Number.NaN)
@@ -51,7 +51,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
         </form>
         {next && (
           <button type="button" onClick={() => viewState.set({ followed: next })}>
-            {words.spread.follow(nodeName(node), words.stamps[protocol.stamp].name)}
+            {t.spread.follow(nodeName(node), t.stamps[protocol.stamp].name)}
           </button>
         )}
       </div>
@@ -70,10 +70,10 @@ export function SampleSummary({ run }: { readonly run: Run }) {
 /** Explains what the dots do not show, and announces it: a sample has no events for the live region. */
 export function SampleStatus({ run }: { readonly run: Run }) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const { samples, schedule, protocol, frame } = run
   const lines = samples?.current
-    ? describeStatus({ samples, schedule, protocol, frame }, samples.current, words)
+    ? describeStatus({ samples, schedule, protocol, frame }, samples.current, t)
     : []
   return (
     <div className="sample-status" aria-live="polite">

@@ -8,8 +8,8 @@ import { type MemberLists, readMemberLists } from '../lists/rows.ts'
 import { countByBelief } from './counts.ts'
 
 /** Returns the member lists at the cursor, from whichever recording the run has. */
-export function memberListsOf(run: Run, words: Messages): MemberLists {
-  const lists = readMemberLists(run, words)
+export function memberListsOf(run: Run, t: Messages): MemberLists {
+  const lists = readMemberLists(run, t)
   const sample = run.samples?.current
   if (!sample) return lists
   const { protocol, schedule } = run
@@ -25,19 +25,19 @@ export function memberListsOf(run: Run, words: Messages): MemberLists {
     const leftMs = leftMsOf(observer, member)
     return leftMs === null || failMs === null ? null : Math.min(1, leftMs / failMs)
   }
-  const state = failMs === null ? words.lists.state : words.lists.timeLeft
+  const state = failMs === null ? t.lists.state : t.lists.timeLeft
   return {
     ...lists,
     left,
     drains: failMs !== null,
-    headings: { value: words.lists.stamps[protocol.stamp], detail: null, state },
+    headings: { value: t.lists.stamps[protocol.stamp], detail: null, state },
     row(observer, member) {
       const stamp = stampIn(sample, observer, member)
       const value = lists.stampText(stamp)
       const row = { member, value, brief: value, detail: '', left: left(observer, member) }
       const leftMs = leftMsOf(observer, member)
       if (protocol.stamp === 'rumour') {
-        const { informed, uninformed } = words.legend.dots
+        const { informed, uninformed } = t.legend.dots
         const belief = stamp === ABSENT ? UNKNOWN : LIVE
         return { ...row, leftMs, belief, state: stamp === ABSENT ? uninformed : informed }
       }
@@ -46,7 +46,7 @@ export function memberListsOf(run: Run, words: Messages): MemberLists {
         ...row,
         leftMs,
         belief,
-        state: observer === member ? words.beliefs.self : lists.stateText(belief),
+        state: observer === member ? t.beliefs.self : lists.stateText(belief),
       }
     },
   }
@@ -68,11 +68,11 @@ export function failedFirst(members: readonly number[], list: Uint8Array): reado
 }
 
 /** Sums up entries by belief, as in "4,094 alive and 2 stale". */
-export function describeBeliefCounts(beliefs: Uint8Array, words: Messages): string {
-  const { number, list } = words.format
+export function describeBeliefCounts(beliefs: Uint8Array, t: Messages): string {
+  const { number, list } = t.format
   return list(
     countByBelief(beliefs).flatMap((count, belief) =>
-      count > 0 ? `${number(count)} ${words.beliefs[beliefName(belief)]}` : [],
+      count > 0 ? `${number(count)} ${t.beliefs[beliefName(belief)]}` : [],
     ),
   )
 }

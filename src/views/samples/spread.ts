@@ -55,18 +55,18 @@ export function countUpIn(sample: RoundSample): number {
 }
 
 /** Says how many nodes have the followed stamp. It replays nothing unless `followed` names a round. */
-export function describeSampledSpread(samples: History, followed: Followed, words: Messages): string {
+export function describeSampledSpread(samples: History, followed: Followed, t: Messages): string {
   const stamp = followedStamp(samples, followed)
   const { current } = samples
   if (current !== null && current.member !== followed.member)
-    return words.largeCluster.outOfFocus(followed.member)
-  if (current === null || stamp === null) return words.followed.notMade
+    return t.largeCluster.outOfFocus(followed.member)
+  if (current === null || stamp === null) return t.followed.notMade
   const [holders, up] = [countHolders(current, stamp), countUpIn(current)]
-  if (holders === 0) return words.followed.nobody
+  if (holders === 0) return t.followed.nobody
   const spread = followed.round === undefined ? null : sampledSpread(samples, followed)
-  if (spread === null) return words.followed.some(holders, up)
-  if (holders === up && spread.full !== null) return words.followed.all(up, spread.full)
-  return words.followed.someAfter(holders, up, spread.counts.length - 1)
+  if (spread === null) return t.followed.some(holders, up)
+  if (holders === up && spread.full !== null) return t.followed.all(up, spread.full)
+  return t.followed.someAfter(holders, up, spread.counts.length - 1)
 }
 
 /**

@@ -111,15 +111,15 @@ export function isJoining({ activeFaults, timeBase }: FaultSchedule, sample: Rou
 type Source = Pick<Run, 'schedule' | 'protocol' | 'frame'> & { readonly samples: Pick<RoundSamples, 'at'> }
 
 /** Returns what the picture does not show by itself. The sentences change seldom enough to be read aloud. */
-export function describeStatus(source: Source, now: RoundSample, words: Messages): readonly string[] {
+export function describeStatus(source: Source, now: RoundSample, t: Messages): readonly string[] {
   const { schedule, protocol, samples } = source
-  const { largeCluster } = words
+  const { largeCluster } = t
   if (protocol.stamp === 'rumour')
     return hasDiedOut(samples, now, schedule)
       ? [largeCluster.diedOut(countUpIn(now) - countHolders(now, newestStamp(now)))]
       : []
   if (isJoining(schedule, now)) return [largeCluster.joining]
-  return [...describeDetection(source, now, words), ...describePartition(source, now, words)]
+  return [...describeDetection(source, now, t), ...describePartition(source, now, t)]
 }
 
 function describeDetection(source: Source, now: RoundSample, { largeCluster, format }: Messages): string[] {
@@ -144,8 +144,8 @@ function describeDetection(source: Source, now: RoundSample, { largeCluster, for
   return lines
 }
 
-function describePartition({ schedule, frame }: Source, now: RoundSample, words: Messages): string[] {
-  const { largeCluster } = words
+function describePartition({ schedule, frame }: Source, now: RoundSample, t: Messages): string[] {
+  const { largeCluster } = t
   const { params, protocol } = schedule.scenario
   const status = partitionStatus(schedule, now)
   if (status === null) return []

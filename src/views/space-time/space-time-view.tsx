@@ -23,7 +23,7 @@ import './space-time.css'
  * selected step.
  */
 export function SpaceTimeView({ run }: RunProps) {
-  const words = useMessages()
+  const t = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const branch = useRun(run, (state) => state.branch)
   const stage = useRef<HTMLDivElement>(null)
@@ -51,7 +51,7 @@ export function SpaceTimeView({ run }: RunProps) {
   }, [run, lead, beside])
   useCanvasHost(stage, picture)
 
-  const roundName = (round: number): string => words.time.axisLabel(round, runTimeBase(run).roundMs)
+  const roundName = (round: number): string => t.time.axisLabel(round, runTimeBase(run).roundMs)
   const painted = useRef({ choices: options, names, roundName })
   painted.current = { choices: options, names, roundName }
   const paint = useCallback(() => {
@@ -80,7 +80,7 @@ export function SpaceTimeView({ run }: RunProps) {
         ref={stage}
         data-walked
         role="group"
-        aria-label={words.spaceTime.label}
+        aria-label={t.spaceTime.label}
         aria-describedby={keys}
         tabIndex={asTable ? -1 : 0}
         onKeyDown={stepChoices.onKeyDown}
@@ -89,7 +89,7 @@ export function SpaceTimeView({ run }: RunProps) {
         <canvas ref={canvas} />
       </div>
       <p className="unseen" id={keys}>
-        {words.spaceTime.keys}
+        {t.spaceTime.keys}
       </p>
       <StepCaption run={run} stepChoices={stepChoices} picture={picture} />
     </section>

@@ -29,8 +29,8 @@ interface Props {
 /** Describes the selected step, or shows the legend if none is selected. */
 export function StepCaption({ run, stepChoices, picture }: Props) {
   useRefresh(run)
-  const words = useMessages()
-  const { spaceTime } = words
+  const t = useMessages()
+  const { spaceTime } = t
   const { selectedStep } = stepChoices.options
   const step = selectedStep && stepOf(run.trace, selectedStep)
   const cone = step && picture.current?.cone(stepChoices.options)
@@ -39,7 +39,7 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
       {step ? (
         <>
           <p>
-            <strong>{stepTime(run, step, words)}</strong> {describeStep(run, step, words)}.{' '}
+            <strong>{stepTime(run, step, t)}</strong> {describeStep(run, step, t)}.{' '}
             {cone && <span className="note">{spaceTime.cone(cone.past.size, cone.future.size)}</span>}
           </p>
           <button type="button" className="quiet" onClick={() => void run.player.seek(step.tick + 1)}>
@@ -55,22 +55,22 @@ export function StepCaption({ run, stepChoices, picture }: Props) {
 }
 
 function SymbolLegend({ run }: { readonly run: Run }) {
-  const words = useMessages()
-  const { legend } = words.spaceTime
+  const t = useMessages()
+  const { legend } = t.spaceTime
   const { params } = run.store.get().scenario
   const beliefs = run.protocol.beliefs.filter((belief) => belief !== UNKNOWN)
   const symbols = [
     ['▲', legend.update],
     ['△', legend.old],
-    ...(run.protocol.streams?.(params) ? ([['═', words.legend.stream]] as const) : []),
+    ...(run.protocol.streams?.(params) ? ([['═', t.legend.stream]] as const) : []),
     ['✕', legend.lost],
-    ['K', words.ends.killed],
-    ['C', words.ends.crashed],
-    ['X', words.ends.left],
-    ...(run.protocol.names?.(params) ? ([['Q', words.ends.quit]] as const) : []),
+    ['K', t.ends.killed],
+    ['C', t.ends.crashed],
+    ['X', t.ends.left],
+    ...(run.protocol.names?.(params) ? ([['Q', t.ends.quit]] as const) : []),
     ['U', legend.up],
     ['F', legend.frozen],
-    ...beliefs.map((belief) => [BELIEF_SYMBOLS[belief]?.letter ?? '', words.beliefs[beliefName(belief)]]),
+    ...beliefs.map((belief) => [BELIEF_SYMBOLS[belief]?.letter ?? '', t.beliefs[beliefName(belief)]]),
     ['!', legend.wrong],
     ['×2', legend.several],
   ] as const
@@ -92,8 +92,8 @@ const MAX_ROWS = 120
 /** The diagram's table alternative: the visible steps of the selected node, or of all nodes, oldest first. */
 export function StepTable({ run, stepChoices, picture }: Props) {
   useRefresh(run)
-  const words = useMessages()
-  const { table } = words.spaceTime
+  const t = useMessages()
+  const { table } = t.spaceTime
   const selected = useViewState(run, (viewState) => viewState.selected)
   const pane = picture.current?.pane(stepChoices.options)
   if (!pane) return null
@@ -124,10 +124,10 @@ export function StepTable({ run, stepChoices, picture }: Props) {
             >
               <th scope="row">
                 <button type="button" className="quiet" onClick={() => stepChoices.select({ round, order })}>
-                  {stepTime(run, step, words)}
+                  {stepTime(run, step, t)}
                 </button>
               </th>
-              <td>{describeStep(run, step, words)}</td>
+              <td>{describeStep(run, step, t)}</td>
             </tr>
           ))}
         </tbody>
@@ -140,54 +140,52 @@ export function StepTable({ run, stepChoices, picture }: Props) {
 const MAX_NAMED = 4
 
 /** Formats a step's round and time. */
-function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, words: Messages): string {
+function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, t: Messages): string {
   const timeBase = runTimeBase(run)
-  return words.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))
+  return t.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))
 }
 
 /** Describes what a step did, without a final full stop. */
-function describeStep(run: Run, step: NodeStep, words: Messages): string {
-  const { spaceTime } = words
-  const judged = step.judged.map(({ subject, to }) =>
-    words.views.believes[beliefName(to)](step.node, subject),
-  )
+function describeStep(run: Run, step: NodeStep, t: Messages): string {
+  const { spaceTime } = t
+  const judged = step.judged.map(({ subject, to }) => t.views.believes[beliefName(to)](step.node, subject))
   const parts = [
-    describeTrigger(run, step, words),
+    describeTrigger(run, step, t),
     step.learned > 0 ? spaceTime.learns(step.learned) : null,
     ...truncateList(judged, spaceTime.more),
-    ...describeSends(run, step.sent, words),
+    ...describeSends(run, step.sent, t),
   ]
   return spaceTime.joined(parts.filter((part) => part !== null))
 }
 
-function describeTrigger(run: Run, step: NodeStep, words: Messages): string {
+function describeTrigger(run: Run, step: NodeStep, t: Messages): string {
   const name = nodeName(step.node)
-  const { spaceTime } = words
+  const { spaceTime } = t
   switch (step.kind) {
     case 'up':
       return step.tick === 0 ? spaceTime.starts(name) : spaceTime.startsAgain(name)
     case 'down':
-      return words.happened[exitReasonKey(step.reason)](step.node)
+      return t.happened[exitReasonKey(step.reason)](step.node)
     case 'wake':
       return spaceTime.wakes(name)
     case 'deliver': {
       const round = roundOf(step.tick, runTimeBase(run))
       const sending = sendingOf(run.trace, round, step)
       if (!sending) return spaceTime.readsUnknown(name, nodeName(step.from))
-      const kind = kindName(run, sending.posted, words)
-      return spaceTime.reads(name, kind, nodeName(step.from), stepTime(run, sending, words))
+      const kind = kindName(run, sending.posted, t)
+      return spaceTime.reads(name, kind, nodeName(step.from), stepTime(run, sending, t))
     }
   }
 }
 
-function describeSends(run: Run, sent: readonly Posted[], words: Messages): string[] {
+function describeSends(run: Run, sent: readonly Posted[], t: Messages): string[] {
   const byKind = new Map<string, string[]>()
   for (const posted of sent) {
-    const kind = kindName(run, posted, words)
+    const kind = kindName(run, posted, t)
     byKind.set(kind, [...(byKind.get(kind) ?? []), nodeName(posted.to)])
   }
   return [...byKind].map(([kind, receivers]) =>
-    words.spaceTime.sends(kind, words.format.list(truncateList(receivers, words.spaceTime.more))),
+    t.spaceTime.sends(kind, t.format.list(truncateList(receivers, t.spaceTime.more))),
   )
 }
 

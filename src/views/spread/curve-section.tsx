@@ -30,8 +30,8 @@ interface Props {
 
 /** Shows how the followed stamp spreads, or offers to follow one. */
 export function CurveSection({ run, width }: Props) {
-  const words = useMessages()
-  const { spread } = words
+  const t = useMessages()
+  const { spread } = t
   const scenario = useRun(run, (state) => state.scenario)
   const followed = useViewState(run, (viewState) => viewState.followed)
   const selected = useViewState(run, (viewState) => viewState.selected)
@@ -46,14 +46,14 @@ export function CurveSection({ run, width }: Props) {
     run,
     followed,
     spreadOf(trace, followed.member, followed.stamp, frame.tick),
-    words,
+    t,
   )
   const curve = spreadCurve(trace, followed, frame.tick)
   if (curve === null)
     return (
       <section className="spread-part">
         <h2>{spread.heading}</h2>
-        <p className="note">{followed.next ? words.followed.notMade : words.followed.nobody}</p>
+        <p className="note">{followed.next ? t.followed.notMade : t.followed.nobody}</p>
       </section>
     )
   const full = roundsToReach(curve, countUp(frame))
@@ -68,7 +68,7 @@ export function CurveSection({ run, width }: Props) {
     tick,
   })
   const nodes = applicability.theory?.nodes ?? Math.max(countUp(frame), ...curve.counts)
-  const sentence = describeCurve(curve, countUp(frame), frame.tick, trace.ticksPerRound, applicability, words)
+  const sentence = describeCurve(curve, countUp(frame), frame.tick, trace.ticksPerRound, applicability, t)
   return (
     <section className="spread-part">
       <h2>{spread.heading}</h2>
@@ -83,7 +83,7 @@ export function CurveSection({ run, width }: Props) {
           width={width}
         />
       )}
-      <p className="note">{describeApplicability(applicability, words)}</p>
+      <p className="note">{describeApplicability(applicability, t)}</p>
       <CurveTable run={run} curve={curve} theory={applicability.theory} />
     </section>
   )
@@ -91,10 +91,10 @@ export function CurveSection({ run, width }: Props) {
 
 /** Offers to follow a node's next stamp. */
 export function FollowOffer({ run, node }: { readonly run: Run; readonly node: number }) {
-  const words = useMessages()
-  const { spread } = words
+  const t = useMessages()
+  const { spread } = t
   const next = nextUpdateOf(run, run.frame, node)
-  const stamp = words.stamps[run.protocol.stamp].name
+  const stamp = t.stamps[run.protocol.stamp].name
   return (
     <section className="spread-part">
       <h2>{spread.heading}</h2>
@@ -122,9 +122,9 @@ const MAX_ROWS = 60
 
 /** The chart's table alternative, by round and by node. */
 function CurveTable({ run, curve, theory }: CurveTableProps) {
-  const words = useMessages()
-  const { spread, transport } = words
-  const { none } = words.members
+  const t = useMessages()
+  const { spread, transport } = t
+  const { none } = t.members
   const { table } = spread
   const timeBase = runTimeBase(run)
   const holders = curve.infections

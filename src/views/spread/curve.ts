@@ -60,11 +60,9 @@ export function describeCurve(
   tick: number,
   ticksPerRound: number,
   { theory }: TheoryApplicability,
-  words: Messages,
+  t: Messages,
 ): string {
-  return theory
-    ? describeAgainstTheory(curve, theory, words)
-    : describeReach(curve, up, tick, ticksPerRound, words)
+  return theory ? describeAgainstTheory(curve, theory, t) : describeReach(curve, up, tick, ticksPerRound, t)
 }
 
 export function describeAgainstTheory(

@@ -28,11 +28,11 @@ const FRAME_PX = 48
 
 /** Charts, for each outage, when each observer detected it. */
 export function OutagesSection({ outages, timeBase, tick, width, suspects }: Props) {
-  const words = useMessages()
-  const { spread, time, transport } = words
+  const t = useMessages()
+  const { spread, time, transport } = t
   const shown = outages.slice(-MAX_OUTAGES)
   const describe = (outage: Outage): string =>
-    [describeOutage(outage, tick, timeBase, words), suspects && describeDeclaration(outage, timeBase, words)]
+    [describeOutage(outage, tick, timeBase, t), suspects && describeDeclaration(outage, timeBase, t)]
       .filter(Boolean)
       .join(' ')
   const longest = Math.max(
@@ -110,25 +110,20 @@ export function OutagesSection({ outages, timeBase, tick, width, suspects }: Pro
 }
 
 /** Describes how many running nodes detected the outage, and when. */
-export function describeOutage(outage: Outage, nowTick: number, timeBase: TimeBase, words: Messages): string {
+export function describeOutage(outage: Outage, nowTick: number, timeBase: TimeBase, t: Messages): string {
   const { node, endTick, noticed, notice } = outage
   const { observers, unaware } = notice
   const over = { isOver: endTick !== null, unaware }
-  const delays = delaysOf(outage, noticed, timeBase, words)
+  const delays = delaysOf(outage, noticed, timeBase, t)
   return delays === null
-    ? words.spread.unnoticed(
-        nodeName(node),
-        observers,
-        delayTo(outage, endTick ?? nowTick, timeBase, words),
-        over,
-      )
-    : words.spread.noticed(nodeName(node), notice.detected, observers, delays, over)
+    ? t.spread.unnoticed(nodeName(node), observers, delayTo(outage, endTick ?? nowTick, timeBase, t), over)
+    : t.spread.noticed(nodeName(node), notice.detected, observers, delays, over)
 }
 
 /** Describes how many declared the node dead, and when. Null if none has. */
-function describeDeclaration(outage: Outage, timeBase: TimeBase, words: Messages): string | null {
-  const delays = delaysOf(outage, outage.givenUp, timeBase, words)
-  return delays && words.spread.declared(outage.givenUp.size, delays)
+function describeDeclaration(outage: Outage, timeBase: TimeBase, t: Messages): string | null {
+  const delays = delaysOf(outage, outage.givenUp, timeBase, t)
+  return delays && t.spread.declared(outage.givenUp.size, delays)
 }
 
 /** `times` holds a tick per observer, in ascending order. */
@@ -136,12 +131,12 @@ function delaysOf(
   outage: Outage,
   times: ReadonlyMap<number, number>,
   timeBase: TimeBase,
-  words: Messages,
+  t: Messages,
 ): DetectionDelays | null {
   const ticks = [...times.values()]
   const [first] = ticks
   if (first === undefined) return null
-  const delayAt = (index: number): string => delayTo(outage, ticks.at(index) ?? first, timeBase, words)
+  const delayAt = (index: number): string => delayTo(outage, ticks.at(index) ?? first, timeBase, t)
   return {
     first: delayAt(0),
     median: delayAt(Math.ceil(ticks.length / 2) - 1),

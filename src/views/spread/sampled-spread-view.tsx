@@ -39,15 +39,15 @@ export function SampledSpreadView({ run }: Pick<Props, 'run'>) {
 }
 
 function SampledCurve({ run, samples, now, width }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const followed = followedIn(run)
   if (followed === null) return <FollowOffer run={run} node={now.member} />
   const spread = sampledSpread(samples, followed)
-  const reach = describeSampledSpread(samples, followed, words)
+  const reach = describeSampledSpread(samples, followed, t)
   if (spread === null)
     return (
       <section className="spread-part">
-        <h2>{words.spread.heading}</h2>
+        <h2>{t.spread.heading}</h2>
         <p className="note">{reach}</p>
       </section>
     )
@@ -55,10 +55,10 @@ function SampledCurve({ run, samples, now, width }: Props) {
   const curve = { counts, now: { rounds: counts.length - 1, count: counts.at(-1) ?? 0 } }
   const applicability = theoryForSamples(run.schedule, samples, spread.start, full ?? curve.now.rounds)
   const { theory } = applicability
-  const sentence = theory ? describeAgainstTheory(curve, theory, words) : reach
+  const sentence = theory ? describeAgainstTheory(curve, theory, t) : reach
   return (
     <section className="spread-part">
-      <h2>{words.spread.heading}</h2>
+      <h2>{t.spread.heading}</h2>
       <p>{sentence}</p>
       <CurveChart
         curve={curve}
@@ -68,9 +68,9 @@ function SampledCurve({ run, samples, now, width }: Props) {
         label={sentence}
         width={width}
       />
-      <p className="note">{describeApplicability(applicability, words)}</p>
+      <p className="note">{describeApplicability(applicability, t)}</p>
       <details>
-        <summary>{words.spread.numbers}</summary>
+        <summary>{t.spread.numbers}</summary>
         <div className="spread-tables">
           <RoundTable counts={counts} theory={theory} />
         </div>

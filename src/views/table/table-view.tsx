@@ -23,7 +23,7 @@ import './table-view.css'
 /** Lists every node with its actual state and how many observers hold each belief about it. */
 export function TableView({ run }: RunProps) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const selected = useViewState(run, (viewState) => viewState.selected)
   const { frame, protocol } = run
   const columns = beliefsShown(protocol)
@@ -31,21 +31,21 @@ export function TableView({ run }: RunProps) {
   const hasAges = hasMeaningfulAge(protocol)
   return (
     <table className="twin nodes">
-      <caption className="unseen">{words.twin.caption}</caption>
+      <caption className="unseen">{t.twin.caption}</caption>
       <thead>
         <tr>
-          <th scope="col">{words.twin.node}</th>
-          <th scope="col">{words.twin.truth}</th>
-          <th scope="col">{words.twin.actions}</th>
+          <th scope="col">{t.twin.node}</th>
+          <th scope="col">{t.twin.truth}</th>
+          <th scope="col">{t.twin.actions}</th>
           {columns.map((belief) => (
             <th key={belief} scope="col" className="figure">
               <BeliefMark belief={beliefName(belief)} />{' '}
-              <span className="word">{words.beliefs[beliefName(belief)]}</span>
+              <span className="word">{t.beliefs[beliefName(belief)]}</span>
             </th>
           ))}
           {hasAges && (
             <th scope="col" className="figure wide">
-              {words.twin.ages}
+              {t.twin.ages}
             </th>
           )}
         </tr>
@@ -61,7 +61,7 @@ export function TableView({ run }: RunProps) {
               run={run}
               node={node}
               up={frame.up[node] === 1}
-              truth={describeNodeState(run, node, words)}
+              truth={describeNodeState(run, node, t)}
               columns={columns}
               opinions={opinions.join()}
               hasAges={hasAges}
@@ -117,12 +117,12 @@ interface TableRowProps {
 /** One node's row. */
 const TableRow = memo(function TableRow(props: TableRowProps) {
   const { run, node, up, truth, columns, hasAges, leastMs, mostMs, selected } = props
-  const words = useMessages()
+  const t = useMessages()
   const openMenu = useOpenMenu()
-  const { number, seconds } = words.format
+  const { number, seconds } = t.format
   const counts = props.opinions.split(',').map(Number)
   const kind = up ? 'kill' : 'restart'
-  const fault = words.faults[kind] as string
+  const fault = t.faults[kind] as string
   return (
     <tr className={up ? undefined : 'down'} aria-selected={selected}>
       <th scope="row">
@@ -130,7 +130,7 @@ const TableRow = memo(function TableRow(props: TableRowProps) {
           type="button"
           className="member"
           aria-pressed={selected}
-          aria-label={words.twin.select(node)}
+          aria-label={t.twin.select(node)}
           onClick={() => run.viewState.set({ selected: selected ? null : node })}
         >
           {nodeName(node)}
@@ -141,7 +141,7 @@ const TableRow = memo(function TableRow(props: TableRowProps) {
         <button
           type="button"
           className="small"
-          aria-label={words.faultOn(fault, node)}
+          aria-label={t.faultOn(fault, node)}
           onClick={() => void run.inject({ kind, node })}
         >
           {fault}
@@ -150,8 +150,8 @@ const TableRow = memo(function TableRow(props: TableRowProps) {
           type="button"
           className="small quiet"
           aria-haspopup="dialog"
-          aria-label={words.acting.menu.moreFor(node)}
-          title={words.acting.menu.moreFor(node)}
+          aria-label={t.acting.menu.moreFor(node)}
+          title={t.acting.menu.moreFor(node)}
           onClick={({ currentTarget }) =>
             openMenu({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
           }
@@ -167,8 +167,8 @@ const TableRow = memo(function TableRow(props: TableRowProps) {
       {hasAges && (
         <td className="figure wide">
           {leastMs === null || mostMs === null
-            ? words.members.none
-            : words.twin.range(seconds(leastMs), seconds(mostMs))}
+            ? t.members.none
+            : t.twin.range(seconds(leastMs), seconds(mostMs))}
         </td>
       )}
     </tr>

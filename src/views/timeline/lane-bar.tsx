@@ -41,7 +41,7 @@ const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 
 /** A bar that can be moved, resized, opened and removed. */
 export function LaneBar(props: Props) {
   const { activeFault, bar, isMoving, isCurrent, timeBase, hint, reschedule } = props
-  const words = useMessages()
+  const t = useMessages()
   const hold = (grip: Grip): BarGrab => ({ key: bar.key, activeFault, grip })
   const canResize = isResizable(activeFault)
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -91,9 +91,9 @@ export function LaneBar(props: Props) {
       <button
         type="button"
         tabIndex={isCurrent ? 0 : -1}
-        aria-label={describeScheduledAction(activeFault, timeBase, words)}
+        aria-label={describeScheduledAction(activeFault, timeBase, t)}
         aria-describedby={hint}
-        title={describeScheduledAction(activeFault, timeBase, words)}
+        title={describeScheduledAction(activeFault, timeBase, t)}
         onFocus={props.becomeCurrent}
         onBlur={reschedule.commit}
         onKeyDown={onKeyDown}
@@ -107,7 +107,7 @@ export function LaneBar(props: Props) {
         <LazyIcon name={faultIcon(activeFault.fault)} />
         {bar.labelWidth >= MIN_LABEL_PX && (
           <span className="label" style={{ maxWidth: `${bar.labelWidth}px` }}>
-            {actionLabel(words.faultWords, activeFault.action, timeBase)}
+            {actionLabel(t.faultMessages, activeFault.action, timeBase)}
           </span>
         )}
       </button>
@@ -115,7 +115,7 @@ export function LaneBar(props: Props) {
       {canResize && grip('end')}
       {isMoving && (
         <output className={bar.x < TIP_PX ? 'lane-tip behind' : 'lane-tip'}>
-          {describeTimeRange(activeFault, timeBase, words)}
+          {describeTimeRange(activeFault, timeBase, t)}
         </output>
       )}
     </div>

@@ -20,7 +20,7 @@ import './lanes.css'
 
 /** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
 export function Lanes({ run, spanRounds, width }: TrackProps) {
-  const words = useMessages()
+  const t = useMessages()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)
   const { activeFaults, scenario } = usePlan(run)
@@ -54,7 +54,7 @@ export function Lanes({ run, spanRounds, width }: TrackProps) {
       className="lanes"
       data-walked
       role="group"
-      aria-label={words.acting.lanes.label}
+      aria-label={t.acting.lanes.label}
       ref={list}
       onKeyDown={(event) => handleArrowKey(event, list.current)}
     >
@@ -86,11 +86,11 @@ export function Lanes({ run, spanRounds, width }: TrackProps) {
       </div>
       {all && (
         <button type="button" className="quiet fewer-lanes" onClick={showAll(false)}>
-          {words.acting.lanes.fewer} <Icon name="up" />
+          {t.acting.lanes.fewer} <Icon name="up" />
         </button>
       )}
       <span className="unseen" id={hint}>
-        {words.acting.lanes.keys}
+        {t.acting.lanes.keys}
       </span>
     </div>
   )
@@ -173,7 +173,7 @@ function useLanes(
   { width, pxPerTick, all }: LaneOptions,
   nextOf: Reschedule['nextOf'],
 ): DrawnLanes {
-  const words = useMessages()
+  const t = useMessages()
   const { activeFaults, faults, scenario } = usePlan(run)
   const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
 
@@ -183,12 +183,12 @@ function useLanes(
   )
   const lanes = useMemo(() => {
     const items = [...byKey].map(([key, activeFault]): LaneItem => {
-      const label = ICON_PX + labelWidth(actionLabel(words.faultWords, activeFault.action, scenario.params))
+      const label = ICON_PX + labelWidth(actionLabel(t.faultMessages, activeFault.action, scenario.params))
       return { key, ...extentOf(activeFault, pxPerTick, width), label }
     })
     const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
     return layoutLanes(items, { width, rows, minWidth })
-  }, [byKey, words, pxPerTick, width, minWidth, all, scenario.params])
+  }, [byKey, t, pxPerTick, width, minWidth, all, scenario.params])
 
   /** The bar being dragged is drawn at its new position; the others stay in place. */
   const shown = (key: number, activeFault: ActiveFault): ActiveFault => {

@@ -26,9 +26,9 @@ export interface TimelineMark {
 const FALSE_POSITIVE_RANK = 4
 
 /** Returns a mark per log line. Retracted false positives get none. */
-export function timelineMarks(events: readonly ClusterEvent[], words: Messages): TimelineMark[] {
+export function timelineMarks(events: readonly ClusterEvent[], t: Messages): TimelineMark[] {
   return groupEvents(events).flatMap(([first, ...more], i) => {
-    const content = more.length === 0 ? eventMark(first, words) : falsePositivesMark([first, ...more], words)
+    const content = more.length === 0 ? eventMark(first, t) : falsePositivesMark([first, ...more], t)
     return content === null ? [] : [{ ...content, key: `${i} ${first.kind}`, tick: first.tick }]
   })
 }

@@ -58,14 +58,10 @@ function endOf(action: Action): number {
 }
 
 /** Describes a scheduled action and its time range. */
-export function describeScheduledAction(
-  activeFault: ActiveFault,
-  timeBase: TimeBase,
-  words: Messages,
-): string {
-  return words.acting.lanes.at(
-    actionLabel(words.faultWords, activeFault.action, timeBase),
-    describeTimeRange(activeFault, timeBase, words),
+export function describeScheduledAction(activeFault: ActiveFault, timeBase: TimeBase, t: Messages): string {
+  return t.acting.lanes.at(
+    actionLabel(t.faultMessages, activeFault.action, timeBase),
+    describeTimeRange(activeFault, timeBase, t),
   )
 }
 

@@ -12,7 +12,7 @@ import './timeline.css'
 /** The cursor's slider. Drag it, or step a round at a time with the arrow keys. */
 export function Scrubber({ run, spanRounds, width }: TrackProps) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const [seeker] = useState(() => createSeeker(run))
   const input = useRef<HTMLInputElement>(null)
   const past = useRef<HTMLDivElement>(null)
@@ -60,8 +60,8 @@ export function Scrubber({ run, spanRounds, width }: TrackProps) {
         max={spanTicks}
         step={1}
         defaultValue={0}
-        aria-label={words.transport.position}
-        aria-valuetext={words.transport.positionOf(roundOf(shown, timeBase), clockAt(shown, timeBase))}
+        aria-label={t.transport.position}
+        aria-valuetext={t.transport.positionOf(roundOf(shown, timeBase), clockAt(shown, timeBase))}
         onKeyDown={moveByKey}
         onChange={(event) => drag(event.target.valueAsNumber)}
       />

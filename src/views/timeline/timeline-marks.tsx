@@ -38,7 +38,7 @@ function isAction({ kind }: ClusterEvent): boolean {
 
 /** Renders the event marks above the timeline. */
 export function TimelineMarks({ run, spanRounds, width }: TrackProps) {
-  const words = useMessages()
+  const t = useMessages()
   const { scenario } = usePlan(run)
   const hasLanes = !useMedia(NO_LANES)
   const { events } = useSeenEvents(run)
@@ -54,7 +54,7 @@ export function TimelineMarks({ run, spanRounds, width }: TrackProps) {
         : layoutMarks(
             [
               ...others,
-              ...timelineMarks(hasLanes ? events.filter(isUnplanned(scenario.actions)) : events, words),
+              ...timelineMarks(hasLanes ? events.filter(isUnplanned(scenario.actions)) : events, t),
             ],
             {
               width,
@@ -62,21 +62,10 @@ export function TimelineMarks({ run, spanRounds, width }: TrackProps) {
               lanes,
               halfWidth: lanes === 1 ? THUMB_REACH_PX : REACH_PX,
               measure: labelWidth,
-              more: words.transport.more,
+              more: t.transport.more,
             },
           ),
-    [
-      eventCount,
-      events.at(-1)?.tick,
-      spanRounds,
-      ticksPerRound,
-      width,
-      lanes,
-      words,
-      hasLanes,
-      scenario,
-      others,
-    ],
+    [eventCount, events.at(-1)?.tick, spanRounds, ticksPerRound, width, lanes, t, hasLanes, scenario, others],
   )
   return (
     <>

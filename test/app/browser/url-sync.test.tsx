@@ -53,15 +53,15 @@ describe('the URL', () => {
   test('is refused, with a reason, when a link to such a run is requested', () => {
     expect(runLink(openLocalRun(scenarioOf({})))).toMatchObject({ ok: true })
     const long = openLocalRun(scenarioOf({ actions: actions(3300) }))
-    expect(runLink(long)).toEqual({ ok: false, problem: { code: 'too-long-for-link', values: {} } })
+    expect(runLink(long)).toEqual({ ok: false, error: { code: 'too-long-for-link', values: {} } })
   })
 
   test.each([enLazy, zhLazy])(
     'is not offered in the share panel for such a run, which suggests a file instead',
-    (words) => {
+    (t) => {
       const panelOf = (count: number): string =>
         renderToStaticMarkup(
-          <MessagesContext value={words}>
+          <MessagesContext value={t}>
             <SharePanel
               run={openLocalRun(scenarioOf({ actions: actions(count) }))}
               subject="run"
@@ -69,7 +69,7 @@ describe('the URL', () => {
             />
           </MessagesContext>,
         )
-      const reason = words.problems['too-long-for-link']({})
+      const reason = t.errors['too-long-for-link']({})
       const [short, long] = [panelOf(5), panelOf(3300)]
       expect(short).toContain('#run=')
       expect(short).not.toContain(reason)

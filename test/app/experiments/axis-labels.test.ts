@@ -8,7 +8,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 const inWords = (across: object): string => {
   const scenario = { protocol: 'swim', nodes: 16 }
   const plan = readPlan({ measure: 'calm', scenario, across }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   return describeSweepCluster(plan.value, enLazy)
 }
 
@@ -27,7 +27,7 @@ test('an axis of ticks shows times, by the length of each cell’s tick', () => 
   const across = { name: 'latencyMaxTicks', values: [8, 16] }
   const lines = { name: 'roundMs', values: [250, 2500] }
   const plan = readPlan({ measure: 'calm', across, lines }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   const { axis, xs } = acrossAxis(plan.value, enLazy)
   expect(xs).toEqual([200, 400, 2000, 4000])
   expect(xs.map((x) => axis.format?.(x))).toEqual(['200\u00a0ms', '400\u00a0ms', '2\u00a0s', '4\u00a0s'])

@@ -18,13 +18,13 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 const read = (raw: unknown) => {
   const plan = readPlan(raw, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   return plan.value
 }
 
 test('a measurement from a link fills in the form that would produce it', () => {
   const scenario = readScenario({ protocol: 'swim', nodes: 8 }, LOCAL_REGISTRY)
-  if (!scenario.ok) throw new Error(scenario.problem.code)
+  if (!scenario.ok) throw new Error(scenario.error.code)
   const draft = {
     measure: 'noticing',
     across: 'nodes',
@@ -57,7 +57,7 @@ test('a timeout query from a link does too, and later input is kept', () => {
 
 test('results are outdated when the fields change, but not when only the number of runs does', () => {
   const scenario = readScenario({ protocol: 'swim', nodes: 8 }, LOCAL_REGISTRY)
-  if (!scenario.ok) throw new Error(scenario.problem.code)
+  if (!scenario.ok) throw new Error(scenario.error.code)
   const cluster = { scenario: scenario.value, registry: LOCAL_REGISTRY }
   const question: TimeoutQuestion = {
     ...DEFAULT_QUESTION,

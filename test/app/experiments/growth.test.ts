@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 const planOf = (values: readonly number[], measure = 'spreading') => {
   const plan = readPlan({ measure, across: { name: 'nodes', values } }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   return plan.value
 }
 const measured = (values: readonly number[], means: readonly (number | null)[], measure?: string) => {

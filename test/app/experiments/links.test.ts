@@ -13,7 +13,7 @@ test.each([
 ])('a run of %s opened from a curve follows the update that the curve measured, %o', (protocol, params) => {
   const across = { name: 'nodes', values: [9] }
   const plan = readPlan({ measure: 'spreading', scenario: { protocol, params }, across }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   const trial = prepareTrial(plan.value, 0, 3)
   const { scenario, tick, node } = trial
   const engine = createFastEngine({ scenario, registry: LOCAL_REGISTRY })

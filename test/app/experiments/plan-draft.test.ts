@@ -21,14 +21,14 @@ const NEWS: PlanDraft = {
 /** A page on which T_fail is two seconds. */
 function pageWith(exchange: string): PageCluster {
   const scenario = readScenario({ params: { exchange, tFailMs: 2000, tCleanupMs: 4000 } }, LOCAL_REGISTRY)
-  if (!scenario.ok) throw new Error(scenario.problem.code)
+  if (!scenario.ok) throw new Error(scenario.error.code)
   return { scenario: scenario.value, registry: LOCAL_REGISTRY }
 }
 
 /** The timeouts of all clusters that are measured, in seconds. */
 function timeoutsFor(draft: Partial<PlanDraft>, exchange = 'push'): readonly (readonly number[])[] {
   const plan = readPlan(planOfDraft({ ...NEWS, ...draft }, pageWith(exchange)), LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   return plan.value.cells.map(({ scenario: { params } }) =>
     [params.tFailMs, params.tCleanupMs].map((ms) => Number(ms) / 1000),
   )

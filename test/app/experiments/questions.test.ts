@@ -29,14 +29,14 @@ measured.each(QUESTIONS)(
   'the runs support the answer to the question about $name',
   (question) => {
     const plan = readPlan(JSON.parse(question.text), LOCAL_REGISTRY)
-    if (!plan.ok) throw new Error(plan.problem.code)
+    if (!plan.ok) throw new Error(plan.error.code)
     const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
     const rows = sweepRows(plan.value, found, [question.outcome])
     expect(rows.filter(({ happened, trials }) => happened < trials)).toEqual([])
     const means = rows.map(({ mean }) => mean ?? Number.NaN)
     expect(CLAIMS[question.name](means), means.join(' ')).toBe(true)
-    for (const words of [enLazy, zhLazy]) {
-      const answer = answerOf(question, rows, words)
+    for (const t of [enLazy, zhLazy]) {
+      const answer = answerOf(question, rows, t)
       expect(answer).toContain(String(plan.value.across.values.at(-1)))
       expect(answer).not.toMatch(/NaN|undefined/)
     }

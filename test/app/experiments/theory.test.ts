@@ -10,7 +10,7 @@ import { IS_FULL, measured, TIMEOUT_MS } from '../../support/cases.ts'
 const expected = (raw: object, outcome = 'allKnow') => {
   const across = { name: 'nodes', values: [2, 3] }
   const plan = readPlan({ measure: 'spreading', across, ...raw }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   return expectedValuesOf(plan.value, outcome)
 }
 
@@ -36,7 +36,7 @@ test('theory gives nothing for other outcomes', () => {
 /** Returns the measured result for each cluster of a plan, with the theoretical value. */
 const held = (raw: object, ...outcomes: readonly string[]) => {
   const plan = readPlan(raw, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
   return outcomes.flatMap((outcome) => {
     const { values } = expectedValuesOf(plan.value, outcome)

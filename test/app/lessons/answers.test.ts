@@ -4,11 +4,11 @@ import { lesson as rumour, texts } from '../../../src/lessons/rumour-spreading/l
 import { loadAllMessages } from '../../../src/locales/index.ts'
 
 test('formats the answers of a student as plain text', async () => {
-  const words = await loadAllMessages('en')
+  const t = await loadAllMessages('en')
   const figures = { rounds: { value: 5, unit: 'rounds' }, nodes: { value: 8, unit: 'nodes' } } as const
   const outcomes = [{ didHappen: true, tick: 50, answer: [5], figures, marked: null }, null]
   const curve = Array.from({ length: 41 }, (_, round) => Math.min(64, 1 + round * 2))
-  expect(formatAnswers(rumour, texts.en, { guesses: [[12], curve], outcomes }, words)).toBe(
+  expect(formatAnswers(rumour, texts.en, { guesses: [[12], curve], outcomes }, t)).toBe(
     [
       '1. After how many rounds do all 8 nodes know it?\nYou said 12 rounds.\nAll 8 nodes knew it after 5 rounds.',
       '2. How many nodes know the rumour after each round? Draw the curve.\nYou said after round 16: 33 nodes; after round 40: 64 nodes.',

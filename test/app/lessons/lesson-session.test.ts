@@ -117,7 +117,7 @@ describe('a lesson', () => {
     'continues when the awaited event never happens (in class: %s)',
     async (inClass) => {
       const own = readCustomLesson(neverAnswered, WORKER_REGISTRY)
-      if (!own.ok) throw new Error(own.problem.code)
+      if (!own.ok) throw new Error(own.error.code)
       const { run } = openSmallRun()
       const session = startLesson(run, own.value.lesson, names)
       session.setInClass(inClass)

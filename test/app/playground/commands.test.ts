@@ -1,13 +1,13 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { resize } from '../../../src/app/playground/commands.ts'
-import { openCrowdHere } from '../../support/crowd.ts'
+import { openLocalCluster } from '../../support/crowd.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 function open(raw: object) {
   const run = openLocalRun(scenarioOf(raw), {
     startWorkers(shards) {
-      const cluster = openCrowdHere(shards)
+      const cluster = openLocalCluster(shards)
       onTestFinished(() => cluster.dispose())
       return cluster
     },

@@ -30,7 +30,7 @@ export interface LabFigures {
 /** Measures both alternately, prints the ratio and returns it. @throws if their results differ. */
 export function benchLab(repeats: number): LabFigures {
   const plan = readPlan(PLAN, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   const trials = Array.from({ length: TRIALS }, (_, number) => prepareTrial(plan.value, 0, number))
   const ours: number[] = []
   const bare: number[] = []

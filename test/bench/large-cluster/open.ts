@@ -20,7 +20,7 @@ export function openLargeCluster(
 ): LargeCluster {
   const raw = { protocol, nodes, params, actions }
   const read = readScenario(raw, { ...LOCAL_REGISTRY, maximumNodes: nodes })
-  if (!read.ok) throw new Error(read.problem.code)
+  if (!read.ok) throw new Error(read.error.code)
   let sends: RoundSends
   const engine = createLargeClusterEngine(read.value, LOCAL_REGISTRY, (message, isLost) => {
     sends.calls.push(message.from, message.to)

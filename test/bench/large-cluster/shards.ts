@@ -40,7 +40,7 @@ export async function benchShards(url: string, part: string): Promise<readonly s
   const rows = [['', 'workers', 'a round, ms', 'MB', 'estimated', '']]
   for (const [name, raw] of Object.entries(CASES).filter(([name]) => name.includes(part))) {
     const read = readScenario({ nodes: NODES, ...raw }, { ...LOCAL_REGISTRY, maximumNodes: NODES })
-    if (!read.ok) throw new Error(read.problem.code)
+    if (!read.ok) throw new Error(read.error.code)
     for (const shards of [1, 2, 4]) {
       const { roundMs, megabytes } = await measure(url, read.value, shards)
       const estimated = estimateMegabytes(read.value.nodes, read.value, shards)

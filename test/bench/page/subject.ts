@@ -41,7 +41,7 @@ function fromEngine(engine: Engine): Subject {
 
 function scenarioOf(nodes: number): Scenario {
   const read = readScenario({ nodes, params: { exchange: 'push', fanout: 1 } }, LOCAL_REGISTRY)
-  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
   return read.value
 }
 

@@ -16,7 +16,7 @@ import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
 
 function living(text: string): Scenario {
   const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
-  if (!read.ok) throw new Error(JSON.stringify(read.problem))
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
   return read.value
 }
 

@@ -27,7 +27,7 @@ test.each(CASES)(
   (name, expected) => {
     const text = plantBug(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])
     const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
-    if (!read.ok) throw new Error(JSON.stringify(read.problem))
+    if (!read.ok) throw new Error(JSON.stringify(read.error))
     const foundIn = (runs: number) =>
       [...checkScriptInvariants({ scenario: read.value, runs, hasTrueClocks: true })]
         .at(-1)

@@ -9,7 +9,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 const planOf = (trials: number) => {
   const across = { name: 'nodes', values: [3, 4, 5] }
   const plan = readPlan({ measure: 'spreading', across, trials }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   return plan.value
 }
 

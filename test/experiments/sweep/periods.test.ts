@@ -8,7 +8,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 /** Returns the rows of a sweep in which every run took three rounds. */
 function rowsOf(across: object) {
   const plan = readPlan({ measure: 'spreading', scenario: { nodes: 3 }, across, trials: 2 }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
   return sweepRows(
     plan.value,

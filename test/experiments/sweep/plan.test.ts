@@ -7,12 +7,12 @@ import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { roundOf } from '../../../src/sim/core/clock.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
-import { CROWD_REGISTRY, LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 const PLAN = { measure: 'noticing', across: { name: 'nodes', values: [3, 4] }, trials: 12 }
 const planOf = (raw: object) => {
   const plan = readPlan({ ...PLAN, ...raw }, LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.problem.code)
+  if (!plan.ok) throw new Error(plan.error.code)
   return plan.value
 }
 
@@ -70,14 +70,14 @@ test('a preset is applied before overrides, and a loss axis replaces existing lo
 test('the plans in the docs are valid', () => {
   for (const name of readdirSync(inProject('docs/plans'))) {
     const text = readFileSync(inProject(`docs/plans/${name}`), 'utf8')
-    expect(readPlan(JSON.parse(text), CROWD_REGISTRY), name).toMatchObject({ ok: true })
+    expect(readPlan(JSON.parse(text), LARGE_CLUSTER_REGISTRY), name).toMatchObject({ ok: true })
   }
 })
 
 test('any invalid plan is rejected', () => {
   const codeOf = (raw: unknown) => {
     const plan = readPlan(raw, LOCAL_REGISTRY)
-    return plan.ok ? '' : `${plan.problem.code} ${plan.problem.values.name ?? ''}`.trim()
+    return plan.ok ? '' : `${plan.error.code} ${plan.error.values.name ?? ''}`.trim()
   }
   expect(codeOf(null)).toBe('missing a plan')
   expect(codeOf({})).toBe('not-a-choice measure')

@@ -92,7 +92,7 @@ describe('the longest seek that a link allows', () => {
     })
     await run.player.seek(FURTHEST_TICK)
     expect(most).toBeLessThanOrEqual(32)
-    expect(stateOf(run)).toMatchObject({ cursorTick: 0, playing: false, computing: false, problem: null })
+    expect(stateOf(run)).toMatchObject({ cursorTick: 0, playing: false, computing: false, error: null })
     await run.player.step(1)
     expect(run.player.store.get().cursorTick).toBe(10)
   })

@@ -26,7 +26,7 @@ describe('running to the next event', () => {
     await run.player.seek(850)
     const last = await run.player.runToEvent()
     expect(last).toMatchObject({ kind: 'first-noticed', node: 3 })
-    expect(stateOf(run)).toMatchObject({ cursorTick: (last?.tick ?? 0) + 1, playing: false, problem: null })
+    expect(stateOf(run)).toMatchObject({ cursorTick: (last?.tick ?? 0) + 1, playing: false, error: null })
   })
 
   test('finds the very next event if any kind is accepted', async () => {
@@ -46,7 +46,7 @@ describe('running to the next event', () => {
     expect(await run.player.runToEvent()).toBe(null)
     expect(stateOf(run)).toMatchObject({
       cursorTick: 7,
-      problem: { code: 'no-news', values: { rounds: 2000 } },
+      error: { code: 'no-news', values: { rounds: 2000 } },
     })
     expect(run.trace.rounds).toBeGreaterThanOrEqual(2000)
     expect(run.trace.rounds).toBeLessThan(2040)
@@ -59,7 +59,7 @@ describe('running to the next event', () => {
     while (run.trace.rounds < 20) await Promise.resolve()
     run.player.pause()
     expect(await searching).toBe(null)
-    expect(stateOf(run).problem).toBe(null)
+    expect(stateOf(run).error).toBe(null)
     expect(run.trace.rounds).toBeLessThan(100)
   })
 })

@@ -10,7 +10,7 @@ import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import type { ClusterWorkers } from '../../../src/sim/engine/workers/large-cluster/cluster-workers.ts'
-import { openCrowdHere } from '../../support/crowd.ts'
+import { openLocalCluster } from '../../support/crowd.ts'
 import { drawAt, openLocalRun, stateOf } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { SMALL_REGISTRY } from './stub-cluster.ts'
@@ -21,7 +21,7 @@ const OPTIONS = {
   registry: WORKER_REGISTRY,
   startEngine: (scenario: Scenario) => createLocalRun(scenario, WORKER_REGISTRY),
   startWorkers(shards: number): ClusterWorkers {
-    clusters.push(openCrowdHere(shards))
+    clusters.push(openLocalCluster(shards))
     return clusters.at(-1) as ClusterWorkers
   },
 }
@@ -85,7 +85,7 @@ test('a removed or changed action that is still to come takes effect in the runn
   await run.edit(0, { at: 20, kind: 'kill', node: 2 })
   await drawAt(run, 30)
   expect([...run.frame.up.subarray(0, 3), clusters.length]).toEqual([1, 1, 0, 1])
-  expect(await readFrame(run, undefined)).toMatchObject({ problem: { code: 'frame-too-large' } })
+  expect(await readFrame(run, undefined)).toMatchObject({ error: { code: 'frame-too-large' } })
   for (const part of [null, {}, { node: 1 }, { observer: 1, subject: 2 }, { subject: 300 }])
     expect((await readFrame(run, part)).ok).toBe(false)
 })
@@ -109,7 +109,7 @@ test('a link and a file carry a large cluster, and undo crosses between the engi
       cursorTick: 30,
       focus: 7,
       twin: null,
-      problem: null,
+      error: null,
     })
   await run.undo()
   await run.undo()
@@ -140,7 +140,7 @@ test('a #crowd= link opens at its round, focus member, selected node and followe
   })
   const odd = { scenario, member: 300, close: -1, marks: ['x', 1e9], round: 1e12 }
   expect(await open(odd)).toMatchObject({ scenario, cursorTick: 0, focus: 0, selected: null, followed: null })
-  expect(await open({ scenario: { nodes: 10_001 } })).toMatchObject({ problem: { code: 'out-of-range' } })
+  expect(await open({ scenario: { nodes: 10_001 } })).toMatchObject({ error: { code: 'out-of-range' } })
 })
 
 test('a link that needs much memory starts nothing until the user agrees', async () => {
@@ -161,7 +161,7 @@ test('a link that needs much memory starts nothing until the user agrees', async
   await ignored.inject({ kind: 'kill', node: 1 })
   for (const run of [declined, ignored]) {
     await run.opened
-    expect(stateOf(run)).toMatchObject({ scenario: { nodes: 12 }, question: null, problem: null })
+    expect(stateOf(run)).toMatchObject({ scenario: { nodes: 12 }, question: null, error: null })
   }
   accepted.store.get().question?.answer(true)
   await expect.poll(() => stateOf(accepted).scenario.nodes).toBe(10_000)
@@ -177,7 +177,7 @@ test.each([
   [{ nodes: 1025 }, true, 'too-large-for-device', 1024],
 ])('%j is refused with its limit, at which it is accepted', (raw, isPhone, code, maximum) => {
   const registry = withLargeClusters(WORKER_REGISTRY, { cores: 1, isPhone })
-  expect(readScenario(raw, registry)).toEqual({ ok: false, problem: { code, values: { maximum } } })
+  expect(readScenario(raw, registry)).toEqual({ ok: false, error: { code, values: { maximum } } })
   expect(readScenario({ ...raw, nodes: maximum }, registry).ok).toBe(true)
 })
 

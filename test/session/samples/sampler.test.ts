@@ -53,8 +53,8 @@ test('an invalid action is rejected, and no node can be added', async () => {
   const results = Promise.all([run.inject(kill(8)), run.inject({ kind: 'join', node: 8, through: 0 })])
   await finish()
   expect(await results).toMatchObject([
-    { problem: { code: 'out-of-range' } },
-    { problem: { code: 'out-of-range' } },
+    { error: { code: 'out-of-range' } },
+    { error: { code: 'out-of-range' } },
   ])
   expect(requests).toHaveLength(1)
 })
@@ -204,7 +204,7 @@ test.each(FAILURES)(
 
 test.each(FAILURES)(
   'after %j in a replay the main cluster goes on, and the replay is not repeated',
-  async (response, problem) => {
+  async (response, error) => {
     const { run, samples, started, respond, finish, rest } = await openStubCluster()
     await finish(run.player.seek(20))
     await finish(run.viewState.set({ focus: 1 }))
@@ -212,7 +212,7 @@ test.each(FAILURES)(
     vi.advanceTimersByTime(300)
     await respond(response)
     await rest(run.player.step(1))
-    expect(stateOf(run)).toMatchObject({ status: 'ready', problem, cursorTick: 30 })
+    expect(stateOf(run)).toMatchObject({ status: 'ready', error, cursorTick: 30 })
     expect(started).toHaveLength(2)
   },
 )
@@ -249,7 +249,7 @@ test('what needs the full trace is refused, and the cursor stays', async () => {
   ]) {
     run.dismiss()
     await finish(command())
-    expect(stateOf(run)).toMatchObject({ problem: { code: 'needs-trace' }, cursorTick: 0, twin: null })
+    expect(stateOf(run)).toMatchObject({ error: { code: 'needs-trace' }, cursorTick: 0, twin: null })
   }
 })
 

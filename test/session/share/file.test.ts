@@ -65,12 +65,12 @@ describe('a saved file', () => {
     const fit = Math.floor((20_000_000 - one) / (two - one + 2))
     const longest = savedText(withBranches(fit))
     expect(longest.length).toBeGreaterThan(19_800_000)
-    expect(serializeRunFile(withBranches(fit + 2))).toMatchObject({ problem: { code: 'too-long-for-file' } })
+    expect(serializeRunFile(withBranches(fit + 2))).toMatchObject({ error: { code: 'too-long-for-file' } })
     // A file of the maximum length opens; a longer one does not.
     const short = savedText(withBranches(1))
     expect(parseRunFile(short.padEnd(longest.length), LOCAL_REGISTRY).ok).toBe(true)
     expect(parseRunFile(short.padEnd(20_000_001), LOCAL_REGISTRY)).toMatchObject({
-      problem: { code: 'too-long' },
+      error: { code: 'too-long' },
     })
   })
 
@@ -86,7 +86,7 @@ describe('a saved file', () => {
     })
     const longest = 20_000_000 - savedText(named(0)).length
     expect(savedText(named(longest))).toHaveLength(20_000_000)
-    expect(serializeRunFile(named(longest + 1))).toMatchObject({ problem: { code: 'too-long-for-file' } })
+    expect(serializeRunFile(named(longest + 1))).toMatchObject({ error: { code: 'too-long-for-file' } })
   })
 
   test('keeps eighty characters of a name', () => {
@@ -102,7 +102,7 @@ describe('a saved file', () => {
   test('that is invalid is rejected with the reason', () => {
     const codeOf = (text: string): string => {
       const read = parseRunFile(text, LOCAL_REGISTRY)
-      return read.ok ? 'ok' : read.problem.code
+      return read.ok ? 'ok' : read.error.code
     }
     expect(codeOf('no json')).toBe('not-json')
     expect(codeOf('[]')).toBe('not-a-scenario')
@@ -146,7 +146,7 @@ describe('a saved file', () => {
     ['unknown-action', { takes: [{ ...child, cause: { kind: 'none' } }] }],
     ['too-many-branches', { takes: Array(1001).fill(child) }],
   ])('is rejected as %s if one of its branches is invalid', (code, change) => {
-    expect(readBack(change)).toMatchObject({ ok: false, problem: { code } })
+    expect(readBack(change)).toMatchObject({ ok: false, error: { code } })
   })
 
   test('never throws, whatever it contains', () => {

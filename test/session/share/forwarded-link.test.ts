@@ -71,7 +71,7 @@ const forwardings = fc
 const contents = fc.dictionary(fc.string(), fc.oneof(fc.string({ unit: 'grapheme' }), fc.jsonValue()))
 
 function unwrap<T>(result: Result<T>): T {
-  if (!result.ok) throw new Error(result.problem.code)
+  if (!result.ok) throw new Error(result.error.code)
   return result.value
 }
 
@@ -177,12 +177,12 @@ describe('a link that was cut short', () => {
         if (length <= kind.length + 1 && ending.startsWith('&')) continue
         const cut = fragment.slice(0, length) + ending
         expect(linkKindOf(cut), cut).toBe(kind)
-        expect(readLink(cut), cut).toMatchObject({ problem: { code: 'link-cut-short' } })
+        expect(readLink(cut), cut).toMatchObject({ error: { code: 'link-cut-short' } })
       }
   })
 
   test('inside its kind says so after the browser has escaped the ellipsis', () => {
-    expect(readLink(new URL(`${PAGE}#pla…`).hash)).toMatchObject({ problem: { code: 'link-cut-short' } })
+    expect(readLink(new URL(`${PAGE}#pla…`).hash)).toMatchObject({ error: { code: 'link-cut-short' } })
   })
 
   test.each(['#', '#help', '#plant', '#a1', 'colour=%23c'])('is not what %j is', (text) => {
@@ -195,6 +195,6 @@ test('a mutated link of any kind is read or refused, and never throws', () => {
   for (let i = 0; i < CASES.plain; i++) {
     const fragment = mutateLink(rng).replace('run', KINDS[i % KINDS.length] as string)
     const read = readLink(new URL(repairUrl(PAGE + fragment)).hash)
-    expect(read.ok ? 'read' : read.problem.code).toMatch(/^(read|link-cut-short|link-damaged)$/)
+    expect(read.ok ? 'read' : read.error.code).toMatch(/^(read|link-cut-short|link-damaged)$/)
   }
 })

@@ -11,12 +11,12 @@ import { viewStateFrom } from '../../support/view-state.ts'
 const read = (fragment: string) => readFragment(fragment, WORKER_REGISTRY)
 const codeOf = (fragment: string) => {
   const result = read(fragment)
-  return result.ok ? null : result.problem.code
+  return result.ok ? null : result.error.code
 }
 /** Returns the view state that a link opens with. */
 const looksOf = (fragment: string) => {
   const result = read(fragment)
-  if (!result.ok) throw new Error(result.problem.code)
+  if (!result.ok) throw new Error(result.error.code)
   return viewStateFrom(result.value.looks)
 }
 const encode = (text: string) => `#run=${Buffer.from(text).toString('base64url')}`

@@ -8,7 +8,7 @@ const shared: SharedRun = { scenario: scenarioOf({}), tick: 40, looks: {}, diges
 test('a digest mismatch is reported only at the shared position of the shared run', () => {
   expect(checkSharedDigest(shared, { ...shared, digest: there })).toEqual({
     ok: false,
-    problem: { code: 'other-digest', values: { digest: here, expected: there } },
+    error: { code: 'other-digest', values: { digest: here, expected: there } },
   })
   const other = { ...shared, digest: there }
   for (const expected of [shared, { ...other, digest: null }, { ...other, tick: 41 }])

@@ -14,7 +14,7 @@ describe('opening a file', () => {
     // A cancelled seek has settled only some of its rounds.
     other.player.store.watch(() => other.store.get().branches.length > 1 && other.player.pause())
     await openFile(other, saved)
-    expect(stateOf(other)).toMatchObject({ cursorTick: 0, problem: null })
+    expect(stateOf(other)).toMatchObject({ cursorTick: 0, error: null })
   })
 
   test('reports a digest mismatch', async () => {
@@ -22,7 +22,7 @@ describe('opening a file', () => {
     await run.player.seek(200)
     const forged = { ...JSON.parse(savedText(run)), digest: '0123456789abcdef' }
     await openFile(run, JSON.stringify(forged))
-    expect(run.store.get().problem?.code).toBe('other-digest')
+    expect(run.store.get().error?.code).toBe('other-digest')
   })
 
   test('from an older rules edition reports that the rules changed', async () => {
@@ -30,7 +30,7 @@ describe('opening a file', () => {
     await run.player.seek(200)
     const { rules: _, ...older } = { ...JSON.parse(savedText(run)), digest: '0123456789abcdef' }
     await openFile(run, JSON.stringify(older))
-    expect(run.store.get().problem?.code).toBe('other-rules')
+    expect(run.store.get().error?.code).toBe('other-rules')
   })
 })
 
@@ -39,7 +39,7 @@ describe('a run that is too long for a file', () => {
     const { run } = openSmallRun()
     run.rename(0, 'n'.repeat(20_000_000))
     const refused = { code: 'too-long-for-file', values: { maximum: 20_000_000 } }
-    expect(saveFile(run)).toEqual({ ok: false, problem: refused })
-    expect(run.store.get().problem).toEqual(refused)
+    expect(saveFile(run)).toEqual({ ok: false, error: refused })
+    expect(run.store.get().error).toEqual(refused)
   })
 })

@@ -15,7 +15,7 @@ import { scenarioOf } from '../../support/play.ts'
 
 const twinWith = (scenario: Scenario, difference: Partial<Difference>): Scenario => {
   const twin = twinOf(scenario, { ...NO_DIFFERENCE, ...difference }, LOCAL_REGISTRY)
-  if (!twin.ok) throw new Error(twin.problem.code)
+  if (!twin.ok) throw new Error(twin.error.code)
   return twin.value
 }
 const changed = (raw: object, name: string, value: ParameterValue): Scenario =>

@@ -50,7 +50,7 @@ test('a run and its twin each match a standalone run at any cursor position', as
       { ...NO_DIFFERENCE, changes: [{ name: 'fanout', value: 5 }] },
       LOCAL_REGISTRY,
     )
-    if (!made.ok) throw new Error(made.problem.code)
+    if (!made.ok) throw new Error(made.error.code)
     const run = openLocalRun(scenario)
     const twin = twinOn(run, made.value)
     for (const round of [3, rounds, 1, rounds]) {
@@ -231,7 +231,7 @@ test('an action in a paused twin’s view shows in both at the same time', async
   expect(await hands.edit(0, { at: 140, kind: 'kill', node: 3 })).toMatchObject({ ok: true })
   expect(run.store.get().scenario.actions).toEqual([{ at: 70, kind: 'kill', node: 3 }])
   expect(await hands.edit(-1, { at: 140, kind: 'kill', node: 2 })).toMatchObject({
-    problem: { code: 'no-such-action' },
+    error: { code: 'no-such-action' },
   })
   expect(await hands.inject({ kind: 'kill', node: 9 })).toMatchObject({ ok: false })
   expect(run.player.store.get().cursorTick).toBe(31)

@@ -27,19 +27,19 @@ const read = (raw: object) => readScenario({ ...written, ...raw }, LOCAL_REGISTR
 describe('a custom protocol', () => {
   test('is declared by the scenario, with validated settings that have defaults', () => {
     const scenario = read({})
-    if (!scenario.ok) throw new Error(JSON.stringify(scenario.problem))
+    if (!scenario.ok) throw new Error(JSON.stringify(scenario.error))
     expect(scenario.value.params).toMatchObject({ friends: 2, roundMs: 250 })
     expect(withoutDefaults(scenario.value, LOCAL_REGISTRY)).toMatchObject({
       protocol: CUSTOM_PROTOCOL,
       params: {},
     })
-    expect(read({ params: { friends: 6 } })).toMatchObject({ ok: false, problem: { code: 'out-of-range' } })
-    expect(read({ params: { foes: 6 } })).toMatchObject({ ok: false, problem: { code: 'unknown-parameter' } })
+    expect(read({ params: { friends: 6 } })).toMatchObject({ ok: false, error: { code: 'out-of-range' } })
+    expect(read({ params: { foes: 6 } })).toMatchObject({ ok: false, error: { code: 'unknown-parameter' } })
   })
 
   test('runs its script on every node', () => {
     const scenario = read({})
-    if (!scenario.ok) throw new Error(JSON.stringify(scenario.problem))
+    if (!scenario.ok) throw new Error(JSON.stringify(scenario.error))
     expect(scenarioDeclaration(scenario.value, LOCAL_REGISTRY).messageKinds).toMatchObject([
       { name: 'hello' },
     ])
@@ -68,6 +68,6 @@ describe('a custom protocol', () => {
   ])('is rejected with a message %s', (_, change, code) => {
     const isWhole = 'code' in change || 'protocol' in change
     const raw = isWhole ? change : { code: { text, declares: { ...declares, ...change } } }
-    expect(read(raw)).toMatchObject({ ok: false, problem: { code } })
+    expect(read(raw)).toMatchObject({ ok: false, error: { code } })
   })
 })

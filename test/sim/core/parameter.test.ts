@@ -24,9 +24,9 @@ const declared: readonly Parameter[] = [
   { kind: 'switch', name: 'stagger', default: false },
 ]
 
-const problemOf = (given: Record<string, unknown>) => {
+const errorOf = (given: Record<string, unknown>) => {
   const read = readParams(declared, given)
-  return read.ok ? null : [read.problem.code, read.problem.values]
+  return read.ok ? null : [read.error.code, read.error.values]
 }
 
 describe('reading parameters', () => {
@@ -41,33 +41,33 @@ describe('reading parameters', () => {
   })
 
   test('accepts both bounds and nothing beyond them', () => {
-    expect(problemOf({ fanout: 1 })).toBe(null)
-    expect(problemOf({ fanout: 64 })).toBe(null)
+    expect(errorOf({ fanout: 1 })).toBe(null)
+    expect(errorOf({ fanout: 64 })).toBe(null)
     const bounds = { name: 'fanout', minimum: 1, maximum: 64 }
-    expect(problemOf({ fanout: 0 })).toEqual(['out-of-range', { ...bounds, value: 0 }])
-    expect(problemOf({ fanout: -1 })).toEqual(['out-of-range', { ...bounds, value: -1 }])
-    expect(problemOf({ fanout: 65 })).toEqual(['out-of-range', { ...bounds, value: 65 }])
-    expect(problemOf({ fanout: Number.POSITIVE_INFINITY })?.[0]).toBe('out-of-range')
+    expect(errorOf({ fanout: 0 })).toEqual(['out-of-range', { ...bounds, value: 0 }])
+    expect(errorOf({ fanout: -1 })).toEqual(['out-of-range', { ...bounds, value: -1 }])
+    expect(errorOf({ fanout: 65 })).toEqual(['out-of-range', { ...bounds, value: 65 }])
+    expect(errorOf({ fanout: Number.POSITIVE_INFINITY })?.[0]).toBe('out-of-range')
   })
 
   test('reports a value of the wrong type', () => {
-    expect(problemOf({ fanout: 1.5 })).toEqual(['not-whole', { name: 'fanout', value: 1.5 }])
+    expect(errorOf({ fanout: 1.5 })).toEqual(['not-whole', { name: 'fanout', value: 1.5 }])
     for (const wrong of ['1', null, Number.NaN, [1], {}, true])
-      expect(problemOf({ fanout: wrong })).toEqual(['not-a-number', { name: 'fanout' }])
+      expect(errorOf({ fanout: wrong })).toEqual(['not-a-number', { name: 'fanout' }])
     for (const wrong of ['gossip', '', 0, null, ['push']])
-      expect(problemOf({ exchange: wrong })).toEqual([
+      expect(errorOf({ exchange: wrong })).toEqual([
         'not-a-choice',
         { name: 'exchange', choices: 'push, pull' },
       ])
     for (const wrong of [0, 1, 'true', null])
-      expect(problemOf({ stagger: wrong })).toEqual(['not-a-switch', { name: 'stagger' }])
+      expect(errorOf({ stagger: wrong })).toEqual(['not-a-switch', { name: 'stagger' }])
   })
 
   test('rejects undeclared parameters and Object.prototype names', () => {
     for (const text of ['{"speed":1}', '{"__proto__":{"fanout":9}}', '{"constructor":1}', '{"toString":1}'])
-      expect(problemOf(JSON.parse(text))?.[0]).toBe('unknown-parameter')
+      expect(errorOf(JSON.parse(text))?.[0]).toBe('unknown-parameter')
     expect(readParams(declared, Object.create({ fanout: 9 }))).toMatchObject({ value: { fanout: 1 } })
-    expect(problemOf({ fanout: 2, speed: 1, colour: 2 })?.[1], 'the first is named').toEqual({
+    expect(errorOf({ fanout: 2, speed: 1, colour: 2 })?.[1], 'the first is named').toEqual({
       name: 'speed',
     })
   })
@@ -84,7 +84,7 @@ describe('a member set', () => {
   const all = { ...side, proper: false }
   const read = (parameter: Parameter, value: unknown) => {
     const result = readValue(parameter, value)
-    return result.ok ? result.value : result.problem.code
+    return result.ok ? result.value : result.error.code
   }
 
   test('is formatted in numeric order', () => {
@@ -122,7 +122,7 @@ describe('a member set', () => {
 
   test('accepts no members until the cluster size is set', () => {
     const values = { name: 'side', maximum: 11 }
-    expect(readValue(side, '12')).toEqual({ ok: false, problem: { code: 'not-members', values } })
+    expect(readValue(side, '12')).toEqual({ ok: false, error: { code: 'not-members', values } })
     expect(read(memberSet('side'), '0')).toBe('not-members')
   })
 

@@ -14,5 +14,5 @@ test('an untrusted value is abbreviated without calling its methods', () => {
 
 test('a result is a value or an error', () => {
   expect(ok(3)).toEqual({ ok: true, value: 3 })
-  expect(err('not-json')).toEqual({ ok: false, problem: { code: 'not-json', values: {} } })
+  expect(err('not-json')).toEqual({ ok: false, error: { code: 'not-json', values: {} } })
 })

@@ -14,11 +14,11 @@ import { CASES } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { cases } from '../../support/scenarios.ts'
 
-const problemOf = (raw: unknown) => {
+const errorOf = (raw: unknown) => {
   const read = readScenario(raw, WORKER_REGISTRY)
-  return read.ok ? null : read.problem
+  return read.ok ? null : read.error
 }
-const codeOf = (raw: unknown) => problemOf(raw)?.code ?? null
+const codeOf = (raw: unknown) => errorOf(raw)?.code ?? null
 
 describe('reading a scenario', () => {
   test('fills an empty one with defaults, which never change for version 1', () => {
@@ -54,13 +54,13 @@ describe('reading a scenario', () => {
     expect(codeOf({ params: [] })).toBe('not-a-scenario')
     expect(codeOf({ params: null })).toBe('not-a-scenario')
     expect(codeOf({ actions: {} })).toBe('not-a-scenario')
-    expect(problemOf({ node: 3 })).toEqual({ code: 'unknown-key', values: { name: 'node' } })
+    expect(errorOf({ node: 3 })).toEqual({ code: 'unknown-key', values: { name: 'node' } })
     expect(codeOf({ version: 2 })).toBe('unknown-version')
-    expect(problemOf({ protocol: 'paxos' })).toEqual({ code: 'unknown-protocol', values: { value: 'paxos' } })
+    expect(errorOf({ protocol: 'paxos' })).toEqual({ code: 'unknown-protocol', values: { value: 'paxos' } })
   })
 
   test('rejects too many nodes before allocating anything', () => {
-    expect(problemOf({ nodes: 1e9 })).toEqual({
+    expect(errorOf({ nodes: 1e9 })).toEqual({
       code: 'out-of-range',
       values: { name: 'nodes', value: 1e9, minimum: 1, maximum: 256 },
     })
@@ -202,8 +202,8 @@ describe('reading actions', () => {
   test('names the conflicting fields', () => {
     const cut = { at: 5, kind: 'cut', from: 1, to: 1 }
     const latency = { at: 5, kind: 'latency', minTicks: 9, maxTicks: 5 }
-    expect(problemOf({ actions: [cut] })).toEqual({ code: 'to-itself', values: { name: 'from' } })
-    expect(problemOf({ actions: [latency] })).toEqual({
+    expect(errorOf({ actions: [cut] })).toEqual({ code: 'to-itself', values: { name: 'from' } })
+    expect(errorOf({ actions: [latency] })).toEqual({
       code: 'out-of-order',
       values: { low: 'minTicks', high: 'maxTicks' },
     })
@@ -227,11 +227,11 @@ describe('reading actions', () => {
 
   test('accepts any tick but the last, and names the first missing field', () => {
     expect(codeOf({ actions: [{ ...kill, at: 2147483646 }] })).toBe(null)
-    expect(problemOf({ actions: [{ at: 5, kind: 'cut' }] })).toEqual({
+    expect(errorOf({ actions: [{ at: 5, kind: 'cut' }] })).toEqual({
       code: 'missing',
       values: { name: 'from' },
     })
-    expect(problemOf({ first: 1, second: 2 })).toEqual({ code: 'unknown-key', values: { name: 'first' } })
+    expect(errorOf({ first: 1, second: 2 })).toEqual({ code: 'unknown-key', values: { name: 'first' } })
   })
 
   test('requires a target, whether a member, a member set or a message', () => {
@@ -240,8 +240,8 @@ describe('reading actions', () => {
       ['partition', 'members'],
       ['drop', 'from'],
     ])
-      expect(problemOf({ actions: [{ at: 5, kind }] })).toEqual({ code: 'missing', values: { name } })
-    expect(problemOf({ actions: [{ at: 5, kind: 'drop', from: 1 }] })).toEqual({
+      expect(errorOf({ actions: [{ at: 5, kind }] })).toEqual({ code: 'missing', values: { name } })
+    expect(errorOf({ actions: [{ at: 5, kind: 'drop', from: 1 }] })).toEqual({
       code: 'missing',
       values: { name: 'seq' },
     })
@@ -273,7 +273,7 @@ describe('reading actions', () => {
     expect(MAXIMUM_ACTIONS).toBe(10_000)
     const most = Array.from({ length: MAXIMUM_ACTIONS }, () => kill)
     expect(codeOf({ actions: most })).toBe(null)
-    expect(problemOf({ actions: [...most, kill] })).toEqual({
+    expect(errorOf({ actions: [...most, kill] })).toEqual({
       code: 'too-many-actions',
       values: { value: MAXIMUM_ACTIONS + 1, maximum: MAXIMUM_ACTIONS },
     })

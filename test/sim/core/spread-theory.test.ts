@@ -160,7 +160,7 @@ describe('simulated nodes agree with the chain', () => {
       `${exchange}, ${nodes} nodes, fanout ${fanout}: ${trials} spreads take as long, and ${wanted.toFixed(3)} of them end in the band`,
       () => {
         const scenario = spreadScenario(nodes, 1, { exchange, fanout, snapshot: exchange === 'push-pull' })
-        if (!scenario.ok) throw new Error(scenario.problem.code)
+        if (!scenario.ok) throw new Error(scenario.error.code)
         const rounds = spreadTrials(scenario.value, trials)
         expect(Math.abs(sum([...rounds]) / trials - mean)).toBeLessThanOrEqual((4 * sd) / Math.sqrt(trials))
         const inside = rounds.filter((count) => count >= band.from && count <= band.to).length / trials

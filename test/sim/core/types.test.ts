@@ -31,7 +31,7 @@ const PARAMETERS = [
 
 function valuesOf(given: Record<string, unknown>): ParameterValues<typeof PARAMETERS> {
   const read = readParams(PARAMETERS, given)
-  if (!read.ok) throw new Error(read.problem.code)
+  if (!read.ok) throw new Error(read.error.code)
   return read.value
 }
 

@@ -41,10 +41,10 @@ const showsStamps = ({ protocol }: Run): boolean =>
 
 const memberList: TextCheck = {
   name: 'the member list of a node',
-  says: (run, words) =>
+  says: (run, t) =>
     textsOf(
       <MemberList run={run} observer={observerIn(run)} />,
-      words,
+      t,
       /<th scope="row">(.*?)<\/th><td class="figure">(.*?)<\/td>.*?<td class="belief (\w+)">/g,
     ).filter(() => showsStamps(run)),
   should(witness, run, { format }) {
@@ -94,21 +94,19 @@ const cells: TextCheck = {
 
 const cellSentences: TextCheck = {
   name: 'the cells of the matrix in words',
-  says: (run, words) =>
-    [...run.frame.up.keys()].map((subject) =>
-      describeCell(run, { observer: observerIn(run), subject }, words),
-    ),
-  should(witness, run, words) {
+  says: (run, t) =>
+    [...run.frame.up.keys()].map((subject) => describeCell(run, { observer: observerIn(run), subject }, t)),
+  should(witness, run, t) {
     const observer = observerIn(run)
-    const { cell, believes } = words.views
+    const { cell, believes } = t.views
     return witness.nodes.map((member) => {
       if (witness.truth[observer] === 'down') return cell.ended(observer)
       const stamp = witness.stamps[observer]?.[member] ?? null
       const counts = run.protocol.stamp
-      const named = stamp === null ? null : words.stamps[counts].of(stamp)
+      const named = stamp === null ? null : t.stamps[counts].of(stamp)
       if (member === observer) return cell.self(observer, named)
-      const by = named && cell.by(named, words.format.seconds(ageMs(run, witness, observer, member)), counts)
-      const truth = cell.truth(member, truthBy(witness, member, run, words))
+      const by = named && cell.by(named, t.format.seconds(ageMs(run, witness, observer, member)), counts)
+      const truth = cell.truth(member, truthBy(witness, member, run, t))
       return cell.sentence(believes[beliefIn(witness, observer, member)](observer, member), by, truth)
     })
   },
@@ -132,7 +130,7 @@ function truthBy(witness: Witness, node: number, run: Run, { truth, ends }: Mess
 
 const legend: TextCheck = {
   name: 'what the legend explains',
-  says: (run, words) => textsOf(<Legend run={run} />, words, /<li class="state .*?">(.*?)<\/li>/g),
+  says: (run, t) => textsOf(<Legend run={run} />, t, /<li class="state .*?">(.*?)<\/li>/g),
   should(witness, run, { legend: { states } }) {
     const { schedule, frame } = run
     const inForce = schedule.activeFaults.filter(

@@ -32,24 +32,20 @@ const round = (value: number, by: number): number => Math.round(value * by) / by
 
 const panel: TextCheck = {
   name: 'belief and truth',
-  says(run, words) {
-    const markup = markupOf(<ClusterSummary run={run} />, words)
+  says(run, t) {
+    const markup = markupOf(<ClusterSummary run={run} />, t)
     return [
       ...textsIn(markup, /<p class="condition[^>]*>.*?<span>(.*?)<\/span>/g),
       ...textsIn(markup, /<dt>(.*?)<\/dt><dd>(.*?)(?:<button.*?)?<\/dd>/g),
       ...textsIn(markup, /<li class="(?:check|cross|alarm)">(.*?)<\/li>/g),
     ]
   },
-  should: (witness, run, words) =>
-    [
-      conditionOf(witness, run, words),
-      ...figuresOf(witness, run, words),
-      ...noticesOf(witness, run, words),
-    ].map(plain),
+  should: (witness, run, t) =>
+    [conditionOf(witness, run, t), ...figuresOf(witness, run, t), ...noticesOf(witness, run, t)].map(plain),
 }
 
-function figuresOf(witness: Witness, run: Run, words: Messages): readonly string[] {
-  const { truth } = words.views
+function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
+  const { truth } = t.views
   const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
   const frozen = witness.truth.filter((one) => one === 'frozen').length
   const slow = up.filter((node) => slowdownOf(run, node) > 1).length
@@ -80,7 +76,7 @@ function figuresOf(witness: Witness, run: Run, words: Messages): readonly string
           : clock(observer).at(witness.learned[observer]?.[subject] as number)
       return clock(observer).at(now) - since
     })
-  const oldest = trusted.length === 0 ? truth.noneTrusted : words.format.seconds(Math.max(...trusted))
+  const oldest = trusted.length === 0 ? truth.noneTrusted : t.format.seconds(Math.max(...trusted))
   return [
     `${truth.up(frozen, slow, wrong)} = ${truth.upOf(up.length, witness.nodes.length)}`,
     `${truth.right} = ${truth.rightOf(right, pairs.length)}`,
@@ -106,9 +102,9 @@ function sidesNow(witness: Witness, { schedule, frame }: Run): readonly number[]
 /**
  * Returns the first few nodes that are down, frozen or falsely suspected, and how many have detected each.
  */
-function noticesOf(witness: Witness, run: Run, words: Messages): readonly string[] {
+function noticesOf(witness: Witness, run: Run, t: Messages): readonly string[] {
   if (!detectsFailures(run.protocol)) return []
-  const { truth } = words.views
+  const { truth } = t.views
   const sides = sidesNow(witness, run)
   const silent = witness.nodes
     .filter((node) => witness.truth[node] !== 'up' && witness.reason[node] !== 4)
@@ -132,8 +128,8 @@ function noticesOf(witness: Witness, run: Run, words: Messages): readonly string
 }
 
 /** Returns the cluster's status as a sentence. */
-function conditionOf(witness: Witness, run: Run, words: Messages): string {
-  const { truth } = words.views
+function conditionOf(witness: Witness, run: Run, t: Messages): string {
+  const { truth } = t.views
   if (!witness.truth.includes('up')) return truth.nobody
   if (!detectsFailures(run.protocol)) {
     const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
@@ -179,31 +175,31 @@ function splitBy(witness: Witness): number[] {
 
 const acked: TextCheck = {
   name: 'the longest silence',
-  says: (run, words) =>
+  says: (run, t) =>
     run.protocol.stamp === 'incarnation'
-      ? textsOf(<LastAcked run={run} />, words, /<dd>(.*?)(?:<button.*?)?<\/dd>/g)
+      ? textsOf(<LastAcked run={run} />, t, /<dd>(.*?)(?:<button.*?)?<\/dd>/g)
       : [],
-  should(witness, run, words) {
+  should(witness, run, t) {
     if (run.protocol.stamp !== 'incarnation') return []
     const kind = run.protocol.messageKinds.findIndex(({ name }) => name === 'ack')
     const ticks = witness.nodes.flatMap((node) => {
       const tick = witness.heard.get(kind)?.[node]
       return tick != null && (witness.opinionsOf(node)[1] as number) > 0 ? [tick] : []
     })
-    if (ticks.length === 0) return [words.views.truth.noneTrusted]
+    if (ticks.length === 0) return [t.views.truth.noneTrusted]
     const timeBase = runTimeBase(run)
     return [
-      plain(words.format.seconds(clockAt(run.frame.tick, timeBase) - clockAt(Math.min(...ticks), timeBase))),
+      plain(t.format.seconds(clockAt(run.frame.tick, timeBase) - clockAt(Math.min(...ticks), timeBase))),
     ]
   },
 }
 
 const counts: TextCheck = {
   name: 'how many believe what, node by node',
-  says: (run, words) =>
+  says: (run, t) =>
     textsOf(
       <TableView run={run} />,
-      words,
+      t,
       /<tr.*?<th scope="row">(.*?)<\/th>.*?<\/td><td class="deeds">.*?<\/td>(.*?)(?:<td class="figure wide">|<\/tr>)/g,
     ).map((row) => row.replace(' = ', ' ')),
   should: (witness, run) =>
@@ -217,15 +213,14 @@ const counts: TextCheck = {
 
 const labels: TextCheck = {
   name: 'a node’s accessible name',
-  says: (run, words) =>
-    witnessNodes(run).map((node) => nodeAccessibleName(run, node, words).split('; ')[1] ?? ''),
-  should: (witness, run, words) =>
+  says: (run, t) => witnessNodes(run).map((node) => nodeAccessibleName(run, node, t).split('; ')[1] ?? ''),
+  should: (witness, run, t) =>
     witness.nodes.map((node) => {
       const opinions = witness.opinionsOf(node)
       const sentences = beliefsShown(run.protocol).map((belief) =>
-        words.graph.opinions[beliefName(belief)](opinions[belief] as number),
+        t.graph.opinions[beliefName(belief)](opinions[belief] as number),
       )
-      return words.graph.node('', '', sentences).split('; ')[1] ?? ''
+      return t.graph.node('', '', sentences).split('; ')[1] ?? ''
     }),
 }
 
@@ -235,23 +230,22 @@ function witnessNodes({ frame }: Run): readonly number[] {
 
 const falsePositives: TextCheck = {
   name: 'about how many an observer is mistaken',
-  says: (run, words) =>
-    textsOf(<ObserverBanner run={run} observer={0} />, words, /<\/strong>(.*?)(?:<span|<\/p>)/g),
-  should(witness, _run, words) {
-    if (witness.truth[0] === 'down') return [words.observer.ended]
+  says: (run, t) => textsOf(<ObserverBanner run={run} observer={0} />, t, /<\/strong>(.*?)(?:<span|<\/p>)/g),
+  should(witness, _run, t) {
+    if (witness.truth[0] === 'down') return [t.observer.ended]
     const mistaken = witness.nodes.filter((node) => {
       const belief = witness.beliefs[0]?.[node] as number
       if (node === 0 || belief === 0) return false
       if (belief === 1) return witness.truth[node] !== 'up'
       return witness.truth[node] !== 'down' && witness.isRight(node, belief) === false
     })
-    return [words.observer.mistaken(mistaken.length)]
+    return [t.observer.mistaken(mistaken.length)]
   },
 }
 
 const outages: TextCheck = {
   name: 'detection times',
-  says(run, words) {
+  says(run, t) {
     const { frame, trace } = run
     const part = (
       <OutagesSection
@@ -262,7 +256,7 @@ const outages: TextCheck = {
         suspects={run.protocol.beliefs.includes(4)}
       />
     )
-    return textsOf(part, words, /<td>(.*?)<\/td>/g)
+    return textsOf(part, t, /<td>(.*?)<\/td>/g)
   },
   should: (witness, run, { spread, time }) =>
     witness.silences
@@ -293,7 +287,7 @@ const outages: TextCheck = {
 
 const believed: TextCheck = {
   name: 'how many are believed live, and what a round costs',
-  says(run, words) {
+  says(run, t) {
     const rounds = roundStatsBefore(run.trace, Math.floor(run.frame.tick / run.trace.ticksPerRound)).slice(-3)
     const parts = (
       <>
@@ -306,7 +300,7 @@ const believed: TextCheck = {
         <TrafficSection rounds={rounds} roundMs={runTimeBase(run).roundMs} width={600} />
       </>
     )
-    return textsOf(parts, words, /<p>(.*?)<\/p>/g)
+    return textsOf(parts, t, /<p>(.*?)<\/p>/g)
   },
   should(witness, _run, { spread }) {
     const up = witness.truth.filter((truth) => truth !== 'down').length
@@ -324,50 +318,46 @@ const believed: TextCheck = {
 
 const eventLog: TextCheck = {
   name: 'what happened',
-  says: (run, words) =>
-    textsOf(
-      <EventLog run={run} />,
-      words,
-      /<span class="what">(.*?)<\/span><span class="when">(.*?)<\/span>/g,
-    ),
-  should: (witness, run, words) =>
-    linesByWitness(witness, run, words)
+  says: (run, t) =>
+    textsOf(<EventLog run={run} />, t, /<span class="what">(.*?)<\/span><span class="when">(.*?)<\/span>/g),
+  should: (witness, run, t) =>
+    linesByWitness(witness, run, t)
       .slice(-40)
       .reverse()
       .map(({ tick, text }) =>
         plain(
-          `${text} = round ${Math.floor(tick / run.trace.ticksPerRound)} ${words.format.roughly(clockAt(tick, runTimeBase(run)))}`,
+          `${text} = round ${Math.floor(tick / run.trace.ticksPerRound)} ${t.format.roughly(clockAt(tick, runTimeBase(run)))}`,
         ),
       ),
 }
 
 const marks: TextCheck = {
   name: 'the marks of the time line',
-  says: (run, words) =>
+  says: (run, t) =>
     timelineMarks(
       withTies(run.trace, run.events).filter(({ tick }) => tick < run.frame.tick),
-      words,
+      t,
     ).map(({ tick, text }) => `${tick}: ${text}`),
-  should(witness, run, words) {
+  should(witness, run, t) {
     // Marks omit details, so only check that each matches something that happened.
-    const expected = marksByWitness(witness, run, words)
-    return marks.says(run, words).filter((mark) => expected.has(mark))
+    const expected = marksByWitness(witness, run, t)
+    return marks.says(run, t).filter((mark) => expected.has(mark))
   },
 }
 
 const followed: TextCheck = {
   name: 'how far a stamp has come',
-  says(run, words) {
+  says(run, t) {
     const stamp = run.viewState.get().followed?.stamp
     if (stamp === undefined) return []
-    return [withoutTime(describeSpread(run, spreadOf(run.trace, 0, stamp, run.frame.tick), words))]
+    return [withoutTime(describeSpread(run, spreadOf(run.trace, 0, stamp, run.frame.tick), t))]
   },
-  should(witness, run, words) {
+  should(witness, run, t) {
     const stamp = run.viewState.get().followed?.stamp
     if (stamp === undefined) return []
     const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
     const have = up.filter((node) => (witness.stamps[node]?.[0] ?? Number.NEGATIVE_INFINITY) >= stamp)
-    const { some, all, nobody } = words.followed
+    const { some, all, nobody } = t.followed
     const text =
       have.length === 0 ? nobody : have.length < up.length ? some(have.length, up.length) : all(up.length, 1)
     return [withoutTime(text)]

@@ -19,12 +19,12 @@ type Passing = Fact & { readonly node: number; readonly observer: number; readon
 const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
 
 /** Returns the lines of the event log, ordered by their first items. */
-export function linesByWitness(witness: Witness, run: Run, words: Messages): readonly ExpectedLine[] {
+export function linesByWitness(witness: Witness, run: Run, t: Messages): readonly ExpectedLine[] {
   const faults = faultEventsOf(run.schedule.activeFaults)
     .filter(({ tick }) => tick < run.frame.tick)
     .map(({ kind, tick, activeFault }) => {
-      const what = actionLabel(words.faultWords, activeFault.action, run.store.get().scenario.params)
-      return { tick, what: 'fault', text: kind === 'fault-begun' ? what : words.happened.over(what) }
+      const what = actionLabel(t.faultMessages, activeFault.action, run.store.get().scenario.params)
+      return { tick, what: 'fault', text: kind === 'fault-begun' ? what : t.happened.over(what) }
     })
   const isCutOff = cutOffBy(witness, run)
   return groupsOf(
@@ -32,7 +32,7 @@ export function linesByWitness(witness: Witness, run: Run, words: Messages): rea
     isCutOff,
   ).map((group) => {
     const [first] = group as [Fact & { text?: string }]
-    return { tick: first.tick, text: first.text ?? inWords(group, witness, isCutOff, words) }
+    return { tick: first.tick, text: first.text ?? inWords(group, witness, isCutOff, t) }
   })
 }
 
@@ -185,11 +185,11 @@ function inWords(
   facts: readonly Fact[],
   witness: Witness,
   isCutOff: (fact: Passing) => boolean,
-  words: Messages,
+  t: Messages,
 ): string {
-  const { happened } = words
+  const { happened } = t
   const [{ what, node = -1, observer = -1, to, reason }] = facts as [Fact]
-  if (PASSING.includes(what)) return manyInWords(facts as readonly Passing[], isCutOff, words)
+  if (PASSING.includes(what)) return manyInWords(facts as readonly Passing[], isCutOff, t)
   switch (what) {
     case 'agreed':
       return happened.agreed

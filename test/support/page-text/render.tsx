@@ -9,21 +9,21 @@ import type { Witness } from '../witness.ts'
 /** One text on the page: the actual text, and the text that the witness expects. */
 export interface TextCheck {
   readonly name: string
-  says(run: Run, words: Messages): readonly string[]
-  should(witness: Witness, run: Run, words: Messages): readonly string[]
+  says(run: Run, t: Messages): readonly string[]
+  should(witness: Witness, run: Run, t: Messages): readonly string[]
 }
 
 /** Returns the text that a component renders. */
-export function textsOf(part: ReactNode, words: Messages, within: RegExp): string[] {
-  return textsIn(markupOf(part, words), within)
+export function textsOf(part: ReactNode, t: Messages, within: RegExp): string[] {
+  return textsIn(markupOf(part, t), within)
 }
 
 export function textsIn(markup: string, within: RegExp): string[] {
   return [...markup.matchAll(within)].map((found) => plain(found.slice(1).join(' = ')))
 }
 
-export function markupOf(part: ReactNode, words: Messages): string {
-  return withoutStacks(() => renderToStaticMarkup(<MessagesContext value={words}>{part}</MessagesContext>))
+export function markupOf(part: ReactNode, t: Messages): string {
+  return withoutStacks(() => renderToStaticMarkup(<MessagesContext value={t}>{part}</MessagesContext>))
 }
 
 /**

@@ -25,7 +25,7 @@ test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as cons
   '%s: every predefined name has a tooltip',
   (protocol, { text }) => {
     const read = readScenario({ protocol }, LOCAL_REGISTRY)
-    if (!read.ok) throw new Error(JSON.stringify(read.problem))
+    if (!read.ok) throw new Error(JSON.stringify(read.error))
     const given = predefinedNames(findProtocol({ protocol }, LOCAL_REGISTRY))
     for (const name of given.keys())
       if (new RegExp(`\\b${name}\\b`).test(text))

@@ -18,8 +18,8 @@ async function runWithKill(tick: number, protocol = 'timestamps'): Promise<Run> 
   return run
 }
 
-const sentences = (run: Run, words: Messages) =>
-  textsOf(<EventLogSection run={run} />, words, /<span class="what">(.*?)<\/span>/g)
+const sentences = (run: Run, t: Messages) =>
+  textsOf(<EventLogSection run={run} />, t, /<span class="what">(.*?)<\/span>/g)
 
 test('there is no section, and no filter, until the cursor has passed an event', async () => {
   const run = await runWithKill(0)

@@ -53,8 +53,8 @@ describe.each([4, 5, 8, 12, 24, 64])('with %i nodes', (nodes) => {
       const run = openLocalRun(scenarioOf({ protocol, nodes, params: PARAMS[protocol], actions }))
       const check = async (when) => {
         for (const [screen, view] of Object.entries(SCREENS))
-          for (const words of [en, zh])
-            expectNoOverlap(await drawGraph(run, view, words), `${when}, ${screen}, ${words.language}`)
+          for (const t of [en, zh])
+            expectNoOverlap(await drawGraph(run, view, t), `${when}, ${screen}, ${t.language}`)
       }
       for (const round of [0, 6.1, 7, 15.5]) {
         await drawAt(run, Math.round(round * ticksPerRound))

@@ -33,12 +33,12 @@ const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
 /** Reads a pasted configuration, and asks for the cluster's size, loss, latency and pauses. */
 export function TimeoutForm({ cluster: { registry }, start }: Props) {
   const messages = useMessages()
-  const { measure, timeout, problems } = messages
+  const { measure, timeout, errors: problems } = messages
   const id = useId()
   const question = useStore(formState, (typed) => typed.question) ?? DEFAULT_QUESTION
   const pasted = useStore(formState, (typed) => typed.pasted)
   const config = pasted?.config ?? NO_CONFIG
-  const [refusal, setRefusal] = useState<string | null>(null)
+  const [rejection, setRefusal] = useState<string | null>(null)
   const change = (part: Partial<TimeoutQuestion>): void => {
     setRefusal(null)
     formState.set({ question: { ...question, ...part } })
@@ -57,7 +57,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
     if (errors.length > 0 || FIELDS.some((name) => Number.isNaN(question[name]))) return timeout.errors.fields
     const raw = timeoutPlanOf(question, registry)
     const plan = readPlan(raw, registry)
-    if (!plan.ok) return problems[plan.problem.code](plan.problem.values)
+    if (!plan.ok) return problems[plan.error.code](plan.error.values)
     start(JSON.stringify(raw), plan.value)
     return null
   }
@@ -130,9 +130,9 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
       <button type="submit" className="prime">
         {measure.start}
       </button>
-      {refusal && (
+      {rejection && (
         <p className="refused" role="alert">
-          {refusal}
+          {rejection}
         </p>
       )}
       <p className="hint">{timeout.about}</p>

@@ -12,12 +12,12 @@ import './question-editor.css'
 
 /** Edits a question that is answered at the cursor, and opens the Share dialog for it. */
 export function QuestionEditor({ run }: RunProps) {
-  const { lessons, problems } = useMessages()
+  const { lessons, errors } = useMessages()
   const { make } = lessons
   const id = useId()
   const [draft, setDraft] = useState(NEW_QUESTION)
   const tick = usePlayer(run, ({ cursorTick }) => Math.floor(cursorTick))
-  if (run.kind !== 'trace') return <p className="hint">{problems['needs-trace']({})}</p>
+  if (run.kind !== 'trace') return <p className="hint">{errors['needs-trace']({})}</p>
   if (tick === 0) return <p className="hint">{make.tooEarly}</p>
 
   const change = (part: Partial<DraftQuestion>): void => setDraft({ ...draft, ...part })

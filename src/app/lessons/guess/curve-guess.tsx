@@ -17,7 +17,7 @@ const HEIGHT_OVER_PX = 200
 
 export function CurveGuess({ form, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
   const { lessons, format } = useMessages()
-  const { curve: words } = lessons
+  const { curve: t } = lessons
   const [ref, width] = useWidth<HTMLDivElement>()
   const { rounds, nodes } = form
   // Presentation mode has larger text, so the chart grows by half as much as the text does.
@@ -25,7 +25,7 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
   const spec: ChartSpec = {
     width,
     height,
-    x: { domain: [0, rounds], integer: true, title: words.rounds },
+    x: { domain: [0, rounds], integer: true, title: t.rounds },
     y: { domain: [0, nodes], integer: true },
   }
   const layout = layoutChart(spec, format)
@@ -50,16 +50,16 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
     })
   }
   const description =
-    truth && isOver ? words.happened(roundsToRead(truth).map((at) => words.at(at, truth[at] ?? 0))) : ''
+    truth && isOver ? t.happened(roundsToRead(truth).map((at) => t.at(at, truth[at] ?? 0))) : ''
   const chart = (
-    <Chart {...spec} label={description || words.label} series={series}>
+    <Chart {...spec} label={description || t.label} series={series}>
       {({ x, y, top }) => {
         const end = y(curve.at(-1) ?? 1)
         return (
           <>
             {change && <circle className="pen" cx={x(round)} cy={y(known)} r={7} />}
             {!guess && change && (
-              <text className="draw-here" x={x(rounds * 0.08)} y={y(1) - 14}>{`↗ ${words.hint}`}</text>
+              <text className="draw-here" x={x(rounds * 0.08)} y={y(1) - 14}>{`↗ ${t.hint}`}</text>
             )}
             {guess && !change && (
               <text className="line-label" x={x(rounds * 0.98)} y={end < top + 20 ? end + 18 : end - 8}>
@@ -80,11 +80,11 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
             role="slider"
             data-walked
             tabIndex={0}
-            aria-label={words.label}
+            aria-label={t.label}
             aria-valuemin={1}
             aria-valuemax={nodes}
             aria-valuenow={known}
-            aria-valuetext={words.at(round, known)}
+            aria-valuetext={t.at(round, known)}
             {...handlers}
           >
             {chart}
@@ -92,7 +92,7 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
         ) : (
           chart
         ))}
-      {change && <p className="hint">{words.help}</p>}
+      {change && <p className="hint">{t.help}</p>}
     </div>
   )
 }

@@ -10,8 +10,8 @@ const DOT_PX = 5
 
 /** A slider. Afterwards the same scale shows this run's answer and those of the runs with other seeds. */
 export function NumberGuess({ form, guess, truth, others, change }: GuessProps<NumberForm>) {
-  const words = useMessages()
-  const { lessons } = words
+  const t = useMessages()
+  const { lessons } = t
   const { minimum, maximum, step, unit } = form
   const [value] = guess ?? []
   const label = (number: string): string => (change ? number : lessons.youSaid(number))

@@ -8,7 +8,7 @@ import { type GuessProps, LiveCount } from './guess-parts.tsx'
 export function OrderGuess(props: GuessProps<OrderForm>) {
   const { texts, guess, truth, others, showsOthers, change } = props
   const { lessons, format } = useMessages()
-  const { order: words } = lessons
+  const { order: t } = lessons
   const events = texts.events ?? []
   const rankIn = (answer: Answer | null, event: number): number => (answer?.indexOf(event) ?? -1) + 1
   if (change) {
@@ -35,7 +35,7 @@ export function OrderGuess(props: GuessProps<OrderForm>) {
             )
           })}
         </fieldset>
-        <p className="hint">{words.help}</p>
+        <p className="hint">{t.help}</p>
       </>
     )
   }
@@ -51,7 +51,7 @@ export function OrderGuess(props: GuessProps<OrderForm>) {
           <li key={events[event]} className={rank > 0 ? 'choice-answer true' : 'choice-answer'}>
             <b>{rank > 0 && format.number(rank)}</b>
             <span>{events[event]}</span>
-            {guessed > 0 && <em>{words.you(guessed)}</em>}
+            {guessed > 0 && <em>{t.you(guessed)}</em>}
             {showsOthers && (
               <small>
                 <LiveCount longest={format.percent(1)}>

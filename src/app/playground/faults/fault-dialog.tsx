@@ -26,7 +26,7 @@ interface Props {
 
 /** Shows the faults for a target, next to that target. */
 export function FaultDialog({ run, breaking, cut, close }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const pointed = breaking === 'anything' ? null : breaking
   const targetRun = pointed?.run ?? run
   // Keep the last heading while the dialog closes.
@@ -34,7 +34,7 @@ export function FaultDialog({ run, breaking, cut, close }: Props) {
   if (breaking !== null && breaking !== last) setLast(breaking)
   return (
     <Dialog
-      heading={headingOf(last, words)}
+      heading={headingOf(last, t)}
       open={breaking !== null}
       className={last !== 'anything' && last.target.kind === 'action' ? 'break' : 'break menu-sized'}
       at={pointed}

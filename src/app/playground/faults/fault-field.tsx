@@ -20,18 +20,18 @@ interface Props {
   /** Whether the field may name the next node, which does not exist yet. */
   readonly newcomer: boolean
   readonly timeBase: TimeBase
-  readonly problem: InputError | null
+  readonly error: InputError | null
   change(value: DraftValue): void
 }
 
 /** The input for one field of a fault, generated from its declaration. */
-export function FaultField({ field, value, nodes, newcomer, timeBase, problem, change }: Props) {
-  const words = useMessages()
+export function FaultField({ field, value, nodes, newcomer, timeBase, error, change }: Props) {
+  const t = useMessages()
   const id = useId()
-  const label = parameterLabel(words.faultFields, field.name)
-  const hint = words.faultFields[field.name]?.hint ?? ''
+  const label = parameterLabel(t.faultFields, field.name)
+  const hint = t.faultFields[field.name]?.hint ?? ''
   const described = { 'aria-describedby': `${id}-hint` }
-  const errorText = problem && words.problems[problem.code](problem.values)
+  const errorText = error && t.errors[error.code](error.values)
   if (field.kind === 'members')
     return (
       <MembersField
@@ -40,7 +40,7 @@ export function FaultField({ field, value, nodes, newcomer, timeBase, problem, c
         nodes={nodes}
         value={String(value)}
         sides={field.proper}
-        problem={errorText}
+        error={errorText}
         change={change}
       />
     )
@@ -67,7 +67,7 @@ export function FaultField({ field, value, nodes, newcomer, timeBase, problem, c
             {Array.from({ length: newcomer ? nodes + 1 : nodes }, (_, node) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: a node is its index.
               <option key={node} value={String(node)}>
-                {node < nodes ? nodeName(node) : words.acting.form.newNode(node)}
+                {node < nodes ? nodeName(node) : t.acting.form.newNode(node)}
               </option>
             ))}
           </select>
@@ -77,7 +77,7 @@ export function FaultField({ field, value, nodes, newcomer, timeBase, problem, c
         </p>
       </div>
     )
-  const common = { named: words.faultFields, value, problem, change }
+  const common = { named: t.faultFields, value, error, change }
   if (isTickDuration(field)) return <RoundsField parameter={field} timeBase={timeBase} {...common} />
   // Any other field declared in ticks is a factor.
   const isFactor = field.kind === 'number' && field.unit === 'ticks'
@@ -99,7 +99,7 @@ interface MembersFieldProps {
   readonly value: string
   /** Whether the field splits the members into two sides. */
   readonly sides: boolean
-  readonly problem: string | null
+  readonly error: string | null
   change(value: string): void
 }
 
@@ -110,9 +110,9 @@ export const MAX_LISTED = 256
  * Checkboxes for a set of members. A letter or a check mark shows the selection, so colour is not the only
  * cue.
  */
-function MembersField({ label, hint, nodes, value, sides, problem, change }: MembersFieldProps) {
-  const words = useMessages()
-  const { form } = words.acting
+function MembersField({ label, hint, nodes, value, sides, error, change }: MembersFieldProps) {
+  const t = useMessages()
+  const { form } = t.acting
   const id = useId()
   const selected = new Set(parseMembers(value, nodes) ?? [])
   const all = Array.from({ length: nodes }, (_, node) => node)
@@ -156,8 +156,8 @@ function MembersField({ label, hint, nodes, value, sides, problem, change }: Mem
           {form.invert}
         </button>
       </div>
-      <p className={problem ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
-        {problem ?? hint}
+      <p className={error ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
+        {error ?? hint}
       </p>
     </fieldset>
   )

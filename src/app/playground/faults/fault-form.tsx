@@ -38,18 +38,18 @@ interface Props {
 /** A fault's form, generated from its declaration: description, expected effect, fields and start round. */
 export function FaultForm(props: Props) {
   const { context, fault, fields, first, firstTick, submitLabel, perform } = props
-  const words = useMessages()
-  const { form } = words.acting
+  const t = useMessages()
+  const { form } = t.acting
   const id = useId()
   const { ticksPerRound } = context.timeBase
   const [draft, setDraft] = useState(first)
   const [round, setRound] = useState(firstTick === null ? null : firstTick / ticksPerRound)
   const [rejection, setRefused] = useState<InputError | null>(null)
-  const about = words.faultWords[fault.kind]
+  const about = t.faultMessages[fault.kind]
   const tick = round === null ? firstTick : Math.round(round * ticksPerRound)
   const action = { at: tick ?? 0, kind: fault.kind, ...parseFaultDraft(fault, draft) }
   const read = readAction(action, { faults: FAULTS, nodes: context.nodes, maxNodes: context.maxNodes })
-  const error = read.ok ? rejection : read.problem
+  const error = read.ok ? rejection : read.error
   const concerns = (name: string): boolean =>
     error !== null && [error.values.name, error.values.low].includes(name)
   // The field itself explains text that it cannot read.
@@ -62,7 +62,7 @@ export function FaultForm(props: Props) {
     event.preventDefault()
     if (!read.ok) return
     const done = await perform(draft, tick)
-    if (!done.ok) setRefused(done.problem)
+    if (!done.ok) setRefused(done.error)
   }
   return (
     <form className="fault-form" onSubmit={(event) => void submit(event)} noValidate>
@@ -81,7 +81,7 @@ export function FaultForm(props: Props) {
             nodes={context.nodes}
             newcomer={field.name === fault.newcomer && context.nodes < context.maxNodes}
             timeBase={context.timeBase}
-            problem={concerns(field.name) ? error : null}
+            error={concerns(field.name) ? error : null}
             change={(value) => change(field.name, value)}
           />
         ))}
@@ -100,25 +100,25 @@ export function FaultForm(props: Props) {
               change={(next, isEmpty) => setRound(isEmpty ? null : next)}
             />
             <small>
-              {tick !== null && tick > 0 && words.format.exactSeconds(clockAt(tick, context.timeBase))}
+              {tick !== null && tick > 0 && t.format.exactSeconds(clockAt(tick, context.timeBase))}
             </small>
           </span>
           <p className={isBadRound ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
             {isBadRound && error
-              ? words.problems[error.code]({ ...errorInRounds(error, ticksPerRound).values, name: form.when })
+              ? t.errors[error.code]({ ...errorInRounds(error, ticksPerRound).values, name: form.when })
               : form.whenHint}
           </p>
         </div>
         {error && !['at', ...fields.map(({ name }) => name)].some(concerns) && (
           <p className="hint wrong" role="alert">
-            {words.problems[error.code](error.values)}
+            {t.errors[error.code](error.values)}
           </p>
         )}
       </div>
       <div className="dialog-foot">
         {props.children}
         <button type="submit" className="prime" disabled={!read.ok}>
-          {submitLabel(actionLabel(words.faultWords, action as Action, context.timeBase))}
+          {submitLabel(actionLabel(t.faultMessages, action as Action, context.timeBase))}
         </button>
       </div>
     </form>

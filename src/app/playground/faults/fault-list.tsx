@@ -30,7 +30,7 @@ interface Props {
 
 /** Lists the applicable faults. A click injects one, and the button next to it opens its form. */
 export function FaultList({ choices, context, extras, inject, adjust }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const [hovered, setHovered] = useState<FaultChoice | null>(null)
   const move = (event: KeyboardEvent<HTMLElement>): void => {
     const direction = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
@@ -43,7 +43,7 @@ export function FaultList({ choices, context, extras, inject, adjust }: Props) {
   // An extra entry at the top has no expected effect to show.
   const first = extras.length === 0 ? choices[0] : undefined
   const shown = hovered && choices.includes(hovered) ? hovered : first
-  if (choices.length === 0) return <p className="fault-none">{words.acting.menu.nothing}</p>
+  if (choices.length === 0) return <p className="fault-none">{t.acting.menu.nothing}</p>
   return (
     <>
       <ul className="fault-list" onKeyDown={move}>
@@ -51,14 +51,14 @@ export function FaultList({ choices, context, extras, inject, adjust }: Props) {
           <li key={icon} onPointerEnter={() => setHovered(null)} onFocus={() => setHovered(null)}>
             <button type="button" className="bare fault" aria-haspopup="dialog" onClick={open}>
               <LazyIcon name={icon} />
-              <span className="name">{words.acting.menu.more(name)}</span>
+              <span className="name">{t.acting.menu.more(name)}</span>
               <span className="does">{does}</span>
             </button>
           </li>
         ))}
         {choices.map((choice) => {
           const { kind } = choice.fault
-          const about = words.faultWords[kind]
+          const about = t.faultMessages[kind]
           const name = about?.name ?? kind
           return (
             <li key={kind} onPointerEnter={() => setHovered(choice)} onFocus={() => setHovered(choice)}>
@@ -69,24 +69,20 @@ export function FaultList({ choices, context, extras, inject, adjust }: Props) {
               >
                 <LazyIcon name={faultIcon(choice.fault)} />
                 <span className="name">
-                  {needsInput(choice) ? words.acting.menu.more(name) : describeChoice(choice, context, words)}
+                  {needsInput(choice) ? t.acting.menu.more(name) : describeChoice(choice, context, t)}
                 </span>
                 <span className="does">
                   {about?.does} <span className="expects">{about?.expect}</span>
                 </span>
               </button>
-              <RoundButton
-                icon="tune"
-                label={words.acting.menu.adjust(name)}
-                onClick={() => adjust(choice)}
-              />
+              <RoundButton icon="tune" label={t.acting.menu.adjust(name)} onClick={() => adjust(choice)} />
             </li>
           )
         })}
       </ul>
       <p className="expect" aria-hidden="true">
         {shown && <LazyIcon name="eye" />}
-        {shown ? words.faultWords[shown.fault.kind]?.expect : words.acting.menu.how}
+        {shown ? t.faultMessages[shown.fault.kind]?.expect : t.acting.menu.how}
       </p>
     </>
   )
@@ -96,9 +92,9 @@ export function FaultList({ choices, context, extras, inject, adjust }: Props) {
 function describeChoice(
   choice: FaultChoice,
   context: FaultContext,
-  words: ReturnType<typeof useMessages>,
+  t: ReturnType<typeof useMessages>,
 ): string {
   const { fault } = choice
   const fields = parseFaultDraft(fault, defaultFaultDraft(choice, context))
-  return actionLabel(words.faultWords, { at: 0, kind: fault.kind, ...fields }, context.timeBase)
+  return actionLabel(t.faultMessages, { at: 0, kind: fault.kind, ...fields }, context.timeBase)
 }

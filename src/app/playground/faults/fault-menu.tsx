@@ -184,8 +184,8 @@ interface ScheduledListProps {
 
 /** Lists the scheduled actions. It is the text alternative to the timeline's lanes. */
 function ScheduledList({ run, edit, back }: ScheduledListProps) {
-  const words = useMessages()
-  const { menu, storm } = words.acting
+  const t = useMessages()
+  const { menu, storm } = t.acting
   const scenario = useRun(run, (state) => state.scenario)
   const activeFaults = usePlan(run).activeFaults
   const randomFaults = randomFaultsIn(scenario)
@@ -194,7 +194,7 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
       {activeFaults.length === 0 && <p className="fault-none">{menu.nothingScheduled}</p>}
       <ul className="fault-list scheduled">
         {activeFaults.map((activeFault, i) => {
-          const name = describeScheduledAction(activeFault, scenario.params, words)
+          const name = describeScheduledAction(activeFault, scenario.params, t)
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: an action is identified by its index.
             <li key={i}>

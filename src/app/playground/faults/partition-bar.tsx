@@ -20,8 +20,8 @@ const MAX_NAMED = 6
 
 /** Lists the two sides of the drawn partition and asks for confirmation. */
 export function PartitionBar({ run, sideA, again, close }: Props) {
-  const words = useMessages()
-  const { cutting } = words.acting
+  const t = useMessages()
+  const { cutting } = t.acting
   const nodes = useRun(run, (state) => state.scenario.nodes)
   // A layout effect, so that Escape works as soon as the bar is visible.
   useLayoutEffect(() => {
@@ -38,7 +38,7 @@ export function PartitionBar({ run, sideA, again, close }: Props) {
   const sides = [all.filter((node) => sideA?.has(node)), all.filter((node) => !sideA?.has(node))] as const
   const isDivided = sides.every((side) => side.length > 0)
   const listed = (side: readonly number[]): string =>
-    side.length <= MAX_NAMED ? words.format.list(side.map(nodeName)) : words.nodes(side.length)
+    side.length <= MAX_NAMED ? t.format.list(side.map(nodeName)) : t.nodes(side.length)
   const partition = (): void => {
     close()
     void run.inject({ kind: 'partition', members: formatMembers(sides[0]) })
@@ -50,8 +50,8 @@ export function PartitionBar({ run, sideA, again, close }: Props) {
           cutting.draw
         ) : isDivided ? (
           <>
-            <b className="side a">{words.acting.form.sideA}</b> {listed(sides[0])}
-            <b className="side b">{words.acting.form.sideB}</b> {listed(sides[1])}
+            <b className="side a">{t.acting.form.sideA}</b> {listed(sides[0])}
+            <b className="side b">{t.acting.form.sideB}</b> {listed(sides[1])}
           </>
         ) : (
           cutting.nobody

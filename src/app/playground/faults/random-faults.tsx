@@ -29,15 +29,15 @@ let lastOptions: { readonly intensity: Intensity; readonly seed: string } = { in
 
 /** Asks for the intensity and the seed of a batch of random faults. */
 export function RandomFaultsForm({ run, back, close }: Props) {
-  const words = useMessages()
-  const { storm, menu } = words.acting
+  const t = useMessages()
+  const { storm, menu } = t.acting
   const id = useId()
   const [options, setOptions] = useState(lastOptions)
-  const problem = validateDraftValue(SEED, options.seed)
+  const error = validateDraftValue(SEED, options.seed)
   const old = randomFaultsIn(run.store.get().scenario)
   const start = (event: FormEvent): void => {
     event.preventDefault()
-    if (problem) return
+    if (error) return
     lastOptions = { ...options, seed: String(Number(options.seed) + 1) }
     close()
     const seed = parseDraftValue(SEED, options.seed)
@@ -46,7 +46,7 @@ export function RandomFaultsForm({ run, back, close }: Props) {
   return (
     <form className="fault-form" onSubmit={start} noValidate>
       <div className="fault-body">
-        <p>{storm.does(words.time.duration(RANDOM_FAULT_ROUNDS, runTimeBase(run).roundMs))}</p>
+        <p>{storm.does(t.time.duration(RANDOM_FAULT_ROUNDS, runTimeBase(run).roundMs))}</p>
         <p className="expect">
           <Icon name="eye" />
           {storm.expect}
@@ -70,7 +70,7 @@ export function RandomFaultsForm({ run, back, close }: Props) {
         <ParameterField
           parameter={SEED}
           value={options.seed}
-          problem={problem}
+          error={error}
           change={(seed) => setOptions({ ...options, seed: String(seed) })}
         />
       </div>
@@ -89,7 +89,7 @@ export function RandomFaultsForm({ run, back, close }: Props) {
             <LazyIcon name="trash" /> {storm.remove(old.length)}
           </button>
         )}
-        <button type="submit" className="prime" disabled={problem !== null}>
+        <button type="submit" className="prime" disabled={error !== null}>
           {storm.start}
         </button>
       </div>

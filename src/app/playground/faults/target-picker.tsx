@@ -26,8 +26,8 @@ const KINDS = ['node', 'link', 'message', 'cluster'] as const
 export function TargetPicker({ run, context, target, choose }: Props) {
   // The in-flight messages change while the run plays.
   useRefresh(run)
-  const words = useMessages()
-  const { pick } = words.acting
+  const t = useMessages()
+  const { pick } = t.acting
   const id = useId()
   const { kind } = target
   const hasMessages = run.kind === 'trace'
@@ -35,7 +35,7 @@ export function TargetPicker({ run, context, target, choose }: Props) {
   const timeLeft = (dueTick: number): string | null => {
     const { ticksPerRound, roundMs } = context.timeBase
     const ticks = dueTick - Math.floor(run.shownTick)
-    return ticks > 0 ? words.time.duration(ticks / ticksPerRound, roundMs) : null
+    return ticks > 0 ? t.time.duration(ticks / ticksPerRound, roundMs) : null
   }
   const chooseKind = (next: InjectionTarget['kind']): void => {
     const node = Math.min(run.viewState.get().selected ?? 0, context.nodes - 1)
@@ -84,7 +84,7 @@ export function TargetPicker({ run, context, target, choose }: Props) {
       )}
       {kind === 'message' &&
         (messages.length === 0 ? (
-          <p className="hint">{hasMessages ? pick.noMessage : words.problems['needs-trace']({})}</p>
+          <p className="hint">{hasMessages ? pick.noMessage : t.errors['needs-trace']({})}</p>
         ) : (
           <label>
             {pick.message}
@@ -98,7 +98,7 @@ export function TargetPicker({ run, context, target, choose }: Props) {
               {messages.map((flight) => (
                 <option key={`${flight.from} ${flight.seq}`} value={`${flight.from} ${flight.seq}`}>
                   {pick.messageOf(
-                    kindName(words.messageKinds, run.protocol.messageKinds[flight.kind]),
+                    kindName(t.messageKinds, run.protocol.messageKinds[flight.kind]),
                     flight.from,
                     flight.to,
                     timeLeft(dueAt(flight, run.shownTick)),

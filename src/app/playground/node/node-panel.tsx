@@ -32,7 +32,7 @@ interface Props {
 /** Shows a node's state, actions and member list. The children follow the actions. */
 export function NodePanel({ run, node, children }: Props & { readonly children?: ReactNode }) {
   useRefresh(run)
-  const words = useMessages()
+  const t = useMessages()
   const pair = useViewState(run, (viewState) => viewState.pair)
   const { frame } = run
   const up = frame.up[node] === 1
@@ -49,16 +49,16 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
     <section className="node-panel" ref={section}>
       <div className="panel-head">
         <h2>{nodeName(node)}</h2>
-        <p className={up ? 'truth' : 'truth down'}>{describeNodeState(run, node, words)}</p>
+        <p className={up ? 'truth' : 'truth down'}>{describeNodeState(run, node, t)}</p>
         <RoundButton
           icon="close"
-          label={words.node.close}
+          label={t.node.close}
           onClick={() => run.viewState.set({ selected: null })}
         />
       </div>
       <p className="note figure">
         {nodeAddress(node)}
-        {hasTrace && ` · ${words.node.worker(workerName(node, frame.nodes))}`}
+        {hasTrace && ` · ${t.node.worker(workerName(node, frame.nodes))}`}
       </p>
       <HealthLine run={run} node={node} />
       <NodeActions run={run} node={node} />
@@ -73,7 +73,7 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
       {Panel && <Panel run={run} node={node} />}
       {up && (
         <>
-          <h3>{words.members.heading}</h3>
+          <h3>{t.members.heading}</h3>
           <MemberList run={run} observer={node} />
         </>
       )}
@@ -84,11 +84,11 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
 
 /** Shows a node's local health score (Lifeguard), if the protocol tracks one. */
 function HealthLine({ run, node }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const { params } = useRun(run, (state) => state.scenario)
   const score = noteOf(run.protocol, run.frame, 'health', node, node)
   if (score === null || params.awareness !== true || run.frame.up[node] !== 1) return null
-  return <p className="note figure">{score === 0 ? words.swim.healthy : words.swim.slow(score)}</p>
+  return <p className="note figure">{score === 0 ? t.swim.healthy : t.swim.slow(score)}</p>
 }
 
 /** The most common faults get a button. The rest are in the menu. */
@@ -100,7 +100,7 @@ const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
 
 /** The fault buttons for a node. */
 function NodeActions({ run, node }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const point = useOpenMenu()
   const moment = faultContextOf(run)
   const offered = OFFERED[moment.truths[node] ?? 'down']
@@ -109,20 +109,20 @@ function NodeActions({ run, node }: Props) {
   )
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
-    <div className="actions" role="group" aria-label={words.node.actions(node)}>
+    <div className="actions" role="group" aria-label={t.node.actions(node)}>
       {choices.map((choice) => {
         const { kind } = choice.fault
-        const name = lookUpLabel(words.faults, kind)
+        const name = lookUpLabel(t.faults, kind)
         return (
           <button
             key={kind}
             type="button"
             className={kind}
-            aria-label={words.faultOn(words.faultWords[kind]?.brief ?? name, node)}
-            title={words.faultWords[kind]?.does}
+            aria-label={t.faultOn(t.faultMessages[kind]?.brief ?? name, node)}
+            title={t.faultMessages[kind]?.does}
             onClick={() => void injectFault(run, choice, defaultFaultDraft(choice, moment))}
           >
-            {words.faultWords[kind]?.brief ?? name}
+            {t.faultMessages[kind]?.brief ?? name}
           </button>
         )
       })}
@@ -130,12 +130,12 @@ function NodeActions({ run, node }: Props) {
         type="button"
         className="quiet"
         aria-haspopup="dialog"
-        aria-label={words.acting.menu.moreFor(node)}
+        aria-label={t.acting.menu.moreFor(node)}
         onClick={({ currentTarget }) =>
           point({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
         }
       >
-        {words.node.more} <Icon name="more" />
+        {t.node.more} <Icon name="more" />
       </button>
     </div>
   )
@@ -149,7 +149,7 @@ interface FollowNextProps {
 
 /** Follows the node's next update from the moment it is created. */
 function FollowNext({ run, node, up }: FollowNextProps) {
-  const words = useMessages()
+  const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member === node)
   return (
     <button
@@ -160,24 +160,24 @@ function FollowNext({ run, node, up }: FollowNextProps) {
       onClick={() => toggleFollow(run, node)}
     >
       <LazyIcon name="follow" />{' '}
-      {followed ? words.followed.stop : words.followed.followNext(words.stamps[run.protocol.stamp].name)}
+      {followed ? t.followed.stop : t.followed.followNext(t.stamps[run.protocol.stamp].name)}
     </button>
   )
 }
 
 /** Shows the whole cluster as this node believes it to be. */
 function ObserverButton({ run, node }: Props) {
-  const words = useMessages().observer
+  const t = useMessages().observer
   const sees = useViewState(run, (viewState) => viewState.observer === node)
   return (
     <button
       type="button"
       className="quiet"
       aria-pressed={sees}
-      title={words.seeTitle}
+      title={t.seeTitle}
       onClick={() => run.viewState.set({ observer: sees ? null : node })}
     >
-      <Icon name="eye" /> {words.see(node)}
+      <Icon name="eye" /> {t.see(node)}
     </button>
   )
 }

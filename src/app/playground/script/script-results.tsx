@@ -63,12 +63,12 @@ interface CounterexampleNoteProps {
 
 /** Explains the counterexample that is on the page. */
 function CounterexampleNote({ run, broken: { tick, divergence } }: CounterexampleNoteProps) {
-  const words = useMessages()
-  const { ownText, transport } = words
+  const t = useMessages()
+  const { ownText, transport } = t
   const when = (at: number): string =>
     transport.positionOf(roundOf(at, runTimeBase(run)), clockAt(at, runTimeBase(run)))
   const [here, there] = [divergence?.first, divergence?.second].map(
-    (event) => event && describePlainEvent(event, words),
+    (event) => event && describePlainEvent(event, t),
   )
   if (!divergence) return null
   return (

@@ -23,21 +23,21 @@ export function fieldHint(
   parameter: Parameter,
   draft: SettingsDraft,
   values: Params,
-  words: Messages,
+  t: Messages,
 ): string | undefined {
   const value = values[parameter.name]
   const swimHint = SWIM_HINTS[parameter.name]
   const nodes = parseDraftNumber(draft.nodes)
   if (swimHint && nodes > 0 && satisfiesParameters(values, parametersOf({ parameters: SWIM_PARAMETERS })))
-    return swimHint(nodes, values, words)
+    return swimHint(nodes, values, t)
   const roundMs = valueIn(values, ROUND_MS)
   if (parameter.kind !== 'number' || typeof value !== 'number' || !(value > 0)) return undefined
   if (parameter.unit !== 'ms') return undefined
   // Below a second, the field's own value in ms is clear enough.
-  const time = value < 1000 ? [] : [words.format.duration(value)]
+  const time = value < 1000 ? [] : [t.format.duration(value)]
   if (parameter.name === 'roundMs') return time[0]
-  const spans = [...time, words.settings.rounds(value / roundMs)].join(' · ')
-  const mistake = parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, words) : undefined
+  const spans = [...time, t.settings.rounds(value / roundMs)].join(' · ')
+  const mistake = parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, t) : undefined
   return mistake === undefined ? spans : `${spans}\n${mistake}`
 }
 
@@ -53,21 +53,20 @@ export function workerCountHint(
 }
 
 /** The effect of SWIM's multipliers at a given cluster size. */
-const SWIM_HINTS: Readonly<Record<string, (nodes: number, values: SwimSettings, words: Messages) => string>> =
-  {
-    suspicionMult(nodes, values, { settings, format }) {
-      const { minMs, maxMs, confirmations } = suspicionBounds(nodes, values)
-      const { suspicionMult, roundMs } = values
-      const factor = Math.round((100 * minMs) / (suspicionMult * roundMs)) / 100
-      const product = [format.number(suspicionMult), format.number(factor), format.duration(roundMs)].join(
-        ' × ',
-      )
-      const most = confirmations > 0 && maxMs > minMs ? format.roughly(maxMs) : null
-      return settings.suspected(nodes, product, format.roughly(minMs), most)
-    },
-    retransmitMult: (nodes, values, { settings }) =>
-      settings.retransmitted(nodes, retransmitLimit(values.retransmitMult, nodes, values)),
-  }
+const SWIM_HINTS: Readonly<Record<string, (nodes: number, values: SwimSettings, t: Messages) => string>> = {
+  suspicionMult(nodes, values, { settings, format }) {
+    const { minMs, maxMs, confirmations } = suspicionBounds(nodes, values)
+    const { suspicionMult, roundMs } = values
+    const factor = Math.round((100 * minMs) / (suspicionMult * roundMs)) / 100
+    const product = [format.number(suspicionMult), format.number(factor), format.duration(roundMs)].join(
+      ' × ',
+    )
+    const most = confirmations > 0 && maxMs > minMs ? format.roughly(maxMs) : null
+    return settings.suspected(nodes, product, format.roughly(minMs), most)
+  },
+  retransmitMult: (nodes, values, { settings }) =>
+    settings.retransmitted(nodes, retransmitLimit(values.retransmitMult, nodes, values)),
+}
 
 /** The recurrence is quadratic in the node count, and would freeze the form for thousands. */
 const MAX_NODES_FOR_PROBABILITY = 256

@@ -20,12 +20,12 @@ export function LargeClusterFields({
   setScalesUp,
   device,
 }: LargeClusterDraft & { readonly device: Device }) {
-  const { settings, problems } = useMessages()
+  const { settings, errors } = useMessages()
   if (!read.ok)
     // Any other error is shown at its own field.
-    return read.problem.code.startsWith('too-large-for') ? (
+    return read.error.code.startsWith('too-large-for') ? (
       <p className="warning" role="status">
-        <Icon name="warning" /> {problems[read.problem.code](read.problem.values)}
+        <Icon name="warning" /> {errors[read.error.code](read.error.values)}
       </p>
     ) : null
   const scenario = read.value

@@ -26,15 +26,15 @@ interface Props {
   readonly spec?: NumberSpec | undefined
   /** The same value in other units, such as rounds. */
   readonly aside?: string
-  readonly problem: InputError | null
+  readonly error: InputError | null
   change(value: DraftValue): void
 }
 
 /** The input for one parameter, generated from its declaration. */
 export function ParameterField(props: Props) {
   const { parameter, named, real, value, unit, spec, aside, change } = props
-  const words = useMessages()
-  const names = named ?? words.parameters
+  const t = useMessages()
+  const names = named ?? t.parameters
   const id = useId()
   const label = (
     <>
@@ -42,9 +42,9 @@ export function ParameterField(props: Props) {
     </>
   )
   const hint = names[parameter.name]?.hint
-  const described = { 'aria-describedby': `${id}-hint`, 'aria-invalid': props.problem !== null }
+  const described = { 'aria-describedby': `${id}-hint`, 'aria-invalid': props.error !== null }
   // The number field itself explains text that it cannot read.
-  const problem = props.problem?.code === 'not-a-number' ? null : props.problem
+  const error = props.error?.code === 'not-a-number' ? null : props.error
   return (
     <div className={`field ${parameter.kind}`}>
       {parameter.kind === 'number' && (
@@ -59,7 +59,7 @@ export function ParameterField(props: Props) {
               change={(next) => change(String(next))}
               {...described}
             />
-            <span>{unit ?? lookUpLabel(words.units, parameter.unit)}</span>
+            <span>{unit ?? lookUpLabel(t.units, parameter.unit)}</span>
             <small>{aside}</small>
           </span>
         </>
@@ -77,7 +77,7 @@ export function ParameterField(props: Props) {
                   checked={value === choice}
                   onChange={() => change(choice)}
                 />
-                <span>{choiceLabel(words.choices, parameter.name, choice)}</span>
+                <span>{choiceLabel(t.choices, parameter.name, choice)}</span>
               </label>
             ))}
           </div>
@@ -94,8 +94,8 @@ export function ParameterField(props: Props) {
           {label}
         </label>
       )}
-      <p className={problem ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
-        {problem ? words.problems[problem.code](problem.values) : hint && <Explained>{hint}</Explained>}{' '}
+      <p className={error ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
+        {error ? t.errors[error.code](error.values) : hint && <Explained>{hint}</Explained>}{' '}
       </p>
     </div>
   )
@@ -107,9 +107,9 @@ interface RoundsFieldProps extends Omit<ComponentProps<typeof ParameterField>, '
 }
 
 /**
- * A duration that is typed in rounds, with seconds beside it. `value`, `problem` and `change` are in ticks.
+ * A duration that is typed in rounds, with seconds beside it. `value`, `error` and `change` are in ticks.
  */
-export function RoundsField({ parameter, timeBase, value, problem, change, ...rest }: RoundsFieldProps) {
+export function RoundsField({ parameter, timeBase, value, error, change, ...rest }: RoundsFieldProps) {
   const { format, time } = useMessages()
   const { ticksPerRound, roundMs } = timeBase
   const ticks = parseDraftNumber(value)
@@ -121,18 +121,18 @@ export function RoundsField({ parameter, timeBase, value, problem, change, ...re
       unit={time.rounds}
       value={String(ticks / ticksPerRound)}
       aside={ticks > 0 ? format.exactSeconds((ticks * roundMs) / ticksPerRound) : undefined}
-      problem={problem && errorInRounds(problem, ticksPerRound)}
+      error={error && errorInRounds(error, ticksPerRound)}
       change={(rounds) => change(String(nearestTick(parseDraftNumber(rounds), ticksPerRound)))}
     />
   )
 }
 
 /** Restates a range error about ticks in rounds. */
-export function errorInRounds(problem: InputError, ticksPerRound: number): InputError {
-  if (problem.code !== 'out-of-range') return problem
-  const entries = Object.entries(problem.values).map(([key, value]) => [
+export function errorInRounds(error: InputError, ticksPerRound: number): InputError {
+  if (error.code !== 'out-of-range') return error
+  const entries = Object.entries(error.values).map(([key, value]) => [
     key,
     typeof value === 'number' ? value / ticksPerRound : value,
   ])
-  return { ...problem, values: Object.fromEntries(entries) }
+  return { ...error, values: Object.fromEntries(entries) }
 }

@@ -119,7 +119,7 @@ export function parseDraftNumber(typed: DraftValue): number {
 /** Validates one value on its own. */
 export function validateDraftValue(parameter: Parameter, typed: DraftValue): InputError | null {
   const read = readValue(parameter, parseDraftValue(parameter, typed))
-  return read.ok ? null : read.problem
+  return read.ok ? null : read.error
 }
 
 /** Returns the protocol's timing assumption that these values break, or null. */

@@ -48,7 +48,7 @@ const SHARED = new Set<string>(CLUSTER_PARAMETERS.map(({ name }) => name))
 
 /** The draft's fields. Advanced network and clock settings are collapsed. */
 export function SettingsFields({ draft, maximumNodes, change, children }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const values = draftParams(draft)
   const nodes = nodeCountParameter(maximumNodes)
   const fieldOf = (parameter: Parameter) => {
@@ -57,14 +57,14 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
     const field = {
       real: realName(draft.protocol, parameter.name, values),
       value: typed,
-      problem: validateDraftValue(parameter, typed),
+      error: validateDraftValue(parameter, typed),
       change: (next: DraftValue) => change({ own: { ...draft.own, [parameter.name]: next } }),
     }
     if (isTickDuration(parameter))
       return (
         <RoundsField key={parameter.name} parameter={parameter} timeBase={timeBaseIn(values)} {...field} />
       )
-    const aside = fieldHint(parameter, draft, values, words)
+    const aside = fieldHint(parameter, draft, values, t)
     return (
       <ParameterField
         key={parameter.name}
@@ -79,21 +79,21 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
   const broken = brokenTimingAssumption(draft, values)
   return (
     <div className="settings-body">
-      <p className="note">{words.settings.lead}</p>
+      <p className="note">{t.settings.lead}</p>
       <fieldset>
-        <legend>{words.settings.cluster}</legend>
+        <legend>{t.settings.cluster}</legend>
         <ParameterField
           parameter={nodes}
           value={draft.nodes}
-          aside={children ? undefined : workerCountHint(draft, maximumNodes, words)}
-          problem={validateDraftValue(nodes, draft.nodes)}
+          aside={children ? undefined : workerCountHint(draft, maximumNodes, t)}
+          error={validateDraftValue(nodes, draft.nodes)}
           change={(typed) => change({ nodes: String(typed) })}
         />
         <SeedField seed={draft.seed} change={(seed) => change({ seed })} />
         {children}
       </fieldset>
       <fieldset>
-        <legend>{words.settings.protocol}</legend>
+        <legend>{t.settings.protocol}</legend>
         <ProtocolChoice
           protocol={draft.protocol}
           choose={(protocol) =>
@@ -108,23 +108,23 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
         {declared.filter((parameter) => !isLatency(parameter) && !isAdvanced(parameter)).map(fieldOf)}
       </fieldset>
       <fieldset>
-        <legend>{words.settings.messages}</legend>
+        <legend>{t.settings.messages}</legend>
         {declared.filter(isLatency).map(fieldOf)}
         <ParameterField
           parameter={LOSS}
           value={draft.loss}
-          problem={validateDraftValue(LOSS, draft.loss)}
+          error={validateDraftValue(LOSS, draft.loss)}
           change={(loss) => change({ loss: String(loss) })}
         />
         {broken && (
           <p className="warning" role="status">
-            <Icon name="warning" /> {words.problems[broken.code](broken.values)}
+            <Icon name="warning" /> {t.errors[broken.code](broken.values)}
           </p>
         )}
       </fieldset>
       <details>
-        <summary>{words.settings.network}</summary>
-        <fieldset aria-label={words.settings.network}>{declared.filter(isAdvanced).map(fieldOf)}</fieldset>
+        <summary>{t.settings.network}</summary>
+        <fieldset aria-label={t.settings.network}>{declared.filter(isAdvanced).map(fieldOf)}</fieldset>
       </details>
     </div>
   )
@@ -153,7 +153,7 @@ function SeedField({ seed, change }: SeedFieldProps) {
       <ParameterField
         parameter={SEED}
         value={seed}
-        problem={validateDraftValue(SEED, seed)}
+        error={validateDraftValue(SEED, seed)}
         change={(typed) => change(String(typed))}
       />
       <button
@@ -178,40 +178,40 @@ interface ProtocolChoiceProps {
 
 /** Selects a protocol and shows its description and presets. */
 function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
-  const words = useMessages()
-  const about: ProtocolText | undefined = words.protocols[protocol]
+  const t = useMessages()
+  const about: ProtocolText | undefined = t.protocols[protocol]
   const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
   return (
     <div className="protocol-choice">
       <select
-        aria-label={words.settings.protocol}
+        aria-label={t.settings.protocol}
         value={protocol}
         onChange={(event) => choose(event.target.value)}
       >
         {DECLARATIONS.map(({ name }) => (
           <option key={name} value={name}>
-            {protocolName(words.protocolNames, name)}
+            {protocolName(t.protocolNames, name)}
           </option>
         ))}
-        <option value={CUSTOM_PROTOCOL}>{protocolName(words.protocolNames, CUSTOM_PROTOCOL)}</option>
+        <option value={CUSTOM_PROTOCOL}>{protocolName(t.protocolNames, CUSTOM_PROTOCOL)}</option>
       </select>
       {about && (
         <dl>
           <dd className="sentence">
             <Explained>{about.sentence}</Explained>
           </dd>
-          <dt>{words.settings.watch}</dt>
+          <dt>{t.settings.watch}</dt>
           <dd>
             <Explained>{about.watch}</Explained>
           </dd>
-          <dt>{words.settings.source}</dt>
+          <dt>{t.settings.source}</dt>
           <dd>{about.source}</dd>
         </dl>
       )}
       {presets.length > 0 && (
         // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
-        <div className="presets" role="group" aria-label={words.settings.presets}>
-          <span className="hint">{words.settings.presets}</span>
+        <div className="presets" role="group" aria-label={t.settings.presets}>
+          <span className="hint">{t.settings.presets}</span>
           {presets.map(({ name, params }) => (
             <button key={name} type="button" className="small" onClick={() => preset(params)}>
               {lookUpLabel(about?.presets ?? {}, name)}
@@ -221,7 +221,7 @@ function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
       )}
       {about?.models && (
         <details className="preset-models">
-          <summary>{words.settings.models}</summary>
+          <summary>{t.settings.models}</summary>
           <dl>
             {about.models.map(([system, text]) => (
               <div key={system}>

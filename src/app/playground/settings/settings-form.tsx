@@ -31,7 +31,7 @@ const MAX_NAMED = 6
 
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
 export function SettingsForm({ run, close }: Props) {
-  const words = useMessages()
+  const t = useMessages()
   const { draft, scenario, large, isOther, refused, isStarting, change, apply, compare } = useSettingsDraft(
     run,
     close,
@@ -49,30 +49,30 @@ export function SettingsForm({ run, close }: Props) {
       {dropped.length > 0 && (
         <p className="warning" role="status">
           <Icon name="warning" />{' '}
-          {words.settings.goes(
+          {t.settings.goes(
             dropped
               .slice(0, MAX_NAMED)
-              .map((action) => actionLabel(words.faultWords, action, scenario.params)),
+              .map((action) => actionLabel(t.faultMessages, action, scenario.params)),
             Math.max(0, dropped.length - MAX_NAMED),
           )}
         </p>
       )}
       {refused && (
         <p className="refused" role="alert">
-          <Icon name="warning" /> {words.problems[refused.code](refused.values)}
+          <Icon name="warning" /> {t.errors[refused.code](refused.values)}
         </p>
       )}
       <div className="dialog-foot">
         <button type="button" onClick={close}>
-          {words.settings.cancel}
+          {t.settings.cancel}
         </button>
         {isOther && (
           <button type="button" onClick={() => void compare()}>
-            {words.compare.withThis}
+            {t.compare.withThis}
           </button>
         )}
         <button type="submit" className="prime" aria-busy={isStarting}>
-          {isStarting ? words.settings.starting : words.settings.apply}
+          {isStarting ? t.settings.starting : t.settings.apply}
         </button>
       </div>
     </form>
@@ -130,7 +130,7 @@ function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
       setStarting(false)
       // Show the error in the form, next to the fields, instead of behind the dialog.
       run.dismiss()
-      setRefused(result.problem)
+      setRefused(result.error)
     },
     async compare() {
       if (!wanted.ok) return

@@ -34,8 +34,8 @@ export async function openAnyFile(run: Run, file: Blob): Promise<void> {
   if (!read.ok) return
   run.dismiss()
   const opened = run.reportError(await open(run, read.value))
-  const [problem] = read.value.kind === 'lesson' ? [] : read.value.warnings
-  if (opened.ok && problem && run.store.get().problem === null) run.reportError({ ok: false, problem })
+  const [error] = read.value.kind === 'lesson' ? [] : read.value.warnings
+  if (opened.ok && error && run.store.get().error === null) run.reportError({ ok: false, error })
 }
 
 async function readBytes(file: Blob): Promise<Result<ArrayBuffer>> {

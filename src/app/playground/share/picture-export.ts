@@ -22,7 +22,7 @@ interface Footer {
   readonly shapes: Scene
 }
 
-function footerOf(run: Run, words: Messages, { size, palette, caption }: PaintedScene): Footer {
+function footerOf(run: Run, t: Messages, { size, palette, caption }: PaintedScene): Footer {
   const { tick } = run.frame
   const timeBase = runTimeBase(run)
   const shapes: Shape[] = []
@@ -31,13 +31,13 @@ function footerOf(run: Run, words: Messages, { size, palette, caption }: Painted
   const origin = { x: MARGIN * scale, y: size.height }
   const pen = createPen(shapes, origin, scale)
   let y = LINE_HEIGHT / 2 + MARGIN / 2
-  const position = `${words.transport.round(roundOf(tick, timeBase))} · ${words.transport.time(clockAt(tick, timeBase))}`
+  const position = `${t.transport.round(roundOf(tick, timeBase))} · ${t.transport.time(clockAt(tick, timeBase))}`
   for (const line of wrapText(caption ? `${position} — ${caption}` : position, TEXT_SIZE + 1, width)) {
     pen.text(line, 0, y, { size: TEXT_SIZE + 1 })
     y += LINE_HEIGHT
   }
   let x = 0
-  for (const { sign, text } of legendItems(run, words)) {
+  for (const { sign, text } of legendItems(run, t)) {
     const itemWidth = SYMBOL_SIZE + 4 + textWidth(text, TEXT_SIZE)
     if (x > 0 && x + itemWidth > width) [x, y] = [0, y + LINE_HEIGHT]
     shapes.push(...sign({ x: origin.x + (x + SYMBOL_SIZE / 2) * scale, y: origin.y + y * scale }, scale))
@@ -59,8 +59,8 @@ function footerOf(run: Run, words: Messages, { size, palette, caption }: Painted
   return { height, shapes: [{ shape: 'rect', ...paper }, ...shapes] }
 }
 
-export function pictureSvg(run: Run, words: Messages, painted: PaintedScene): string {
-  const { height, shapes } = footerOf(run, words, painted)
+export function pictureSvg(run: Run, t: Messages, painted: PaintedScene): string {
+  const { height, shapes } = footerOf(run, t, painted)
   const { scene, palette, size } = painted
   return sceneSvg([...scene, ...shapes], palette, { width: size.width, height: size.height + height })
 }
@@ -71,14 +71,14 @@ export function pictureSvg(run: Run, words: Messages, painted: PaintedScene): st
 export function paintPicture(
   canvas: HTMLCanvasElement,
   run: Run,
-  words: Messages,
+  t: Messages,
   source: PictureSource,
   keepsSize = false,
 ): void {
   const painted = source.painted()
   if (painted === null) return
   const { scene, palette, size } = painted
-  const footer = footerOf(run, words, painted)
+  const footer = footerOf(run, t, painted)
   if (!keepsSize) {
     canvas.width = Math.round(size.width * pixelRatio())
     canvas.height = Math.round((size.height + footer.height) * pixelRatio())

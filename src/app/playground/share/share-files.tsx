@@ -18,8 +18,8 @@ interface Props {
 
 /** Saves and opens run files, and exports the trace for other tools. */
 export function ShareFiles({ run, close }: Props) {
-  const words = useMessages()
-  const { share } = words.recording
+  const t = useMessages()
+  const { share } = t.recording
   const isTraced = run.kind === 'trace'
   const input = useRef<HTMLInputElement>(null)
   const nameOf = (extension: string): string => {
@@ -41,13 +41,13 @@ export function ShareFiles({ run, close }: Props) {
   const saveSvg = (): void => {
     const painted = currentPictureSource()?.painted()
     if (!painted) return
-    download(nameOf('svg'), [pictureSvg(run, words, painted)], 'image/svg+xml')
+    download(nameOf('svg'), [pictureSvg(run, t, painted)], 'image/svg+xml')
   }
   const savePng = (): void => {
     const source = currentPictureSource()
     if (!source) return
     const canvas = document.createElement('canvas')
-    paintPicture(canvas, run, words, source)
+    paintPicture(canvas, run, t, source)
     canvas.toBlob((image) => image && download(nameOf('png'), [image], 'image/png'))
   }
   return (
@@ -74,7 +74,7 @@ export function ShareFiles({ run, close }: Props) {
       </section>
       <section>
         <h3>{share.export}</h3>
-        <p className="hint">{isTraced ? share.exportHelp : words.problems['needs-trace']({})}</p>
+        <p className="hint">{isTraced ? share.exportHelp : t.errors['needs-trace']({})}</p>
         <div className="row">
           {EXPORTS.map((each) => (
             <button
@@ -83,7 +83,7 @@ export function ShareFiles({ run, close }: Props) {
               type="button"
               onClick={async () => download(nameOf(each.extension), await run.export(each), each.mime)}
             >
-              {lookUpLabel(words.exports, each.name)}
+              {lookUpLabel(t.exports, each.name)}
             </button>
           ))}
           <button type="button" onClick={saveSvg}>

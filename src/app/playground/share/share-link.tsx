@@ -8,16 +8,16 @@ import { CopyLine } from './copy-line.tsx'
 import './qr-code.css'
 
 interface NoLinkProps {
-  readonly problem: InputError
+  readonly error: InputError
 }
 
 /** Explains why the run has no link. */
-export function NoLink({ problem }: NoLinkProps) {
-  const { recording, problems } = useMessages()
+export function NoLink({ error }: NoLinkProps) {
+  const { recording, errors } = useMessages()
   return (
     <section>
       <h3>{recording.share.link}</h3>
-      <p className="hint">{problems[problem.code](problem.values)}</p>
+      <p className="hint">{errors[error.code](error.values)}</p>
     </section>
   )
 }

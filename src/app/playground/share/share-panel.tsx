@@ -92,7 +92,7 @@ function ShareRun({ run, close }: Omit<Props, 'subject'>) {
           options={<ShareOptions value={options} change={setOptions} />}
         />
       ) : (
-        <NoLink problem={link.problem} />
+        <NoLink error={link.error} />
       )}
       {link.ok && <ShareEmbed link={link.value} isRun />}
       <ShareFiles run={run} close={close} />

@@ -47,7 +47,7 @@ function videoType(): string | null {
 
 /** Records the current view. `saved` receives the video when recording stops. */
 function useVideo(run: Run, saved: (video: Blob) => void): { readonly recording: boolean; toggle(): void } {
-  const words = useMessages()
+  const t = useMessages()
   const recorder = useRef<MediaRecorder | null>(null)
   const [recording, setRecording] = useState(false)
   useEffect(() => () => recorder.current?.stop(), [])
@@ -63,11 +63,8 @@ function useVideo(run: Run, saved: (video: Blob) => void): { readonly recording:
       if (picture === null || mimeType === null) return
       const parts: Blob[] = []
       const canvas = document.createElement('canvas')
-      paintPicture(canvas, run, words, picture)
-      const frames = setInterval(
-        () => paintPicture(canvas, run, words, picture, true),
-        1000 / FRAMES_PER_SECOND,
-      )
+      paintPicture(canvas, run, t, picture)
+      const frames = setInterval(() => paintPicture(canvas, run, t, picture, true), 1000 / FRAMES_PER_SECOND)
       const current = new MediaRecorder(canvas.captureStream(FRAMES_PER_SECOND), { mimeType })
       current.ondataavailable = ({ data }) => parts.push(data)
       current.onstop = () => {

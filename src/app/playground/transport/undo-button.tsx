@@ -11,7 +11,7 @@ import { useRun } from '../../../views/use-run.ts'
 
 /** Redo appears after an undo. Undo then stays in its place, even if there is nothing more to undo. */
 export function UndoButtons({ run }: RunProps) {
-  const words = useMessages()
+  const t = useMessages()
   const last = useRun(run, (state) => state.history.at(-1))
   const next = useRun(run, (state) => state.undone.at(-1))
   const timeBase = runTimeBase(run)
@@ -28,18 +28,18 @@ export function UndoButtons({ run }: RunProps) {
     </button>
   )
   const redone =
-    next?.change?.kind === 'act' ? actionLabel(words.faultWords, next.change.action, timeBase) : null
+    next?.change?.kind === 'act' ? actionLabel(t.faultMessages, next.change.action, timeBase) : null
   return (
     <>
-      {button('undo', last ? undoInWords(last, timeBase, words) : words.acting.nothingToUndo, !last)}
-      {next && button('redo', words.acting.redo(redone), false)}
+      {button('undo', last ? undoInWords(last, timeBase, t) : t.acting.nothingToUndo, !last)}
+      {next && button('redo', t.acting.redo(redone), false)}
     </>
   )
 }
 
-function undoInWords({ change }: UndoStep, timeBase: TimeBase, { acting, faultWords }: Messages): string {
+function undoInWords({ change }: UndoStep, timeBase: TimeBase, { acting, faultMessages }: Messages): string {
   if (change === null) return acting.undoBranch
-  const what = actionLabel(faultWords, change.action, timeBase)
+  const what = actionLabel(faultMessages, change.action, timeBase)
   if (change.kind === 'edit') return acting.undoEdit(what)
   return change.kind === 'act' ? acting.undo(what) : acting.undoRemoval(what)
 }

@@ -106,10 +106,10 @@ export function checkProbeTiming(settings: SwimSettings): InputError | null {
   const { roundMs, probeTimeoutMs: timeoutMs, indirectChecks, awareness } = settings
   const oneWayMs = maxLatencyMs(settings)
   if (2 * oneWayMs > timeoutMs)
-    return err('answer-too-late', { name: 'probeTimeoutMs', neededMs: 2 * oneWayMs }).problem
+    return err('answer-too-late', { name: 'probeTimeoutMs', neededMs: 2 * oneWayMs }).error
   const indirectMs = indirectChecks === 0 ? 0 : 4 * oneWayMs
   const nackPathMs =
     indirectChecks === 0 || !awareness || settings.dialect !== 'paper' ? 0 : 2 * oneWayMs + nackMs(settings)
   const neededMs = timeoutMs + Math.max(indirectMs, nackPathMs)
-  return neededMs > roundMs ? err('help-too-late', { name: 'roundMs', neededMs }).problem : null
+  return neededMs > roundMs ? err('help-too-late', { name: 'roundMs', neededMs }).error : null
 }

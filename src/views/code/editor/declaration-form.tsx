@@ -23,7 +23,7 @@ const NUMBERS = ['default', 'minimum', 'maximum'] as const
 
 /** Edits a custom protocol's declaration: its stamp kind, message kinds and parameters. */
 export function DeclarationForm({ draft, error, change }: Props) {
-  const { codeView, problems } = useMessages()
+  const { codeView, errors } = useMessages()
   const { declaring } = codeView
   const id = useId()
   const { settings } = draft
@@ -89,7 +89,7 @@ export function DeclarationForm({ draft, error, change }: Props) {
       >
         {declaring.add}
       </button>
-      <div aria-live="polite">{error && <p className="refused">{problems[error.code](error.values)}</p>}</div>
+      <div aria-live="polite">{error && <p className="refused">{errors[error.code](error.values)}</p>}</div>
     </details>
   )
 }
@@ -142,7 +142,7 @@ export function useDeclarationEditor(run: Run): DeclarationEditor {
     change(next) {
       setDraft(next)
       const read = parseDeclarationDraft(next)
-      setError(read.ok ? null : read.problem)
+      setError(read.ok ? null : read.error)
       if (read.ok) setDeclares(read.value)
     },
   }

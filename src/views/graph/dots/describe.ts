@@ -28,14 +28,14 @@ export function describeFocus({ samples, frame, protocol }: Run, { narration, la
 }
 
 /** Describes a node's actual state and its entry for the focus member. */
-export function describeDot(run: Run, node: number, words: Messages): string {
+export function describeDot(run: Run, node: number, t: Messages): string {
   const sample = run.samples?.current
-  const state = words.tips.body(nodeName(node), describeNodeState(run, node, words))
+  const state = t.tips.body(nodeName(node), describeNodeState(run, node, t))
   if (sample?.up[node] !== 1) return state
   const stamp = stampIn(sample, node, sample.member)
-  const { informed, uninformed } = words.legend.dots
+  const { informed, uninformed } = t.legend.dots
   if (run.protocol.stamp === 'rumour') return `${state} · ${stamp === ABSENT ? uninformed : informed}`
   if (node === sample.member) return state
-  const belief = words.views.believes[beliefName(sample.beliefs[node] as number)](node, sample.member)
-  return [state, belief, ...(stamp === ABSENT ? [] : [describeStamp(run.protocol, stamp, words)])].join(' · ')
+  const belief = t.views.believes[beliefName(sample.beliefs[node] as number)](node, sample.member)
+  return [state, belief, ...(stamp === ABSENT ? [] : [describeStamp(run.protocol, stamp, t)])].join(' · ')
 }

@@ -74,7 +74,7 @@ export function nodeShapes(input: NodeSceneInput): Scene {
 const LIST = { rows: 8, rowHeight: 20, width: 220, padding: 10 }
 
 /** Opens the start of the selected node's list beside it, once the nodes have names. */
-export function listShapes(input: NodeSceneInput, node: number, words: Pick<Messages, 'lists'>): Scene {
+export function listShapes(input: NodeSceneInput, node: number, t: Pick<Messages, 'lists'>): Scene {
   const { sample, lists, grid, area, textScale } = input
   const at = placeOf(grid, node)
   if (!hasNames(input) || sample.close !== node || !sample.list || !contains({ x: 0, y: 0, ...area }, at))
@@ -90,7 +90,7 @@ export function listShapes(input: NodeSceneInput, node: number, words: Pick<Mess
   const pen = createPen(shapes, origin, textScale)
   const yOf = (line: number): number => padding / 2 + (line + 0.5) * rowHeight
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink: 'ink', line: 1.5, radius: 8 })
-  pen.text(words.lists.of(node), padding, yOf(0), { size: 13, bold: true })
+  pen.text(t.lists.of(node), padding, yOf(0), { size: 13, bold: true })
   members.forEach((member, index) => {
     const { belief, value, state } = lists.row(node, member)
     const y = yOf(index + 1)
@@ -101,7 +101,7 @@ export function listShapes(input: NodeSceneInput, node: number, words: Pick<Mess
     )
     pen.text(state, 144, y, { size: 13, maxWidth: width - 144 - padding })
   })
-  if (rest > 0) pen.text(words.lists.more(rest), padding, yOf(members.length + 1), { size: 13, ink: 'soft' })
+  if (rest > 0) pen.text(t.lists.more(rest), padding, yOf(members.length + 1), { size: 13, ink: 'soft' })
   return shapes
 }
 

@@ -48,7 +48,7 @@ export function createDotRenderer(
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
   const ground = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D
   const paintDots = createDotPainter(ground)
-  let { words } = first
+  let { t } = first
   let [area, density, zoom, palette] = [firstArea, 1, NO_ZOOM, readPalette(canvas)]
   let whole = fitGrid(nodes, area, density)
   let grid = whole
@@ -65,7 +65,7 @@ export function createDotRenderer(
     places = null
   }
   const paintGround = (samples: RoundSamples, sample: RoundSample): void => {
-    const lists = memberListsOf(run, words)
+    const lists = memberListsOf(run, t)
     const dots = {
       sample,
       frame: run.frame,
@@ -82,7 +82,7 @@ export function createDotRenderer(
     const overlay = [
       ...borderShapes(run, sample, sideA, grid),
       ...lines,
-      ...focusShapes(run, samples, input, words),
+      ...focusShapes(run, samples, input, t),
     ]
     drawn = { input, underlay, overlay }
     flight = null
@@ -114,7 +114,7 @@ export function createDotRenderer(
       scene: drawn ? [...drawn.underlay, ...nodeShapes(drawn.input), ...drawn.overlay, ...envelopes] : [],
       palette,
       size: area,
-      caption: describeFocus(run, words),
+      caption: describeFocus(run, t),
     }),
     showPartition(next) {
       sideA = next
@@ -140,13 +140,13 @@ export function createDotRenderer(
       const { samples, shownTick, trace } = run
       const sample = samples?.current
       if (!samples || !sample || sample.up.length !== nodes) return false
-      words = latest.words
+      t = latest.t
       const viewState = run.viewState.get()
       const progress = shownTick / trace.ticksPerRound - sample.round
       const next = progress > 0 && progress < 1 ? samples.at(sample.round + 1) : null
       // At rest the frame is that of the sample, and earlier samples may have arrived.
       const atRest = shownTick === run.player.store.get().cursorTick && samples.version
-      const now = [grid, sample, palette, viewState, sideA, words, run.schedule, atRest]
+      const now = [grid, sample, palette, viewState, sideA, t, run.schedule, atRest]
       const hasMoved = grid !== sources[0]
       if (now.some((source, i) => source !== sources[i])) paintGround(samples, sample)
       else if (next === null && envelopes.length === 0) return false
@@ -194,12 +194,7 @@ function borderShapes(
 }
 
 /** Marks the focus member, the selected node with its list, and the first nodes to detect a failure. */
-function focusShapes(
-  { viewState }: Run,
-  samples: RoundSamples,
-  input: NodeSceneInput,
-  words: Messages,
-): Scene {
+function focusShapes({ viewState }: Run, samples: RoundSamples, input: NodeSceneInput, t: Messages): Scene {
   const { sample } = input
   const { selected } = viewState.get()
   const first = detectionIn(samples, sample)?.first?.nodes ?? []
@@ -209,5 +204,5 @@ function focusShapes(
   ]
   if (selected === null) return markShapes(input, marks)
   if (selected !== sample.member) marks.push({ node: selected, ink: 'ink' })
-  return [...markShapes(input, marks), ...listShapes(input, selected, words)]
+  return [...markShapes(input, marks), ...listShapes(input, selected, t)]
 }

@@ -40,7 +40,7 @@ const read = (raw: unknown) => readCustomLesson(raw, PAGE_REGISTRY)
 describe('a custom lesson', () => {
   test('has its answer once the run reaches the end condition', () => {
     const lesson = read(written)
-    if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem))
+    if (!lesson.ok) throw new Error(JSON.stringify(lesson.error))
     const [first, second, third] = lesson.value.lesson.questions
     const scenario = scenarioOf(written.questions[0]?.scenario)
     const played = { scenario, trace: traceOf(scenario, play(scenario, 30)) }
@@ -66,18 +66,18 @@ describe('a custom lesson', () => {
     ['of another version', { ...written, version: 2 }, undefined],
     ['with an invalid scenario', changed({ scenario: { nodes: 100_000 } }), 'nodes'],
   ])('%s is rejected', (_, raw, name) => {
-    expect(read(raw)).toMatchObject({ ok: false, problem: name === undefined ? {} : { values: { name } } })
+    expect(read(raw)).toMatchObject({ ok: false, error: name === undefined ? {} : { values: { name } } })
   })
 
   test('is rejected with a message however it is corrupted', { timeout: TIMEOUT_MS }, async () => {
-    const { problems } = await loadAllMessages('en')
+    const { errors } = await loadAllMessages('en')
     const rng = createRng(1, 0, 0, 'lesson')
     let refused = 0
     for (let i = share(10_000); i > 0; i--) {
       const lesson = read(forge(rng, written))
       if (lesson.ok) continue
       refused++
-      expect(problems[lesson.problem.code](lesson.problem.values)).toMatch(/\w.*[.?]$/)
+      expect(errors[lesson.error.code](lesson.error.values)).toMatch(/\w.*[.?]$/)
     }
     expect(refused).toBeGreaterThan(share(10_000) / 4)
   })

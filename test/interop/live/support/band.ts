@@ -21,7 +21,7 @@ export function liveScenario({
 }): Scenario {
   const network = { ticksPerRound: 100, latencyMinTicks: 1, latencyMaxTicks: 1, stagger: true }
   const scenario = readScenario({ ...rest, seed: 1, params: { ...network, ...params } }, LOCAL_REGISTRY)
-  if (!scenario.ok) throw new Error(scenario.problem.code)
+  if (!scenario.ok) throw new Error(scenario.error.code)
   return scenario.value
 }
 

@@ -7,7 +7,7 @@ import { readRoundSample } from '../../../../src/sim/engine/fast/round-sample.ts
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createTrace } from '../../../../src/sim/trace/trace.ts'
 import { share, TIMEOUT_MS } from '../../../support/cases.ts'
-import { columnFrom, openCrowdHere } from '../../../support/crowd.ts'
+import { columnFrom, openLocalCluster } from '../../../support/crowd.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 
 const FUZZ_RUNS = share(500)
@@ -45,7 +45,7 @@ describe('a large cluster', () => {
 
   test('handles an injected fault as if it had been scheduled from the start', async () => {
     const calm = scenarioOf({ nodes: 8, seed: 3 })
-    const crowd = openCrowdHere(1)
+    const crowd = openLocalCluster(1)
     const order = (scenario: Scenario, rounds: number) => columnFrom(crowd, { scenario, rounds, member: 2 })
     const killed = scenarioOf({ nodes: 8, seed: 3, actions: [{ at: 100, kind: 'kill', node: 2 }] })
     const told = [await order(calm, 10), await order(killed, 35)]

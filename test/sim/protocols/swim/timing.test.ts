@@ -11,7 +11,7 @@ const settingsOf = (params: Partial<SwimSettings>) =>
 test('the probe timeout must cover a round trip', () => {
   expect(checkProbeTiming(settingsOf({ probeTimeoutMs: 20 }))).toBeNull()
   expect(checkProbeTiming(settingsOf({ probeTimeoutMs: 19 }))).toEqual(
-    err('answer-too-late', { name: 'probeTimeoutMs', neededMs: 20 }).problem,
+    err('answer-too-late', { name: 'probeTimeoutMs', neededMs: 20 }).error,
   )
 })
 
@@ -23,7 +23,7 @@ test.each([
 ] as const)('with a timeout of 100 ms and %j a period needs %i ms', (params, neededMs) => {
   const under = (roundMs: number) => checkProbeTiming(settingsOf({ ...params, probeTimeoutMs: 100, roundMs }))
   expect(under(neededMs)).toBeNull()
-  expect(under(neededMs - 1)).toEqual(err('help-too-late', { name: 'roundMs', neededMs }).problem)
+  expect(under(neededMs - 1)).toEqual(err('help-too-late', { name: 'roundMs', neededMs }).error)
 })
 
 test('the nack delay is rounded down', () => {

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../../src/sim/core/scenario.ts'
 import { spreadTheory } from '../../../../../src/sim/core/spread-theory.ts'
 import { compactVariantOf, hasCompactVariant } from '../../../../../src/sim/engine/fast/large-cluster.ts'
 import { pagesFor } from '../../../../../src/sim/protocols/compact/lists.ts'
-import { columnFrom, openCrowdHere } from '../../../../support/crowd.ts'
+import { columnFrom, openLocalCluster } from '../../../../support/crowd.ts'
 import { scenarioOf } from '../../../../support/play.ts'
 
 const NODES = 1000
@@ -23,7 +23,7 @@ afterEach(() => {
 })
 
 function ask(scenario: Scenario, shards = 1) {
-  const crowd = openCrowdHere(shards)
+  const crowd = openLocalCluster(shards)
   return crowd.run({ scenario, rounds: 1, member: 0, close: null, block: null }).finally(crowd.dispose)
 }
 
@@ -41,7 +41,7 @@ test.each([1, 2])(
 test('the result is the same without WebAssembly, also when the lists must grow', async () => {
   const scenario = scenarioOf({ nodes: 200, params: { exchange: 'push-pull', fanout: 3 } })
   const run = () => {
-    const crowd = openCrowdHere(1)
+    const crowd = openLocalCluster(1)
     return columnFrom(crowd, { scenario, rounds: 4 }).finally(crowd.dispose)
   }
   const grow = vi.spyOn(WebAssembly.Memory.prototype, 'grow')
@@ -60,7 +60,7 @@ test('any other error is not reported as out of memory, and ends the worker', as
 })
 
 test('requesting a round again returns the same messages, sorted by sender', async () => {
-  const crowd = openCrowdHere(2)
+  const crowd = openLocalCluster(2)
   const order = { scenario: scenarioOf({ nodes: 5, params: { stagger: true } }), rounds: 4 }
   const { calls } = await columnFrom(crowd, order)
   expect([...calls].filter((_, place) => place % 2 === 0)).toEqual([0, 1, 2, 3, 4])
@@ -69,7 +69,7 @@ test('requesting a round again returns the same messages, sorted by sender', asy
 })
 
 test('a worker computes the theoretical spread', async () => {
-  const crowd = openCrowdHere(1)
+  const crowd = openLocalCluster(1)
   expect(await crowd.computeTheory(9, { exchange: 'pull', fanout: 2 })).toEqual(spreadTheory(9, 'pull', 2))
   crowd.dispose()
 })
