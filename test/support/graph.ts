@@ -25,13 +25,14 @@ export function stageOf(run, view = {}, t = en) {
 /** Draws the current moment, once the layout has settled and the messages' contents have loaded. */
 export async function drawGraph(run, view = {}, t = en) {
   const staging = stageOf(run, view, t).settle()
-  for (;;) {
+  for (let fetches = 0; fetches <= run.details.capacity; fetches++) {
     const { version } = run.details
     const input = readGraphInput(run, staging, { t, beside: null, pointed: null, sideA: null })
     const [ground, front] = [graphBackground(input), graphForeground(input)]
     await run.details.idle()
     if (run.details.version === version) return { input, ground, front }
   }
+  throw new Error('the graph keeps fetching details')
 }
 
 export const labelsOf = (shapes) => shapes.filter(({ shape }) => shape === 'label')

@@ -1,6 +1,7 @@
 /**
  * Tracks how one timestamp of one member spreads: who had it when, and from whom. A node is infected from the
- * first message that carries this stamp or a newer one until it goes down or removes the member.
+ * first message that carries this stamp or a newer one until it goes down, removes the member or accepts an
+ * older stamp.
  */
 
 import { REMOVED } from '../../core/belief.ts'
@@ -195,7 +196,9 @@ function readRound(
     about: member,
     down: (tick, node, _reason, at) => end(node, tick, at),
     learn(tick, node, _member, learned, from, seq, at) {
-      if (learned < stamp || byNode[node]?.at(-1)?.until === null) return
+      // In SWIM's paper, a dead member can come back with an older incarnation.
+      if (learned < stamp) return end(node, tick, at)
+      if (byNode[node]?.at(-1)?.until === null) return
       const cause = { node, tick, from, seq, stamp: learned, offset: { round, at } }
       const infection = infectionOf(trace, byNode, cause, member)
       byNode[node]?.push({ infection, untilTick: NEVER, until: null })
