@@ -1,5 +1,5 @@
 import { violations } from './axe.ts'
-import { showView } from './controls.ts'
+import { showView, startComparing } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 test('a run is shown beside a comparison run that differs in one thing, and both share a cursor', async ({
@@ -8,7 +8,7 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await openPage(page)
   await call(page, 'step', 4)
   const digest = await call(page, 'digest')
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await startComparing(page)
   await page.getByText('Change something else').click()
   await page.getByLabel('What if this were different').selectOption('tFailMs')
   await page.getByLabel('Value').fill('1000')
@@ -62,7 +62,7 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await call(page, 'step', 40)
   await showView(page, 'matrix')
   const toggle = page.getByRole('button', { name: 'Compare', exact: true })
-  await toggle.click()
+  await startComparing(page)
   const suggestion = page.getByRole('button', { name: /^Protocol: SWIM/ })
   await expect(suggestion).toBeVisible()
   expect(await violations(page)).toEqual([])
@@ -100,6 +100,7 @@ test('clusters of up to 256 nodes can be compared, and larger ones say why not',
   await call(page, 'load', { nodes: 257 })
   await expect(page.locator('.compare')).toHaveCount(0)
   const toggle = page.getByRole('button', { name: 'Compare', exact: true })
+  await page.locator('.more-views').click()
   await expect(toggle).toBeDisabled()
   await toggle.press('Enter')
   await expect(page.getByText(/^Compare needs every message.* up to 256 nodes\.$/)).toBeVisible()

@@ -13,6 +13,11 @@ export async function showView(page: Page | Frame, view: string, place: 'first' 
   await head.locator('.views-menu button').nth(MENU_VIEWS.indexOf(view)).click()
 }
 
+export async function startComparing(page: Page) {
+  await page.locator('.head-first .more-views').click()
+  await page.locator('.compare-button').click()
+}
+
 export async function toggleSecondView(page: Page) {
   await page.locator('.head-first .more-views').click()
   await page.getByRole('button', { name: 'Second view' }).click()
@@ -27,7 +32,7 @@ const PAGES = ['playground', 'lessons', 'experiments'] as const
 
 /** Follows a link of the navigation. */
 export async function showPage(page: Page | Frame, name: (typeof PAGES)[number]) {
-  await page.locator('.navigation a').nth(PAGES.indexOf(name)).click()
+  await page.locator('.navigation > *').nth(PAGES.indexOf(name)).click()
 }
 
 /** Opens the form for a custom experiment. */

@@ -48,6 +48,8 @@ interface Whereabouts {
 async function whereabouts(page: Page): Promise<Whereabouts> {
   // The last command may still be queued. This zero-round step runs after it.
   await call(page, 'step', 0)
+  // A large cluster has no digest to compare, so the monkey goes on with a small one.
+  if ((await call(page, 'state')).nodes.length > WORKER_REGISTRY.maximumNodes) await call(page, 'load', {})
   const read = readFragment(new URL(await call(page, 'link')).hash, WORKER_REGISTRY)
   if (!read.ok) throw new Error(`the page gives a link that it would not open: ${JSON.stringify(read.error)}`)
   return { tick: (await call(page, 'state')).tick, scenario: read.value.scenario }

@@ -158,7 +158,7 @@ for (const locale of ['en', 'zh'])
     await openPage(page, `/?locale=${locale}`)
     for (const width of [320, 390, 704, 705, 800, 992, 993, 1100, 1920]) {
       await page.setViewportSize({ width, height: 800 })
-      const links = page.locator('.navigation a')
+      const links = page.locator('.navigation > *')
       await expect(links).toHaveCount(3)
       for (const control of [...(await links.all()), page.locator('.page-menu-button')])
         await expect(control, `at ${width} px`).toBeInViewport({ ratio: 1 })

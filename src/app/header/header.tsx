@@ -71,11 +71,18 @@ function Navigation() {
   const current = useStore(route, ({ page, lesson }) => (lesson === null ? page : 'lessons'))
   return (
     <nav className="navigation" aria-label={header.pages}>
-      {PAGES.map((page) => (
-        <RouteLink key={page} to={{ page }} aria-current={page === current ? 'page' : undefined}>
-          {pages[page]}
-        </RouteLink>
-      ))}
+      {PAGES.map((page) =>
+        // The other pages have pages below them, from which their link leads back.
+        page === 'playground' && page === current ? (
+          <span key={page} aria-current="page">
+            {pages[page]}
+          </span>
+        ) : (
+          <RouteLink key={page} to={{ page }} aria-current={page === current ? 'page' : undefined}>
+            {pages[page]}
+          </RouteLink>
+        ),
+      )}
     </nav>
   )
 }

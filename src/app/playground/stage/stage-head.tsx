@@ -63,6 +63,8 @@ export function StageHead({ run, openBreaking }: Props) {
     setPressed(null)
     run.viewState.set(supportedViews(run.viewState.get(), kind))
   }
+  // The button leaves the menu while it is on, so that the mode is visible.
+  const isInRow = comparing && !narrow
   const compareButton = <CompareButton run={run} explain={() => setPressed(COMPARE)} />
   return (
     <div className={two ? 'stage-head two' : 'stage-head'}>
@@ -77,7 +79,7 @@ export function StageHead({ run, openBreaking }: Props) {
       )}
       <div className="head-first">
         <ViewTabs place="first" view={view} comparing={comparing} kind={kind} choose={chooseWith(showView)}>
-          {(narrow || two) && compareButton}
+          {!isInRow && compareButton}
           {wide && !comparing && (
             <button
               type="button"
@@ -90,7 +92,7 @@ export function StageHead({ run, openBreaking }: Props) {
             </button>
           )}
         </ViewTabs>
-        {!narrow && !two && compareButton}
+        {isInRow && compareButton}
         {/* In split view, the branches go next to the first row of tabs and the other tools next to the second. */}
         {two && <OtherBranches run={run} />}
         {hasTools && !two && <RunTools run={run} openBreaking={openBreaking} branches />}
