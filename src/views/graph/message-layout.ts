@@ -54,6 +54,8 @@ export interface MessageInput extends MessagePathInput {
 const GAP = 5
 const SEARCH_STEP = 9
 const SEARCH_RINGS = 26
+/** More cards than this find no room, and the search for it takes time quadratic in their number. */
+const MAX_CARDS_PER_NODE = 4
 
 export function placeMessages(input: MessageInput): PlacedMessages {
   const { flights, frame, shownTick } = input
@@ -61,7 +63,8 @@ export function placeMessages(input: MessageInput): PlacedMessages {
     isInFlight(flight, frame, position) ||
     (flight.loss === null && flight.bornTick < position && dueAt(flight, position) === position)
   const shown = flights.filter((flight) => isShownAt(flight, shownTick) || input.isUnread(flight))
-  if (input.level === 'ring') return { cards: [], envelopes: shown }
+  if (input.level === 'ring' || shown.length > MAX_CARDS_PER_NODE * frame.nodes)
+    return { cards: [], envelopes: shown }
 
   const [start, end] = [Math.floor(shownTick), Math.ceil(shownTick)]
   const spotsAt = (tick: number): ReadonlyMap<InFlightMessage, Point | null> =>
