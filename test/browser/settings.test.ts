@@ -49,11 +49,9 @@ test("parameters use the real system's names and show the derived values", async
   for (const name of ['probe_interval', 'probe_timeout', 'suspicion_mult', 'gossip_nodes'])
     await expect(fieldOf(name)).toHaveCount(1)
   await expect(fieldOf('suspicion_mult')).toContainText('4 × 1.08 × 1 s = 4.3 s with 12 nodes')
-  await expect(fieldOf('probe_timeout'), 'differences from the real system are noted').toContainText(
-    'Real default: 500 ms',
-  )
-  await dialog.getByLabel('probe_timeout').fill('500')
-  await expect(fieldOf('probe_timeout')).not.toContainText('Real default')
+  await expect(dialog.getByLabel('probe_timeout'), 'the default is the real one').toHaveValue('500')
+  await dialog.getByText('What the presets model').click()
+  await expect(dialog.locator('.preset-models')).toContainText('memberlistVersion 0.6.')
 })
 
 test('the form shows that a large cluster is starting', async ({ page }) => {

@@ -13,7 +13,7 @@ async function runIn(page: Page, shards: number): Promise<void> {
   await page.addInitScript((most) => {
     const { postMessage } = Worker.prototype
     Worker.prototype.postMessage = function post(message, ...rest: unknown[]) {
-      if (message.type === 'begin') message.shards = Math.min(most, message.scenario.nodes)
+      if (message.method === 'begin') message.args[2] = Math.min(most, message.args[0].nodes)
       Reflect.apply(postMessage, this, [message, ...rest])
     }
   }, shards)

@@ -67,8 +67,17 @@ export function cases({
         },
       )
     })
-    .filter(({ read }) => read.ok)
+    .filter(({ read, rounds: count }) => read.ok && timerFirings(read.value, count) <= MAX_FIRINGS)
     .map(({ rounds: count, read }) => ({ rounds: count, scenario: (read as { value: Scenario }).value }))
+}
+
+/** A timer that fires more often only makes a run slow: one such case took over twenty minutes. */
+const MAX_FIRINGS = 1000
+
+/** How often the fastest periodic timer of a node fires. It does so at most once a tick. */
+function timerFirings({ params }: Scenario, rounds: number): number {
+  const periods = [params.pushPullMs, params.gossipIntervalMs, params.reconnectMs].map(Number).filter(Boolean)
+  return rounds * Math.min(params.ticksPerRound, params.roundMs / Math.min(...periods))
 }
 
 /** Values for some of the declared parameters; the others take their defaults. */

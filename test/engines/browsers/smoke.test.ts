@@ -118,7 +118,7 @@ for (const { name, program, start, documents } of ENGINES) {
         window.post ??= Worker.prototype.postMessage
         const { post } = window
         Worker.prototype.postMessage = function postMessage(message, ...rest: unknown[]) {
-          if (message.type === 'begin') message.shards = Math.min(most, message.scenario.nodes)
+          if (message.method === 'begin') message.args[2] = Math.min(most, message.args[0].nodes)
           Reflect.apply(post, this, [message, ...rest])
         }
       }, shards)
