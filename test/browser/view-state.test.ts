@@ -44,7 +44,7 @@ for (const [colorScheme, locale] of [
       expect(await violations(page), 'with no node selected').toEqual([])
       await page.locator('.chip').click()
       await page.locator('summary').click()
-      await page.getByRole('spinbutton').first().fill('1000')
+      await page.getByRole('spinbutton').first().fill('100000')
       await page.locator('.dialog-foot .prime').click()
       await expect(page.getByRole('alert')).toBeVisible()
       expect(await violations(page), 'the settings').toEqual([])
