@@ -41,6 +41,7 @@ const CHANGED: ReadonlyMap<number, string> = new Map(
     'a node that was there before it joins is told to join by an operator': [129, 131, 162, 179],
     'who leaves says so': [112, 128, 146, 152, 178, 192, 196, 197],
     'a process that remembers has nothing in flight': [102, 117, 133, 199],
+    'Pekko requests heartbeats and gossips who is unreachable': [166, 177],
     'an incarnation has 32 bits': [136, 138],
     'a silence is measured by the monotonic clock': [103, 110, 123, 145, 154, 161, 165, 175, 184],
   }).flatMap(([rule, numbers]) => numbers.map((number) => [number, rule])),

@@ -41,7 +41,8 @@ function expectedRow(run, frame, observer, member) {
     }
     case 'phi': {
       const [mean, sd] = frame.notes.map((values) => values[pair] / 1000)
-      const raw = isListed && !isSelf ? phiOf(silentMs, mean, sd, params) : null
+      // A Pekko node has no intervals for the members that it does not monitor.
+      const raw = isListed && !isSelf && mean > 0 ? phiOf(silentMs, mean, sd, params) : null
       const phi = raw === null ? null : Math.max(0, scaledPhi(raw, params.form))
       const detail = phi === null ? '' : en.format.tenths(phi)
       return {
