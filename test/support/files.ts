@@ -16,7 +16,7 @@ export function read(input: unknown): Result<Content> {
 }
 
 export const sentenceOf = ({ code, values }: InputError, messages = enLazy): string =>
-  messages.problems[code](values)
+  messages.errors[code](values)
 
 /** Returns the content, or throws the error's sentence. */
 export function contentOf(input: unknown): Content {
