@@ -35,7 +35,7 @@ function digestsHere(protocol: string, from: number, to: number): string {
 
 let script = ''
 beforeAll(async () => {
-  script = await bundle('texts.ts')
+  script = await bundle('script-digests.ts')
 })
 
 for (const { name, program, start } of ENGINES) {
