@@ -25,10 +25,10 @@ const find = async (request) =>
 
 /** Fetches the page network-first, so that a reload picks up a new version. */
 const open = async (request) => {
-  const patience = new AbortController()
-  const timer = setTimeout(() => patience.abort(), TIMEOUT_MS)
+  const deadline = new AbortController()
+  const timer = setTimeout(() => deadline.abort(), TIMEOUT_MS)
   try {
-    const answer = await fetch(request, { signal: patience.signal })
+    const answer = await fetch(request, { signal: deadline.signal })
     // Once the response has started, it may take as long as it needs.
     clearTimeout(timer)
     return answer.ok ? answer : ((await find(request)) ?? answer)

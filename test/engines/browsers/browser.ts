@@ -8,7 +8,7 @@ export const COMMANDS = {
   open: { path: 'url', name: 'WebDriver:Navigate' },
   back: { path: 'back', name: 'WebDriver:Back' },
   resize: { path: 'window/rect', name: 'WebDriver:SetWindowRect' },
-  patience: { path: 'timeouts', name: 'WebDriver:SetTimeouts' },
+  timeouts: { path: 'timeouts', name: 'WebDriver:SetTimeouts' },
   run: { path: 'execute/async', name: 'WebDriver:ExecuteAsyncScript' },
   act: { path: 'actions', name: 'WebDriver:PerformActions' },
 } as const
@@ -43,7 +43,7 @@ const TIMEOUT_MS = 120_000
 
 /** Wraps a command transport with an open session as a browser. */
 export async function steer(send: Send, close: () => Promise<void>): Promise<Browser> {
-  await send('patience', { script: TIMEOUT_MS, pageLoad: TIMEOUT_MS })
+  await send('timeouts', { script: TIMEOUT_MS, pageLoad: TIMEOUT_MS })
   const run: Browser['run'] = async (what, ...args) => {
     const script = `const done = arguments[arguments.length - 1]
       Promise.resolve().then(() => (${what})(...JSON.parse(arguments[0]))).then(

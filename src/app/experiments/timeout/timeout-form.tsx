@@ -33,14 +33,14 @@ const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
 /** Reads a pasted configuration, and asks for the cluster's size, loss, latency and pauses. */
 export function TimeoutForm({ cluster: { registry }, start }: Props) {
   const messages = useMessages()
-  const { measure, timeout, errors: problems } = messages
+  const { measure, timeout } = messages
   const id = useId()
   const question = useStore(formState, (typed) => typed.question) ?? DEFAULT_QUESTION
   const pasted = useStore(formState, (typed) => typed.pasted)
   const config = pasted?.config ?? NO_CONFIG
-  const [rejection, setRefusal] = useState<string | null>(null)
+  const [rejection, setRejection] = useState<string | null>(null)
   const change = (part: Partial<TimeoutQuestion>): void => {
-    setRefusal(null)
+    setRejection(null)
     formState.set({ question: { ...question, ...part } })
   }
   const paste = (text: string): void => {
@@ -57,7 +57,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
     if (errors.length > 0 || FIELDS.some((name) => Number.isNaN(question[name]))) return timeout.errors.fields
     const raw = timeoutPlanOf(question, registry)
     const plan = readPlan(raw, registry)
-    if (!plan.ok) return problems[plan.error.code](plan.error.values)
+    if (!plan.ok) return messages.errors[plan.error.code](plan.error.values)
     start(JSON.stringify(raw), plan.value)
     return null
   }
@@ -66,7 +66,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
       className="measure-form"
       onSubmit={(event) => {
         event.preventDefault()
-        setRefusal(submit())
+        setRejection(submit())
       }}
     >
       <section className="timeout-config">
