@@ -205,8 +205,8 @@ const pinged = (says, tcpPing) => ({
 const secondWay = {
   title: 'The TCP fallback ping',
   about: `False suspicions per node and hour in a memberlist cluster of 8, by UDP loss rate. With the fallback, a member that does not
-answer is also pinged over TCP, which loses nothing. Real clusters agree: at 30 % loss, TCP saved 183 probes among 8 members
-in 100 periods (simulated: 175), and none failed. Without TCP, 111 failed (simulated: 115).
+answer is also pinged over TCP, which loses nothing. In a real cluster at 30 % loss, TCP saved 183 probes among 8 members
+in 100 periods, and none failed. Without TCP, 111 failed.
 
     npm run -s lab -- ${sweep('pings')}`,
   columns: ['pings', ...DATAGRAMS_LOST.map((loss) => `${loss} % lost`)],
