@@ -37,7 +37,7 @@ export function goldenRows(name: string, rows: ReadonlyMap<string, () => string>
 }
 
 /** Losslessly wraps long lines at separators, so that a diff shows what changed. */
-export function fold(text: string): string {
+function fold(text: string): string {
   if (text.includes(CONTINUED)) throw new Error('a line of this text looks like a continuation line')
   return text
     .split('\n')
@@ -46,7 +46,7 @@ export function fold(text: string): string {
 }
 
 /** Reverses `fold`. */
-export function unfold(folded: string): string {
+function unfold(folded: string): string {
   return folded.replaceAll(CONTINUED, '')
 }
 
