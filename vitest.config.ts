@@ -27,13 +27,19 @@ const inNode = {
   maxWorkers: '100%',
 } as const
 
-/** Tests that start other programs run alone, one file at a time: real clusters fail when they get no CPU. */
-const serial = (name: string, folder: string, groupOrder: number): TestProjectInlineConfiguration => ({
+/** Tests that start other programs, which `globalSetup` builds once for all of them. */
+const external = (
+  name: string,
+  include: string[],
+  groupOrder: number,
+  maxWorkers: number,
+): TestProjectInlineConfiguration => ({
   test: {
     name,
-    include: [`${folder}/**/*.test.ts`],
+    include,
     sequence: { groupOrder },
-    fileParallelism: false,
+    maxWorkers,
+    globalSetup: 'test/support/build.ts',
     testTimeout: 180_000,
     hookTimeout: 180_000,
   },
@@ -52,19 +58,18 @@ const full = (): TestProjectInlineConfiguration[] => [
       ...inNode,
       name: 'properties',
       include: unitFiles.filter(usesSample),
-      env: { LAWS_RUNS: process.env.LAWS_RUNS ?? '1' },
       sequence: { groupOrder: 1 },
     },
   },
-  serial('package', 'test/package', 2),
-  serial('live', 'test/interop/live', 3),
-  serial('engines', 'test/engines/browsers', 4),
+  external('portability', ['test/{package,engines/browsers}/**/*.test.ts'], 2, 2),
+  // Real clusters mostly wait, so all files run at once. Nothing else does, because they fail when they get no CPU.
+  external('live', ['test/interop/live/**/*.test.ts'], 3, 8),
 ]
 
 // With this cache Stryker runs no test after its first mutant, and reports all the others as survivors.
 const fsModuleCache = process.env.STRYKER_MUTATOR_WORKER === undefined
 
-// `vitest` runs the unit tests with a small random sample; `vitest --mode full` runs everything else.
+// `vitest` runs the unit tests; `vitest --mode full` runs the other projects. TEST_SAMPLE sets the random sample.
 export default defineConfig(({ mode }) =>
   mergeConfig(vite, {
     test: { experimental: { fsModuleCache }, ...(mode === 'full' ? { projects: full() } : unit) },

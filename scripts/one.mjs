@@ -12,14 +12,14 @@ if (which === undefined)
   )
 
 const path = which.replaceAll('\\', '/').replace(/^\.\//, '')
-const fullSample = { LAWS_RUNS: process.env.LAWS_RUNS ?? '1' }
+process.env.TEST_SAMPLE ??= '1'
 
 /** Vitest succeeds when a name matches no test, so its report is checked. */
 const runByName = () => {
   const report = inProject('.cache/test-one.json')
   rmSync(report, { force: true })
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
-  if (!vitest(['-t', which, ...reporters, ...rest], fullSample)) return false
+  if (!vitest(['-t', which, ...reporters, ...rest])) return false
   return JSON.parse(readFileSync(report, 'utf8')).numPassedTests > 0 || giveUp(`No test matches "${which}".`)
 }
 
@@ -27,7 +27,7 @@ const run = () => {
   if (path.startsWith('test/browser')) return playwright([path, ...rest])
   if (/^test\/(interop\/live|package|engines\/browsers)\b/.test(path))
     return vitest(['--mode', 'full', path, ...rest])
-  return existsSync(inProject(path)) ? vitest([path, ...rest], fullSample) : runByName()
+  return existsSync(inProject(path)) ? vitest([path, ...rest]) : runByName()
 }
 
 install()

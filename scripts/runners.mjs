@@ -2,12 +2,9 @@
 import { ensureBrowser } from './browser.mjs'
 import { runTool } from './project.mjs'
 
-/**
- * @param {readonly string[]} args
- * @param {NodeJS.ProcessEnv} env
- */
-export const vitest = (args, env = {}) =>
-  runTool('node_modules/vitest/vitest.mjs', ['run', '--allowOnly=false', ...args], { env })
+/** @param {readonly string[]} args */
+export const vitest = (args) =>
+  runTool('node_modules/vitest/vitest.mjs', ['run', '--allowOnly=false', ...args])
 
 /** @param {readonly string[]} args */
 export const playwright = (args) => {

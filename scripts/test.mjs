@@ -4,10 +4,18 @@ import { install } from './install.mjs'
 import { runTool } from './project.mjs'
 import { playwright, vitest } from './runners.mjs'
 
+const isFull = process.argv.includes('--full')
+if (isFull) process.env.TEST_SAMPLE ??= '0.1'
+
+/** @param {string} name */
+const project = (name) => () => vitest(['--mode', 'full', '--project', name])
+
 /** @type {Record<string, () => boolean | 'no browser'>} */
-const steps = process.argv.includes('--full')
+const steps = isFull
   ? {
-      'Node, real clusters, Firefox and WebKit': () => vitest(['--mode', 'full']),
+      [`Property tests and statistics (sample ${process.env.TEST_SAMPLE})`]: project('properties'),
+      'The package, Firefox and WebKit': project('portability'),
+      'Real clusters': project('live'),
       'Chromium tests (test/browser, not tagged @smoke)': () => playwright(['--grep-invert', '@smoke']),
     }
   : {

@@ -11,7 +11,8 @@ permissions:
 jobs:
   full:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    # The full sample takes about an hour on two cores.
+    timeout-minutes: 120
     # .ci/run installs Debian's browsers, Serf, Redis and Alertmanager, and needs to be root for that.
     container:
       image: node:20-bookworm
@@ -21,3 +22,5 @@ jobs:
       # The checkout belongs to another user than the container's root, and the package tests clone it.
       - run: git config --global --add safe.directory '*'
       - run: .ci/run
+        env:
+          TEST_SAMPLE: 1

@@ -7,15 +7,16 @@ import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { drawListingCase, PROTOCOL_LISTINGS } from '../support/listings.ts'
 import { drawScenario } from '../support/numbered-scenarios.ts'
 import { digestOf, endTick, play } from '../support/play.ts'
+import { IS_NIGHTLY, share } from '../support/sample.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 // Node runs hundreds of such scenarios through the same worker code (test/invariants). These check real workers.
-const SCENARIOS = 20
-const ACTED = 8
-/** Fuzzed scenarios, of any protocol. */
+const SCENARIOS = share(20, 5)
+const ACTED = share(8, 3)
+/** Enough fuzzed scenarios to include every protocol. By day only the first of each protocol runs. */
 const SCHEDULES = 36
 /** Scenarios per protocol that has a script. */
-const TOLD = 2
+const SCRIPTED = share(2)
 
 test.describe.configure({ timeout: 600_000 })
 
@@ -32,11 +33,12 @@ test(`${SCENARIOS} random scenarios give the same digest in workers and on one t
   }
 })
 
-test(`${SCHEDULES} fuzzed scenarios of any protocol give the same digest`, async ({ page }) => {
+test('fuzzed scenarios of every protocol give the same digest', async ({ page }) => {
   await openPage(page)
   const seen = new Set<string>()
   for (let number = 0; number < SCHEDULES; number++) {
     const { scenario, rounds } = generateFuzzCase(7, number, WORKER_REGISTRY)
+    if (seen.has(scenario.protocol) && !IS_NIGHTLY) continue
     seen.add(scenario.protocol)
     await call(page, 'load', scenario)
     await call(page, 'step', rounds)
@@ -50,10 +52,10 @@ test('scripted nodes, in full or mixed clusters, give the same digest without br
   page,
 }) => {
   await openPage(page)
-  for (const told of PROTOCOL_LISTINGS)
-    for (let number = 0; number < TOLD; number++) {
-      const { scenario, rounds } = drawListingCase(told, 18, number)
-      const code = { text: told.text, members: number % 2 === 0 ? '' : '1-3' }
+  for (const [index, listing] of PROTOCOL_LISTINGS.entries())
+    for (let number = 0; number < SCRIPTED; number++) {
+      const { scenario, rounds } = drawListingCase(listing, 18, number)
+      const code = { text: listing.text, members: (index + number) % 2 === 0 ? '' : '1-3' }
       await call(page, 'load', { ...scenario, code })
       await call(page, 'step', rounds)
       const expected = digestOf(play(scenario, rounds))

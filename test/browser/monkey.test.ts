@@ -2,6 +2,7 @@ import { readFragment } from '../../src/session/share/link.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { digestOf, play } from '../support/play.ts'
+import { share } from '../support/sample.ts'
 import { showView } from './controls.ts'
 import { call as callApi, expect, openPage, type Page, test } from './fixture.ts'
 import { createMonkey, returnToPlayground } from './monkey.ts'
@@ -10,7 +11,7 @@ import { createMonkey, returnToPlayground } from './monkey.ts'
  * For a longer or different session: `MONKEY_EVENTS=20000 MONKEY_SEED=7 npm run test:one --
  * test/browser/monkey.test.ts`
  */
-const EVENTS = Number(process.env.MONKEY_EVENTS ?? 750)
+const EVENTS = Number(process.env.MONKEY_EVENTS ?? share(750, 250))
 const SEED = Number(process.env.MONKEY_SEED ?? 1)
 /** The number of events between comparisons of the run. */
 const VISIT = 250
@@ -18,7 +19,7 @@ const VISIT = 250
  * The same events achieve less on a slow machine, or in a lesson, which pauses the run. If too little was
  * done or compared, the monkey continues up to this limit.
  */
-const MAX_EVENTS = 3 * EVENTS
+const MAX_EVENTS = Math.max(2250, 3 * EVENTS)
 /** The interval between progress checks. */
 const GLANCE = 10
 /** The most node-rounds that one single-thread comparison computes. */
@@ -28,7 +29,7 @@ const MAX_NODE_ROUNDS = 12_000
  */
 const MORE_ROUNDS = 10
 
-test.describe.configure({ timeout: 120_000 + EVENTS * 1000 })
+test.describe.configure({ timeout: 120_000 + MAX_EVENTS * 350 })
 // Report a missing control promptly, rather than when the whole test times out.
 test.use({ hasTouch: true, actionTimeout: 60_000 })
 

@@ -1,12 +1,13 @@
 import { generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { digestOf, play } from '../support/play.ts'
+import { share } from '../support/sample.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 /**
  * Fuzzed scenarios of any protocol, per worker count. test/invariants/shards.test.ts runs many more in Node.
  */
-const FUZZ_RUNS = 6
+const FUZZ_RUNS = share(6, 2)
 
 /** Makes every cluster on the page use this many workers, or one per node if there are fewer nodes. */
 async function runIn(page: Page, shards: number): Promise<void> {

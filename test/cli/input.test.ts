@@ -10,6 +10,7 @@ import { runCli } from '../../src/cli/program.ts'
 import { spreadsheetCsv } from '../../src/experiments/csv.ts'
 import { createSimulation, simulate } from '../../src/index.ts'
 import { RULES_EDITION } from '../../src/sim/core/digest.ts'
+import { measured } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { sample, sampleJson, samplePath } from '../support/files.ts'
 
@@ -121,7 +122,7 @@ describe('under a cap on memory and time, the command refuses', () => {
     return path
   }
 
-  test.each<[string, string, () => string, string]>([
+  measured.each<[string, string, () => string, string]>([
     [
       '5,000 cells of a million trials',
       'sweep',

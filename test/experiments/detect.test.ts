@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { DetectReport } from '../../src/experiments/detect.ts'
 import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
-import { IS_FULL, measured, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, measured, nightly, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
 const detect = async (line: string): Promise<DetectReport> => {
@@ -10,9 +10,6 @@ const detect = async (line: string): Promise<DetectReport> => {
   expect(stderr).toBe('')
   return JSON.parse(stdout) as DetectReport
 }
-/** `npm test` runs few trials, so their mean gets a few standard errors of extra tolerance. */
-const slack = ({ sd = 0 } = {}, trials: number, wanted: number): number =>
-  IS_FULL ? 0 : (100 * 3 * sd) / Math.sqrt(trials) / wanted
 const within = (found: number | undefined, wanted: number, percent: number): void => {
   expect(found).toBeGreaterThan(wanted * (1 - percent / 100))
   expect(found).toBeLessThan(wanted * (1 + percent / 100))
@@ -23,12 +20,12 @@ describe('a simulated memberlist cluster detects failures like a real one', () =
     'of eight members: the first after 2.07 periods, all after 6.22',
     async () => {
       // Late nacks make a rare trial very long, so the standard deviation needs many.
-      const trials = IS_FULL ? 1000 : 40
+      const trials = 1000
       const { firstSuspicion, allDead, unfinished } = await detect(
         `--protocol swim --nodes 8 --trials ${trials} --seed 1 --param dialect=memberlist --quiet-rounds 1`,
       )
-      within(firstSuspicion?.mean, 2.07, 10 + slack(firstSuspicion ?? {}, trials, 2.07))
-      within(allDead?.mean, 6.22, 10 + slack(allDead ?? {}, trials, 6.22))
+      within(firstSuspicion?.mean, 2.07, 10)
+      within(allDead?.mean, 6.22, 10)
       // One trial of the real cluster had a standard deviation of 0.71 in both.
       for (const { sd } of [firstSuspicion, allDead] as { sd: number }[]) {
         expect(sd).toBeGreaterThan(0.5)
@@ -52,19 +49,19 @@ describe('a simulated memberlist cluster detects failures like a real one', () =
 })
 
 describe('SWIM with lock-step periods and random targets', () => {
-  for (const [nodes, periods] of [
-    [4, 1.421],
-    [8, 1.515],
-    [32, 1.567],
+  for (const [nodes, periods, when] of [
+    [4, 1.421, measured],
+    [8, 1.515, measured],
+    [32, 1.567, nightly],
   ] as const)
-    measured(
+    when(
       `detects a failure among ${nodes} nodes in the ${periods}th period on average`,
       async () => {
-        const trials = IS_FULL ? 2000 : Math.round(320 / nodes)
+        const trials = 2000
         const { firstDetection } = await detect(
           `--protocol swim --nodes ${nodes} --trials ${trials} --rounds 9 --quiet-rounds 1`,
         )
-        within(firstDetection?.mean, periods, 3 + slack(firstDetection ?? {}, trials, periods))
+        within(firstDetection?.mean, periods, 3)
       },
       3 * TIMEOUT_MS,
     )

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { measureStaleness } from '../../src/experiments/false-positives.ts'
 import { measureSpread } from '../../src/experiments/spread.ts'
-import { IS_FULL, measured, share, TIMEOUT_MS } from '../support/cases.ts'
+import { measured, nightly, share, TIMEOUT_MS } from '../support/cases.ts'
 
 interface Row {
   readonly n: number
@@ -47,7 +47,7 @@ for (const [row, params] of Object.entries(ways))
       const maxTrials = TRIALS.get(n)
       if (maxTrials === undefined) continue
       const trials = share(maxTrials)
-      measured(
+      nightly(
         `are ${mean_rounds} for ${n} nodes`,
         () => {
           const { mean } = spreadOf(n, trials, params)
@@ -70,24 +70,23 @@ describe('the spread of a timestamp', () => {
   measured('varies among three nodes: push takes two rounds, three, or more', () => {
     // The origin infects one of two; then both senders miss the third with probability 1/4.
     const expected = 1 + 1 / (1 - 1 / 4)
-    const trials = IS_FULL ? 1000 : 200
+    const trials = 1000
     const { mean, sd } = spreadOf(3, trials, ways['push-sync'])
     expect(Math.abs(mean - expected)).toBeLessThan((4 * sd) / Math.sqrt(trials))
   })
 
   measured('is faster when a reply carries what the call has just brought', () => {
-    const trials = IS_FULL ? 60 : 16
+    const trials = 60
     const fast = spreadOf(50, trials, { ...gossip, exchange: 'push-pull' })
     const published = spreadOf(50, trials, ways['pushpull-sync'])
-    // In `npm test` each mean may be off by chance.
-    const tolerance = 0.25 * Math.sqrt(60 / trials)
+    const tolerance = 0.25
     expect(Math.abs(fast.mean - 5.0)).toBeLessThan(tolerance)
     expect(Math.abs(published.mean - 5.7)).toBeLessThan(tolerance)
     expect(fast.mean).toBeLessThan(published.mean)
   })
 })
 
-const ROUNDS = IS_FULL ? 800 : 200
+const ROUNDS = 800
 
 describe('the fraction of healthy pairs marked stale at T_fail = 5 rounds', () => {
   for (const { n, share } of figures.false_staleness.rows.filter(({ n: nodes }) => nodes >= 8 && nodes < 100))
@@ -96,7 +95,7 @@ describe('the fraction of healthy pairs marked stale at T_fail = 5 rounds', () =
       () => {
         const measured = measureStaleness(n, 5, ROUNDS, 1)
         if (!measured.ok) throw new Error(measured.error.code)
-        expect(Math.abs(measured.value.share / share - 1)).toBeLessThan(0.08 * Math.sqrt(800 / ROUNDS))
+        expect(Math.abs(measured.value.share / share - 1)).toBeLessThan(0.08)
       },
       TIMEOUT_MS,
     )

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { detectInLargeCluster } from '../../src/experiments/detect.ts'
-import { IS_FULL, measured } from '../support/cases.ts'
+import { IS_FULL, nightly } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
 /** Three hundred failures in a large cluster take half a minute, and longer on a busy machine. */
@@ -44,7 +44,7 @@ test('a node that already believed the victim dead does not count as detecting i
 })
 
 // Spreading a death costs memberlist many messages, so its cluster is smaller.
-measured.each([
+nightly.each([
   [1000, 'paper'],
   [256, 'memberlist'],
 ])(

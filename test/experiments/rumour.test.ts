@@ -1,13 +1,13 @@
 /**
  * Reproduces tables 1, 2 and 3 of Demers et al. (1987) for 1,000 nodes: s within 10 %, m within 5 % and the
- * last delivery within half a cycle, plus the sampling error of so few trials. LAWS_RUNS=10 runs ten times as
+ * last delivery within half a cycle, plus the sampling error of so few trials. TEST_SAMPLE=10 runs ten times as
  * many.
  */
 import { describe, expect, test } from 'vitest'
 import { measureRumour } from '../../src/experiments/rumour.ts'
 import type { Summary } from '../../src/experiments/statistics.ts'
 import type { Params } from '../../src/sim/core/parameter.ts'
-import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
+import { nightly, share, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
 const NODES = 1000
@@ -77,8 +77,8 @@ function expectPrinted(
 
 describe.each(TABLES)('$name', ({ params, rows }) => {
   for (const { k, s, m, tLast, trials: full = TRIALS } of rows) {
-    const trials = Math.max(2, share(full))
-    measured(
+    const trials = share(full, full)
+    nightly(
       `k = ${k}, ${trials} trials: ${showsNone(s, trials) ? s : `no more than ${s}`} are left over, at the cost and in the time that are printed`,
       () => {
         const found = measureRumour(NODES, trials, 1, { ...params, k } as Params)

@@ -7,7 +7,7 @@ import { sweepRows } from '../../src/experiments/sweep/table.ts'
 import { runSweepBlock } from '../../src/experiments/sweep/task.ts'
 import { createRng } from '../../src/sim/core/rng.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { measured, TIMEOUT_MS } from '../support/cases.ts'
+import { nightly, TIMEOUT_MS } from '../support/cases.ts'
 
 /** The row of one outcome, under a plan with one cell. */
 function measure(raw: object, seed: number, outcome: string) {
@@ -28,7 +28,7 @@ function shareOf(raw: object, outcome: string, truth: number): number {
   }).length
 }
 
-measured(
+nightly(
   'of 200 plans with a known answer 90 ± 5 % have it in their interval',
   () => {
     // With two nodes and T_fail = 20, the survivor marks the other stale 21 ticks after the start of that

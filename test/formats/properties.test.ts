@@ -203,7 +203,7 @@ function mutateBytes(rng: Rng, bytes: Buffer): Buffer {
 }
 
 test('a damaged file opens or gets a whole sentence in each language', { timeout: TIMEOUT_MS }, () => {
-  const rng = createRng(Number(process.env.LAWS_SEED ?? 1), 0, 0, 'mutate')
+  const rng = createRng(Number(process.env.TEST_SEED ?? 1), 0, 0, 'mutate')
   const codes = new Set<string>()
   for (let i = Math.max(1000, share(10_000)); i > 0; i--) {
     const original = pick(rng, ...ORIGINALS)

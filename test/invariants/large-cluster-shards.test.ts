@@ -4,7 +4,7 @@ import { describe, test } from 'vitest'
 import { shardsFor } from '../../src/session/samples/runner.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
-import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, measured, share, TIMEOUT_MS } from '../support/cases.ts'
 import { columnFrom, openLocalCluster } from '../support/crowd.ts'
 import { invariant } from '../support/invariant.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -41,7 +41,7 @@ function expectAgreement({ scenario, rounds }: Case): Promise<void> {
 describe.each(registry.protocols)('a large cluster of $name is the same when sharded', ({ name }) => {
   invariant(
     'under random faults',
-    share(100),
+    IS_FULL ? share(100) : 1,
     { protocols: [name], actions: 16 },
     expectAgreement,
     5 * TIMEOUT_MS,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Question } from '../../src/lessons/lesson.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
-import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
+import { measured, nightly, share, TIMEOUT_MS } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 const SEEDS = share(100)
@@ -23,7 +23,9 @@ for (const { name, load } of LESSONS)
       const { minPercent } = question.claim
       const scenario = scenarioOf(question.scenario)
 
-      measured(
+      // Any sample can refute a claim about every seed. A percentage needs the whole hundred.
+      const when = minPercent === 100 ? measured : nightly
+      when(
         `claims of question ${at + 1} what holds in ${minPercent} of 100 seeds`,
         {
           timeout: TIMEOUT_MS,

@@ -6,7 +6,7 @@
 import { describe, expect } from 'vitest'
 import { DEAD } from '../../src/sim/core/belief.ts'
 import { HEALTH } from '../../src/sim/protocols/swim/state.ts'
-import { measured, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_NIGHTLY, measured, TIMEOUT_MS } from '../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'
 
 interface Found {
@@ -82,7 +82,8 @@ const meanOf = (runs: readonly Found[], what: keyof Found): number =>
   runs.reduce((sum, found) => sum + found[what], 0) / runs.length
 
 describe('with datagram loss, as in the real library,', () => {
-  measured.for(REAL)(
+  // By day only the library's default configuration runs.
+  measured.for(REAL.filter(([awareness, dynamic]) => IS_NIGHTLY || (awareness && dynamic)))(
     'members with awareness %s and dynamic suspicion %s have similar false positive rates in %o',
     { timeout: TIMEOUT_MS },
     ([awareness, dynamicSuspicion, cluster, real]) => {

@@ -6,7 +6,7 @@ import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { mutateLink } from '../support/mutated-links.ts'
 import { viewStateFrom } from '../support/view-state.ts'
 
-/** LAWS_RUNS=50 raises this to a million. */
+/** TEST_SAMPLE=50 raises this to a million. */
 const LINKS = share(20_000)
 
 const sentence = `${LINKS} mutated links are read or refused, and never throw`

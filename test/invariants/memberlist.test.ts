@@ -7,7 +7,7 @@ import { DEAD, LIVE, SUSPECT } from '../../src/sim/core/belief.ts'
 import type { Protocol } from '../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { PlainState } from '../../src/sim/protocols/swim/state.ts'
-import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
+import { measured, nightly, share, TIMEOUT_MS } from '../support/cases.ts'
 import { playPlanted } from '../support/planted.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'
 import { watch } from '../support/watch.ts'
@@ -41,7 +41,7 @@ function failures(params: object, seed: number) {
 describe('with datagram loss', () => {
   const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length
 
-  measured(
+  nightly(
     'as many probes fail: of 8 members at 30 % 111 in 100 periods, and with streams none, which save 183',
     { timeout: TIMEOUT_MS },
     () => {
@@ -70,7 +70,7 @@ describe('after a partition that outlasts the retention of dead members', () => 
     seeds.filter((seed) => areTogether(clusterOf(12, {}, [cut(400, '0-5', rounds)], seed), 120)).length
 
   // Four trials each show only that this is the usual outcome, as it is here.
-  measured(
+  nightly(
     'two halves stay apart, and after a short one they heal: 4 of 4 after 12 s, 0 of 4 after 30 s',
     {
       timeout: TIMEOUT_MS,

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Run } from '../../src/session/session.ts'
+import { share } from '../support/cases.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -42,7 +43,7 @@ test('undoing every change and redoing it passes through the same scenarios and 
         expect(momentOf(run)).toEqual(last)
       }
     }),
-    { numRuns: 100 },
+    { numRuns: share(100, 15) },
   )
 })
 

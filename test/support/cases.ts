@@ -1,31 +1,24 @@
 import { test } from 'vitest'
+import { IS_FULL, IS_NIGHTLY, SAMPLE, share } from './sample.ts'
 
-/**
- * The share of their random cases that the tests try: a small one in `npm test`, all of them in `npm run test:full`.
- * LAWS_RUNS sets another, for example 50 for a long search.
- */
-const FACTOR = Number(process.env.LAWS_RUNS ?? 0.03)
-
-export const IS_FULL = FACTOR >= 1
+export { IS_FULL, IS_NIGHTLY, share }
 
 /** A test that needs many trials or a very large cluster. It runs in the full suite only. */
 export const measured = test.runIf(IS_FULL)
 
+/** A statistical test whose bound holds only for a sample that is too slow for the full suite. */
+export const nightly = test.runIf(IS_NIGHTLY)
+
 /** A test's timeout, which grows with the sample. */
-export const TIMEOUT_MS = 60_000 * Math.max(1, FACTOR)
+export const TIMEOUT_MS = 60_000 * Math.max(1, SAMPLE)
 
 export const CASES = {
   /** A property of a single function. */
-  plain: Math.max(25, share(200)),
+  plain: share(200, 25),
   /** An invariant over a whole run. */
   law: share(120),
   /** An invariant that needs several runs of one scenario. */
   costly: share(40),
-}
-
-/** How many of `count` cases to try in this run: at least one. */
-export function share(count: number): number {
-  return Math.max(1, Math.round(count * FACTOR))
 }
 
 /** All of these similar cases in the full suite, and otherwise `count` of them, evenly spread. */

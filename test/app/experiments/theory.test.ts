@@ -5,7 +5,7 @@ import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { sweepRows } from '../../../src/experiments/sweep/table.ts'
 import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
-import { IS_FULL, measured, TIMEOUT_MS } from '../../support/cases.ts'
+import { IS_FULL, nightly, TIMEOUT_MS } from '../../support/cases.ts'
 
 const expected = (raw: object, outcome = 'allKnow') => {
   const across = { name: 'nodes', values: [2, 3] }
@@ -69,7 +69,7 @@ test('false positives stay below the theoretical bound, and close to it where th
   }
 })
 
-measured(
+nightly(
   'SWIM notices a death as soon as theory says',
   () => {
     const across = { name: 'nodes', values: [2, 4, 8] }

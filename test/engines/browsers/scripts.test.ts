@@ -1,7 +1,9 @@
 /** Scripts give the same results in Firefox and WebKit as in Node, including faulty and hostile ones. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findProgram } from '../../../scripts/programs.mjs'
+import { HOSTILE_SCRIPTS } from '../../support/hostile-scripts.ts'
 import { PROTOCOL_LISTINGS } from '../../support/listings.ts'
+import { share } from '../../support/sample.ts'
 import { bundle } from '../bundle.ts'
 import { exitsOf, inBrief, listingDigests } from '../script-digests.ts'
 import type { Browser } from './browser.ts'
@@ -19,8 +21,9 @@ const ENGINES = [
   { name: 'Firefox', program: findProgram('firefox'), start: startFirefox },
   { name: 'WebKit', program: findProgram('webkit'), start: startWebKit },
 ]
-const FUZZ_RUNS = Number(process.env.FUZZ_RUNS ?? 10)
-const ENDS = Number(process.env.ENDS ?? 400)
+const FUZZ_RUNS = share(10, 3)
+/** Every hostile script, and then mistyped ones. */
+const ENDS = HOSTILE_SCRIPTS.length + share(210, 50)
 /** A batch size that stays within the timeouts. */
 const PART = 50
 

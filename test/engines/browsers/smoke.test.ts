@@ -2,7 +2,6 @@ import { mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { buildIfNeeded } from '../../../scripts/build.mjs'
 import { findProgram } from '../../../scripts/programs.mjs'
 import { generateFuzzCase } from '../../../src/experiments/fuzz/fuzz-case.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
@@ -10,6 +9,7 @@ import { MENU_VIEWS, VIEW_NAMES } from '../../browser/controls.ts'
 import { cli } from '../../support/cli.ts'
 import { drawScenario } from '../../support/numbered-scenarios.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
+import { share } from '../../support/sample.ts'
 import { expectAsInOneThread, LARGE_SCENARIOS, recordResponses } from '../../support/worker-agreement.ts'
 import type { Browser } from './browser.ts'
 import { startFirefox } from './firefox.ts'
@@ -43,8 +43,8 @@ const ENGINES = [
 
 const ROUNDS = 12
 // These check each engine's real workers; scripts.test.ts compares many more runs in its JavaScript engine.
-const CASES = 12
-const SHARDED = 4
+const CASES = share(12, 4)
+const SHARDED = share(4, 2)
 const KILLED = { nodes: 12, seed: 7, actions: [{ at: 20, kind: 'kill', node: 3 }] }
 const PLAN = {
   measure: 'noticing',
@@ -63,7 +63,6 @@ let made: string | null = null
 
 let site: Awaited<ReturnType<typeof serveWatched>>
 beforeAll(async () => {
-  expect(buildIfNeeded(), 'the page can be built').toBe(true)
   site = await serveWatched()
 })
 afterAll(() => site?.close())

@@ -12,7 +12,7 @@ import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { compile } from '../../../src/sim/script/program.ts'
-import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
+import { IS_FULL, share, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 
 function living(text: string): Scenario {
   const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
@@ -122,13 +122,13 @@ describe('checking a script against the invariants', () => {
     expect(new Set(MENDS.map(([name]) => name))).toEqual(new Set(TASKS.map(({ name }) => name)))
   })
 
-  test.each(MENDS)(
+  test.each(someOf(MENDS, 4))(
     'the simple fix for exercise “%s” is accepted: “%s” replaced by “%s”',
     (name, from, to) => {
       const task = TASKS.find((one) => one.name === name)
       const text = task ? plantBug(TIMESTAMPS, task) : ''
       expect(text).toContain(from)
-      expect(firstViolation(text.replace(from, to), IS_FULL ? 100 : 10)).toBeNull()
+      expect(firstViolation(text.replace(from, to), share(100, 10))).toBeNull()
     },
     TIMEOUT_MS,
   )

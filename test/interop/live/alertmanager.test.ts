@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ALERTMANAGER, type Manager, startManager } from './support/alertmanager.ts'
 import {
-  build,
   endAll,
   freePorts,
   joinThrough,
@@ -28,7 +27,6 @@ describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two of our no
     }, 60)
 
   beforeAll(async () => {
-    await build()
     const first = await startManager('m1')
     await soon(async () => expect(await first.peers()).toHaveLength(1))
     managers = [first, await startManager('m2', first)]

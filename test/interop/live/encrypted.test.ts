@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { build, endAll, endOf, joinThrough, type Ours, soon } from './support/processes.ts'
+import { endAll, endOf, joinThrough, type Ours, soon } from './support/processes.ts'
 import { type Agent, SERF, startAgent } from './support/serf.ts'
 
 const keyOf = (fill) => Buffer.alloc(16, fill).toString('base64')
@@ -14,7 +14,6 @@ describe.skipIf(SERF === undefined)('our node in an encrypted Serf cluster', () 
     }, 60)
 
   beforeAll(async () => {
-    await build()
     first = await startAgent('s1', undefined, ['-encrypt', keyOf(1)])
     await soon(async () => expect(await first.members()).toEqual({ s1: 'alive' }))
     second = await startAgent('s2', first, ['-encrypt', keyOf(1)])

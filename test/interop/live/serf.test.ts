@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bandOf } from './support/band.ts'
 import {
-  build,
   endAll,
   freePorts,
   joinThrough,
@@ -74,7 +73,6 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
     )
 
   beforeAll(async () => {
-    await build()
     const first = await startAgent('a1')
     await soon(() => expect(first.logLines('agent: Serf agent starting|Serf agent running')).not.toEqual([]))
     agents = [first, ...(await Promise.all(['a2', 'a3'].map((name) => startAgent(name, first))))]

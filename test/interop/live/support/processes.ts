@@ -80,11 +80,6 @@ export interface Ours extends Talker {
 
 const LIVE = fileURLToPath(new URL('../../../../scripts/live.mjs', import.meta.url))
 
-/** Builds our node's program up front, so that no node has to build it on start. */
-export async function build(): Promise<void> {
-  await once(talk('build', process.execPath, [LIVE, '--help']).process, 'exit')
-}
-
 /** Starts one of our nodes, which joins through a local port. */
 export function joinThrough(port: number, name: string, at: number, flags: readonly string[] = []): Ours {
   const words = ['join', `127.0.0.1:${port}`, '--name', name, '--bind', `127.0.0.1:${at}`, '--json']

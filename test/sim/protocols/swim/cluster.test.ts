@@ -8,7 +8,7 @@ import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engin
 import { enqueue } from '../../../../src/sim/protocols/swim/broadcast-queue.ts'
 import { CONFLICTS, type PlainState } from '../../../../src/sim/protocols/swim/state.ts'
 import { aliveUpdate } from '../../../../src/sim/protocols/swim/update.ts'
-import { IS_FULL, measured, share, TIMEOUT_MS } from '../../../support/cases.ts'
+import { IS_FULL, measured, nightly, share, TIMEOUT_MS } from '../../../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../../../support/play.ts'
 
 const MEMBERLIST = { dialect: 'memberlist' }
@@ -34,7 +34,7 @@ function infectedAfter(nodes: number, periods: number, trials: number): number {
 }
 
 describe('dissemination', () => {
-  measured(
+  nightly(
     'reaches as many in λ ln n periods as the paper says',
     () => {
       for (const nodes of [8, 32])

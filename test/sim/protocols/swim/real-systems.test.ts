@@ -4,6 +4,7 @@ import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.ts
 import { swim } from '../../../../src/sim/protocols/swim.ts'
 import { emptyFrame, foldFrame } from '../../../../src/sim/trace/frame.ts'
 import { readEvents } from '../../../../src/sim/trace/reader.ts'
+import { measured } from '../../../support/cases.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 import { watch } from '../../../support/watch.ts'
 
@@ -20,24 +21,27 @@ test.each(swim.presets)('the preset $name meets its own timing assumptions', ({ 
   expect(swim.checkTiming(scenarioOf({ protocol: 'swim', params }).params)).toBe(null)
 })
 
-test('ten memberlist nodes cut in halves for 12 s still list about 6.2 members, and usually reunite', () => {
-  const runs = seeds(36).map((seed) => {
-    // The result follows the cycle of the probe order, so the cut starts at every phase of it.
-    const start = 9 + seed
-    const actions = [{ at: start * SECOND, kind: 'partition', members: '0-4', forTicks: 12 * SECOND }]
-    const frame = emptyFrame(10, swim.notes.length)
-    const listed = chunksOf({ nodes: 10, seed, params: presetOf('lan'), actions }, start + 72).map(
-      ({ words }) => {
-        foldFrame(frame, words, Number.POSITIVE_INFINITY)
-        return frame.beliefs.filter((belief) => belief === LIVE || belief === SUSPECT).length / 10
-      },
-    )
-    return { listed: listed[start + 11], isReunited: listed.at(-1) === 10 }
-  })
-  expect(Math.abs(mean(runs.map(({ listed }) => listed)) - 6.2)).toBeLessThan(0.3)
-  // Twelve of twelve real runs reunited, which puts the rate above 78 % with 95 % confidence.
-  expect(mean(runs.map(({ isReunited }) => Number(isReunited)))).toBeGreaterThan(0.78)
-})
+measured(
+  'ten memberlist nodes cut in halves for 12 s still list about 6.2 members, and usually reunite',
+  () => {
+    const runs = seeds(36).map((seed) => {
+      // The result follows the cycle of the probe order, so the cut starts at every phase of it.
+      const start = 9 + seed
+      const actions = [{ at: start * SECOND, kind: 'partition', members: '0-4', forTicks: 12 * SECOND }]
+      const frame = emptyFrame(10, swim.notes.length)
+      const listed = chunksOf({ nodes: 10, seed, params: presetOf('lan'), actions }, start + 72).map(
+        ({ words }) => {
+          foldFrame(frame, words, Number.POSITIVE_INFINITY)
+          return frame.beliefs.filter((belief) => belief === LIVE || belief === SUSPECT).length / 10
+        },
+      )
+      return { listed: listed[start + 11], isReunited: listed.at(-1) === 10 }
+    })
+    expect(Math.abs(mean(runs.map(({ listed }) => listed)) - 6.2)).toBeLessThan(0.3)
+    // Twelve of twelve real runs reunited, which puts the rate above 78 % with 95 % confidence.
+    expect(mean(runs.map(({ isReunited }) => Number(isReunited)))).toBeGreaterThan(0.78)
+  },
+)
 
 describe('after six of eight members have left, one of the last two', () => {
   const secondsUntilDead = (params) => (seed) => {
@@ -63,24 +67,27 @@ describe('after six of eight members have left, one of the last two', () => {
   })
 })
 
-test('an agent that restarts at once with a new address keeps running in Consul, but may exit in Serf', () => {
-  const exitsUnder = (preset) =>
-    seeds(20).filter((seed) => {
-      const actions = [
-        { at: 1200, kind: 'kill', node: 4 },
-        { at: 1220, kind: 'restart', node: 4 },
-      ]
-      let hasExited = false
-      listen({ nodes: 5, seed, params: { ...presetOf(preset), freshAddress: true }, actions }, 100, {
-        down(tick) {
-          hasExited ||= tick > 1220
-        },
-      })
-      return hasExited
-    }).length
-  expect(exitsUnder('consul')).toBe(0)
-  expect(exitsUnder('serf')).toBeGreaterThan(0)
-})
+measured(
+  'an agent that restarts at once with a new address keeps running in Consul, but may exit in Serf',
+  () => {
+    const exitsUnder = (preset) =>
+      seeds(20).filter((seed) => {
+        const actions = [
+          { at: 1200, kind: 'kill', node: 4 },
+          { at: 1220, kind: 'restart', node: 4 },
+        ]
+        let hasExited = false
+        listen({ nodes: 5, seed, params: { ...presetOf(preset), freshAddress: true }, actions }, 100, {
+          down(tick) {
+            hasExited ||= tick > 1220
+          },
+        })
+        return hasExited
+      }).length
+    expect(exitsUnder('consul')).toBe(0)
+    expect(exitsUnder('serf')).toBeGreaterThan(0)
+  },
+)
 
 test.each(seeds(5))(
   'a Consul agent that can only dial out fails and rejoins again and again (seed %i)',
