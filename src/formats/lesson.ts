@@ -95,6 +95,7 @@ export const DISPLAY_KEYS = [
   'twin',
   'compared',
   'step',
+  'arrange',
 ] as const satisfies readonly (keyof ViewState)[]
 export const EVENT_KEYS = ['news', 'node'] as const
 export const FORM_KEYS = {

@@ -281,6 +281,7 @@ const DISPLAY = object<['speed', ...typeof DISPLAY_KEYS]>({
   twin: AS_SAVED,
   compared: VIEW,
   step: AS_SAVED,
+  arrange: { enum: ['links', 'age'], description: 'How the graph arranges its nodes.' },
 })
 
 const QUESTION = object<typeof QUESTION_KEYS>(

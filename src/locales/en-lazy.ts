@@ -28,7 +28,6 @@ import { enReplay } from './en/replay.ts'
 import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enSpread } from './en/spread.ts'
-import { enTables } from './en/tables.ts'
 import { enTimeout } from './en/timeout.ts'
 import { en } from './en.ts'
 import { faultNames } from './label.ts'
@@ -74,7 +73,6 @@ export const enLazy = {
   errors: enErrors(format, { ...enFaultFields, ...enParameters }),
   protocols: enProtocols,
   swim: enSwim(format),
-  tables: enTables(format),
   code: enCodeErrors(format),
   codeView: enCodeView(format),
   replay: enReplay(format),

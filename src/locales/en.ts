@@ -1,7 +1,9 @@
 /** The English messages that the opening page needs. */
 import { enGraph } from './en/graph.ts'
+import { enPicture } from './en/picture.ts'
 import { enChoices, enMessageKinds, enProtocolNames, enStamps } from './en/protocol-names.ts'
 import { enShell, enTime } from './en/shell.ts'
+import { enTables } from './en/tables.ts'
 import { enViewNames, enViews } from './en/views.ts'
 import { createFormat } from './format.ts'
 import type { Language } from './language.ts'
@@ -13,6 +15,8 @@ export const en = {
   format,
   ...enShell(format),
   ...enGraph(format),
+  picture: enPicture(format),
+  tables: enTables(format),
   protocolNames: enProtocolNames,
   choices: enChoices,
   messageKinds: enMessageKinds,

@@ -30,7 +30,6 @@ import { zhReplay } from './zh/replay.ts'
 import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhSpread } from './zh/spread.ts'
-import { zhTables } from './zh/tables.ts'
 import { zhTimeout } from './zh/timeout.ts'
 import { zh } from './zh.ts'
 
@@ -74,7 +73,6 @@ export const zhLazy: Messages = {
   errors: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
   protocols: zhProtocols,
   swim: zhSwim(format),
-  tables: zhTables(format),
   code: zhCodeErrors(format),
   codeView: zhCodeView(format),
   replay: zhReplay(format),

@@ -3,8 +3,10 @@
 import type { OpeningMessages } from './en.ts'
 import { createFormat } from './format.ts'
 import { zhGraph } from './zh/graph.ts'
+import { zhPicture } from './zh/picture.ts'
 import { zhChoices, zhMessageKinds, zhProtocolNames, zhStamps } from './zh/protocol-names.ts'
 import { zhShell, zhTime } from './zh/shell.ts'
+import { zhTables } from './zh/tables.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
 
 const format = createFormat('zh-CN')
@@ -14,6 +16,8 @@ export const zh: OpeningMessages = {
   format,
   ...zhShell(format),
   ...zhGraph(format),
+  picture: zhPicture(format),
+  tables: zhTables(format),
   protocolNames: zhProtocolNames,
   choices: zhChoices,
   messageKinds: zhMessageKinds,

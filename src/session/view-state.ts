@@ -90,6 +90,14 @@ function readClickerStep(raw: unknown): ClickerStep | undefined {
   return CLICKER_STEPS.find((step) => step === raw)
 }
 
+/** What the graph's positions show. */
+export const ARRANGEMENTS = ['links', 'age'] as const
+export type Arrangement = (typeof ARRANGEMENTS)[number]
+
+function readArrangement(raw: unknown): Arrangement | undefined {
+  return ARRANGEMENTS.find((arrangement) => arrangement === raw)
+}
+
 /**
  * Accepts a comparison in the current or the original link format. `readComparison` validates it when it is
  * used.
@@ -158,6 +166,8 @@ const TABLE = {
   focus: field<number | null>({ initial: null, read: readNode, stays: false }),
   /** The view that both runs show in compare mode. */
   compared: field<string | null>({ initial: null, read: readView, stays: true }),
+  /** How the graph arranges its nodes. A large cluster is always arranged by age. */
+  arrange: field<Arrangement>({ initial: 'links', read: readArrangement, stays: true }),
 }
 
 type FieldName = keyof typeof TABLE

@@ -32,8 +32,7 @@ export interface View {
 const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)
 const SpaceTime = lazy(async () => (await import('./space-time/space-time-view.tsx')).SpaceTimeView)
 const Spread = lazy(async () => (await import('./spread/spread-view.tsx')).SpreadView)
-const DotGraph = lazy(async () => (await import('./graph/dots/dot-graph.tsx')).DotGraph)
-const TableGraph = lazy(async () => (await import('./node-tables/table-graph.tsx')).TableGraph)
+const SampledGraph = lazy(async () => (await import('./samples/sampled-graph.tsx')).SampledGraph)
 const BlockMatrix = lazy(async () => (await import('./matrix/block-matrix.tsx')).BlockMatrix)
 const SampledSpread = lazy(async () => (await import('./spread/sampled-spread-view.tsx')).SampledSpreadView)
 const Events = lazy(async () => (await import('./compare/events.tsx')).ComparedEvents)
@@ -48,9 +47,9 @@ export const VIEWS: readonly View[] = [
     name: 'graph',
     legend: 'all',
     Component: GraphView,
-    Sampled: DotGraph,
+    Sampled: SampledGraph,
     Logged: logged('graph'),
-    Tabled: TableGraph,
+    Tabled: GraphView,
     scrolls: false,
     keepMounted: true,
   },

@@ -7,7 +7,7 @@ import { nodeName } from '../../src/locales/node-name.ts'
 import type { Run } from '../../src/session/session.ts'
 import { selectPair, setLegendItemHidden } from '../../src/session/view-state.ts'
 import { sceneSvg } from '../../src/ui/draw/svg.ts'
-import { flattenLayers } from '../../src/views/graph/scene.ts'
+import { wholePicture } from '../../src/views/graph/scene.ts'
 import { matrixGeometry } from '../../src/views/matrix/geometry.ts'
 import { readMatrix } from '../../src/views/matrix/input.ts'
 import { matrixScene } from '../../src/views/matrix/scene.ts'
@@ -83,8 +83,8 @@ const pictures: readonly Picture[] = [
  * Renders the graph at the drawn moment. Node positions depend on history, so the layout is settled afresh.
  */
 async function graphOf(run: Run): Promise<string> {
-  const { ground, front } = await drawGraph(run, { area: size })
-  return sceneSvg(flattenLayers(ground, front), palette, size)
+  const { input } = await drawGraph(run, { area: size })
+  return sceneSvg(wholePicture(input), palette, size)
 }
 
 function matrixOf(run: Run): string {

@@ -20,6 +20,7 @@ const chosen: ViewState = {
   step: { position: 33.25, step: 4 },
   focus: 2,
   compared: 'spread',
+  arrange: 'age',
 }
 
 describe('the view state', () => {
@@ -42,6 +43,7 @@ describe('the view state', () => {
       step: null,
       focus: null,
       compared: null,
+      arrange: 'links',
     })
   })
 

@@ -1,41 +1,67 @@
 /** Renders the graph without a page. */
 import { en } from '../../src/locales/en.ts'
-import { graphBackground, graphForeground } from '../../src/views/graph/scene.ts'
-import { readGraphInput } from '../../src/views/graph/scene-reader.ts'
-import { createGraphStage, loadTopologies, NO_ZOOM } from '../../src/views/graph/stage.ts'
+import { readTracedCluster } from '../../src/views/cluster/traced.ts'
+import { NO_ZOOM } from '../../src/views/graph/layout/fit.ts'
+import { graphScene } from '../../src/views/graph/scene.ts'
+import { sceneInputOf } from '../../src/views/graph/scene-input.ts'
+import { AT_ONCE, createStage } from '../../src/views/graph/stage.ts'
 
-await loadTopologies()
-
-/** The graph's area and text size on the screens that the page is made for. */
+/** The room that the graph has, and its text size, on the screens that the page is made for. */
 export const SCREENS = {
-  laptop: { area: { width: 1048, height: 560 }, textScale: 1 },
-  presentation: { area: { width: 1920, height: 830 }, textScale: 2 },
-  phone: { area: { width: 390, height: 330 }, textScale: 1 },
+  laptop: { area: { width: 1064, height: 660 }, textScale: 1 },
+  'small laptop': { area: { width: 990, height: 530 }, textScale: 1 },
+  presentation: { area: { width: 1900, height: 780 }, textScale: 2 },
+  phone: { area: { width: 382, height: 400 }, textScale: 1 },
 }
 
-/** Returns the stage of a paused run. */
-export function stageOf(run, view = {}, t = en) {
-  const viewport = { ...SCREENS.laptop, zoom: NO_ZOOM, hovered: null, ...view }
-  const stage = createGraphStage(run, viewport, t)
-  const settle = () => {
-    while (stage.step(viewport, t));
-    return stage.staging()
-  }
-  return { stage, settle, step: () => stage.step(viewport, t) }
+export function viewportOf(view = {}) {
+  const { area, textScale, zoom = NO_ZOOM } = { ...SCREENS.laptop, ...view }
+  return { size: area, room: { x: 0, y: 0, ...area }, textScale, zoom }
+}
+
+/** Draws a cluster at rest. With a `stage` of its own, the caller keeps the layout's history. */
+export function drawCluster(
+  run,
+  cluster,
+  { t = en, stage = createStage(), viewport = viewportOf(), ...context } = {},
+) {
+  const staging = stage.step(cluster, run.viewState.get().arrange, viewport, AT_ONCE)
+  const input = sceneInputOf(run, cluster, staging, {
+    t,
+    compared: null,
+    pointed: null,
+    sideA: null,
+    ...context,
+  })
+  return { input, scene: graphScene(input) }
 }
 
 /** Draws the current moment, once the layout has settled and the messages' contents have loaded. */
-export async function drawGraph(run, view = {}, t = en) {
-  const staging = stageOf(run, view, t).settle()
+export async function drawGraph(run, view = {}, t = en, options = {}) {
+  const kept = { t, stage: createStage(), viewport: viewportOf(view), ...options }
   for (let fetches = 0; fetches <= run.details.capacity; fetches++) {
     const { version } = run.details
-    const input = readGraphInput(run, staging, { t, beside: null, pointed: null, sideA: null })
-    const [ground, front] = [graphBackground(input), graphForeground(input)]
+    const picture = drawCluster(run, readTracedCluster(run, t), kept)
     await run.details.idle()
-    if (run.details.version === version) return { input, ground, front }
+    if (run.details.version === version) return picture
   }
   throw new Error('the graph keeps fetching details')
 }
 
 export const labelsOf = (shapes) => shapes.filter(({ shape }) => shape === 'label')
 export const textsOf = (shapes) => labelsOf(shapes).map(({ text }) => text)
+
+/** Returns the text that belongs to a node. */
+export const labelsAt = ({ scene }, node) =>
+  scene.groups.find(({ kind, label }) => kind === 'list' && label.startsWith(`n${node}’`))?.shapes ?? []
+
+/** Returns a room in which the run's graph has each level of detail that it can have. */
+export function areasByLevel(run) {
+  const areas = new Map()
+  for (let height = 2400; height > 60; height /= 1.15) {
+    const area = { width: 1.5 * height, height }
+    const { level } = createStage().step(readTracedCluster(run, en), 'links', viewportOf({ area }), AT_ONCE)
+    if (!areas.has(level)) areas.set(level, area)
+  }
+  return areas
+}

@@ -113,6 +113,7 @@ export const enReplay = ({ number, plural }: Format) => ({
   },
   graph: {
     lead: 'A ring shows what the other hosts last logged about a member, not its actual state.',
+    bands: (name: string): string => `Each band holds the hosts that last logged the same about ${name}.`,
     fewArrows: 'There are too many accusations to draw. Select a member to see its own.',
   },
   matrix: {

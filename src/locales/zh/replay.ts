@@ -93,6 +93,7 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
   },
   graph: {
     lead: '圆环是其他主机对该成员的最新判断，并非实际状态。',
+    bands: (name) => `同一环带中的主机，最近记录的 ${name} 的状态相同。`,
     fewArrows: '指控太多，无法全部画出。选择一个成员可查看与它有关的指控。',
   },
   matrix: {

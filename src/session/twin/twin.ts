@@ -100,9 +100,9 @@ export function openTwin(first: Run, scenario: Scenario, startEngine?: StartEngi
 /** Returns a watcher that copies the selection from one run to the other, where the node exists. */
 function syncSelection(from: Run, to: Run): () => void {
   return () => {
-    const { selected, muted, followed } = from.viewState.get()
+    const { selected, muted, followed, arrange } = from.viewState.get()
     const isThere = selected === null || selected < to.trace.nodes
     const follows = followed === null || followed.member < to.trace.nodes
-    to.viewState.set({ muted, ...(isThere ? { selected } : {}), ...(follows ? { followed } : {}) })
+    to.viewState.set({ muted, arrange, ...(isThere ? { selected } : {}), ...(follows ? { followed } : {}) })
   }
 }

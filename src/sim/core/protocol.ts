@@ -1,7 +1,7 @@
 /** The interface that every protocol implements, and the environment and messages that it works with. */
 
 import { isSuspectedOrFailed, LIVE, type Members } from './belief.ts'
-import type { ScenarioParams, SettingsOf, TopologyName } from './cluster-parameters.ts'
+import type { ScenarioParams, SettingsOf } from './cluster-parameters.ts'
 import type { NodeTable } from './node-table.ts'
 import type { Parameter, Params } from './parameter.ts'
 import type { InputError, Result } from './result.ts'
@@ -29,8 +29,6 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
    * meaningless.
    */
   readonly monitorsSubset?: true
-  /** The shape in which to draw a protocol that has one of its own, instead of the parameter `topology`. */
-  readonly shape?: TopologyName
   /** Whether failed members stay listed until an operator removes them or a day has passed. */
   readonly keepsDead?: true
   /** The kinds of messages; a message carries an index into them. */

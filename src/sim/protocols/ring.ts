@@ -71,7 +71,6 @@ export const ringDeclaration: Declaration<typeof PARAMETERS> = {
   stamp: 'heartbeat',
   beliefs: [LIVE, DEAD],
   monitorsSubset: true,
-  shape: 'ring',
   messageKinds: [
     { name: 'beat', shape: 'letter', letter: 'B' },
     { name: 'hello', shape: 'ask', letter: 'H' },

@@ -1,18 +1,21 @@
 /** Paints a scene on a canvas, directly or through an offscreen cache for static backgrounds. */
-import { paintEnvelope, paintSmallEnvelopes, SMALL_SIZE, setStroke } from './envelope.ts'
 import type { Palette } from './palette.ts'
-import type {
-  Arc,
-  Circle,
-  Cross,
-  Envelope,
-  Label,
-  Line,
-  Rect,
-  Scene,
-  Shape,
-  Strokes,
-  Triangles,
+import {
+  type Arc,
+  type Circle,
+  type Cross,
+  type Dots,
+  type Ink,
+  type Label,
+  type Line,
+  POLYGON_LINE,
+  type Polygon,
+  type Rect,
+  type Scene,
+  type Sector,
+  type Shape,
+  type Strokes,
+  type Triangles,
 } from './shape.ts'
 
 /** Paints the scene without clearing first. Coordinates are CSS pixels; `scale` is the device pixel ratio. */
@@ -24,11 +27,7 @@ export function paintScene(
 ): void {
   context.setTransform(scale, 0, 0, scale, 0, 0)
   context.lineCap = 'butt'
-  const small: Envelope[] = []
-  for (const shape of scene)
-    if (shape.shape === 'envelope' && shape.size < SMALL_SIZE) small.push(shape)
-    else paintShape(context, shape, palette)
-  if (small.length > 0) paintSmallEnvelopes(context, small, palette)
+  for (const shape of scene) paintShape(context, shape, palette)
 }
 
 export function clearCanvas(context: CanvasRenderingContext2D): void {
@@ -50,11 +49,17 @@ function paintShape(context: CanvasRenderingContext2D, shape: Shape, palette: Pa
     case 'arc':
       paintArc(context, shape, palette)
       break
+    case 'sector':
+      paintSector(context, shape, palette)
+      break
     case 'label':
       paintLabel(context, shape, palette)
       break
-    case 'envelope':
-      paintEnvelope(context, shape, palette)
+    case 'polygon':
+      paintPolygon(context, shape, palette)
+      break
+    case 'dots':
+      paintDots(context, shape, palette)
       break
     case 'cross':
       paintCross(context, shape, palette)
@@ -65,6 +70,55 @@ function paintShape(context: CanvasRenderingContext2D, shape: Shape, palette: Pa
     case 'triangles':
       paintTriangles(context, shape, palette)
       break
+  }
+}
+
+function setStroke(
+  context: CanvasRenderingContext2D,
+  colour: string,
+  width: number,
+  dash: readonly number[],
+): void {
+  context.strokeStyle = colour
+  context.lineWidth = width
+  context.setLineDash(dash)
+}
+
+/** Returns an opaque colour, so that nothing shows through a pale node. Few steps let the browser cache them. */
+function tinted(palette: Palette, ink: Ink, tint: number): string {
+  if (tint >= 1) return palette[ink]
+  return `color-mix(in srgb, ${palette[ink]} ${5 * Math.round(20 * tint)}%, ${palette.paper})`
+}
+
+function paintPolygon(context: CanvasRenderingContext2D, polygon: Polygon, palette: Palette): void {
+  const { points, fill, ink } = polygon
+  context.beginPath()
+  for (let i = 0; i < points.length; i += 2) context.lineTo(points[i] as number, points[i + 1] as number)
+  context.closePath()
+  context.fillStyle = palette[fill]
+  context.fill()
+  if (!ink) return
+  setStroke(context, palette[ink], POLYGON_LINE, [])
+  context.stroke()
+}
+
+/** Below this radius a square looks like a disc, and is several times faster to paint. */
+const MIN_ROUND_DOT = 2
+
+function paintDots(context: CanvasRenderingContext2D, dots: Dots, palette: Palette): void {
+  const { points, r, fill, tint } = dots
+  const half = (r * Math.sqrt(Math.PI)) / 2
+  context.fillStyle = tinted(palette, fill, tint)
+  for (let i = 0; i < points.length; i += 2) {
+    const x = points[i] as number
+    const y = points[i + 1] as number
+    if (r < MIN_ROUND_DOT) {
+      context.fillRect(x - half, y - half, 2 * half, 2 * half)
+      continue
+    }
+    context.beginPath()
+    context.arc(x, y, r, 0, 2 * Math.PI)
+    context.fill()
   }
 }
 
@@ -102,7 +156,7 @@ function paintCircle(context: CanvasRenderingContext2D, circle: Circle, palette:
   context.beginPath()
   context.arc(circle.x, circle.y, circle.r, 0, 2 * Math.PI)
   if (circle.fill) {
-    context.fillStyle = palette[circle.fill]
+    context.fillStyle = tinted(palette, circle.fill, circle.tint ?? 1)
     context.fill()
   }
   if (circle.ink) {
@@ -116,6 +170,18 @@ function paintArc(context: CanvasRenderingContext2D, arc: Arc, palette: Palette)
   context.beginPath()
   context.arc(arc.x, arc.y, arc.r, (arc.from - 0.25) * 2 * Math.PI, (arc.to - 0.25) * 2 * Math.PI)
   context.stroke()
+}
+
+function paintSector(
+  context: CanvasRenderingContext2D,
+  { x, y, r, from, to, ink }: Sector,
+  palette: Palette,
+): void {
+  context.fillStyle = palette[ink]
+  context.beginPath()
+  context.moveTo(x, y)
+  context.arc(x, y, r, (from - 0.25) * 2 * Math.PI, (to - 0.25) * 2 * Math.PI)
+  context.fill()
 }
 
 function paintLabel(context: CanvasRenderingContext2D, label: Label, palette: Palette): void {

@@ -19,6 +19,7 @@ export const INK_VARIABLES: Readonly<Record<Ink, string>> = {
   body: '--body',
   bodyEdge: '--body-edge',
   live: '--live',
+  bar: '--live-soft',
   stale: '--stale',
   staleText: '--stale-text',
   removed: '--removed',

@@ -17,6 +17,8 @@ export interface PaintedScene {
 export interface PictureSource {
   /** Returns null before the first paint. */
   painted(): PaintedScene | null
+  /** The picture as it would be on opening a link to it, for a view whose layout depends on its history. */
+  settled?(): PaintedScene | null
   /** The canvas with the whole image. Omitted if part of the view is DOM text. */
   readonly canvas?: HTMLCanvasElement
 }

@@ -11,6 +11,7 @@ export type Ink =
   | 'body'
   | 'bodyEdge'
   | 'live'
+  | 'bar'
   | 'stale'
   | 'staleText'
   | 'removed'
@@ -57,6 +58,8 @@ export interface Circle {
   readonly y: number
   readonly r: number
   readonly fill: Ink | null
+  /** How much of the fill is mixed into the paper, from 0 to 1. Defaults to 1. */
+  readonly tint?: number
   readonly ink: Ink | null
   readonly width: number
   readonly dash: readonly number[]
@@ -75,6 +78,11 @@ export interface Arc {
   readonly dash: readonly number[]
 }
 
+/** A filled sector of a disc, between two angles as in an arc. */
+export interface Sector extends Pick<Arc, 'x' | 'y' | 'r' | 'from' | 'to' | 'ink'> {
+  readonly shape: 'sector'
+}
+
 export interface Label {
   readonly shape: 'label'
   readonly x: number
@@ -88,20 +96,25 @@ export interface Label {
   readonly strikethrough?: boolean
 }
 
-/** A message glyph, pointing in its direction of travel, with a trail behind it. */
-export interface Envelope {
-  readonly shape: 'envelope'
-  readonly x: number
-  readonly y: number
-  /** The direction of travel, as a unit vector. */
-  readonly dx: number
-  readonly dy: number
-  readonly size: number
-  readonly tail: number
-  readonly look: 'letter' | 'ask' | 'answer'
-  /** The letter that identifies the message kind, or null if none is needed. */
-  readonly letter: string | null
-  readonly ink: Ink
+/** The width of a polygon's outline. */
+export const POLYGON_LINE = 1.5
+
+export interface Polygon {
+  readonly shape: 'polygon'
+  /** x and y of each corner. */
+  readonly points: readonly number[]
+  readonly fill: Ink
+  /** The outline's colour. */
+  readonly ink: Ink | null
+}
+
+/** A batch of discs of one style: x and y for each. */
+export interface Dots {
+  readonly shape: 'dots'
+  readonly points: readonly number[]
+  readonly r: number
+  readonly fill: Ink
+  readonly tint: number
 }
 
 export interface Cross {
@@ -134,5 +147,5 @@ export interface Triangles {
   readonly hollow: boolean
 }
 
-export type Shape = Line | Rect | Circle | Arc | Label | Envelope | Cross | Strokes | Triangles
+export type Shape = Line | Rect | Circle | Arc | Sector | Label | Polygon | Dots | Cross | Strokes | Triangles
 export type Scene = readonly Shape[]

@@ -1,9 +1,18 @@
 /** A scene as SVG: a document for export and golden tests, or elements for the page. */
 
-import { REQUEST_RADIUS_RATIO, SMALL_SIZE } from './envelope.ts'
 import type { Size } from './geometry.ts'
 import type { Palette } from './palette.ts'
-import type { Arc, Envelope, Ink, Scene, Shape, Strokes, Triangles } from './shape.ts'
+import {
+  type Arc,
+  type Dots,
+  type Ink,
+  POLYGON_LINE,
+  type Scene,
+  type Sector,
+  type Shape,
+  type Strokes,
+  type Triangles,
+} from './shape.ts'
 
 /** An attribute that is undefined is left out. */
 type Attributes = Readonly<Record<string, string | number | undefined>>
@@ -51,20 +60,34 @@ export function svgElements(shape: Shape, inks: Inks): readonly SvgElement[] {
       return [{ tag: 'rect', attributes: { x, y, width, height, rx: radius, ...inside, ...edge } }]
     }
     case 'circle': {
-      const { x, y, r, fill, ink, width, dash } = shape
-      const edge = ink && stroke(inks[ink], width, dash)
-      return [{ tag: 'circle', attributes: { cx: x, cy: y, r, fill: fill ? inks[fill] : 'none', ...edge } }]
+      const { x, y, r, fill, tint = 1, ink, width, dash } = shape
+      const disc = (look: Attributes): SvgElement => ({
+        tag: 'circle',
+        attributes: { cx: x, cy: y, r, ...look },
+      })
+      const look = { fill: fill ? inks[fill] : 'none', ...(ink && stroke(inks[ink], width, dash)) }
+      if (tint >= 1) return [disc(look)]
+      return [disc({ fill: inks.paper }), disc({ ...look, 'fill-opacity': tint })]
     }
     case 'arc':
       return [path(arcPath(shape), stroke(inks[shape.ink], shape.width, shape.dash))]
+    case 'sector':
+      return [path(`${arcPath(shape)}L${round(shape.x)},${round(shape.y)}Z`, { fill: inks[shape.ink] })]
     case 'label': {
       const { x, y, size, weight, ink, anchor, strikethrough, text } = shape
       const font = { 'font-size': size, 'font-weight': weight }
       const style = { 'text-anchor': anchor, 'text-decoration': strikethrough ? 'line-through' : undefined }
       return [{ tag: 'text', attributes: { x, y, ...font, fill: inks[ink], ...style }, text }]
     }
-    case 'envelope':
-      return envelopeElements(shape, inks)
+    case 'polygon': {
+      const { points, fill, ink } = shape
+      const look = { fill: inks[fill], ...(ink && stroke(inks[ink], POLYGON_LINE)) }
+      return [{ tag: 'polygon', attributes: { points: points.map(round).join(' '), ...look } }]
+    }
+    case 'dots': {
+      const look = { ...stroke(inks[shape.fill], 2 * shape.r), 'stroke-linecap': 'round' }
+      return [path(dotsPath(shape), { ...look, opacity: shape.tint })]
+    }
     case 'strokes': {
       const { ink, width, dash, opacity } = shape
       return [path(strokesPath(shape), { ...stroke(inks[ink], width, dash), opacity })]
@@ -105,7 +128,7 @@ function pair(points: readonly number[], at: number): string {
 }
 
 /** Draws two half arcs, because an SVG arc cannot end at its starting point. */
-function arcPath({ x, y, r, from, to }: Arc): string {
+function arcPath({ x, y, r, from, to }: Arc | Sector): string {
   const at = (turn: number): string => {
     const angle = (turn - 0.25) * 2 * Math.PI
     return `${round(x + r * Math.cos(angle))},${round(y + r * Math.sin(angle))}`
@@ -115,36 +138,11 @@ function arcPath({ x, y, r, from, to }: Arc): string {
   return `M${at(from)}${sweep}${at(half)}${sweep}${at(to)}`
 }
 
-function envelopeElements(envelope: Envelope, inks: Inks): SvgElement[] {
-  const { x, y, dx, dy, size, tail, look, letter, ink } = envelope
-  const [w, h] = [size, size * 0.7]
-  const edge = Math.max(1, size * 0.16)
-  const transform = `matrix(${[dx, dy, -dy, dx, x, y].map(round).join(',')})`
-  const elements: SvgElement[] = []
-  if (tail > 0) {
-    const d = `M${round(-size - tail)},0H${round(-size)}`
-    elements.push(path(d, { ...stroke(inks[ink], size * 0.3), opacity: 0.3, transform }))
-  }
-  elements.push(path(outlineOf(look, w, h), { fill: inks[ink], ...stroke(inks[ink], edge), transform }))
-  if (size < SMALL_SIZE) return elements
-  if (letter !== null) {
-    // The letter stays upright whatever the heading.
-    const height = size * 1.3
-    const font = { 'font-size': height, 'font-weight': 700, fill: inks.paper }
-    elements.push({ tag: 'text', attributes: { x, y: y + height * 0.36, ...font }, text: letter })
-  } else if (look === 'letter') {
-    const flap = `M${round(-w)},${round(-h)}L0,${round(h * 0.25)}L${round(w)},${round(-h)}`
-    elements.push(path(flap, { ...stroke(inks.paper, edge), transform }))
-  }
-  return elements
-}
-
-function outlineOf(look: Envelope['look'], w: number, h: number): string {
-  if (look === 'answer')
-    return `M${round(w)},0L${round(-w)},${round(h)}L${round(-w * 0.5)},0L${round(-w)},${round(-h)}Z`
-  const r = round(w * REQUEST_RADIUS_RATIO)
-  if (look === 'ask') return `M-${r},0A${r},${r},0,0,1,${r},0A${r},${r},0,0,1,-${r},0Z`
-  return `M${round(-w)},${round(-h)}h${round(2 * w)}v${round(2 * h)}h${round(-2 * w)}Z`
+/** A stroke of no length with round caps is a disc. */
+function dotsPath({ points }: Dots): string {
+  let d = ''
+  for (let i = 0; i < points.length; i += 2) d += `M${pair(points, i)}h0`
+  return d
 }
 
 function stroke(colour: string, width: number, dash: readonly number[] = []): Attributes {

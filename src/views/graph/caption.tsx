@@ -14,12 +14,12 @@ import { isInFlight } from '../../sim/trace/queries/in-flight-message.ts'
 import { informedIn } from '../../sim/trace/queries/metrics.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { recentFlights } from '../cluster/traced-messages.ts'
 import { focusMember } from '../lists/focus.ts'
 import { type Merge, mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { usePlayer } from '../use-run.ts'
-import { recentFlights } from './scene-reader.ts'
 
 export type Phase = 'pick' | 'send' | 'merge' | 'reply'
 

@@ -1,72 +1,69 @@
-/** Hit testing: finds the message, node or link under the pointer. */
-
-import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
-import { contains, distance, type Point } from '../../ui/draw/geometry.ts'
+/** Finds the message, node or link under the pointer. */
+import { least } from 'd3'
+import { clamp, contains, distance, type Point } from '../../ui/draw/geometry.ts'
 import type { MenuTarget } from '../context-menu.ts'
-import { RING_REACH } from './geometry.ts'
-import { messagePosition } from './message-layout.ts'
-import type { GraphSceneInput } from './scene-input.ts'
+import { cutLinks } from './layers/faults.ts'
+import { drawnLinks } from './layers/links.ts'
+import { listBoxOf } from './layers/lists.ts'
+import { messagePosition, type PlacedCard } from './layers/messages.ts'
+import { RING_REACH } from './layout/fit.ts'
+import { placeOf, radiusOf, type SceneInput } from './scene-input.ts'
 
 /** Hit radii. Touch is less precise than a mouse. */
 const MESSAGE_PX = { mouse: 11, touch: 20 }
-const LINK_PX = { mouse: 6, touch: 14 }
+const DOT_PX = { mouse: 6, touch: 14 }
+/** A mesh has links nearly everywhere, and must leave some background to click on. */
+const LINK_PX = { mouse: 3, touch: 6 }
 
-/** The topmost target at a point. */
-export function targetAt(input: GraphSceneInput, at: Point, by: 'mouse' | 'touch'): MenuTarget {
-  const { open, merge } = input
-  if (merge) return { kind: 'cluster' }
-  if (open && contains(open.box, at)) return { kind: 'node', node: open.node }
-  return (
-    messageAt(input, at, MESSAGE_PX[by]) ??
-    nodeAt(input, at) ??
-    linkAt(input, at, LINK_PX[by]) ?? { kind: 'cluster' }
+export type Pointer = keyof typeof MESSAGE_PX
+
+/** Returns the topmost target at a point. */
+export function targetAt(
+  input: SceneInput,
+  cards: readonly PlacedCard[],
+  at: Point,
+  by: Pointer,
+): MenuTarget {
+  const { cluster, messages } = input
+  if (cluster.merge) return { kind: 'cluster' }
+  const beyondRing = (node: number): number =>
+    distance(placeOf(input, node), at) - Math.max(DOT_PX[by], RING_REACH * radiusOf(input, node))
+  const flying = messages.filter(({ loss, seq }) => loss === null && seq !== null)
+  const body = nearest(cluster.order, 0, beyondRing)
+  const message =
+    cards.findLast(({ box }) => contains(box, at))?.message ??
+    (body === undefined
+      ? nearest(flying, MESSAGE_PX[by], (one) => distance(messagePosition(input, one), at))
+      : undefined)
+  if (message?.seq != null) return { kind: 'message', from: message.from, seq: message.seq, to: message.to }
+
+  const isOnList = (node: number): boolean => {
+    const box = listBoxOf(input, node)
+    return box !== null && contains(box, at)
+  }
+  const node = body ?? cluster.order.find(isOnList)
+  if (node !== undefined) return { kind: 'node', node }
+
+  const pairs = cluster.takesFaults
+    ? [...cutLinks(input), ...drawnLinks(input).map(({ a, b }) => [a, b] as const)]
+    : []
+  const pair = nearest(pairs, LINK_PX[by], ([a, b]) =>
+    distanceToSegment(placeOf(input, a), placeOf(input, b), at),
   )
-}
-
-function messageAt(input: GraphSceneInput, at: Point, reach: number): MenuTarget | null {
-  const { cards, envelopes } = input.messages
-  const flight =
-    cards.findLast(({ box }) => contains(box, at))?.flight ??
-    nearest(envelopes, reach, (one: InFlightMessage) =>
-      distance(messagePosition(one, input, input.shownTick), at),
-    )
-  return flight ? { kind: 'message', from: flight.from, seq: flight.seq, to: flight.to } : null
-}
-
-function nodeAt({ places, cards, radius }: GraphSceneInput, at: Point): MenuTarget | null {
-  const body = places.findIndex((place) => distance(place, at) <= radius * RING_REACH)
-  const node = body < 0 ? cards.findIndex((card) => contains(card, at)) : body
-  return node < 0 ? null : { kind: 'node', node }
-}
-
-function linkAt({ hubs, calls, cutLinks }: GraphSceneInput, at: Point, reach: number): MenuTarget | null {
-  const link = nearest([...calls, ...cutLinks], reach, ({ low, high }) =>
-    distanceToLine(hubs[low] as Point, hubs[high] as Point, at),
-  )
-  return link ? { kind: 'link', from: link.low, to: link.high } : null
+  return pair ? { kind: 'link', from: Math.min(...pair), to: Math.max(...pair) } : { kind: 'cluster' }
 }
 
 function nearest<Item>(
   items: readonly Item[],
   reach: number,
   distanceOf: (item: Item) => number,
-): Item | null {
-  let found: Item | null = null
-  let least = reach
-  for (const item of items) {
-    const away = distanceOf(item)
-    if (away > least) continue
-    least = away
-    found = item
-  }
-  return found
+): Item | undefined {
+  const found = least(items, distanceOf)
+  return found !== undefined && distanceOf(found) <= reach ? found : undefined
 }
 
-/** Returns the distance from a point to the segment from `a` to `b`. */
-function distanceToLine(a: Point, b: Point, { x, y }: Point): number {
-  const dx = b.x - a.x
-  const dy = b.y - a.y
-  const square = dx * dx + dy * dy
-  const share = square === 0 ? 0 : Math.min(1, Math.max(0, ((x - a.x) * dx + (y - a.y) * dy) / square))
+function distanceToSegment(a: Point, b: Point, { x, y }: Point): number {
+  const [dx, dy] = [b.x - a.x, b.y - a.y]
+  const share = clamp(((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy || 1), 0, 1)
   return Math.hypot(a.x + share * dx - x, a.y + share * dy - y)
 }

@@ -1,32 +1,40 @@
 /** Builds the graph's scene for a run that is not on screen, at a size of the caller's choice. */
-
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
-import { flattenLayers, graphBackground, graphForeground } from './scene.ts'
-import { readGraphInput } from './scene-reader.ts'
-import { graphShown } from './shown.ts'
-import { createGraphStage, NO_ZOOM } from './stage.ts'
+import { readTracedCluster } from '../cluster/traced.ts'
+import { NO_ZOOM } from './layout/fit.ts'
+import { wholePicture } from './scene.ts'
+import { sceneInputOf } from './scene-input.ts'
+import { AT_ONCE, createStage } from './stage.ts'
 
-/** Hundreds of nodes take too long to come to rest in one task. */
-const STEPS_PER_TASK = 10
-
-/** Returns a function that builds the scene at the run's drawn position, with the nodes at rest. */
-export function createOffscreenGraph(run: Run, area: Size, t: Messages): () => Promise<Scene> {
-  const viewport = { area, textScale: 1, zoom: NO_ZOOM, hovered: null }
-  const stage = createGraphStage(run, viewport, t)
+/**
+ * Returns a function that builds the scene at the run's drawn position. In the first scene the nodes are at rest,
+ * and in each further one they have glided on for `frameMs`.
+ */
+export function createOffscreenGraph(
+  run: Run,
+  size: Size,
+  t: Messages,
+  frameMs: number,
+): () => Promise<Scene> {
+  const viewport = { size, room: { x: 0, y: 0, ...size }, textScale: 1, zoom: NO_ZOOM }
+  const context = { t, compared: null, pointed: null, sideA: null }
+  const stage = createStage()
+  let elapsedMs = AT_ONCE
   return async () => {
-    for (let steps = 1; stage.step(viewport, t); steps++)
-      if (steps % STEPS_PER_TASK === 0) await new Promise((resolve) => setTimeout(resolve))
-    // Reading requests the contents of messages that are missing, one round at a time.
+    // Reading requests the contents and timers that are missing, one round at a time.
     for (let reads = 1; ; reads++) {
       const { version, capacity } = run.details
-      const input = readGraphInput(run, stage.staging(), { t, beside: null, pointed: null, sideA: null })
-      const scene = flattenLayers(graphBackground(input), graphForeground(input))
-      graphShown(run).report(input)
+      const cluster = readTracedCluster(run, t)
+      const staging = stage.step(cluster, run.viewState.get().arrange, viewport, elapsedMs)
+      const scene = wholePicture(sceneInputOf(run, cluster, staging, context))
+      if (elapsedMs !== AT_ONCE) elapsedMs = 0
       await run.details.idle()
-      if (run.details.version === version || reads > capacity) return scene
+      if (run.details.version !== version && reads <= capacity) continue
+      elapsedMs = frameMs
+      return scene
     }
   }
 }

@@ -9,7 +9,7 @@ import './partition-layer.css'
 
 interface Props {
   readonly cutting: PartitionDraft
-  readonly picture: RefObject<GraphRenderer | null>
+  readonly renderer: RefObject<GraphRenderer | null>
 }
 
 /** Smaller movements count as a click. */
@@ -18,7 +18,7 @@ const SLACK_PX = 6
 const STEP_PX = 3
 
 /** Captures the line that partitions the cluster. A click on a node moves it to the other side. */
-export function PartitionLayer({ cutting, picture }: Props) {
+export function PartitionLayer({ cutting, renderer }: Props) {
   const [line, setLine] = useState<readonly Point[]>([])
   const [drawing, setDrawing] = useState(false)
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent<Element>): Point => {
@@ -38,13 +38,13 @@ export function PartitionLayer({ cutting, picture }: Props) {
   }
   const end = (): void => {
     const first = line[0]
-    const current = picture.current
+    const current = renderer.current
     if (!drawing || !first || !current) return
     setDrawing(false)
     const isLine = line.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) > SLACK_PX)
     const target = current.targetAt(first, 'mouse')
     if (isLine) {
-      const side = splitByLine(line, current.input.places)
+      const side = splitByLine(line, current.input?.places ?? [])
       cutting.setSideA(new Set(side))
     } else {
       setLine([])

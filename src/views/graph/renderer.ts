@@ -1,198 +1,217 @@
 /**
- * Paints the graph on its canvas and its text layer, and repaints only what has changed. React makes the
- * elements.
+ * Paints the graph. The messages have a canvas of their own, which is all that most frames repaint. The nodes are
+ * repainted when they move or their lists change. React makes the elements.
  */
-
 import type { Run } from '../../session/session.ts'
-import { clearCanvas, createBackgroundCache, paintScene } from '../../ui/draw/canvas.ts'
-import { type Box, clamp, type Point, type Size } from '../../ui/draw/geometry.ts'
+import { clearCanvas, paintScene } from '../../ui/draw/canvas.ts'
+import type { Point, Size } from '../../ui/draw/geometry.ts'
 import { readPalette } from '../../ui/draw/palette.ts'
 import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { patchGroups } from '../../ui/draw/svg-layer.ts'
+import type { Cluster, ClusterReader } from '../cluster/cluster.ts'
 import type { MenuTarget } from '../context-menu.ts'
-import { graphCaption } from './caption.tsx'
-import { targetAt } from './hit-test.ts'
-import {
-  flattenLayers,
-  type GraphBackground,
-  type GraphForeground,
-  graphBackground,
-  graphForeground,
-  shapesOf,
-  visibleTexts,
-} from './scene.ts'
-import type { GraphSceneInput } from './scene-input.ts'
-import { readGraphInput, type SceneContext } from './scene-reader.ts'
-import { graphShown } from './shown.ts'
-import { createGraphStage, type GraphStage, NO_ZOOM, type Viewport, type Zoom } from './stage.ts'
+import { type Pointer, targetAt } from './hit-test.ts'
+import { messageShapes } from './layers/messages.ts'
+import { NO_ZOOM, type Viewport, type Zoom } from './layout/fit.ts'
+import { MAX_FULLY_LINKED } from './layout/links.ts'
+import { areMessagesOnTop, flattenScene, type GraphScene, graphScene, wholePicture } from './scene.ts'
+import { type SceneContext, type SceneInput, sceneInputOf } from './scene-input.ts'
+import { AT_ONCE, areSame, createStage } from './stage.ts'
 
-export type RendererContext = Pick<SceneContext, 't' | 'beside'>
+export type PageContext = Omit<SceneContext, 'pointed'>
 
 export interface GraphElements {
   readonly canvas: HTMLCanvasElement
-  /** The two groups of the text layer: the nodes' text, and what lies above it. */
-  readonly texts: Element
-  readonly front: Element
+  readonly messageCanvas: HTMLCanvasElement
+  readonly texts: SVGElement
+  /** An empty element that the style sheet places where no control or caption covers the graph. */
+  readonly room: HTMLElement
 }
 
-export interface GraphRenderer extends Pick<GraphStage, 'pin' | 'release' | 'maxZoom'> {
-  /** What was painted last. */
-  readonly input: Pick<GraphSceneInput, 'places' | 'area' | 'radius' | 'open' | 'flights'> & {
-    readonly level: GraphSceneInput['level'] | 'dot'
-  }
-  /** The open table or the merge, which lies over the nodes. */
-  readonly cover: Box | null
+export interface GraphRenderer {
+  /** What was painted last; null before the first picture. */
+  readonly input: SceneInput | null
+  readonly isAtRest: boolean
+  readonly maxZoom: number
+  /** Paints the run's drawn moment, if anything has changed. */
+  paint(context: PageContext, glides: boolean): void
   resize(size: Size, density: number): void
   /** Reads the theme's colours and text size again. */
   repaintTheme(): void
-  painted(): PaintedScene
-  /** Paints the run's drawn moment. Returns whether the nodes' buttons have to follow. */
-  paint(t: RendererContext, glides: boolean): boolean
-  targetAt(at: Point, by: 'mouse' | 'touch'): MenuTarget
-  /** Previews a partition's sides. Null clears the preview. */
-  showPartition(sideA: ReadonlySet<number> | null): void
+  zoomTo(zoom: Zoom): void
+  /** Lays the nodes out from the fixed start once the cursor stands still. */
+  forget(): void
+  painted(): PaintedScene | null
+  /** The picture that a link to this moment opens with. */
+  settled(): PaintedScene | null
+  targetAt(at: Point, by: Pointer): MenuTarget
   /** Outlines the message or link that the pointer is over. */
   highlight(target: MenuTarget | null): void
-  /** Opens the table of the node that the mouse or the keyboard is at. */
-  hover(node: number | null): void
-  zoomTo(zoom: Zoom): void
+  /** Holds a node at a point, or with null lets it go. */
+  hold(node: number, at: Point | null): void
 }
 
-/**
- * While the run moves, messages are drawn on every frame, but nodes and their lists only this often. A bar
- * drains by about a pixel in that time.
- */
-function groundIntervalMs(nodes: number): number {
-  return Math.max(80, nodes)
-}
+/** After a jump of more rounds than this, the last picture is no guide to the next. */
+const MAX_CONTINUOUS_ROUNDS = 2
+/** After a longer gap, as in a hidden tab, the nodes glide on from where they were. */
+const MAX_FRAME_MS = 100
+/** While a larger cluster plays, its lists are read only this often. */
+const READ_INTERVAL_MS = 240
+/** Zooming ends where neighbours stand this many pixels apart, which leaves room for the longest table. */
+const MAX_SPACING_PX = { links: 800, other: 160 }
 
-export function createGraphRenderer(
-  run: Run,
-  elements: GraphElements,
-  area: Size,
-  first: RendererContext,
-): GraphRenderer {
-  const { canvas } = elements
-  const context = canvas.getContext('2d') as CanvasRenderingContext2D
-  const shapeCache = createBackgroundCache()
-  const textCache = createBackgroundCache()
+export function createGraphRenderer(run: Run, read: ClusterReader, elements: GraphElements): GraphRenderer {
+  const { canvas, messageCanvas, texts, room } = elements
+  const stage = createStage()
   let palette = readPalette(canvas)
   let density = 1
-  let viewport: Viewport = { area, textScale: palette.textScale, zoom: NO_ZOOM, hovered: null }
-  let marks: Pick<SceneContext, 'pointed' | 'sideA'> = { pointed: null, sideA: null }
-  const stage = createGraphStage(run, viewport, first.t)
-  let input = readGraphInput(run, stage.staging(), { ...first, ...marks })
-  let ground: GraphBackground = { shapes: [], texts: [] }
-  let front: GraphForeground = { envelopes: [], groups: [], cover: null }
-  let cached = { shapes: [] as Scene, json: '', texts: [] as Scene }
-  let painted = { settings: [] as readonly unknown[], data: [] as readonly unknown[], tick: Number.NaN }
-  let isGroundStale = false
-  let groundMs = Number.NEGATIVE_INFINITY
+  let viewport: Viewport | null = null
+  let pointed: MenuTarget | null = null
+  let drawn: { readonly input: SceneInput; readonly scene: GraphScene } | null = null
+  let sources: readonly unknown[] = []
+  let nodeSources: readonly unknown[] = []
+  let lastRead = { moment: [] as readonly unknown[], atMs: 0 }
+  let lastMs = 0
+  let forgets = false
 
-  const look = (change: Partial<Viewport>): void => {
-    viewport = { ...viewport, ...change }
-  }
-  // Laying out SVG text costs more than all the painting, so during playback the text is on the canvas.
-  const paintGround = (playing: boolean): void => {
-    ground = graphBackground(input)
-    const texts = visibleTexts(ground, front)
-    // In a healthy large cluster only the numbers change, and arcs are slow to paint.
-    const json = input.level === 'ring' ? JSON.stringify(ground.shapes) : ''
-    const shapes = json !== '' && json === cached.json ? cached.shapes : ground.shapes
-    cached = { shapes, json, texts: shapesOf(texts) }
-    patchGroups(elements.texts, playing ? [] : texts)
-    groundMs = performance.now()
-  }
-  const paintFront = (playing: boolean): void => {
-    clearCanvas(context)
-    paintScene(context, front.envelopes, palette, density)
-    context.resetTransform()
-    context.drawImage(shapeCache.paint(cached.shapes, palette, density), 0, 0)
-    if (playing) {
-      context.drawImage(textCache.paint(cached.texts, palette, density), 0, 0)
-      paintScene(context, shapesOf(front.groups), palette, density)
+  const measure = (size: Size): void => {
+    const box = {
+      x: room.offsetLeft,
+      y: room.offsetTop,
+      width: room.offsetWidth || 1,
+      height: room.offsetHeight || 1,
     }
-    patchGroups(elements.front, playing ? [] : front.groups)
+    viewport = { size, room: box, textScale: palette.textScale, zoom: viewport?.zoom ?? NO_ZOOM }
   }
+  const repaint = (target: HTMLCanvasElement, scene: Scene): void => {
+    const context = target.getContext('2d') as CanvasRenderingContext2D
+    clearCanvas(context)
+    paintScene(context, scene, palette, density)
+  }
+  const throttled = (cluster: Cluster, isPlaying: boolean, nowMs: number): Cluster => {
+    const isTooSoon = isPlaying && cluster.size > MAX_FULLY_LINKED && nowMs - lastRead.atMs < READ_INTERVAL_MS
+    if (!isTooSoon && !areSame(cluster.moment, lastRead.moment))
+      lastRead = { moment: cluster.moment, atMs: nowMs }
+    return { ...cluster, moment: lastRead.moment }
+  }
+  const paintedOf = (input: SceneInput, scene: GraphScene): PaintedScene => ({
+    scene: wholePicture(input, scene),
+    palette,
+    size: input.viewport.size,
+    caption: input.cluster.caption(),
+  })
 
   return {
-    pin: stage.pin,
-    release: stage.release,
-    get maxZoom() {
-      return stage.maxZoom
-    },
     get input() {
-      return input
+      return drawn?.input ?? null
     },
-    get cover() {
-      return front.cover
+    get isAtRest() {
+      return stage.isAtRest
     },
-    targetAt: (at, by) => targetAt(input, at, by),
-    painted: () => ({
-      scene: flattenLayers(ground, front),
-      palette,
-      size: viewport.area,
-      caption: graphCaption(run, input.t).text,
-    }),
-    showPartition(sideA) {
-      marks = { ...marks, sideA }
+    get maxZoom() {
+      if (!drawn) return 1
+      const { spacing, layoutName, viewport } = drawn.input
+      const wanted = viewport.textScale * MAX_SPACING_PX[layoutName === 'links' ? 'links' : 'other']
+      return Math.max(2, (viewport.zoom.k * wanted) / spacing)
     },
-    highlight(target) {
-      const pointed = target?.kind === 'message' || target?.kind === 'link' ? target : null
-      if (JSON.stringify(pointed) !== JSON.stringify(marks.pointed)) marks = { ...marks, pointed }
+    paint(page, glides) {
+      const nowMs = performance.now()
+      const elapsedMs = glides && drawn ? Math.min(nowMs - lastMs, MAX_FRAME_MS) : AT_ONCE
+      lastMs = nowMs
+      const settings = [
+        viewport,
+        palette,
+        pointed,
+        page.t,
+        page.compared && page,
+        page.sideA,
+        run.viewState.get(),
+      ]
+      const now = [...settings, ...sourcesOf(run), forgets]
+      if (viewport === null || (stage.isAtRest && areSame(now, sources))) return
+      const current = read(run, page.t)
+      if (current === null) return
+      sources = now
+
+      const { playing, cursorTick, lastMove } = run.player.store.get()
+      const cluster = throttled(current, playing, nowMs)
+      const isStill = !playing && cursorTick === run.shownTick
+      const jump = Math.abs(cluster.position - (drawn?.input.cluster.position ?? 0))
+      if ((!playing && jump > MAX_CONTINUOUS_ROUNDS) || (forgets && isStill)) stage.forget()
+      if (isStill) forgets = false
+      const staging = stage.step(cluster, run.viewState.get().arrange, viewport, elapsedMs)
+      const input = sceneInputOf(run, cluster, staging, { ...page, pointed })
+      repaint(messageCanvas, messageShapes(input))
+      messageCanvas.classList.toggle('on-top', areMessagesOnTop(input))
+
+      // Laying out SVG text costs more than all the painting, so text that keeps changing is on the canvas.
+      const isBusy = playing || (cluster.size > MAX_FULLY_LINKED && !(isStill && stage.isAtRest))
+      // A message's card stands where the message is.
+      const hasCards = isStill || pointed?.kind === 'message'
+      const cursor = [hasCards && run.shownTick, playing || cursorTick, lastMove, cluster.selected]
+      const ofNodes = [...settings, ...cursor, cluster.moment, staging, isBusy]
+      const scene = drawn && areSame(ofNodes, nodeSources) ? drawn.scene : graphScene(input)
+      if (scene !== drawn?.scene) {
+        repaint(canvas, isBusy ? flattenScene(scene) : scene.shapes)
+        patchGroups(texts, isBusy ? [] : scene.groups)
+      }
+      nodeSources = ofNodes
+      drawn = { input, scene }
     },
-    hover(hovered) {
-      if (hovered !== viewport.hovered) look({ hovered })
-    },
-    zoomTo: (zoom) => look({ zoom }),
-    resize(next, nextDensity) {
-      look({ area: next })
-      // On paper, the text is scaled with the canvas.
-      elements.texts.parentElement?.setAttribute('viewBox', `0 0 ${next.width} ${next.height}`)
+    resize(size, nextDensity) {
+      measure(size)
       density = nextDensity
-      canvas.width = Math.round(next.width * density)
-      canvas.height = Math.round(next.height * density)
-      for (const cache of [shapeCache, textCache]) cache.resize(canvas.width, canvas.height)
+      for (const each of [canvas, messageCanvas]) {
+        each.width = Math.round(size.width * density)
+        each.height = Math.round(size.height * density)
+      }
+      // On paper, the text is scaled with the canvas.
+      texts.setAttribute('viewBox', `0 0 ${size.width} ${size.height}`)
     },
     repaintTheme() {
       palette = readPalette(canvas)
-      look({ textScale: palette.textScale })
-      for (const cache of [shapeCache, textCache]) cache.invalidate()
+      if (viewport) measure(viewport.size)
     },
-    paint(given, glides) {
-      const { shownTick, trace, details } = run
-      // Until React has made the picture for another number of nodes, this one stays as it is.
-      if (trace.nodes !== input.frame.nodes) return false
-      const { cursorTick, lastMove, playing, backward } = run.player.store.get()
-      const round = Math.floor(shownTick / trace.ticksPerRound)
-      const moved = stage.step(viewport, given.t)
-      while (moved && !glides && stage.step(viewport, given.t));
-      // The round on screen comes first, since one round is fetched at a time.
-      if (input.level !== 'ring')
-        for (const wanted of [round, round + (playing && backward ? -1 : 1)])
-          details.prefetch(clamp(wanted, 0, trace.rounds))
-
-      const stepped = [playing ? null : cursorTick, lastMove]
-      const settings = [viewport, marks, run.viewState.get(), given.t, run.schedule, ...stepped]
-      const data = [given.beside && given, trace.wordsOf(round), details.version]
-      const isSame = !moved && areSame(settings, painted.settings)
-      const isUnchanged = isSame && areSame(data, painted.data)
-      if (isUnchanged && shownTick === painted.tick && !isGroundStale) return false
-      painted = { settings, data, tick: shownTick }
-
-      input = readGraphInput(run, stage.staging(), { ...given, ...marks })
-      front = graphForeground(input)
-      const isMoving = playing || (shownTick !== cursorTick && input.level === 'ring')
-      isGroundStale = isSame && isMoving && performance.now() - groundMs < groundIntervalMs(trace.nodes)
-      if (!isGroundStale) paintGround(playing)
-      paintFront(playing)
-      graphShown(run).report(input)
-      return !isUnchanged
+    zoomTo(zoom) {
+      viewport &&= { ...viewport, zoom }
+    },
+    forget() {
+      forgets = true
+    },
+    painted: () => drawn && paintedOf(drawn.input, drawn.scene),
+    settled() {
+      const cluster = drawn && read(run, drawn.input.t)
+      if (!drawn || !cluster) return null
+      const { t, compared, viewport } = drawn.input
+      const staging = createStage().step(cluster, run.viewState.get().arrange, viewport, AT_ONCE)
+      const input = sceneInputOf(run, cluster, staging, { t, compared, pointed: null, sideA: null })
+      return paintedOf(input, graphScene(input))
+    },
+    targetAt: (at, by) => (drawn ? targetAt(drawn.input, drawn.scene.cards, at, by) : { kind: 'cluster' }),
+    highlight(target) {
+      const next = target?.kind === 'message' || target?.kind === 'link' ? target : null
+      if (JSON.stringify(next) !== JSON.stringify(pointed)) pointed = next
+    },
+    hold(node, at) {
+      stage.hold(node, at)
+      sources = []
     },
   }
 }
 
-function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a.every((each, i) => each === b[i])
+/** Everything that a cluster is read from. An action in the past rewrites a round's words. */
+function sourcesOf(run: Run): readonly unknown[] {
+  const { trace, shownTick, details, samples, replay } = run
+  const words = trace.wordsOf(Math.floor(shownTick / trace.ticksPerRound))
+  const stores = [run.store, run.player.store].map((store) => store.get())
+  return [
+    ...stores,
+    shownTick,
+    words,
+    details.version,
+    samples?.version,
+    samples?.current,
+    replay?.store.get(),
+  ]
 }

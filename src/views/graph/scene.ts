@@ -1,120 +1,115 @@
-/**
- * The graph's picture as data. A node's body is its actual state, its ring is what the others believe, and
- * beside them is its own list. Shapes go on a canvas and text goes on the page; together they make the
- * exported SVG.
- */
-
-import { nodeName } from '../../locales/node-name.ts'
+/** Stacks the graph's layers into a scene. Shapes go on a canvas and text on the page; together they make an export. */
 import { type Box, overlaps } from '../../ui/draw/geometry.ts'
 import { boxOfLabel } from '../../ui/draw/pen.ts'
-import type { Scene, Shape } from '../../ui/draw/shape.ts'
+import type { Label, Scene, Shape } from '../../ui/draw/shape.ts'
 import type { Group } from '../../ui/draw/svg-layer.ts'
-import { addInfectionTree } from './follow-scene.ts'
-import { addLinks } from './link-scene.ts'
-import { addList, openTableScene } from './list-scene.ts'
-import { mergeScene } from './merge-scene.ts'
-import { addEnvelopes, addTethers, cardScene } from './message-scene.ts'
-import { addNode } from './node-scene.ts'
-import type { GraphSceneInput } from './scene-input.ts'
+import { NO_CHANGES } from '../lists/changes.ts'
+import { accusationShapes } from './layers/accusations.ts'
+import { dialLabels, dialShapes } from './layers/dial.ts'
+import { faultShapes, wallsOf } from './layers/faults.ts'
+import { linkShapes } from './layers/links.ts'
+import { listShapes } from './layers/lists.ts'
+import { mergeScene } from './layers/merge.ts'
+import { cardGroup, messageShapes, type PlacedCard, placeCards } from './layers/messages.ts'
+import { markShapes, nodeShapes } from './layers/nodes.ts'
+import type { SceneInput } from './scene-input.ts'
+import type { TableInput } from './tables/table.ts'
 
-/** The links and the nodes. */
-export interface GraphBackground {
-  /** All but the text. */
+export interface GraphScene {
+  /** The links, the nodes and their lists, but for their text. The messages are a layer of their own. */
   readonly shapes: Scene
-  /** The text of each node that is in sight. */
-  readonly texts: readonly Group[]
-}
-
-/** What moves over the ground, or covers it. */
-export interface GraphForeground {
-  /** Envelopes and the cards' tethers pass behind the nodes, so that they never hide a name or a number. */
-  readonly envelopes: Scene
-  /** Above the nodes: message cards, and the open table or the merge. */
+  /** That text, and then what lies above the nodes: message cards, or a merge. */
   readonly groups: readonly Group[]
-  /** The open table or the merge, which hides the text below it. */
-  readonly cover: Box | null
+  readonly cards: readonly PlacedCard[]
 }
 
-const DIMMING = 0.8
+const VEIL_OPACITY = 0.8
 
-export function graphBackground(input: GraphSceneInput): GraphBackground {
-  const { frame, boxes, area, following, hubs, radius, selected, t } = input
-  const shapes: Shape[] = [...(input.topology?.shapes(input) ?? [])]
-  const texts: Group[] = []
-  const labelOf = input.lists.table?.label ?? t.lists.of
-  addLinks(shapes, input)
-  if (following) addInfectionTree(shapes, following, hubs, radius, selected)
-  for (let node = 0; node < frame.nodes; node++) {
-    if (!overlaps(boxes[node] as Box, { x: 0, y: 0, ...area })) continue
-    const own: Shape[] = []
-    addList(own, input, node)
-    addNode(own, input, node)
-    shapes.push(...own.filter(({ shape }) => shape !== 'label'))
-    texts.push({
-      kind: 'list',
-      label: labelOf(node),
-      shapes: own.filter(({ shape }) => shape === 'label'),
-    })
+export function graphScene(input: SceneInput): GraphScene {
+  const { cluster, layoutName, viewport, t } = input
+  const tables = tableInputOf(input)
+  const walls = wallsOf(input)
+  const { dots, bodies } = nodeShapes(input, walls)
+  const isDial = layoutName === 'age'
+  const shapes: Shape[] = [
+    ...(isDial ? dialShapes(input) : []),
+    ...dots,
+    ...linkShapes(input),
+    ...faultShapes(input, walls),
+    ...accusationShapes(input),
+  ]
+  let groups: Group[] = []
+  const labelOf = cluster.lists?.table ? t.tables.of : t.lists.of
+  for (const [node, body] of bodies) {
+    const own = [...listShapes(input, tables, node), ...body]
+    const texts = own.filter(isLabel)
+    shapes.push(...own.filter((shape) => !isLabel(shape)))
+    if (texts.length > 0) groups.push({ kind: 'list', label: cluster.lists && labelOf(node), shapes: texts })
   }
-  return { shapes, texts }
-}
+  const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))
+  const marks = [...(isDial ? dialLabels(input, taken()) : []), ...markShapes(input)]
+  groups = [
+    ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
+    { kind: 'marks', label: null, shapes: marks },
+  ]
 
-export function graphForeground(input: GraphSceneInput): GraphForeground {
-  const { merge, open, messages, t } = input
-  if (merge) {
-    const { box, groups } = mergeScene(input, merge)
-    return {
-      envelopes: [],
-      groups: [dimming(input, merge.flight.from, merge.flight.to, box), ...groups],
-      cover: box,
-    }
+  if (cluster.merge && tables) {
+    const { from, to } = cluster.merge.flight
+    const merge = mergeScene(input, tables, cluster.merge)
+    // The sender and the receiver are drawn again above the veil.
+    const veil = {
+      x: 0,
+      y: 0,
+      ...viewport.size,
+      fill: 'paper',
+      opacity: VEIL_OPACITY,
+      ink: null,
+      line: 0,
+    } as const
+    const ends = [from, to].flatMap((node) => bodies.get(node) ?? [])
+    groups.push({ kind: 'veil', label: null, shapes: [{ shape: 'rect', ...veil }, ...ends] })
+    return { shapes, groups: [...uncovered(groups, [merge.box]), ...merge.groups], cards: [] }
   }
-  const envelopes: Shape[] = []
-  addTethers(envelopes, input)
-  addEnvelopes(envelopes, input)
-  const groups: Group[] = messages.cards
-    .filter(({ box }) => open === null || !overlaps(box, open.box))
-    .map((placed) => ({
-      kind: 'message',
-      label: t.lists.message(nodeName(placed.flight.from), nodeName(placed.flight.to)),
-      shapes: cardScene(input, placed),
-    }))
-  if (open)
-    groups.push({
-      kind: 'list open',
-      label: (input.lists.table?.label ?? t.lists.of)(open.node),
-      shapes: openTableScene(input, open),
-    })
-  return { envelopes, groups, cover: open?.box ?? null }
+  const cards = placeCards(input)
+  const covers = cards.map(({ box }) => box)
+  return {
+    shapes,
+    groups: [...uncovered(groups, covers), ...cards.map((card) => cardGroup(input, card))],
+    cards,
+  }
 }
 
-/** A veil over the graph, with the sender and the receiver drawn again on top of it. */
-function dimming(input: GraphSceneInput, from: number, to: number, cover: Box): Group {
-  const veil = { x: 0, y: 0, ...input.area, fill: 'paper', opacity: DIMMING, ink: null, line: 0 } as const
-  const nodes: Shape[] = []
-  for (const node of [from, to]) addNode(nodes, input, node)
-  return { kind: 'veil', label: null, shapes: [{ shape: 'rect', ...veil }, ...uncovered(nodes, cover)] }
+function isLabel(shape: Shape): shape is Label {
+  return shape.shape === 'label'
 }
 
-/** The ground's text without the labels that the front hides. */
-export function visibleTexts({ texts }: GraphBackground, { cover }: GraphForeground): readonly Group[] {
-  return cover === null ? texts : texts.map((group) => ({ ...group, shapes: uncovered(group.shapes, cover) }))
+function tableInputOf({ cluster, muted, level, t }: SceneInput): TableInput | null {
+  const { lists, focus } = cluster
+  if (lists === null) return null
+  const changes = level === 'table' || cluster.merge ? cluster.changes() : NO_CHANGES
+  return { lists, changes, focus: lists.table ? null : focus, muted, more: t.lists.more }
 }
 
-function uncovered(shapes: Scene, cover: Box): Scene {
-  return shapes.filter((shape) => shape.shape !== 'label' || !overlaps(boxOfLabel(shape), cover))
+/** Removes the text that boxes hide, so that it can be neither selected nor read aloud. */
+function uncovered(groups: readonly Group[], covers: readonly Box[]): readonly Group[] {
+  if (covers.length === 0) return groups
+  const isVisible = (shape: Shape): boolean =>
+    !isLabel(shape) || !covers.some((cover) => overlaps(boxOfLabel(shape), cover))
+  return groups.map((group) => ({ ...group, shapes: group.shapes.filter(isVisible) }))
 }
 
-/** The groups' shapes, in order. */
-export function shapesOf(groups: readonly Group[]): Scene {
-  return groups.flatMap(({ shapes }) => shapes)
+/** Messages pass behind the nodes and their lists, so that they hide no name or number, but not behind thousands of dots. */
+export function areMessagesOnTop({ layoutName, level }: SceneInput): boolean {
+  return layoutName === 'age' && level === 'dot'
+}
+
+/** The nodes with their text, from back to front. */
+export function flattenScene({ shapes, groups }: GraphScene): Scene {
+  return [...shapes, ...groups.flatMap((group) => group.shapes)]
 }
 
 /** The whole picture, from back to front. */
-export function flattenLayers(ground: GraphBackground, front: GraphForeground): Scene {
-  return [
-    ...front.envelopes,
-    ...ground.shapes,
-    ...shapesOf([...visibleTexts(ground, front), ...front.groups]),
-  ]
+export function wholePicture(input: SceneInput, scene = graphScene(input)): Scene {
+  const layers = [messageShapes(input), flattenScene(scene)]
+  return (areMessagesOnTop(input) ? layers.reverse() : layers).flat()
 }

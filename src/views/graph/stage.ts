@@ -1,177 +1,137 @@
 /**
- * The graph's layout state: the nodes' arrangement, the force layout, the zoom and the open table. It uses no
- * DOM.
+ * The graph's state between frames: which layout is in use, where it puts the nodes, and how far they have glided
+ * towards there. It uses no DOM.
  */
+import type { Arrangement } from '../../session/view-state.ts'
+import { distance, type Point } from '../../ui/draw/geometry.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { createAgeLayout, MAX_LINKED } from './layout/by-age.ts'
+import { createLinkLayout, createSeatedLayout } from './layout/by-links.ts'
+import { createTreeLayout } from './layout/by-tree.ts'
+import { fitLayout, type Geometry, project, unproject, type Viewport } from './layout/fit.ts'
+import type { Layout } from './layout/layout.ts'
+import { type ListFormats, listFormats } from './list-formats.ts'
 
-import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../session/session.ts'
-import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
-import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
-import { contains, type Point, type Size } from '../../ui/draw/geometry.ts'
-import { readMemberLists } from '../lists/rows.ts'
-import { actualSides } from '../sides.ts'
-import { type Arrangement, arrangeNodes } from './detail.ts'
-import { createForceLayout, type ForceLayout, type LayoutConstraints } from './force-layout.ts'
-import {
-  bodyOf,
-  type Formats,
-  formatsOf,
-  type GraphGeometry,
-  graphGeometry,
-  openBox,
-  openScale,
-} from './geometry.ts'
-import { showsList } from './list-scene.ts'
-import type { OpenTable, TopologyPicture } from './scene-input.ts'
-
-/** A point p of the unzoomed picture is drawn at k · p + (x, y), as in d3-zoom. */
-export interface Zoom extends Point {
-  readonly k: number
+const LAYOUTS = {
+  links: createLinkLayout,
+  seats: createSeatedLayout,
+  tree: createTreeLayout,
+  age: createAgeLayout,
 }
 
-export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
+export type LayoutName = keyof typeof LAYOUTS
 
-/** The graph's size, zoom and hover state. */
-export interface Viewport {
-  readonly area: Size
-  /** How much larger than usual the page's text is. */
-  readonly textScale: number
-  readonly zoom: Zoom
-  /** The node under the mouse or with the keyboard's focus. */
-  readonly hovered: number | null
+export function layoutFor(cluster: Cluster, arrange: Arrangement): LayoutName {
+  if (arrange === 'age' || !cluster.hasAllPairs) return 'age'
+  if (cluster.size > MAX_LINKED) return 'seats'
+  // A topology's shape says more than the tree, which is then drawn on it.
+  return cluster.spread && cluster.wiring.shape === 'mesh' ? 'tree' : 'links'
 }
 
-export interface Staging extends GraphGeometry, Pick<Viewport, 'area' | 'textScale'> {
-  readonly formats: Formats
-  readonly open: OpenTable | null
-  readonly topology: TopologyPicture | null
+/** Where everything stands. */
+export interface Staging extends Geometry {
+  readonly layoutName: LayoutName
+  readonly layout: Layout
+  readonly formats: ListFormats
+  readonly viewport: Viewport
 }
 
-export interface GraphStage {
-  /** Follows the run and the viewport, and moves the nodes by one step. Returns whether any has moved. */
-  step(viewport: Viewport, t: Messages): boolean
-  /** Where everything stands after the last step. */
-  staging(): Staging
-  /** Puts a node's body at a point of the screen, and keeps it there. */
-  pin(node: number, at: Point): void
-  release(node: number): void
-  readonly maxZoom: number
+export interface Stage {
+  /**
+   * Follows the cluster and lets the nodes glide for so long; with AT_ONCE they jump to rest. Returns the same
+   * staging as before if nothing has moved.
+   */
+  step(cluster: Cluster, arrange: Arrangement, viewport: Viewport, elapsedMs: number): Staging
+  /** Makes the next step lay the nodes out from the fixed start, as if the picture had no history. */
+  forget(): void
+  /** Holds a node at a point of the screen, or with null lets it go. */
+  hold(node: number, at: Point | null): void
+  readonly isAtRest: boolean
 }
 
-/**
- * The nodes make way for the selected node's table if all of them then cover no more than this share of the
- * area.
- */
-const MAX_COVERAGE = 0.56
+export const AT_ONCE = Number.POSITIVE_INFINITY
+/** The time in which a node covers all but 1/e of its way. */
+const GLIDE_MS = 170
+/** A node that is this near its place has arrived, in pixels. */
+const ARRIVED = 0.3
 
-interface Plan {
-  readonly key: string
-  readonly formats: Formats
-  readonly arrangement: Arrangement
-  readonly topology: TopologyPicture | null
-}
-
-let topologies: typeof import('./topology/picture.ts') | undefined
-let loading: Promise<unknown> | undefined
-
-/** Loads the code that draws topologies. Until it is there, or if it fails, the nodes stand in the usual grid. */
-export function loadTopologies(): Promise<unknown> {
-  loading ??= import('./topology/picture.ts').then(
-    (loaded) => (topologies = loaded),
-    () => undefined,
-  )
-  return loading
-}
-
-export function createGraphStage(run: Run, first: Viewport, firstWords: Messages): GraphStage {
-  let viewport = first
-  let sides: readonly number[] = []
-  let plan = planFor(firstWords, null)
-  let roomKey = ''
-  const layout: ForceLayout = createForceLayout(roomFor(null))
-
-  /** A node that is down keeps its place, so that a kill moves nothing. */
-  function planFor(t: Messages, old: Plan | null): Plan {
-    const { area, textScale } = viewport
-    const now = actualSides(run)
-    const last = Math.max(0, ...now)
-    sides = Array.from(now, (side, node) => (side === NO_SIDE ? Math.min(sides[node] ?? 0, last) : side))
-    const { seed, params } = run.schedule.scenario
-    const name = run.protocol.shape ?? topologyNameOf(params)
-    if (name !== 'full') void loadTopologies()
-    const shape = name !== 'full' && topologies ? [name, seed, sides.length] : sides
-    const key = [area.width, area.height, textScale, run.protocol.name, run.protocol.stamp, ...shape].join()
-    if (key === old?.key) return old
-    const formats = formatsOf(readMemberLists(run, t), area, textScale)
-    const topology = topologies?.topologyPicture(name, sides.length, seed) ?? null
-    const arrangement = arrangeNodes(sides, area, formats.sizes, textScale, topology?.layout)
-    return { key, formats, arrangement, topology }
-  }
-
-  function roomFor(obstacle: LayoutConstraints['obstacle']): LayoutConstraints {
-    const { homes, detailAt } = plan.arrangement
-    return { area: viewport.area, homes, size: detailAt(1).size, obstacle }
-  }
-
-  const isOpenable = (node: number | null): node is number =>
-    node !== null && showsList({ frame: run.frame, observer: run.viewState.get().observer }, node)
-
-  const tableAt = (node: number, { places, radius }: GraphGeometry): OpenTable => {
-    const scale = openScale(viewport.area, viewport.textScale)
-    return {
-      node,
-      scale,
-      isSelected: node === run.viewState.get().selected,
-      box: openBox(places[node] as Point, radius, plan.formats.table, scale, viewport.area),
-    }
-  }
-
-  const obstacle = (): LayoutConstraints['obstacle'] => {
-    const { selected } = run.viewState.get()
-    const { homes, detailAt } = plan.arrangement
-    const detail = detailAt(1)
-    if (detail.level === 'table' || viewport.zoom.k > 1 || !isOpenable(selected)) return null
-    const rests = layout.places.map(({ fx, fy }, node) =>
-      fx === null || fy === null ? (homes[node] as Point) : { x: fx, y: fy },
-    )
-    const { box } = tableAt(selected, graphGeometry(detail, rests))
-    const covered = box.width * box.height + homes.length * detail.size.width * detail.size.height
-    return covered <= MAX_COVERAGE * viewport.area.width * viewport.area.height
-      ? { box, owner: selected }
-      : null
-  }
+export function createStage(): Stage {
+  let layout: Layout | null = null
+  let layoutKey: readonly unknown[] = []
+  let moment: readonly unknown[] = []
+  let target: Staging | null = null
+  let shown: Staging | null = null
+  let held: number | null = null
+  let isSettling = false
 
   return {
-    get maxZoom() {
-      return plan.arrangement.maxZoom
+    get isAtRest() {
+      return !isSettling && shown === target
     },
-    step(next, t) {
-      viewport = next
-      plan = planFor(t, plan)
-      const room = roomFor(obstacle())
-      const key = `${plan.key} ${JSON.stringify(room.obstacle)}`
-      const isNew = key !== roomKey
-      if (isNew) layout.setConstraints(room)
-      roomKey = key
-      return layout.tick() || isNew
+    forget() {
+      layout = null
     },
-    staging() {
-      const { area, textScale, zoom, hovered } = viewport
-      const centres = layout.places.map(({ x, y }) => ({ x: zoom.k * x + zoom.x, y: zoom.k * y + zoom.y }))
-      const geometry = graphGeometry(plan.arrangement.detailAt(zoom.k), centres)
-      const { selected } = run.viewState.get()
-      const isInSight = (node: number): boolean =>
-        contains({ x: 0, y: 0, ...area }, geometry.places[node] as Point)
-      const node =
-        geometry.level === 'table' ? undefined : [hovered, selected].filter(isOpenable).find(isInSight)
-      const open = node === undefined ? null : tableAt(node, geometry)
-      return { ...geometry, area, textScale, open, formats: plan.formats, topology: plan.topology }
+    hold(node, at) {
+      held = at && node
+      if (target) layout?.hold(node, at && unproject(target.projection, at))
     },
-    pin(node, at) {
-      const { k, x, y } = viewport.zoom
-      const offset = bodyOf(plan.arrangement.detailAt(k), { x: 0, y: 0 })
-      layout.pin(node, { x: (at.x - offset.x - x) / k, y: (at.y - offset.y - y) / k })
+    step(cluster, arrange, viewport, elapsedMs) {
+      const layoutName = layoutFor(cluster, arrange)
+      const followed = layoutName === 'tree' && cluster.spread?.origin
+      const key = [layoutName, cluster.size, cluster.wiring.shape, followed, cluster.recording]
+      let hasMoved = false
+      if (layout === null || !areSame(key, layoutKey)) {
+        layout = LAYOUTS[layoutName](cluster)
+        layoutKey = key
+        moment = []
+        hasMoved = true
+      }
+      if (!areSame(cluster.moment, moment) && layout.update(cluster)) hasMoved = true
+      moment = cluster.moment
+      isSettling = layout.advance()
+      if (isSettling) hasMoved = true
+      while (isSettling && elapsedMs === AT_ONCE) isSettling = layout.advance()
+
+      const isResized = viewport !== target?.viewport
+      if (target !== null && held !== null && !isResized) {
+        // The picture keeps its scale, so that the node stays under the pointer.
+        const { projection } = target
+        target = { ...target, places: layout.points.map((point) => project(projection, point)) }
+      } else if (target === null || hasMoved || isResized) {
+        const formats = listFormats(cluster, layoutName, layout, viewport)
+        target = { ...fitLayout(layout, viewport, formats), layoutName, layout, formats, viewport }
+      }
+      const jumps = isResized || elapsedMs === AT_ONCE || shown?.places.length !== target.places.length
+      shown = jumps || !shown ? target : glide(shown, target, 1 - Math.exp(-elapsedMs / GLIDE_MS), held)
+      return shown
     },
-    release: layout.release,
   }
+}
+
+export function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.length === b.length && a.every((each, i) => each === b[i])
+}
+
+/** Moves the nodes, and turns their lists, a share of the way to the target. */
+function glide(from: Staging, to: Staging, share: number, held: number | null): Staging {
+  if (from === to) return to
+  let furthest = Math.abs(to.radius - from.radius)
+  const between = (start: Point, end: Point): Point => ({
+    x: start.x + (end.x - start.x) * share,
+    y: start.y + (end.y - start.y) * share,
+  })
+  const places = to.places.map((end, node) => {
+    const start = from.places[node] as Point
+    furthest = Math.max(furthest, Math.abs(end.x - start.x), Math.abs(end.y - start.y))
+    return node === held ? end : between(start, end)
+  })
+  const facings = to.facings.map((end, node) => {
+    const start = from.facings[node]
+    if (!start || !end || distance(start, end) > 1.9) return end
+    furthest = Math.max(furthest, 30 * distance(start, end))
+    const { x, y } = between(start, end)
+    return { x: x / Math.hypot(x, y), y: y / Math.hypot(x, y) }
+  })
+  if (furthest < ARRIVED) return to
+  return { ...to, places, facings, radius: from.radius + (to.radius - from.radius) * share }
 }

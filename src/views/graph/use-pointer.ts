@@ -28,9 +28,10 @@ const SLACK_PX = 8
  * A right click or long press opens the target's menu. Messages and links cannot be selected, so any click
  * opens theirs.
  */
-export function useGraphPointer(run: Run, picture: RefObject<GraphRenderer | null>): PointerHandlers {
+export function useGraphPointer(run: Run, renderer: RefObject<GraphRenderer | null>): PointerHandlers {
   const openMenu = useOpenMenu()
   const point: typeof openMenu = (pointed) => {
+    if (!renderer.current?.input?.cluster.takesFaults) return
     // The message must still be in flight when a fault is chosen for it.
     if (pointed.target.kind === 'message') run.player.pause()
     openMenu(pointed)
@@ -39,7 +40,7 @@ export function useGraphPointer(run: Run, picture: RefObject<GraphRenderer | nul
 
   const targetOf = ({ target, currentTarget, clientX, clientY }: Spot, by: 'mouse' | 'touch'): MenuTarget => {
     const box = currentTarget.getBoundingClientRect()
-    const found = picture.current?.targetAt({ x: clientX - box.left, y: clientY - box.top }, by) ?? {
+    const found = renderer.current?.targetAt({ x: clientX - box.left, y: clientY - box.top }, by) ?? {
       kind: 'cluster',
     }
     const node = target instanceof Element ? nodeOf(target) : null
@@ -66,13 +67,13 @@ export function useGraphPointer(run: Run, picture: RefObject<GraphRenderer | nul
       if (Math.hypot(event.clientX - x, event.clientY - y) > SLACK_PX) letGo()
       if (event.pointerType !== 'mouse' || event.buttons !== 0) return
       const target = targetOf(spotOf(event), 'mouse')
-      picture.current?.highlight(target)
+      renderer.current?.highlight(target)
       event.currentTarget.dataset.over = target.kind
     },
     onPointerUp: letGo,
     onPointerCancel: letGo,
     onPointerLeave(event) {
-      picture.current?.highlight(null)
+      renderer.current?.highlight(null)
       event.currentTarget.dataset.over = ''
     },
     onContextMenu(event) {
@@ -93,8 +94,9 @@ export function useGraphPointer(run: Run, picture: RefObject<GraphRenderer | nul
         point({ target, x: event.clientX, y: event.clientY })
       // A click on a node's list does what one on its button does, unless it ends a text selection.
       const isOnList = event.target instanceof Element && event.target.closest('button, .cut-layer') === null
+      const cluster = renderer.current?.input?.cluster
       if (target.kind === 'node' && isOnList && getSelection()?.isCollapsed !== false)
-        run.viewState.set({ selected: run.viewState.get().selected === target.node ? null : target.node })
+        cluster?.select(cluster.selected === target.node ? null : target.node)
     },
   }
 }

@@ -1,12 +1,14 @@
 /** The legend's entries for an incident, drawn with the views' own shapes. */
 import type { Messages } from '../../locales/index.ts'
-import type { LoggedState } from '../../session/incident/logged-frame.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
+import type { Accusation, ActualState } from '../cluster/cluster.ts'
+import { reportOf } from '../cluster/logged.ts'
+import { accusationArrow } from '../graph/layers/accusations.ts'
+import { addIdleBody } from '../graph/layers/body.ts'
 import type { LegendSymbol } from '../legend/symbols.ts'
 import { cellStyle, styleShapes } from '../matrix/cell-style.ts'
-import { type Accusation, addAccusation, addBody, reportOf } from './graph-scene.ts'
 import { STROKES } from './lanes.ts'
 
 type LegendItem = readonly [text: string, sign: LegendSymbol]
@@ -24,10 +26,10 @@ export function loggedLegend(replay: Replay, views: readonly (string | null)[], 
     [beliefs.dead, belief(DEAD)],
     (kinds.has('left') || kinds.has('removed')) && [legend.gone, belief(REMOVED)],
     [beliefs.unknown, belief(UNKNOWN)],
-    hasGraph && [legend.log, bodySymbol(true)],
-    hasGraph && replay.frame.observers.length < replay.order.length && [legend.noLog, bodySymbol(false)],
-    hasGraph && kinds.has('paused') && [states.paused, bodySymbol(true, 'paused')],
-    hasGraph && kinds.has('stopped') && [states.stopped, bodySymbol(true, 'stopped')],
+    hasGraph && [legend.log, bodySymbol('logged')],
+    hasGraph && replay.frame.observers.length < replay.order.length && [legend.noLog, bodySymbol('unknown')],
+    hasGraph && kinds.has('paused') && [states.paused, bodySymbol('paused')],
+    hasGraph && kinds.has('stopped') && [states.stopped, bodySymbol('left')],
     hasGraph && [legend.arrow, arrowSymbol('suspect')],
     hasGraph && hasSignals && [legend.signal, arrowSymbol('signal')],
     views.includes('space-time') && [legend.signal, signalSymbol],
@@ -53,20 +55,16 @@ function strokeSymbol(belief: number): LegendSymbol {
     }))
 }
 
-function bodySymbol(hasLog: boolean, state?: LoggedState): LegendSymbol {
+function bodySymbol(state: Exclude<ActualState, 'running'>): LegendSymbol {
   return (centre) => {
     const shapes: Shape[] = []
-    addBody(shapes, centre, 7.25, hasLog, state)
+    addIdleBody(shapes, centre, 7.25, state)
     return shapes
   }
 }
 
 function arrowSymbol(kind: Accusation['kind']): LegendSymbol {
-  return ({ x, y }) => {
-    const shapes: Shape[] = []
-    addAccusation(shapes, { x: x - 8, y }, { x: x + 8, y }, { kind, width: 1.25, gap: 0 })
-    return shapes
-  }
+  return ({ x, y }) => accusationArrow({ kind, isCurrent: false }, { x: x - 8, y }, { x: x + 8, y }, 0)
 }
 
 const signalSymbol: LegendSymbol = ({ x, y }) => [

@@ -1,26 +1,29 @@
-/** Lists the legend's items for what is on screen. The page and exported pictures share the list. */
-
+/**
+ * Lists the legend's items, the most important first. They depend on the run and the view but never on the cursor,
+ * so the legend stands still while the picture moves. The page and exported pictures share the list.
+ */
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import { UNKNOWN } from '../../sim/core/belief.ts'
-import { LEFT, NOT_YET } from '../../sim/core/event.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
+import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { beliefName, beliefsShown } from '../beliefs.ts'
-import { type GraphContents, graphShown } from '../graph/shown.ts'
+import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
+import { VERDICT_INKS } from '../graph/layers/body.ts'
 import { readMemberLists } from '../lists/rows.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { legendOf, supportedViews, viewKindOf } from '../registry.ts'
 import {
+  arrowSymbol,
   beliefSymbol,
-  dotSymbol,
-  envelopeSymbol,
+  circle,
+  drawn,
   hopsSymbol,
   LEGEND_SYMBOLS,
   type LegendSymbol,
   STATE_SYMBOLS,
-  statesShown,
 } from './symbols.ts'
-import { MUTED_DOWN, mutedMessage, needsKindLetters } from './visibility.ts'
+import { MUTED_DOWN, mutedMessage } from './visibility.ts'
 
 export interface LegendItem {
   readonly name: string
@@ -33,126 +36,128 @@ export interface LegendItem {
   readonly hides?: true
 }
 
+type Items = readonly (LegendItem | false | undefined)[]
+
 export function legendItems(run: Run, t: Messages): LegendItem[] {
   const signs = legendOf(supportedViews(run.viewState.get(), viewKindOf(run)))
   if (signs === null) return []
-  const states = statesShown(run)
-    .filter((state) => signs === 'all' || state !== 'cut')
-    .map((state) => ({
-      name: `state ${state}`,
-      sign: STATE_SYMBOLS[state],
-      text: t.legend.states[state],
-    }))
-  const ofNodes = [...beliefItems(run, t, signs), ...states]
-  if (run.samples && signs === 'all') return [...dotItems(run, t), ...ofNodes]
-  const shown = signs === 'all' ? graphShown(run).get() : null
-  return shown ? [...listItems(run, t, shown), ...ofNodes, ...messageItems(run, t, shown)] : ofNodes
-}
-
-function dotItems({ samples, protocol, viewState }: Run, { legend: { dots } }: Messages): LegendItem[] {
-  const { update, smallDot, focusRing } = LEGEND_SYMBOLS
-  if (protocol.stamp === 'rumour')
-    return [
-      { name: 'update', sign: update, text: dots.informed },
-      { name: 'unknown', sign: dotSymbol(UNKNOWN), text: dots.uninformed },
-    ]
-  const member = samples?.current?.member
-  if (member === undefined) return []
-  const focus = { name: 'focus', sign: focusRing, text: dots.belief(member) }
-  if (viewState.get().followed?.member === member)
-    return [
-      focus,
-      { name: 'update', sign: update, text: dots.update },
-      { name: 'lacks', sign: smallDot, text: dots.noUpdate },
-    ]
-  return protocol.stamp === 'timestamp'
-    ? [focus, { name: 'bar', sign: smallDot, text: dots.timeLeft }]
-    : [focus]
-}
-
-function listItems(run: Run, t: Messages, { level, focus }: GraphContents): LegendItem[] {
-  const { legend, views } = t
-  const { observer, followed } = run.viewState.get()
-  const lists = readMemberLists(run, t)
-  const hasLists = level !== 'ring' && run.frame.tick > 0
-  const changed = hasLists && { name: 'changed', sign: LEGEND_SYMBOLS.changed, text: legend.changed }
-  if (lists.table) return [...lists.table.legend(), ...(changed ? [changed] : [])]
-  const items: (LegendItem | false)[] = [
-    {
-      name: 'body',
-      sign: LEGEND_SYMBOLS.body,
-      text: observer === null ? legend.body : views.observer.body(observer),
-    },
-    observer === null
-      ? { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: legend.ring }
-      : { name: 'truth', sign: LEGEND_SYMBOLS.truth, text: views.observer.sign },
-    hasLists &&
-      lists.drains && {
-        name: 'bar',
-        sign: LEGEND_SYMBOLS.bar,
-        text: run.protocol.bySilence ? legend.timeLeft : legend.headroom,
-      },
-    level !== 'table' &&
-      detectsFailures(run.protocol) && {
-        name: 'focus',
-        sign: LEGEND_SYMBOLS.focus,
-        text: legend.focus(focus),
-      },
-    changed,
-    followed !== null && { name: 'hops', sign: hopsSymbol(legend.hopsSign), text: legend.hops },
-  ]
-  return items.filter((item) => item !== false)
-}
-
-function beliefItems(run: Run, t: Messages, signs: 'all' | 'beliefs'): LegendItem[] {
-  const { frame, protocol, viewState } = run
-  const { nodes, up, reason, beliefs } = frame
-  const { muted } = viewState.get()
-  const lists = readMemberLists(run, t)
-  const sample = run.samples?.current
-  const isHeld = (belief: number): boolean => {
-    if (sample && signs === 'beliefs') return true
-    if (sample)
-      return (
-        detectsFailures(protocol) &&
-        sample.beliefs.some((held, node) => held === belief && sample.up[node] === 1)
-      )
-    for (let pair = beliefs.indexOf(belief); pair >= 0; pair = beliefs.indexOf(belief, pair + 1))
-      if (pair % (nodes + 1) !== 0 && up[Math.floor(pair / nodes)] === 1) return true
-    return false
+  const killed: LegendItem = {
+    name: MUTED_DOWN,
+    sign: LEGEND_SYMBOLS.killed,
+    text: t.ends.killed,
+    hides: true,
   }
-  const symbolOf = sample && signs === 'all' ? dotSymbol : beliefSymbol
-  const items = beliefsShown(protocol)
-    .filter((belief) => isHeld(belief) || muted.includes(beliefName(belief)))
-    .map((belief): LegendItem => {
-      const item = { name: beliefName(belief), sign: symbolOf(belief), text: lists.stateText(belief) }
-      return belief === UNKNOWN ? item : { ...item, hides: true }
-    })
-  const isKilled = up.some((isUp, node) => isUp !== 1 && reason[node] !== LEFT && reason[node] !== NOT_YET)
-  if (isKilled || muted.includes(MUTED_DOWN))
-    items.push({ name: MUTED_DOWN, sign: LEGEND_SYMBOLS.killed, text: t.ends.killed, hides: true })
-  return items
+  const isDial = run.samples !== null || run.viewState.get().arrange === 'age'
+  let items: Items = [
+    ...beliefItems(run, t, beliefSymbol),
+    killed,
+    ...stateItems(t, ['frozen', 'left', 'absent']),
+  ]
+  if (signs === 'all')
+    items = [
+      ...(isDial ? dialItems(run, t) : linkItems(run, t)),
+      ...messageItems(run, t),
+      killed,
+      ...detailItems(run, t, isDial),
+      ...stateItems(t, ['lost', 'frozen', 'cut', 'slow', 'clock', 'left', 'absent']),
+      { name: 'wall', sign: LEGEND_SYMBOLS.wall, text: t.picture.legend.wall },
+    ]
+  return items.filter((item) => item !== false && item !== undefined)
 }
 
-function messageItems(run: Run, t: Messages, shown: GraphContents): LegendItem[] {
-  const { protocol, schedule, viewState } = run
-  const { legend } = t
-  const lettered = needsKindLetters(protocol, schedule.scenario.params)
-  const items = protocol.messageKinds.flatMap((kind, index): LegendItem[] => {
-    const name = mutedMessage(kind.name)
-    if (!shown.kinds.has(index) && !viewState.get().muted.includes(name)) return []
-    const card = kind.shape === 'answer' ? LEGEND_SYMBOLS.replyCard : LEGEND_SYMBOLS.card
-    const sign = shown.hasCards ? card : envelopeSymbol(kind, lettered)
-    return [{ name, sign, text: kindName(t.messageKinds, kind), hides: true }]
+function isFollowing({ protocol, viewState }: Run): boolean {
+  return !protocol.table && Boolean(presenterFor(protocol).follows ?? viewState.get().followed)
+}
+
+function linkItems(run: Run, t: Messages): Items {
+  const { legend } = t.picture
+  const { observer } = run.viewState.get()
+  const detects = detectsFailures(run.protocol)
+  const isMesh = presenterFor(run.protocol).wiring({ run, frame: run.frame, t }).shape === 'mesh'
+  const hasLinks = !isMesh || !isFollowing(run)
+  return [
+    detects && observer === null && { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: t.legend.ring },
+    detects &&
+      observer !== null && { name: 'body', sign: LEGEND_SYMBOLS.body, text: t.views.observer.body(observer) },
+    isFollowing(run) && { name: 'told', sign: LEGEND_SYMBOLS.told, text: legend.told },
+    hasLinks && {
+      name: 'link',
+      sign: LEGEND_SYMBOLS.link,
+      text: detects && isMesh ? legend.link : legend.neighbours,
+    },
+    hasLinks && detects && { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
+    isFollowing(run) && !isMesh && { name: 'hops', sign: hopsSymbol(t.legend.hopsSign), text: t.legend.hops },
+  ]
+}
+
+/** On the dial, a node's colour is its belief about the focus member. */
+function dialItems(run: Run, t: Messages): Items {
+  if (!detectsFailures(run.protocol) || isFollowing(run)) return []
+  const dot = (belief: number): LegendSymbol => {
+    const ink = VERDICT_INKS[belief] ?? 'follow'
+    return belief === UNKNOWN ? circle(4, null, 'removed', 1) : circle(5, ink, ink, 1)
+  }
+  return beliefItems(run, t, dot)
+}
+
+function beliefItems(run: Run, t: Messages, symbolOf: (belief: number) => LegendSymbol): Items {
+  const { stateText } = readMemberLists(run, t)
+  return beliefsShown(run.protocol).map((belief) => {
+    const item = { name: beliefName(belief), sign: symbolOf(belief), text: stateText(belief) }
+    return belief === UNKNOWN ? item : { ...item, hides: true }
   })
-  const isBars = shown.level === 'strip' && !shown.hasMerge && readMemberLists(run, t).drains
-  if (shown.hasCards)
-    items.push({
-      name: 'new',
-      sign: isBars ? LEGEND_SYMBOLS.newBar : LEGEND_SYMBOLS.newRow,
-      text: legend.isNew,
-    })
-  if (shown.hasStreams) items.push({ name: 'stream', sign: LEGEND_SYMBOLS.stream, text: legend.stream })
-  if (shown.hasLosses) items.push({ name: 'state lost', sign: STATE_SYMBOLS.lost, text: legend.states.lost })
-  return items
+}
+
+function messageItems(run: Run, t: Messages): Items {
+  const { protocol, schedule, samples } = run
+  const { legend } = t.picture
+  const news = { name: 'news', sign: arrowSymbol(PLAIN_ARROW, 'follow'), text: legend.news }
+  if (samples)
+    return [
+      isFollowing(run) && news,
+      { name: 'message', sign: arrowSymbol(PLAIN_ARROW, 'ink'), text: legend.message },
+    ]
+  const { params } = schedule.scenario
+  const arrows = arrowsOf(protocol, params)
+  const kinds = kindsInUse(protocol, params).map((kind): LegendItem => {
+    const sign = arrowSymbol(arrows[protocol.messageKinds.indexOf(kind)] as Arrow, 'ink')
+    return { name: mutedMessage(kind.name), sign, text: kindName(t.messageKinds, kind), hides: true }
+  })
+  const streams = protocol.streams?.(params) === true
+  return [
+    ...kinds,
+    !protocol.table && news,
+    streams && { name: 'stream', sign: LEGEND_SYMBOLS.stream, text: t.legend.stream },
+  ]
+}
+
+/** The signs in the lists, and in the rings. */
+function detailItems(run: Run, t: Messages, isDial: boolean): Items {
+  const { protocol } = run
+  const { drains, table } = readMemberLists(run, t)
+  if (isDial || isFollowing(run)) return []
+  const symbol = table?.symbol
+  return [
+    drains && {
+      name: 'bar',
+      sign: LEGEND_SYMBOLS.bar,
+      text: protocol.bySilence ? t.legend.timeLeft : t.legend.headroom,
+    },
+    ...beliefItems(run, t, beliefSymbol),
+    symbol && {
+      name: 'symbol',
+      sign: drawn((pen) => pen.text(symbol.sign, 0, 0, { size: 15, anchor: 'middle' })),
+      text: symbol.text,
+    },
+    { name: 'changed', sign: LEGEND_SYMBOLS.changed, text: t.legend.changed },
+    { name: 'new', sign: LEGEND_SYMBOLS.newRow, text: t.legend.isNew },
+  ]
+}
+
+function stateItems(t: Messages, states: readonly (keyof typeof STATE_SYMBOLS)[]): Items {
+  return states.map((state) => ({
+    name: `state ${state}`,
+    sign: STATE_SYMBOLS[state],
+    text: t.legend.states[state],
+  }))
 }

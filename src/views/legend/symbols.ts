@@ -1,17 +1,9 @@
-/**
- * The legend's symbols, drawn with the graph's own shapes, and which node and link states need one at the
- * cursor.
- */
-
-import type { Run } from '../../session/session.ts'
+/** The legend's symbols, drawn with the graph's own shapes. */
 import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
-import { LEFT, NOT_YET } from '../../sim/core/event.ts'
-import type { MessageKind } from '../../sim/core/protocol.ts'
-import { isAnyCut } from '../../sim/trace/queries/partitions.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
-import { clockSkewMs, slowdownOf } from '../actual-state.ts'
+import { type Arrow, arrowShapes } from '../graph/arrows.ts'
 import {
   addClockSymbol,
   addJoinSymbol,
@@ -24,7 +16,6 @@ import {
 export type LegendSymbol = (centre: Point, scale: number) => Scene
 
 export const SYMBOL_SIZE = 16
-const CENTRE: Point = { x: 0, y: 0 }
 
 const all =
   (...signs: LegendSymbol[]): LegendSymbol =>
@@ -47,7 +38,7 @@ const ofNode =
     return shapes
   }
 
-const circle =
+export const circle =
   (r: number, fill: Ink | null, ink: Ink, width: number, dash: readonly number[] = []): LegendSymbol =>
   (centre, scale) => [{ shape: 'circle', ...centre, r: r * scale, fill, ink, width: width * scale, dash }]
 
@@ -59,38 +50,30 @@ const arc =
   (from: number, to: number, ink: Ink, dash: readonly number[] = []): LegendSymbol =>
   (centre, scale) => [{ shape: 'arc', ...centre, r: 6 * scale, from, to, ink, width: 3 * scale, dash }]
 
-const card = drawn((pen) => pen.rect({ x: -8, y: -7, width: 16, height: 14 }, { fill: 'ink', radius: 2 }))
+const link = (ink: Ink, dash: readonly number[] = []): LegendSymbol =>
+  drawn((pen) => pen.strokes([-8, 4, 8, -4], ink, 1.75, dash))
 
 export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
+  shaded: circle(6, 'follow', 'follow', 1),
   ring: all(arc(0, 0.7, 'live'), arc(0.72, 0.98, 'stale', [2, 1.5])),
-  truth: circle(4, null, 'soft', 1, [2, 2]),
   killed: cross(4.5, 'alarm'),
+  link: link('soft'),
+  weakLink: link('stale', [4, 2.5]),
+  told: link('follow'),
   bar: drawn((pen) => {
-    pen.strokes([-8, 0, 8, 0], 'line', 7)
-    pen.strokes([-8, 0, 2, 0], 'live', 7)
+    pen.strokes([-5, 7, -5, -7, 0, 7, 0, -7, 5, 7, 5, -7], 'mute', 4)
+    pen.strokes([-5, 7, -5, -6, 0, 7, 0, 2, 5, 7, 5, -2], 'bar', 4)
   }),
-  focus: drawn((pen) => pen.triangle(CENTRE, { x: 0, y: 1 }, 10, 'follow')),
   changed: drawn((pen) =>
     pen.rect({ x: -7.5, y: -5.5, width: 15, height: 11 }, { fill: 'changed', ink: 'bodyEdge', radius: 3 }),
   ),
-  card,
-  replyCard: drawn((pen) => pen.rect({ x: -9, y: -7, width: 18, height: 14 }, { fill: 'ink', radius: 7 })),
-  newRow: all(
-    card,
-    drawn((pen) => pen.triangle(CENTRE, { x: 0, y: -1 }, 7, 'paper')),
-  ),
-  newBar: all(
-    card,
-    drawn((pen) => pen.strokes([0, 5, 0, -5], 'paper', 3)),
-  ),
-  update: drawn((pen) => pen.rect({ x: -6, y: -6, width: 12, height: 12 }, { fill: 'follow', radius: 1 })),
-  smallDot: liveDotSymbol(0.3),
-  focusRing: circle(6, null, 'follow', 2),
+  newRow: drawn((pen) => pen.triangle({ x: 0, y: 0 }, { x: 0, y: -1 }, 8, 'ink')),
   stream: drawn((pen) => pen.strokes([-8, -2, 8, -2, -8, 2, 8, 2], 'soft', 1.5)),
+  wall: drawn((pen) => pen.strokes([0, -8, 0, 8], 'alarm', 3)),
 } satisfies Record<string, LegendSymbol>
 
-export const STATE_SYMBOLS: Readonly<Record<ShownState | 'lost', LegendSymbol>> = {
+export const STATE_SYMBOLS = {
   frozen: ofNode(addPauseSymbol, 11),
   slow: ofNode(addSlowSymbol, 7),
   clock: ofNode(addClockSymbol, 6.5),
@@ -100,21 +83,11 @@ export const STATE_SYMBOLS: Readonly<Record<ShownState | 'lost', LegendSymbol>> 
     pen.strokes([-8, 0, -3, 0, 3, 0, 8, 0], 'soft', 1.5)
     pen.strokes([-3, -5, -3, 5, 3, -5, 3, 5], 'alarm', 2)
   }),
-  lost: cross(3, 'alarm'),
-}
-
-/** A belief as a dot. Dashes would blur at that size, so the rings differ in thickness. */
-export function dotSymbol(belief: number): LegendSymbol {
-  if (belief === STALE || belief === SUSPECT) return circle(4, null, 'stale', 3)
-  if (belief === DEAD) return all(circle(5, null, 'dead', 1.2), cross(2.4, 'dead'))
-  if (belief === UNKNOWN) return drawn((pen) => pen.strokes([-3, 0, 3, 0], 'removed', 1.5))
-  return belief === LIVE ? liveDotSymbol(1) : circle(4.5, null, 'removed', 1.2)
-}
-
-/** A live dot, with a share of its timeout left. */
-export function liveDotSymbol(left: number): LegendSymbol {
-  return circle(1 + 4 * left, 'live', 'live', 1)
-}
+  lost: all(
+    drawn((pen) => pen.strokes([-8, 0, 0, 0], 'alarm', 1)),
+    cross(3, 'alarm'),
+  ),
+} satisfies Record<string, LegendSymbol>
 
 /** As in the rings: live is solid, stale and suspect are dashed, dead is crossed and removed is hollow. */
 export function beliefSymbol(belief: number): LegendSymbol {
@@ -126,43 +99,10 @@ export function beliefSymbol(belief: number): LegendSymbol {
 }
 
 export function hopsSymbol(hops: string): LegendSymbol {
-  const number = drawn((pen) =>
-    pen.text(hops, 0, 0, { size: 11, ink: 'paper', bold: true, anchor: 'middle' }),
-  )
-  return all(circle(7, 'follow', 'follow', 1), number)
+  const number = drawn((pen) => pen.text(hops, 0, 0, { size: 11, bold: true, anchor: 'middle' }))
+  return all(circle(7, 'paper', 'follow', 1.25), number)
 }
 
-export function envelopeSymbol({ shape: look, letter }: MessageKind, lettered: boolean): LegendSymbol {
-  return (centre, scale) => [
-    {
-      shape: 'envelope',
-      ...centre,
-      dx: 1,
-      dy: 0,
-      size: 7 * scale,
-      tail: 0,
-      look,
-      letter: lettered ? letter : null,
-      ink: 'ink',
-    },
-  ]
-}
-
-type ShownState = 'frozen' | 'left' | 'absent' | 'slow' | 'clock' | 'cut'
-
-/** Returns the visible states, in legend order. */
-export function statesShown(run: Run): readonly ShownState[] {
-  const { frame } = run
-  const nodes = Array.from({ length: frame.nodes }, (_, node) => node)
-  const up = nodes.filter((node) => frame.up[node] === 1)
-  const down = nodes.filter((node) => frame.up[node] !== 1)
-  const shown: readonly (readonly [ShownState, boolean])[] = [
-    ['frozen', up.some((node) => frame.frozen[node] === 1)],
-    ['slow', up.some((node) => slowdownOf(run, node) > 1)],
-    ['clock', up.some((node) => clockSkewMs(run, node) !== 0)],
-    ['left', down.some((node) => frame.reason[node] === LEFT)],
-    ['absent', down.some((node) => frame.reason[node] === NOT_YET)],
-    ['cut', isAnyCut(run.schedule, Math.floor(frame.tick))],
-  ]
-  return shown.flatMap(([state, isShown]) => (isShown ? [state] : []))
+export function arrowSymbol(arrow: Arrow, ink: Ink): LegendSymbol {
+  return (centre, scale) => arrowShapes(arrow, centre, { x: 1, y: 0 }, 6 * scale, ink)
 }

@@ -1,8 +1,6 @@
-/**
- * Which beliefs and message kinds the user has hidden in the legend, and whether message kinds need letters.
- */
+/** Which beliefs and message kinds the user has hidden in the legend. */
 import { BELIEFS } from '../../sim/core/belief.ts'
-import { kindsInUse, type MessageKind } from '../../sim/core/protocol.ts'
+import type { MessageKind } from '../../sim/core/protocol.ts'
 
 /** The name for nodes that are down. */
 export const MUTED_DOWN = 'down'
@@ -32,14 +30,4 @@ export function mutedOf(names: readonly string[], kinds: readonly MessageKind[])
 
 function indexesOf<T>(items: readonly T[], holds: (item: T) => boolean): ReadonlySet<number> {
   return new Set(items.flatMap((item, index) => (holds(item) ? [index] : [])))
-}
-
-/** Up to this many kinds can be distinguished by shape alone, if their shapes differ. */
-const UNLETTERED_KINDS = 2
-
-/** Whether envelopes need a letter to distinguish the message kinds in use. */
-export function needsKindLetters(...inUse: Parameters<typeof kindsInUse>): boolean {
-  const kinds = kindsInUse(...inUse)
-  const shapes = new Set(kinds.map(({ shape }) => shape))
-  return kinds.length > UNLETTERED_KINDS || shapes.size < kinds.length
 }

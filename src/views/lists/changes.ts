@@ -6,8 +6,8 @@ import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/be
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
+import type { MessageRow } from './member-lists.ts'
 import { type MemberListRow, type MemberLists, readMemberLists } from './rows.ts'
-import type { MessageRow } from './table-parts.ts'
 
 export type { MessageRow }
 

@@ -34,6 +34,11 @@ export function presentKeys({ frame, t }: TableSource): TablePresenter {
       return version === ABSENT ? [] : [[entry, keys.holders(holders, up)] as const]
     })
   }
+  const progress = (node: number): number => {
+    const written = [...KEYS.keys()].filter((key) => newest()[key]?.version !== ABSENT)
+    const current = written.filter((key) => entryAt(node, key).version === newest()[key]?.version)
+    return written.length === 0 ? 0 : current.length / written.length
+  }
   return {
     rowNames: KEYS,
     widths: [26, 58, 58],
@@ -44,10 +49,10 @@ export function presentKeys({ frame, t }: TableSource): TablePresenter {
     },
     lines: (node) => [KEYS, values(node)],
     brief: (node) => values(node).join(' '),
-    isSettled: (node) =>
-      newest().some(({ version }) => version !== ABSENT) &&
-      newest().every(({ version }, key) => entryAt(node, key).version === version),
+    progress,
+    isSettled: (node) => progress(node) === 1,
     settled: keys.settled,
+    shading: t.picture.shades.keys,
     symbol: { sign: TOMBSTONE_SIGN, text: keys.tombstone },
     messageRows: (receiver, cells) =>
       KEYS.flatMap((name, key) => {

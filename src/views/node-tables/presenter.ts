@@ -6,7 +6,7 @@ import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { Series } from '../../ui/chart/series.tsx'
-import type { MessageRow } from '../lists/table-parts.ts'
+import type { MessageRow } from '../lists/member-lists.ts'
 
 export interface TableSource {
   readonly run: Run
@@ -33,8 +33,11 @@ export interface TablePresenter {
   brief(node: number): string
   /** Whether the node has reached the protocol's goal. No node can know that itself. */
   isSettled(node: number): boolean
-  /** What the legend says of such a node, and of any symbol in the table. */
+  /** How near the node is to that goal, from 0 to 1. It shades the node. */
+  progress(node: number): number
+  /** What the graph says of such a node, of the shade, and of any symbol in the table. */
   readonly settled: string
+  readonly shading: string
   readonly symbol?: { readonly sign: string; readonly text: string }
   /** The rows of a message with these cells. */
   messageRows(receiver: number, cells: readonly number[]): MessageRow[]

@@ -11,6 +11,7 @@ import {
   startingShares,
   totalOf,
 } from '../../sim/trace/queries/node-tables.ts'
+import { clamp } from '../../ui/draw/geometry.ts'
 import type { TablePresenter, TableSource } from './presenter.ts'
 
 const NONE = '–'
@@ -41,6 +42,10 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
     return { atNodes, inFlight, total: inFlight && totalOf([atNodes, inFlight]) }
   }
   let mean: number | undefined
+  const relativeError = (node: number): number => {
+    mean ??= trueMean(frame)
+    return Math.abs((estimateOf(frame, node) ?? Number.POSITIVE_INFINITY) - mean) / mean
+  }
   return {
     rowNames,
     widths: [70, 96, 0],
@@ -54,10 +59,10 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
       return [[`${sum} / ${weight}`], [`= ${estimate}`]]
     },
     brief: (node) => text(estimateOf(frame, node)),
-    isSettled(node) {
-      mean ??= trueMean(frame)
-      return Math.abs((estimateOf(frame, node) ?? Number.NaN) - mean) <= CLOSE * mean
-    },
+    isSettled: (node) => relativeError(node) <= CLOSE,
+    // The error falls exponentially, so on a logarithmic scale the nodes darken evenly.
+    progress: (node) => clamp(Math.log(relativeError(node)) / Math.log(CLOSE), 0, 1) || 0,
+    shading: t.picture.shades.shares,
     settled: shares.settled(format.percent(CLOSE)),
     messageRows: (_receiver, cells) =>
       [shares.sum, shares.weight].flatMap((name, member) =>

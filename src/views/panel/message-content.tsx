@@ -8,10 +8,9 @@ import type { Run } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
-import { recentFlights } from '../graph/scene-reader.ts'
+import { recentFlights } from '../cluster/traced-messages.ts'
 import { messageRows } from '../lists/changes.ts'
 import { readMemberLists } from '../lists/rows.ts'
-import { readTableLists } from '../node-tables/lists.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
@@ -29,7 +28,7 @@ export function MessageContent({ run, from, seq }: Props) {
   const flight = recentFlights(run).find((one) => one.from === from && one.seq === seq)
   if (flight === undefined) return null
   const { message } = t
-  const lists = readTableLists(run, t, frame) ?? readMemberLists(run, t)
+  const lists = readMemberLists(run, t)
   const entries = run.details.contentOf(flight, frame.tick)
   const rows = entries && messageRows(lists, flight.to, entries)
   const isScripted = scriptForNode(run.schedule.scenario, from) !== undefined

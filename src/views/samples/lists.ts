@@ -44,6 +44,7 @@ export function memberListsOf(run: Run, t: Messages): MemberLists {
       const belief = beliefIn(sample, observer, member)
       return {
         ...row,
+        brief: belief === LIVE ? value : lists.stateText(belief),
         leftMs,
         belief,
         state: observer === member ? t.beliefs.self : lists.stateText(belief),

@@ -5,16 +5,15 @@ import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { countHolders, newestStamp, sampleCounts } from './counts.ts'
 
 type History = Pick<RoundSamples, 'current' | 'history'>
 
 /** A rumour is always followed, because it is all that its protocol has. */
 export function followedIn({ protocol, viewState }: Pick<Run, 'protocol' | 'viewState'>): Followed | null {
-  return protocol.stamp === 'rumour' ? RUMOUR : viewState.get().followed
+  return presenterFor(protocol).follows ?? viewState.get().followed
 }
-
-const RUMOUR: Followed = { member: 0, stamp: 1 }
 
 /** Returns the followed stamp; null if it does not exist yet, or the samples are about another member. */
 export function followedStamp(samples: History, followed: Followed | null): number | null {

@@ -10,9 +10,9 @@ import { outagesAt } from '../../../src/sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../../src/sim/trace/queries/round-stats.ts'
 import { clockSkewMs, runTimeBase, slowdownOf } from '../../../src/views/actual-state.ts'
 import { beliefName, beliefsShown } from '../../../src/views/beliefs.ts'
+import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
 import { EventLog } from '../../../src/views/events/event-log.tsx'
 import { describeSpread } from '../../../src/views/follow/describe-spread.ts'
-import { nodeAccessibleName } from '../../../src/views/graph/graph-view.tsx'
 import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
 import { LastAcked } from '../../../src/views/panel/last-acked.tsx'
 import { ObserverBanner } from '../../../src/views/panel/observer-banner.tsx'
@@ -214,7 +214,8 @@ const counts: TextCheck = {
 
 const labels: TextCheck = {
   name: 'a node’s accessible name',
-  says: (run, t) => witnessNodes(run).map((node) => nodeAccessibleName(run, node, t).split('; ')[1] ?? ''),
+  says: (run, t) =>
+    witnessNodes(run).map((node) => readTracedCluster(run, t).describe(node).split('; ')[1] ?? ''),
   should: (witness, run, t) =>
     witness.nodes.map((node) => {
       const opinions = witness.opinionsOf(node)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { nodeInDirection } from '../../../src/views/graph/arrow-navigation.ts'
-import { stageOf } from '../../support/graph.ts'
+import { drawGraph } from '../../support/graph.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -21,12 +21,12 @@ describe('an arrow key', () => {
     expect(nodeInDirection(places, 0, 'Enter')).toBeNull()
   })
 
-  test.each([2, 5, 12, 40])('can reach every node in a cluster of %i', (nodes) => {
-    const layout = stageOf(openLocalRun(scenarioOf({ nodes }))).settle()
+  test.each([2, 5, 12, 40])('can reach every node in a cluster of %i', async (nodes) => {
+    const { places } = (await drawGraph(openLocalRun(scenarioOf({ nodes })))).input
     const reached = [0]
     for (const node of reached)
       for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
-        const next = nodeInDirection(layout.places, node, key)
+        const next = nodeInDirection(places, node, key)
         if (next !== null && !reached.includes(next)) reached.push(next)
       }
     expect(reached).toHaveLength(nodes)

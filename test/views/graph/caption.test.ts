@@ -83,7 +83,7 @@ describe('a step by message', () => {
     const step = async (way) => {
       await run.player.stepMessage(way)
       run.player.draw(0, false)
-      const { groups } = (await drawGraph(run)).front
+      const { groups } = (await drawGraph(run)).scene
       const columns = groups
         .filter(({ kind }) => kind.startsWith('merge '))
         .map(({ shapes }) => textsOf(shapes).join(' '))
@@ -101,7 +101,7 @@ describe('a step by message', () => {
     expect(await step(-1)).toEqual(first)
     expect(run.frame.stamps).toEqual(stamps)
     await drawAt(run, 90)
-    expect((await drawGraph(run)).input.merge).toBeNull()
+    expect((await drawGraph(run)).input.cluster.merge).toBeNull()
   })
 
   test('to a node that is down says that the message is lost', async () => {

@@ -1,18 +1,13 @@
 /** The graph of anti-entropy and push-sum shows each node's table, and nothing about members. */
-import { beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
-import { loadAllMessages } from '../../../src/locales/index.ts'
+import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
 import { graphCaption } from '../../../src/views/graph/caption.tsx'
-import { nodeAccessibleName } from '../../../src/views/graph/graph-view.tsx'
-import { graphShown } from '../../../src/views/graph/shown.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
-import '../../../src/views/node-tables/table-graph.tsx'
 import { isUnsupported, viewKindOf, viewsFor, whyUnsupported } from '../../../src/views/registry.ts'
-import { drawGraph, textsOf } from '../../support/graph.ts'
+import { areasByLevel, drawGraph, labelsAt, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
-
-beforeAll(() => loadAllMessages('en'))
 
 const params = { latencyMinTicks: 2, latencyMaxTicks: 2 }
 const open = async (protocol: string, tick: number, more = {}) => {
@@ -23,28 +18,28 @@ const open = async (protocol: string, tick: number, more = {}) => {
 /** A node's texts at each level of detail, without its name. */
 async function levelsOf(run, node: number) {
   const texts = {}
-  for (const area of [
-    { width: 1000, height: 600 },
-    { width: 230, height: 110 },
-    { width: 130, height: 58 },
-  ]) {
-    const { input, ground } = await drawGraph(run, { area })
-    texts[input.level] = textsOf(ground.texts[node].shapes)
+  for (const [level, area] of areasByLevel(run)) {
+    if (level === 'dot') continue
+    texts[level] = textsOf(labelsAt(await drawGraph(run, { area }), node))
       .filter((text) => text !== `n${node}`)
       .join('|')
   }
   return texts
 }
 
+const cardsOf = async (run) =>
+  (await drawGraph(run)).scene.groups
+    .filter(({ kind }) => kind === 'message')
+    .map(({ shapes }) => textsOf(shapes).join('|'))
+
 test('a push-sum node shows its sum, weight and estimate, and a message the half that it carries', async () => {
   const run = await open('push-sum', 1)
   expect(await levelsOf(run, 1)).toEqual({
     table: 'own value 2|sum|1.00|weight|0.50|estimate|2.00',
     strip: '1.00 / 0.50|= 2.00',
-    ring: '2.00',
+    number: '2.00',
   })
-  const { front } = await drawGraph(run)
-  expect(front.groups.map(({ shapes }) => textsOf(shapes).join('|'))).toEqual([
+  expect(await cardsOf(run)).toEqual([
     'share n0 → n1|sum|5.00|weight|0.50',
     'share n1 → n0|sum|1.00|weight|0.50',
   ])
@@ -62,36 +57,44 @@ test('a replica shows each key’s value and version, and what has just changed'
   expect(await levelsOf(run, 1)).toEqual({
     table: 'value|version|a|1|→|†|0.53|b|–|→|7|0.50|c|–',
     strip: 'a|b|c|†|7|–',
-    ring: '† 7 –',
+    number: '† 7 –',
   })
   expect(graphCaption(run, enLazy).text).toBe('Newest: a’s tombstone at 1 of 2 nodes; b = 7 at 1 of 2 nodes.')
-  expect(nodeAccessibleName(run, 1, enLazy)).toMatch(
+  expect(readTracedCluster(run, enLazy).describe(1)).toMatch(
     /; a: tombstone \(deleted at n1, 0.53.s\); b: 7 .*; c: no entry$/,
   )
 })
 
 test('a digest shows versions only, and its reply the keys that it asks for', async () => {
   const run = await open('anti-entropy', 1, { params: { ...params, exchange: 'digest' } })
-  const cards = async () => (await drawGraph(run)).front.groups.map(({ shapes }) => textsOf(shapes).join('|'))
-  expect(await cards()).toEqual(['digest n0 → n1|a|@0.00', 'digest n1 → n0'])
+  expect(await cardsOf(run)).toEqual(['digest n0 → n1|a|@0.00', 'digest n1 → n0'])
   await drawAt(run, 3)
-  expect(await cards()).toEqual(['reply n0 → n1|a|1 @0.00', 'reply n1 → n0|a|wanted'])
+  expect(await cardsOf(run)).toEqual(['reply n0 → n1|a|1 @0.00', 'reply n1 → n0|a|wanted'])
+})
+
+test('a node is more purple the nearer it is to the goal', async () => {
+  const shadesAt = async (protocol, tick) =>
+    [0, 1].map(readTracedCluster(await open(protocol, tick), enLazy).gauge.shade)
+  expect(await shadesAt('anti-entropy', 1)).toEqual([1, 0])
+  expect(await shadesAt('anti-entropy', 9)).toEqual([1, 1])
+  // Both estimates are two thirds off, and then exact.
+  expect(await shadesAt('push-sum', 1)).toEqual([expect.closeTo(0.088, 2), expect.closeTo(0.088, 2)])
+  expect(await shadesAt('push-sum', 3)).toEqual([1, 1])
 })
 
 test.each(['anti-entropy', 'push-sum'])(
   'with %s, nothing speaks of beliefs, and the matrix says why not',
   async (name) => {
     const run = await open(name, 31, { nodes: 4, actions: [{ at: 15, kind: 'kill', node: 2 }] })
-    const { input, ground } = await drawGraph(run)
-    graphShown(run).report(input)
+    const { input, scene } = await drawGraph(run)
     const said = [
       ...legendItems(run, enLazy).map(({ text }) => text),
-      ...ground.texts.flatMap(({ label, shapes }) => [label, ...textsOf(shapes)]),
-      ...[0, 2].map((node) => nodeAccessibleName(run, node, enLazy)),
+      ...scene.groups.flatMap(({ label, shapes }) => [label, ...textsOf(shapes)]),
+      ...[0, 2].map(input.cluster.describe),
       graphCaption(run, enLazy).text,
     ]
     expect(said.filter((text) => /member|alive|stale|believe|unknown|know|rumour/.test(text))).toEqual([])
-    expect(ground.shapes.filter(({ shape }) => shape === 'arc')).toEqual([])
+    expect(scene.shapes.filter(({ shape, ink }) => shape === 'arc' || ink === 'live')).toEqual([])
     const kind = viewKindOf(run)
     expect(viewsFor(kind).map((view) => view.name)).toEqual([
       'graph',

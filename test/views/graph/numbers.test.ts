@@ -6,13 +6,16 @@ import { ABSENT, DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/co
 import { phiOf, scaledPhi } from '../../../src/sim/core/phi.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { contains } from '../../../src/ui/draw/geometry.ts'
+import { recentFlights } from '../../../src/views/cluster/traced-messages.ts'
+import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { share } from '../../support/cases.ts'
-import { drawGraph, labelsOf, stageOf } from '../../support/graph.ts'
+import { areasByLevel, drawGraph, labelsAt, labelsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 
 const BELIEF_WORDS = ['unknown', 'alive', 'stale', 'removed', 'suspect', 'dead']
 const REDIS_WORDS = ['unknown', 'alive', 'stale', 'removed', 'PFAIL', 'FAIL']
+const ROW_FILLS = ['changed', 'mute', 'live', 'follow', 'suspect']
 const PHASES = ['susceptible', 'infected', 'removed']
 
 /** What a row must show, worked out from the frame and the scenario alone. */
@@ -26,19 +29,26 @@ function expectedRow(run, frame, observer, member) {
   const plain = name === 'timestamps' ? en.format.hundredths(number) : String(number)
   const value = !isListed ? '–' : Math.abs(number) >= 1e7 ? en.format.brief(number) : plain
   const state = isSelf ? 'self' : (name === 'redis' ? REDIS_WORDS : BELIEF_WORDS)[belief]
-  const row = { belief, value, detail: '', state, left: null, brief: value }
+  const row = { belief, value, detail: '', state, left: null, brief: BELIEF_WORDS[belief] }
+  const counted = belief === LIVE && isListed ? value : state
   const runs = belief === LIVE && !isSelf
   const monotonic = run.schedule.monotonicOf(observer)
   const silentMs = monotonic.at(frame.tick) - monotonic.at(learnedTick)
   const leftOf = (used, limit) => (runs ? Math.min(1, Math.max(0, 1 - used / limit)) : null)
   switch (name) {
     case 'timestamps':
-      return { ...row, left: leftOf(run.schedule.clockOf(observer).at(frame.tick) - stamp, params.tFailMs) }
+      return {
+        ...row,
+        brief: counted === value ? `${value} s` : state,
+        left: leftOf(run.schedule.clockOf(observer).at(frame.tick) - stamp, params.tFailMs),
+      }
     case 'heartbeats':
     case 'all-to-all': {
       const detail = isListed ? en.format.hundredths(monotonic.at(learnedTick) / 1000) : ''
-      return { ...row, detail, left: leftOf(silentMs, params.tFailMs) }
+      return { ...row, detail, brief: counted, left: leftOf(silentMs, params.tFailMs) }
     }
+    case 'central':
+      return observer === 0 ? { ...row, left: leftOf(silentMs, params.tFailMs) } : row
     case 'phi': {
       const [mean, sd] = frame.notes.map((values) => values[pair] / 1000)
       // A Pekko node has no intervals for the members that it does not monitor.
@@ -49,20 +59,25 @@ function expectedRow(run, frame, observer, member) {
         ...row,
         detail,
         left: leftOf(phi ?? 0, params.threshold),
-        brief: detail ? `φ ${detail}` : state,
+        brief: detail && belief === LIVE ? `φ ${detail}` : state,
       }
     }
     case 'swim': {
       // test/session/details.test.ts holds these timers against the moments at which the trace declares members dead.
       const timer = belief === SUSPECT && !isSelf ? run.details.timerOf(observer, member, frame.tick) : null
-      if (timer === null) return { ...row, brief: state }
+      const isRefuted = frame.stamps.some((held, at) => at % frame.nodes === member && held > 0)
+      if (timer === null) return belief === LIVE && isRefuted ? { ...row, brief: `alive #${value}` } : row
       const msAt = (tick) => Math.floor((tick * params.roundMs) / params.ticksPerRound)
       const leftMs = Math.max(0, msAt(timer.deadlineTick) - msAt(frame.tick))
       const left = Math.min(1, leftMs / Math.max(1, msAt(timer.deadlineTick) - msAt(timer.startTick)))
-      return { ...row, detail: en.format.roughly(leftMs), left, brief: state }
+      return { ...row, detail: en.format.roughly(leftMs), left }
     }
     case 'redis':
-      return { ...row, value: isListed && !isSelf ? String(frame.notes[0][pair]) : '–', brief: state }
+      return {
+        ...row,
+        value: isListed && !isSelf ? String(frame.notes[0][pair]) : '–',
+        brief: REDIS_WORDS[belief],
+      }
     case 'rumour': {
       const [phase, , sent] = frame.notes.map((values) => values[observer * frame.nodes + observer])
       return { ...row, detail: String(sent), state: PHASES[phase], brief: PHASES[phase] }
@@ -72,11 +87,14 @@ function expectedRow(run, frame, observer, member) {
   }
 }
 
-function checkTable({ input, ground }, node, now, before) {
-  const card = input.cards[node]
-  const labels = labelsOf(ground.texts[node].shapes).filter((label) => contains(card, label))
-  const rects = ground.shapes.filter((shape) => shape.shape === 'rect' && contains(card, shape))
-  for (let member = 0; member < input.frame.nodes; member++) {
+function checkTable(picture, node, now, before) {
+  const { input, scene } = picture
+  const card = listBoxOf(input, node)
+  const labels = labelsAt(picture, node).filter((label) => contains(card, label))
+  const rects = scene.shapes.filter(
+    (shape) => shape.shape === 'rect' && ROW_FILLS.includes(shape.fill) && contains(card, shape),
+  )
+  for (let member = 0; member < input.cluster.size; member++) {
     const top = card.y + (26 + 20 * member) * input.scale
     const isInRow = ({ y }) => y >= top && y < top + 20 * input.scale
     const [row, old] = [now(member), before(member)]
@@ -92,48 +110,53 @@ function checkTable({ input, ground }, node, now, before) {
   }
 }
 
-function checkStrip({ input, ground }, node, now) {
-  const { cards, focus, frame, scale } = input
-  const { brief } = now(focus)
-  const text = labelsOf(ground.texts[node].shapes).find((label) => contains(cards[node], label)).text
-  if (input.lists.members.length === 1) return expect(text).toBe(brief)
-  expect(text.replace(/: .* → /, ': ')).toBe(`n${focus}: ${brief}`)
-  // The topology's links come first, and run beneath the nodes.
-  const bars = ground.shapes
-    .slice(input.topology?.shapes(input).length ?? 0)
+function checkStrip(picture, node, now) {
+  const { input, scene } = picture
+  const { cluster, scale } = input
+  const box = listBoxOf(input, node)
+  const { text } = labelsAt(picture, node).find((label) => contains(box, label))
+  expect(text).toBe(`n${cluster.focus}: ${now(cluster.focus).brief}`)
+  // Links and messages come first, and run beneath the lists.
+  const bars = scene.shapes
+    .slice(scene.shapes.findIndex(({ shape, x, y }) => shape === 'rect' && x === box.x && y === box.y))
     .filter(({ shape }) => shape === 'strokes')
     .flatMap(({ points, ink }) =>
       Array.from({ length: points.length / 4 }, (_, i) => {
         const [x, foot, , top] = points.slice(4 * i)
-        return { ink, x, y: foot, share: (foot - top) / (22 * scale) }
+        return { ink, x, y: foot, share: (foot - top) / (20 * scale) }
       }),
     )
-    .filter((bar) => contains(cards[node], bar))
+    .filter((bar) => contains(box, bar))
   const columns = [...new Set(bars.map(({ x }) => x))].sort((a, b) => a - b)
-  expect(columns).toHaveLength(frame.nodes)
+  expect(columns).toHaveLength(cluster.size)
   for (const [member, x] of columns.entries()) {
     const { belief, left } = now(member)
     const bar = bars.find((one) => one.x === x && one.ink !== 'mute')
-    const ink = {
-      [LIVE]: member === focus ? 'follow' : 'live',
+    const inks = {
+      [LIVE]: member === cluster.focus ? 'follow' : 'bar',
       [STALE]: 'stale',
-      [SUSPECT]: 'stale',
+      [SUSPECT]: 'suspect',
       [DEAD]: 'dead',
-    }[belief]
-    expect(bar?.ink).toBe(ink)
-    if (bar) expect(bar.share).toBeCloseTo(belief === DEAD ? 0.25 : (left ?? 1), 6)
+    }
+    expect(bar?.ink).toBe(inks[belief])
+    // An entry that has run out stays empty: its mark is below the bar's foot.
+    if (belief === STALE || belief === DEAD) expect(bar.share).toBeLessThan(0)
+    else if (bar) expect(bar.share).toBeCloseTo(left ?? 1, 6)
   }
 }
 
-function checkRing({ input, ground }, node, now) {
-  const labels = labelsOf(ground.texts[node].shapes).filter((label) => contains(input.cards[node], label))
-  expect(labels.map(({ text }) => text)).toEqual([now(input.focus).brief])
+function checkNumber(picture, node, now) {
+  const { input } = picture
+  const labels = labelsAt(picture, node).filter((label) => contains(listBoxOf(input, node), label))
+  expect(labels.map(({ text }) => text)).toEqual([now(input.cluster.focus).brief])
 }
 
 /** A card shows its message's entries, and marks those that are newer than the receiver's. */
-function checkCards({ input, front }, run) {
-  for (const [i, { flight }] of input.messages.cards.entries()) {
-    const { shapes } = front.groups[i]
+function checkCards({ input, scene }, run) {
+  const groups = scene.groups.filter(({ kind }) => kind === 'message')
+  for (const [i, { message }] of scene.cards.entries()) {
+    const { shapes } = groups[i]
+    const flight = recentFlights(run).find(({ from, seq }) => from === message.from && seq === message.seq)
     const entries = run.details.contentOf(flight, run.shownTick)
     const labels = labelsOf(shapes).slice(1)
     const { nodes, stamps } = run.frame
@@ -141,13 +164,7 @@ function checkCards({ input, front }, run) {
     const newer = entries.filter(
       ({ member, stamp }) => member !== flight.to && stamp > stamps[flight.to * nodes + member],
     )
-    if (labelsOf(shapes).length === 0) {
-      const bars = (ink) => shapes.find((one) => one.shape === 'strokes' && one.ink === ink)?.points ?? []
-      expect(bars('paper').length / 4).toBe(newer.length)
-      expect(bars('line').length / 4).toBe(entries.length - newer.length)
-      continue
-    }
-    const maxLines = input.level === 'table' ? 8 : 4
+    const maxLines = 8
     const rows = Math.floor(labels.length / 2)
     expect(rows).toBe(entries.length <= maxLines ? entries.length : maxLines - 1)
     const bold = labels.filter(({ text, weight }) => weight > 400 && /^n\d+$/.test(text))
@@ -158,35 +175,17 @@ function checkCards({ input, front }, run) {
         .filter(({ member }) => `n${member}` === labels[at].text)
         .map(({ stamp, belief }) =>
           [
-            belief !== UNKNOWN && input.lists.stateText(belief),
-            stamp !== ABSENT && input.lists.stampText(stamp),
+            belief !== UNKNOWN && input.cluster.lists.stateText(belief),
+            stamp !== ABSENT && input.cluster.lists.stampText(stamp),
           ]
             .filter(Boolean)
             .join(' '),
         )
       expect(said).toContain(labels[at + 1].text)
     }
-    const marks = shapes.filter(({ shape, ink }) => shape === 'triangles' && ink === 'paper')
+    const marks = shapes.filter(({ shape }) => shape === 'triangles')
     expect(2 * marks.length).toBe(labels.filter(({ weight }) => weight > 400).length)
   }
-}
-
-/** For each level of detail, an area in which this many nodes fit at that level and no higher. */
-function areasFor(run, nodes) {
-  const stagingIn = (area) => stageOf(run, { area }).stage.staging()
-  const inOneRow = [
-    { width: 600 * nodes, height: 600 },
-    { width: 190 * nodes, height: 110 },
-    { width: 70 * nodes, height: 58 },
-  ]
-  if (stagingIn(inOneRow[0]).topology === null) return inOneRow
-  // A topology's shape decides the rows, so grow the area until it holds tables.
-  const byLevel = new Map()
-  for (let height = 80; height < 2000 && !byLevel.has('table'); height *= 1.2) {
-    const area = { width: 1.5 * height, height }
-    byLevel.set(stagingIn(area).level, area)
-  }
-  return [...byLevel.values()]
 }
 
 describe('every number and bar on the graph is that of the frame, forwards and backwards', () => {
@@ -207,7 +206,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
         let areas = null
         for (const tick of [...ticks, ...ticks.toReversed()]) {
           await drawAt(run, tick)
-          areas ??= areasFor(run, scenario.nodes)
+          areas ??= [...areasByLevel(run).values()]
           const frame = run.frameAtCursor()
           const start = run.trace.firstFrame()
           run.trace.seek(start, Math.max(0, Math.ceil(tick / ticksPerRound) - 1) * ticksPerRound)
@@ -217,7 +216,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
             levels.add(level)
             checkCards(picture, run)
             for (let node = 0; node < scenario.nodes; node++) {
-              if (frame.up[node] !== 1) continue
+              if (frame.up[node] !== 1 || level === 'dot') continue
               const now = (member) => expectedRow(run, frame, node, member)
               const before = (member) => {
                 const old = expectedRow(run, start, node, member)
@@ -230,11 +229,15 @@ describe('every number and bar on the graph is that of the frame, forwards and b
               }
               if (level === 'table') checkTable(picture, node, now, before)
               else if (level === 'strip') checkStrip(picture, node, now)
-              else checkRing(picture, node, now)
+              else if (frame.frozen[node] === 0) checkNumber(picture, node, now)
             }
           }
         }
-        expect([...levels].sort()).toEqual(name === 'rumour' ? ['ring', 'strip'] : ['ring', 'strip', 'table'])
+        expect([...levels].sort()).toEqual([
+          'dot',
+          'number',
+          ...(name === 'rumour' ? [] : ['strip', 'table']),
+        ])
       },
     )
 })

@@ -1,22 +1,27 @@
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
-import { overlaps } from '../../../src/ui/draw/geometry.ts'
+import { distance, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
-import { placeMessages } from '../../../src/views/graph/message-layout.ts'
-import { visibleTexts } from '../../../src/views/graph/scene.ts'
+import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { someOf } from '../../support/cases.ts'
 import { drawGraph, labelsOf, SCREENS } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-const PARAMS = {
-  timestamps: { exchange: 'push-pull', tFailMs: 2000 },
-  heartbeats: {},
-  swim: {},
-  phi: {},
-  redis: {},
-  rumour: {},
+const SETUPS = {
+  timestamps: { params: { exchange: 'push-pull', tFailMs: 2000 } },
+  heartbeats: { protocol: 'heartbeats' },
+  swim: { protocol: 'swim' },
+  phi: { protocol: 'phi' },
+  redis: { protocol: 'redis' },
+  rumour: { protocol: 'rumour' },
+  central: { protocol: 'central', params: { tFailMs: 1000 } },
+  ring: { protocol: 'ring', params: { tFailMs: 1000 } },
+  'push-sum': { protocol: 'push-sum' },
+  'a line': { params: { topology: 'line' } },
+  'a grid': { params: { topology: 'grid' } },
+  subnets: { params: { topology: 'subnets' } },
 }
 
 function firstOverlap(boxes) {
@@ -28,72 +33,82 @@ function firstOverlap(boxes) {
   return null
 }
 
-function expectNoOverlap({ input, ground, front }, where) {
-  const { area, boxes, cards, messages, level } = input
-  expect(firstOverlap(boxes), `nodes, ${where}`).toBeNull()
-  const tables = level === 'ring' ? [] : [...cards, ...messages.cards.map(({ box }) => box)]
-  expect(firstOverlap(tables), `tables and messages, ${where}`).toBeNull()
-  const groups = [...visibleTexts(ground, front), ...front.groups.filter(({ kind }) => kind !== 'veil')]
-  const labels = groups
+function expectNoOverlap({ input, scene }, where) {
+  const { places, radius, viewport, layoutName } = input
+  const lists = places.flatMap((_, node) => listBoxOf(input, node) ?? [])
+  expect(
+    firstOverlap([...lists, ...scene.cards.map(({ box }) => box)]),
+    `lists and cards, ${where}`,
+  ).toBeNull()
+  const labels = scene.groups
+    .filter(({ kind }) => kind !== 'veil')
     .flatMap(({ shapes }) => labelsOf(shapes))
     .map((label) => ({ ...boxOfLabel(label), text: label.text }))
   expect(firstOverlap(labels), `labels, ${where}`).toBeNull()
-  const outside = [...boxes, ...labels].find(
-    ({ x, y, width, height }) =>
-      x < -2 || y < -2 || x + width > area.width + 2 || y + height > area.height + 2,
+  const { width: right, height: bottom } = viewport.size
+  const outside = [...lists, ...labels].find(
+    ({ x, y, width, height }) => x < -2 || y < -2 || x + width > right + 2 || y + height > bottom + 2,
   )
   expect(outside, `outside, ${where}`).toBeUndefined()
+  if (layoutName === 'age') return
+  const nearest = Math.min(...places.flatMap((a, i) => places.slice(0, i).map((b) => distance(a, b))))
+  expect(nearest, `nodes, ${where}`).toBeGreaterThan(2 * radius)
 }
 
-describe.each([4, 5, 8, 12, 24, 64])('with %i nodes', (nodes) => {
-  test.each(someOf(Object.keys(PARAMS), nodes > 12 ? 1 : 3))(
-    'nothing on the graph of %s overlaps',
-    async (protocol) => {
-      const ticksPerRound = scenarioOf({ protocol }).params.ticksPerRound
-      const actions = [{ at: 6 * ticksPerRound, kind: 'kill', node: 2 }]
-      const run = openLocalRun(scenarioOf({ protocol, nodes, params: PARAMS[protocol], actions }))
-      const check = async (when) => {
-        for (const [screen, view] of Object.entries(SCREENS))
-          for (const t of [en, zh])
-            expectNoOverlap(await drawGraph(run, view, t), `${when}, ${screen}, ${t.language}`)
-      }
-      for (const round of [0, 6.1, 7, 15.5]) {
-        await drawAt(run, Math.round(round * ticksPerRound))
-        await check(`round ${round}`)
-      }
-      run.viewState.set({ selected: 1 })
-      await check('selected')
-      await run.player.stepMessage(1)
-      run.player.draw(0, false)
-      await check('merging')
-    },
-  )
-})
-
-test('cards that cross between two ticks do not cover each other', async () => {
-  const run = openLocalRun(scenarioOf({ nodes: 5, seed: 7 }))
-  let cards = 0
-  for (let tick = 100; tick < 120; tick++) {
-    await drawAt(run, tick)
-    const { input } = await drawGraph(run, SCREENS.presentation)
-    for (const share of [0.25, 0.5, 0.75]) {
-      const boxes = placeMessages({ ...input, shownTick: tick + share }).cards.map(({ box }) => box)
-      expect(firstOverlap(boxes), `tick ${tick + share}`).toBeNull()
-      cards += boxes.length
+describe.each([4, 5, 12, 24, 40, 256])('with %i nodes', (nodes) => {
+  const setups = nodes > 40 ? ['timestamps', 'rumour'] : Object.keys(SETUPS)
+  test.each(someOf(setups, nodes > 12 ? 1 : 3))('nothing on the graph of %s overlaps', async (name) => {
+    const { ticksPerRound } = scenarioOf(SETUPS[name]).params
+    const actions = [
+      { at: 6 * ticksPerRound, kind: 'kill', node: 2 },
+      { at: 16 * ticksPerRound, kind: 'partition', members: '0-1' },
+    ]
+    const run = openLocalRun(scenarioOf({ ...SETUPS[name], nodes, actions }))
+    const check = async (when) => {
+      for (const [screen, view] of Object.entries(SCREENS))
+        for (const t of nodes > 12 ? [en] : [en, zh])
+          expectNoOverlap(await drawGraph(run, view, t), `${when}, ${screen}, ${t.language}`)
     }
-  }
-  expect(cards).toBeGreaterThan(100)
+    for (const round of nodes > 40 ? [6.1, 26] : [0, 6.1, 12, 15.5, 26]) {
+      await drawAt(run, Math.round(round * ticksPerRound))
+      await check(`round ${round}`)
+    }
+    run.viewState.set({ arrange: 'age' })
+    await check('by age')
+    if (nodes > 40) return
+    run.viewState.set({ arrange: 'links', selected: 1 })
+    await check('selected')
+    await run.player.stepMessage(1)
+    run.player.draw(0, false)
+    await check('merging')
+  })
 })
 
 test.each([
-  ['laptop', 8, 'table'],
+  ['laptop', 5, 'table'],
+  ['laptop', 6, 'table'],
   ['laptop', 12, 'strip'],
-  ['laptop', 24, 'strip'],
-  ['laptop', 64, 'ring'],
-  ['presentation', 8, 'table'],
+  ['laptop', 40, 'number'],
+  ['laptop', 128, 'dot'],
+  ['small laptop', 5, 'table'],
+  ['small laptop', 12, 'strip'],
+  ['presentation', 5, 'table'],
   ['presentation', 12, 'strip'],
   ['phone', 4, 'table'],
+  ['phone', 5, 'strip'],
+  ['phone', 12, 'number'],
 ])('a %s shows %i nodes with a %s each', async (screen, nodes, level) => {
-  const { input } = await drawGraph(openLocalRun(scenarioOf({ nodes })), SCREENS[screen])
-  expect(input.level).toBe(level)
+  const run = openLocalRun(scenarioOf({ nodes, params: { exchange: 'push-pull' } }))
+  for (const tick of [0, 80]) {
+    await drawAt(run, tick)
+    expect((await drawGraph(run, SCREENS[screen])).input.level, `tick ${tick}`).toBe(level)
+  }
+})
+
+test('zooming in brings the tables back', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 12 }))
+  await drawAt(run, 80)
+  const { x, y } = (await drawGraph(run)).input.places[3]
+  const { input } = await drawGraph(run, { zoom: { k: 4, x: 500 - 4 * x, y: 300 - 4 * y } })
+  expect([input.level, listBoxOf(input, 3) !== null]).toEqual(['table', true])
 })

@@ -5,7 +5,10 @@ import { zhLazy } from '../../../src/locales/zh-lazy.ts'
 import { createReplay, type Replay } from '../../../src/session/incident/replay.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { LOGGED_BELIEFS, LOGGED_SIGNALS } from '../../../src/sim/trace/incident.ts'
-import { NO_ZOOM } from '../../../src/views/graph/stage.ts'
+import { distance } from '../../../src/ui/draw/geometry.ts'
+import { accusationsOf, readLoggedCluster } from '../../../src/views/cluster/logged.ts'
+import { RING_REACH } from '../../../src/views/graph/layout/fit.ts'
+import { graphScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { axisLabels } from '../../../src/views/incident/axis-labels.ts'
 import {
   describeEvent,
@@ -15,12 +18,19 @@ import {
   eventTime,
   wallClock,
 } from '../../../src/views/incident/describe.ts'
-import { layOutMembers, REACH } from '../../../src/views/incident/graph-layout.ts'
-import { accusationsOf, loggedGraphScene } from '../../../src/views/incident/graph-scene.ts'
 import { lanesOf } from '../../../src/views/incident/lanes.ts'
+import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
 import { anyIncident, incidentOf, OUTAGE } from '../../support/incidents.ts'
+import { openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
 
-const LABEL = { width: 120, height: 20 }
+const waitingRun = openLocalRun(scenarioOf({ nodes: 2 }))
+
+function draw(replay: Replay, area = { width: 900, height: 600 }) {
+  const cluster = readLoggedCluster({ replay }, enLazy)
+  const { input, scene } = drawCluster(waitingRun, cluster, { t: enLazy, viewport: viewportOf({ area }) })
+  return { ...input, scene: wholePicture(input, scene) }
+}
 
 function replayAt(index: number, incident = OUTAGE): Replay {
   const replay = createReplay(incident)
@@ -30,19 +40,26 @@ function replayAt(index: number, incident = OUTAGE): Replay {
 
 describe('the graph', () => {
   test('draws no message, and no actual failure of a member that everyone holds dead', () => {
-    const [replay, area] = [replayAt(3), { width: 900, height: 600 }]
-    const layout = layOutMembers(replay.order, area, LABEL, NO_ZOOM)
-    const { drawn } = accusationsOf(replay)
-    const scene = loggedGraphScene({ replay, layout, area, textPx: 14, accusations: drawn })
-    expect(drawn).toEqual([0, 1].map((from) => ({ from, to: 2, kind: 'dead' })))
-    expect(scene.filter(({ shape }) => shape === 'envelope' || shape === 'cross')).toEqual([])
+    const replay = replayAt(3)
+    const { scene, places } = draw(replay)
+    expect(accusationsOf(replay).drawn).toMatchObject([0, 1].map((from) => ({ from, to: 2, kind: 'dead' })))
+    expect(scene.filter(({ shape }) => shape === 'polygon' || shape === 'cross')).toEqual([])
     const ringOf = (member: number) =>
-      scene.flatMap((shape) =>
-        shape.shape === 'arc' && shape.x === layout.places[member]?.x ? [shape.ink] : [],
-      )
+      scene
+        .filter(({ x, y, r, fill }) => r && !fill && x === places[member].x && y === places[member].y)
+        .map(({ ink }) => ink)
     expect(ringOf(2)).toContain('dead')
-    expect(ringOf(3)).toEqual(['bodyEdge', 'bodyEdge'])
-    expect(scene.filter((shape) => shape.shape === 'label' && shape.text === '?')).toHaveLength(2)
+    expect(ringOf(3)).toEqual(['bodyEdge'])
+    expect(textsOf(scene).sort()).toEqual(['?', '?', 'a', 'b', 'c', 'd'])
+  })
+
+  test('puts a member outside once the logs hold it dead, but not one that they never mention', () => {
+    const { places } = draw(replayAt(3))
+    const nearest = (member) =>
+      Math.min(
+        ...places.filter((_, other) => other !== member).map((place) => distance(place, places[member])),
+      )
+    expect(nearest(2)).toBeGreaterThan(1.2 * nearest(3))
   })
 
   test('points at the subject of a warning while it is the current event', () => {
@@ -54,7 +71,7 @@ describe('the graph', () => {
       ],
     )
     expect([0, 1].map((index) => accusationsOf(replayAt(index, incident)).drawn)).toEqual([
-      [{ from: 0, to: 1, kind: 'signal' }],
+      [{ from: 0, to: 1, kind: 'signal', isCurrent: false }],
       [],
     ])
   })
@@ -62,18 +79,12 @@ describe('the graph', () => {
   test('counts the logs that never mention a member in its ring, without asking each', () => {
     const names = Array.from({ length: 200 }, (_, member) => `m${member}`)
     const rows = [...names.keys()].map((from) => [0, from, 'live', (from + 1) % names.length] as const)
-    const [replay, area] = [replayAt(rows.length, incidentOf(names, rows)), { width: 900, height: 600 }]
+    const replay = replayAt(rows.length, incidentOf(names, rows))
+    const staged = draw(replay)
     const belief = vi.spyOn(replay.frame, 'belief')
-    const layout = layOutMembers(replay.order, area, LABEL, NO_ZOOM)
-    const scene = loggedGraphScene({
-      replay,
-      layout,
-      area,
-      textPx: 14,
-      accusations: accusationsOf(replay).drawn,
-    })
+    const scene = graphScene({ ...staged, cluster: readLoggedCluster({ replay }, enLazy) }).shapes
     const live = scene.flatMap((shape) =>
-      shape.shape === 'arc' && shape.ink === 'live' ? [shape.to - shape.from] : [],
+      shape.shape === 'sector' && shape.ink === 'live' ? [shape.to - shape.from] : [],
     )
     expect(live).toEqual(names.map(() => 1 / 199))
     expect(belief.mock.calls.length).toBeLessThanOrEqual(2 * rows.length)
@@ -96,8 +107,17 @@ describe('the graph', () => {
     [390, 300],
   ])('keeps members inside %i by %i pixels and apart', (width, height) => {
     for (const count of [1, 2, 3, 6, 7, 16, 24, 25, 100, 1000]) {
-      const { places, radius } = layOutMembers([...Array(count).keys()], { width, height }, LABEL, NO_ZOOM)
-      const reach = REACH * radius
+      const { places, radius } = draw(
+        replayAt(
+          0,
+          incidentOf(
+            Array.from({ length: count }, (_, member) => `host-${member}.example`),
+            [[0, 0, 'started', 0]],
+          ),
+        ),
+        { width, height },
+      )
+      const reach = RING_REACH * radius
       const margins = places.map(({ x, y }) => Math.min(x, y, width - x, height - y))
       const gaps = places
         .slice(1)

@@ -16,6 +16,7 @@ import { SYMBOL_SIZE } from '../../../views/legend/symbols.ts'
 const MARGIN = 12
 const LINE_HEIGHT = 22
 const TEXT_SIZE = 13
+const MAX_LEGEND_ITEMS = 7
 
 interface Footer {
   readonly height: number
@@ -37,7 +38,7 @@ function footerOf(run: Run, t: Messages, { size, palette, caption }: PaintedScen
     y += LINE_HEIGHT
   }
   let x = 0
-  for (const { sign, text } of legendItems(run, t)) {
+  for (const { sign, text } of legendItems(run, t).slice(0, MAX_LEGEND_ITEMS)) {
     const itemWidth = SYMBOL_SIZE + 4 + textWidth(text, TEXT_SIZE)
     if (x > 0 && x + itemWidth > width) [x, y] = [0, y + LINE_HEIGHT]
     shapes.push(...sign({ x: origin.x + (x + SYMBOL_SIZE / 2) * scale, y: origin.y + y * scale }, scale))
@@ -86,6 +87,11 @@ export function paintFrame(
   paintScene(context, footer.shapes, palette, scale)
 }
 
+/** Returns the scene for a still picture, which does not depend on how the user got to it. */
+export function stillOf(source: PictureSource | null): PaintedScene | null {
+  return source?.settled?.() ?? source?.painted() ?? null
+}
+
 export function pictureSvg(run: Run, t: Messages, painted: PaintedScene): string {
   const { height, shapes } = footerOf(run, t, painted)
   const { scene, palette, size } = painted
@@ -102,7 +108,7 @@ export function paintPicture(
   source: PictureSource,
   keepsSize = false,
 ): void {
-  const painted = source.painted()
+  const painted = keepsSize ? source.painted() : stillOf(source)
   if (painted === null) return
   const { scene, palette, size } = painted
   const footer = footerOf(run, t, painted)

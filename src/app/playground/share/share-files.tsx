@@ -9,7 +9,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { download, runFileName } from './download.ts'
 import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'
-import { paintPicture, pictureSvg } from './picture-export.ts'
+import { paintPicture, pictureSvg, stillOf } from './picture-export.ts'
 
 interface Props {
   readonly run: Run
@@ -37,7 +37,7 @@ export function ShareFiles({ run, close }: Props) {
     else close()
   }
   const saveSvg = (): void => {
-    const painted = currentPictureSource()?.painted()
+    const painted = stillOf(currentPictureSource())
     if (!painted) return
     download(nameOf('svg'), [pictureSvg(run, t, painted)], 'image/svg+xml')
   }

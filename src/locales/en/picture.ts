@@ -1,0 +1,58 @@
+/** What the graph's shapes, shades and distances mean, in English. */
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const enPicture = ({ number }: Format) => ({
+  arrange: {
+    label: 'Arrange by',
+    links: 'links',
+    age: 'age',
+    linksTitle: 'Nodes that list each other as alive pull together',
+    ageTitle: 'A node’s distance from the centre is the age of what it last heard',
+  },
+  seconds: (value: string): string => `${value} s`,
+  timeout: (duration: string): string => `timeout ${duration}`,
+  threshold: (value: string): string => `threshold φ ${value}`,
+  incarnation: (state: string, incarnation: string): string => `${state} #${incarnation}`,
+  round: (round: number): string => `round ${number(round)}`,
+  /** By actual state, where an observer is wrong about it. */
+  actually: {
+    running: 'actually up',
+    paused: 'actually paused',
+    killed: 'actually down',
+    left: 'has left',
+  } as Readonly<Record<string, string>>,
+  shades: {
+    age: (stamp: string, node: number): string =>
+      `The more purple a node, the newer its ${stamp} for ${nodeName(node)}.`,
+    phi: (node: number): string => `The more purple a node, the lower its φ for ${nodeName(node)}.`,
+    state: (node: number): string => `Purple nodes list ${nodeName(node)} as alive.`,
+    incarnation: (node: number): string =>
+      `Purple nodes list ${nodeName(node)} as alive, deep purple ones in its latest incarnation.`,
+    rumour: 'Deep purple nodes spread the rumour, and faint ones have stopped.',
+    informed: 'Purple nodes have heard the rumour.',
+    followed: (node: number): string => `Purple nodes have the followed update from ${nodeName(node)}.`,
+    keys: 'The more purple a node, the more of its keys are up to date.',
+    shares: 'The more purple a node, the nearer its estimate is to the true mean.',
+  },
+  distances: {
+    age: (stamp: string, node: number): string =>
+      `The further out a node, the older its ${stamp} for ${nodeName(node)}.`,
+    phi: (node: number): string => `The further out a node, the higher its φ for ${nodeName(node)}.`,
+    state: (node: number): string => `Each band holds the nodes with one belief about ${nodeName(node)}.`,
+    spread: 'The further out a node, the later it heard.',
+    progress: (settled: string): string => `Inside the circle: ${settled}.`,
+  },
+  news: (node: number): string => `Purple messages bring news of ${nodeName(node)}.`,
+  beyond: 'Beyond the circle it is stale.',
+  tree: 'Links show who told whom.',
+  legend: {
+    link: 'link: listed as alive',
+    neighbours: 'link: may call each other',
+    weakLink: 'overdue or suspected',
+    told: 'who told whom',
+    message: 'message',
+    news: 'brings news',
+    wall: 'wall of a partition',
+  },
+})

@@ -1,0 +1,50 @@
+/** What the graph's shapes, shades and distances mean, in Chinese. */
+import type { enPicture } from '../en/picture.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const zhPicture = ({ number }: Format): ReturnType<typeof enPicture> => ({
+  arrange: {
+    label: '排列方式',
+    links: '连线',
+    age: '新旧',
+    linksTitle: '彼此认为存活的节点会聚在一起',
+    ageTitle: '节点最近得到的消息越旧，离圆心越远',
+  },
+  seconds: (value) => `${value} 秒`,
+  timeout: (duration) => `超时 ${duration}`,
+  threshold: (value) => `阈值 φ ${value}`,
+  incarnation: (state, incarnation) => `${state} #${incarnation}`,
+  round: (round) => `第 ${number(round)} 轮`,
+  actually: { running: '实际在运行', paused: '实际已暂停', killed: '实际已停止', left: '实际已离开' },
+  shades: {
+    age: (stamp, node) => `节点的紫色越浓，它持有的 ${nodeName(node)} 的${stamp}越新。`,
+    phi: (node) => `节点的紫色越浓，它对 ${nodeName(node)} 的 φ 越低。`,
+    state: (node) => `紫色节点认为 ${nodeName(node)} 存活。`,
+    incarnation: (node) => `紫色节点认为 ${nodeName(node)} 存活，浓紫色的持有其最新的 incarnation 编号。`,
+    rumour: '浓紫色节点正在传播谣言，淡紫色节点已停止传播。',
+    informed: '紫色节点已收到谣言。',
+    followed: (node) => `紫色节点已收到所跟踪的 ${nodeName(node)} 的更新。`,
+    keys: '节点的紫色越浓，已是最新版本的键越多。',
+    shares: '节点的紫色越浓，它的估计值越接近真实平均值。',
+  },
+  distances: {
+    age: (stamp, node) => `节点越靠外，它持有的 ${nodeName(node)} 的${stamp}越旧。`,
+    phi: (node) => `节点越靠外，它对 ${nodeName(node)} 的 φ 越高。`,
+    state: (node) => `同一环带中的节点对 ${nodeName(node)} 的判断相同。`,
+    spread: '节点越靠外，收到得越晚。',
+    progress: (settled) => `圆圈之内：${settled}。`,
+  },
+  news: (node) => `紫色消息带来 ${nodeName(node)} 的新信息。`,
+  beyond: '越过圆圈即为过期。',
+  tree: '连线表示由谁传给了谁。',
+  legend: {
+    link: '连线：认为对方存活',
+    neighbours: '连线：可以互相联系',
+    weakLink: '即将超时或被怀疑',
+    told: '由谁传给了谁',
+    message: '消息',
+    news: '带来新信息',
+    wall: '网络分区的边界',
+  },
+})

@@ -1,0 +1,144 @@
+/**
+ * The read model: a cluster at the cursor, whichever recording it comes from. A full trace, a large cluster's
+ * round samples and a real cluster's logs each have an adapter.
+ */
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import type { RowChanges } from '../lists/changes.ts'
+import type { MemberLists, MessageRow } from '../lists/member-lists.ts'
+import type { Merge } from '../lists/merge.ts'
+import type { Gauge, NodePair, Wiring } from '../presenters/presenter.ts'
+
+/** Reading is cheap: what costs more than a lookup is a method. Null while there is nothing to show. */
+export type ClusterReader = (run: Run, t: Messages) => Cluster | null
+
+/** Logs seldom state what a member did. It is then `logged` if it wrote one, and otherwise `unknown`. */
+export type ActualState = 'running' | 'paused' | 'killed' | 'left' | 'absent' | 'logged' | 'unknown'
+
+export interface Cluster {
+  readonly size: number
+  /** Another recording has other members. */
+  readonly recording: object
+  /** Changes whenever the beliefs or their ages may have. Compare it item by item. */
+  readonly moment: readonly unknown[]
+  /** The cursor's position in rounds, or in events. */
+  readonly position: number
+  /** Whether the beliefs about every member are known, and not only those about the focus member. */
+  readonly hasAllPairs: boolean
+  /** Whether the user can inject faults, which is not so in the past of a real cluster. */
+  readonly takesFaults: boolean
+  /** Whether names are as short as "n12", so that they fit inside a node. */
+  readonly hasShortNames: boolean
+  /** The members, in the order of their names. */
+  readonly order: readonly number[]
+  readonly focus: number
+  readonly selected: number | null
+  select(node: number | null): void
+
+  name(node: number): string
+  state(node: number): ActualState
+  /** Whether a node's beliefs count: it is running, or it wrote a log. */
+  observes(node: number): boolean
+  /** An index into BELIEFS; UNKNOWN also where the recording does not say. */
+  belief(observer: number, member: number): number
+  /** The share of the entry's timeout that is left; null if none is running, or it is not known. */
+  left(observer: number, member: number): number | null
+  /** Whether the nodes hold beliefs about each other at all. */
+  readonly detectsFailures: boolean
+  /** The observers that can have a belief about a member. Defaults to all. */
+  witnesses?(member: number): readonly number[]
+
+  readonly wiring: Wiring
+  readonly gauge: Gauge
+  /** Null if whole lists are not recorded. */
+  readonly lists: MemberLists | null
+  /** The rows that changed in this round. */
+  changes(): RowChanges
+  /** The update that is followed, if any. */
+  readonly spread: Spread | null
+  readonly network: Network
+  messages(): readonly ShownMessage[]
+  /** After a step by message: what it changed. */
+  readonly merge: Merge | null
+  /** What real logs say instead of messages. */
+  accusations(): readonly Accusation[]
+
+  /** A node's actual state in words, for one that is not running. */
+  note(node: number): string
+  badges(node: number): readonly Badge[]
+  /** A node's accessible name and tooltip. */
+  describe(node: number): string
+  /** What is happening at the cursor, in a sentence. */
+  caption(): string
+}
+
+/** Caches what follows from the beliefs alone, which the graph draws on many frames as its nodes glide. */
+export function perMoment<Value>(read: (cluster: Cluster) => Value): (cluster: Cluster) => Value {
+  const known = new WeakMap<Cluster['moment'], Value>()
+  return (cluster) => {
+    const value = known.get(cluster.moment) ?? read(cluster)
+    known.set(cluster.moment, value)
+    return value
+  }
+}
+
+/** How one update has spread so far. */
+export interface Spread {
+  /** The member whose update it is. */
+  readonly origin: number
+  /** How many rounds after its start a node got it; null if the node does not have it. */
+  round(node: number): number | null
+  /** Who told whom, in the order of the telling; null if that is not recorded. */
+  readonly tellings: readonly NodePair[] | null
+  hops(node: number): number | null
+}
+
+/** The facts about the network, which no node knows. */
+export interface Network {
+  /** By node: its side of a partition. Null while the network is whole. */
+  readonly sides: ArrayLike<number> | null
+  /** The links that were cut one by one. */
+  readonly cutLinks: readonly NodePair[]
+  isCut(from: number, to: number): boolean
+}
+
+export const WHOLE_NETWORK: Network = { sides: null, cutLinks: [], isCut: () => false }
+
+export interface ShownMessage {
+  readonly from: number
+  readonly to: number
+  /** Null if single messages are not recorded. */
+  readonly seq: number | null
+  /** An index into the protocol's message kinds; null if that is not recorded. */
+  readonly kind: number | null
+  readonly sentTick: number
+  /** From 0 at the sender to 1 at the receiver. */
+  readonly progress: number
+  /** Null while it flies. Once it is lost, how much of its mark is left, from 1 to 0. */
+  readonly loss: number | null
+  /** Whether it brings its receiver news of the focus member, or the followed update. */
+  readonly isNews: boolean
+  readonly isStream: boolean
+  /** Null while the content is being fetched, or if it is not recorded. */
+  rows(): readonly MessageRow[] | null
+}
+
+/** The share of its way after which a message that the network drops is shown to die. */
+export const LOST_AT = 0.5
+
+export interface Accusation {
+  readonly from: number
+  readonly to: number
+  /**
+   * An accusation that another member reports does not say which of the first two it was. A signal is any other
+   * line about a member, such as a failed probe.
+   */
+  readonly kind: 'suspect' | 'dead' | 'accused' | 'signal'
+  /** Whether the event at the cursor made it. */
+  readonly isCurrent: boolean
+}
+
+export interface Badge {
+  readonly icon: 'clock' | 'slow' | null
+  readonly text: string
+}

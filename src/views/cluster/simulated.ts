@@ -1,0 +1,100 @@
+/** What a full trace and round samples have in common: the nodes' actual states, and the faults in force. */
+import type { Messages } from '../../locales/index.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { LEFT, NOT_YET } from '../../sim/core/event.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { type Frame, isRunning } from '../../sim/trace/frame.ts'
+import { createCuts, cutSides } from '../../sim/trace/queries/partitions.ts'
+import { describeActualState, nodeBadges, runTimeBase } from '../actual-state.ts'
+import { idsUpTo } from '../lists/member-lists.ts'
+import { type DialCircle, type Gauge, LIMIT } from '../presenters/presenter.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { type ActualState, type Badge, type Network, type Spread, WHOLE_NETWORK } from './cluster.ts'
+
+export function simulatedParts(run: Run, t: Messages) {
+  const { frame, protocol, viewState } = run
+  return {
+    size: frame.nodes,
+    recording: run.trace,
+    position: run.shownTick / run.trace.ticksPerRound,
+    takesFaults: true,
+    hasShortNames: true,
+    order: idsUpTo(frame.nodes),
+    selected: viewState.get().selected,
+    select: (selected: number | null) => viewState.set({ selected }),
+    name: nodeName,
+    state: (node: number) => actualState(frame, node),
+    observes: (node: number) => isRunning(frame, node),
+    detectsFailures: detectsFailures(protocol),
+    wiring: presenterFor(protocol).wiring({ run, frame, t }),
+    network: networkAt(run.schedule, Math.floor(frame.tick)),
+    accusations: () => [],
+    note: (node: number) => describeActualState(frame, node, runTimeBase(run), t),
+    badges(node: number): Badge[] {
+      const { clock, slow } = nodeBadges(run, node, t)
+      const badges: Badge[] = []
+      if (clock) badges.push({ icon: 'clock', text: clock })
+      if (slow) badges.push({ icon: 'slow', text: slow })
+      return badges
+    },
+  }
+}
+
+function actualState({ up, frozen, reason }: Frame, node: number): ActualState {
+  if (up[node] === 1) return frozen[node] === 1 ? 'paused' : 'running'
+  if (reason[node] === NOT_YET) return 'absent'
+  return reason[node] === LEFT ? 'left' : 'killed'
+}
+
+const networks = new WeakMap<FaultSchedule, { readonly tick: number; readonly network: Network }>()
+
+function networkAt(schedule: FaultSchedule, tick: number): Network {
+  const known = networks.get(schedule)
+  if (known?.tick === tick) return known.network
+  const cuts = createCuts(schedule)
+  let network = WHOLE_NETWORK
+  if (cuts.any(tick)) {
+    // A node that is down keeps its side, so that a kill leaves no hole in a border.
+    const sides = cutSides(schedule, tick, new Uint8Array(schedule.scenario.nodes).fill(1))
+    network = {
+      sides: sides.includes(1) ? sides : null,
+      cutLinks: cuts.linksAt(tick).map(({ low, high }) => [low, high]),
+      isCut: (from, to) => cuts.isCut(from, to, tick),
+    }
+  }
+  networks.set(schedule, { tick, network })
+  return network
+}
+
+/** The dial has room for at least this many rounds, and grows in these steps. */
+const DIAL_ROUNDS = 4
+
+/** While an update is followed, the distance is the round in which it arrived. */
+export function followingGauge(run: Run, t: Messages, gauge: Gauge, spread: Spread): Gauge {
+  let latest = 0
+  for (let node = 0; node < run.frame.nodes; node++) latest = Math.max(latest, spread.round(node) ?? 0)
+  const rounds = DIAL_ROUNDS * Math.max(1, Math.ceil(latest / DIAL_ROUNDS))
+  const circles = [0.5, 1].map(
+    (share): DialCircle => ({ distance: share * LIMIT, label: t.picture.round(share * rounds) }),
+  )
+  const shading = {
+    shade: (node: number) => (spread.round(node) === null ? 0 : 1),
+    shadeKey: t.picture.shades.followed(spread.origin),
+  }
+  return {
+    ...gauge,
+    // A protocol that spreads nothing else knows more about its own update.
+    ...(!presenterFor(run.protocol).follows && shading),
+    centre: spread.origin,
+    distance(node) {
+      const round = spread.round(node)
+      return round === null ? null : (LIMIT * round) / rounds
+    },
+    step: LIMIT / rounds,
+    circles,
+    zones: [],
+    distanceKey: t.picture.distances.spread,
+  }
+}

@@ -1,0 +1,95 @@
+/** Adapts a full trace to the read model. */
+import type { Messages } from '../../locales/index.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
+import { type Infection, withinRounds } from '../../sim/trace/queries/infection.ts'
+import { describeNodeState } from '../actual-state.ts'
+import { beliefName, beliefsShown, describeCell } from '../beliefs.ts'
+import { type FollowedSpread, followedSpread } from '../follow/followed.ts'
+import { graphCaption } from '../graph/caption.tsx'
+import { changesInRound } from '../lists/changes.ts'
+import { focusMember } from '../lists/focus.ts'
+import { mergeOf } from '../lists/merge.ts'
+import { readMemberLists } from '../lists/rows.ts'
+import type { FocusEntries } from '../presenters/presenter.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import type { Cluster, Spread } from './cluster.ts'
+import { followingGauge, simulatedParts } from './simulated.ts'
+import { tracedMessages } from './traced-messages.ts'
+
+export function readTracedCluster(run: Run, t: Messages): Cluster {
+  const { frame, protocol, trace } = run
+  const { nodes, beliefs, stamps } = frame
+  const presenter = presenterFor(protocol)
+  const lists = readMemberLists(run, t)
+  // A node table has no stamps to follow, whatever a link or the protocol before it asked for.
+  const followed = presenter.follows ?? (lists.table ? null : run.viewState.get().followed)
+  const following = followed && followedSpread(run, followed)
+  const spread = followed && following && spreadOf(followed.member, following, trace.ticksPerRound)
+  const focus = presenter.follows?.member ?? focusMember(run)
+
+  const stamp = (node: number): number => stamps[node * nodes + focus] as number
+  let newest = ABSENT
+  for (let node = 0; node < nodes; node++) newest = Math.max(newest, stamp(node))
+  const belief = (observer: number, member: number): number => beliefs[observer * nodes + member] as number
+  const entries: FocusEntries = {
+    focus,
+    lists,
+    stamp,
+    belief: (node) => belief(node, focus),
+    newest: () => newest,
+  }
+  const gauge = presenter.gauge({ run, frame, t }, entries)
+  const merge = mergeOf(run, t)
+  const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
+
+  return {
+    ...simulatedParts(run, t),
+    moment: [frame.tick, trace.wordsOf(round), run.schedule, run.details.version, focus, followed],
+    hasAllPairs: true,
+    focus,
+    belief,
+    left: lists.left,
+    gauge: spread ? followingGauge(run, t, gauge, spread) : gauge,
+    lists,
+    changes: () => merge?.changes ?? changesInRound(run, t, lists),
+    spread,
+    messages: () => tracedMessages(run, lists, focus, following),
+    merge,
+    describe: (node) => lists.table?.describeNode(node) ?? describeNode(run, node, t),
+    caption: () => graphCaption(run, t).text,
+  }
+}
+
+function spreadOf(origin: number, { infections }: FollowedSpread, ticksPerRound: number): Spread {
+  // The parents include nodes that passed the update on and have lost it since.
+  const all = new Set<Infection>()
+  for (const infection of infections)
+    for (let one = infection; one && !all.has(one); one = one.parent) all.add(one)
+  const inOrder = [...all].sort((a, b) => a.tick - b.tick || a.node - b.node)
+  const [first] = inOrder
+  return {
+    origin,
+    round(node) {
+      const infection = infections[node]
+      return first && infection ? withinRounds(first, infection, ticksPerRound) : null
+    },
+    tellings: inOrder.flatMap(({ parent, node }) => (parent ? [[parent.node, node] as const] : [])),
+    hops: (node) => infections[node]?.hops ?? null,
+  }
+}
+
+/** Describes a node's actual state and the others' beliefs about it, or one observer's belief. */
+function describeNode(run: Run, node: number, t: Messages): string {
+  const { observer } = run.viewState.get()
+  const name = nodeName(node)
+  if (observer !== null && node !== observer)
+    return `${name}: ${describeCell(run, { observer, subject: node }, t)}`
+  const opinions = beliefCountsOf(run.frame, node)
+  const sentences = beliefsShown(run.protocol).map((belief) =>
+    t.graph.opinions[beliefName(belief)](opinions[belief] as number),
+  )
+  return t.graph.node(name, describeNodeState(run, node, t), sentences)
+}

@@ -1,0 +1,70 @@
+/** The arrow of each kind of message. Replies are hollow, and the kinds that occur together differ in shape. */
+import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
+import { type Declaration, kindsInUse } from '../../sim/core/protocol.ts'
+import type { Point } from '../../ui/draw/geometry.ts'
+import type { Ink, Polygon } from '../../ui/draw/shape.ts'
+
+/** Polygons, as pairs of offsets along and across the heading. */
+type Head = readonly (readonly number[])[]
+
+export interface Arrow {
+  readonly head: Head
+  readonly isHollow: boolean
+}
+
+const dart = (at: number, length: number): number[] => [
+  at + length,
+  0,
+  at - length,
+  0.75,
+  at - length / 2,
+  0,
+  at - length,
+  -0.75,
+]
+
+const HEADS: readonly Head[] = [
+  [dart(0, 1)],
+  [dart(0.65, 0.65), dart(-0.65, 0.65)],
+  [[1.15, 0, 0, 0.7, -1.15, 0, 0, -0.7]],
+  [[1.1, 0, 0.3, 0.65, -0.9, 0.65, -0.9, -0.65, 0.3, -0.65]],
+  [
+    [0.6, 0, -1, 0.75, -1, -0.75],
+    [0.7, 0.8, 1.1, 0.8, 1.1, -0.8, 0.7, -0.8],
+  ],
+  [dart(1, 0.5), dart(0, 0.5), dart(-1, 0.5)],
+]
+
+export const PLAIN_ARROW: Arrow = { head: HEADS[0] as Head, isHollow: false }
+
+/** Returns the arrows by index into the protocol's message kinds. */
+export function arrowsOf(protocol: Declaration, params: ScenarioParams): Arrow[] {
+  const inUse = kindsInUse(protocol, params)
+  return protocol.messageKinds.map((kind) => {
+    const isHollow = kind.shape === 'answer'
+    const alike = inUse.filter(({ shape }) => (shape === 'answer') === isHollow)
+    return { head: HEADS[Math.max(0, alike.indexOf(kind)) % HEADS.length] as Head, isHollow }
+  })
+}
+
+/** `heading` is a unit vector. */
+export function arrowShapes(
+  { head, isHollow }: Arrow,
+  at: Point,
+  heading: Point,
+  size: number,
+  ink: Ink,
+): Polygon[] {
+  return head.map((corners) => {
+    const points: number[] = []
+    for (let i = 0; i < corners.length; i += 2) {
+      const along = size * (corners[i] as number)
+      const across = size * (corners[i + 1] as number)
+      points.push(
+        at.x + heading.x * along - heading.y * across,
+        at.y + heading.y * along + heading.x * across,
+      )
+    }
+    return { shape: 'polygon', points, fill: isHollow ? 'paper' : ink, ink: isHollow ? ink : null }
+  })
+}

@@ -1,0 +1,54 @@
+/** Draws who accuses whom, which is what logs have instead of messages. */
+import type { Point } from '../../../ui/draw/geometry.ts'
+import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import type { Accusation } from '../../cluster/cluster.ts'
+import { OUTLINE_REACH } from '../layout/fit.ts'
+import { placeOf, type SceneInput } from '../scene-input.ts'
+
+const STYLES: Readonly<Record<Accusation['kind'], { readonly ink: Ink; readonly dash: readonly number[] }>> =
+  {
+    suspect: { ink: 'suspect', dash: [6, 4] },
+    dead: { ink: 'dead', dash: [] },
+    accused: { ink: 'suspect', dash: [2, 4] },
+    signal: { ink: 'soft', dash: [2, 4] },
+  }
+
+export function accusationShapes(input: SceneInput): Shape[] {
+  const gap = OUTLINE_REACH * input.radius + 2
+  return input.cluster
+    .accusations()
+    .flatMap((accusation) =>
+      accusationArrow(accusation, placeOf(input, accusation.from), placeOf(input, accusation.to), gap),
+    )
+}
+
+/** The arrow keeps `gap` from both ends. Opposite arrows are drawn side by side. */
+export function accusationArrow(
+  { kind, isCurrent }: Pick<Accusation, 'kind' | 'isCurrent'>,
+  from: Point,
+  to: Point,
+  gap: number,
+): Shape[] {
+  const length = Math.hypot(to.x - from.x, to.y - from.y)
+  if (length <= 2 * gap) return []
+  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length]
+  const at = (along: number, aside = 0): [number, number] => {
+    const offset = aside + Math.min(5, gap / 4)
+    return [from.x + dx * along - dy * offset, from.y + dy * along + dx * offset]
+  }
+  const { ink, dash } = STYLES[kind]
+  const width = isCurrent ? 3 : 1.25
+  const [tip, head] = [length - gap, 5 + 2.5 * width]
+  const points = [...at(tip), ...at(tip - head, head * 0.45), ...at(tip - head, -head * 0.45)]
+  return [
+    {
+      shape: 'strokes',
+      points: [...at(gap), ...at(tip - head)],
+      ink,
+      width,
+      opacity: isCurrent ? 1 : 0.7,
+      dash,
+    },
+    { shape: 'triangles', points, ink, opacity: 1, hollow: kind === 'signal' },
+  ]
+}

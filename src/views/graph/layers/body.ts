@@ -1,0 +1,97 @@
+/** Draws a node's body. One that is not running shows why; one that is running is shaded by the gauge. */
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT } from '../../../sim/core/belief.ts'
+import type { Point } from '../../../ui/draw/geometry.ts'
+import type { Circle, Ink, Label, Shape } from '../../../ui/draw/shape.ts'
+import type { ActualState } from '../../cluster/cluster.ts'
+import { addJoinSymbol, addLeftSymbol, addPauseSymbol } from '../node-symbols.ts'
+
+export interface Shading {
+  readonly fill: Ink
+  readonly tint: number
+}
+
+/** The colours of the beliefs that give a member up, or are about to. */
+export const VERDICT_INKS: Readonly<Record<number, Ink>> = {
+  [SUSPECT]: 'suspect',
+  [STALE]: 'stale',
+  [DEAD]: 'dead',
+  [REMOVED]: 'removed',
+}
+
+export function disc(
+  { x, y }: Point,
+  r: number,
+  fill: Ink | null,
+  ink: Ink | null,
+  width = 1,
+  dash: readonly number[] = [],
+): Circle {
+  return { shape: 'circle', x, y, r, fill, ink, width, dash }
+}
+
+/** On a darker body, text takes the paper's colour. */
+const DARK_TINT = 0.7
+
+export function bodyLabel({ x, y }: Point, text: string, radius: number, tint: number): Label {
+  const size = Math.min(0.72 * radius + 2, (2.55 * radius) / Math.max(2.4, text.length))
+  return {
+    shape: 'label',
+    x,
+    y: y + size * 0.35,
+    text,
+    size,
+    weight: 600,
+    ink: tint > DARK_TINT ? 'paper' : 'ink',
+  }
+}
+
+/** Below this radius, a body has no room for a fine symbol. */
+const DETAILED = 7
+
+export function addIdleBody(
+  shapes: Shape[],
+  place: Point,
+  r: number,
+  state: Exclude<ActualState, 'running'>,
+): void {
+  const { x, y } = place
+  const line = Math.min(2.5, Math.max(1, r / 6))
+  if (state === 'killed') {
+    shapes.push(disc(place, r, 'paper', 'alarm', line))
+    shapes.push({ shape: 'cross', x, y, size: r * 0.45, ink: 'alarm', width: 1.3 * line, opacity: 1 })
+  } else if (state === 'paused') {
+    shapes.push(disc(place, r, 'mute', 'soft', line))
+    addPauseSymbol(shapes, x, y, r)
+  } else if (state === 'left' || state === 'absent') {
+    shapes.push(disc(place, r, 'paper', 'soft', 0.7 * line, [2, 4]))
+    const addSymbol = state === 'left' ? addLeftSymbol : addJoinSymbol
+    addSymbol(shapes, x, y, r)
+  } else addLoggedBody(shapes, place, r, state === 'logged')
+}
+
+/** Such a body never looks like a running node: it has lines of text if the member has a log, else a question mark. */
+function addLoggedBody(shapes: Shape[], place: Point, r: number, hasLog: boolean): void {
+  const { x, y } = place
+  shapes.push(
+    disc(place, r, hasLog ? 'mute' : 'paper', hasLog ? 'soft' : 'bodyEdge', 1.25, r < DETAILED ? [] : [2, 3]),
+  )
+  if (r < DETAILED) return
+  if (!hasLog) {
+    shapes.push({ ...bodyLabel(place, '?', Math.max(r, 11), 0), ink: 'soft' })
+    return
+  }
+  const points = [0.4, 0.4, 0.1].flatMap((end, row) => {
+    const level = y + (row - 1) * r * 0.32
+    return [x - r * 0.4, level, x + r * end, level]
+  })
+  shapes.push({ shape: 'strokes', points, ink: 'soft', width: Math.max(1, r * 0.09), opacity: 1, dash: [] })
+}
+
+/** Draws a node as one observer believes it to be. Returns whether the body is left free for a name. */
+export function addBelievedBody(shapes: Shape[], place: Point, r: number, belief: number): boolean {
+  const isListed = belief === LIVE || belief === SUSPECT || belief === STALE
+  shapes.push(disc(place, r, isListed ? 'body' : 'paper', 'bodyEdge', 1.25, isListed ? [] : [2, 4]))
+  if (belief === DEAD)
+    shapes.push({ shape: 'cross', ...place, size: r * 0.42, ink: 'dead', width: 2.5, opacity: 1 })
+  return belief !== DEAD
+}

@@ -1,0 +1,42 @@
+/** Draws the dial of the layout by age: its circles, the timeout, and their labels. */
+import { type Box, boxAround, overlaps } from '../../../ui/draw/geometry.ts'
+import { createPen, textWidth } from '../../../ui/draw/pen.ts'
+import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import { dialRadius } from '../layout/by-age.ts'
+import type { SceneInput } from '../scene-input.ts'
+
+const TIMEOUT_DASH = [7, 5]
+
+export function dialShapes({ cluster, projection, viewport }: SceneInput): Shape[] {
+  return cluster.gauge.circles.map(({ distance, isTimeout }) => ({
+    shape: 'circle',
+    ...projection.offset,
+    r: projection.scale.x * dialRadius(distance),
+    fill: null,
+    ink: isTimeout ? 'stale' : 'bodyEdge',
+    width: isTimeout ? 2.5 * Math.sqrt(viewport.textScale) : 1,
+    dash: isTimeout ? TIMEOUT_DASH : [],
+  }))
+}
+
+/** The labels stand in the gap that the layout leaves at twelve o'clock. All but the timeout's give way to `taken`. */
+export function dialLabels({ cluster, projection, viewport }: SceneInput, taken: readonly Box[]): Shape[] {
+  const { circles, zones } = cluster.gauge
+  const shapes: Shape[] = []
+  const scale = Math.min(viewport.textScale, Math.max(0.85, projection.scale.x / 260))
+  const write = (distance: number, label: string, ink: Ink): void => {
+    const { x, y } = projection.offset
+    const at = { x, y: y - projection.scale.x * dialRadius(distance) }
+    const pen = createPen(shapes, at, scale)
+    const style = { size: 13, bold: ink !== 'soft', anchor: 'middle', ink } as const
+    const width = 0.9 * textWidth(label, style.size, style.bold) + 6
+    const box = boxAround(at, { width: width * scale, height: 18 * scale })
+    if (ink === 'soft' && taken.some((other) => overlaps(box, other))) return
+    pen.rect({ x: -width / 2, y: -9, width, height: 18 }, { fill: 'paper', radius: 5 })
+    pen.text(label, 0, 0, style)
+  }
+  for (const { distance, label, isTimeout } of circles)
+    if (label) write(distance, label, isTimeout ? 'staleText' : 'soft')
+  for (const { distance, label } of zones) write(distance, label, 'soft')
+  return shapes
+}

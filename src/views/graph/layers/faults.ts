@@ -1,0 +1,188 @@
+/** Draws the facts about the network: cut links, and the walls of a partition. They never look like beliefs. */
+import { extent, group, max, mean, min, range } from 'd3'
+import { distance, type Point } from '../../../ui/draw/geometry.ts'
+import { createPen, type Pen } from '../../../ui/draw/pen.ts'
+import type { Shape } from '../../../ui/draw/shape.ts'
+import type { NodePair } from '../../presenters/presenter.ts'
+import { dialAngle, dialOrder, MAX_LINKED } from '../layout/by-age.ts'
+import { project } from '../layout/fit.ts'
+import { MAX_FULLY_LINKED } from '../layout/links.ts'
+import { polar } from '../layout/seats.ts'
+import { placeOf, type SceneInput } from '../scene-input.ts'
+import { drawnLinks } from './links.ts'
+
+export const WALL_WIDTH = 3
+/** More sides than this get neither walls nor sectors. */
+const MAX_WALLED_SIDES = 8
+
+/** By node: its side of the partition that is being drawn, or else of the one in force. */
+export function sidesShown({ sideA, cluster }: SceneInput): ((node: number) => number) | null {
+  if (sideA) return (node) => (sideA.has(node) ? 0 : 1)
+  const { sides } = cluster.network
+  return sides && ((node) => sides[node] as number)
+}
+
+export function sideLetter(side: number): string {
+  return side < 26 ? String.fromCharCode(65 + side) : String(side + 1)
+}
+
+/** Returns the links that are drawn as cut. A wall stands for those of a mesh that cross it. */
+export function cutLinks(input: SceneInput): readonly NodePair[] {
+  const { network, size, wiring } = input.cluster
+  const { sides, isCut } = network
+  if (input.layoutName === 'age') return []
+  const isMesh = wiring.shape === 'mesh'
+  if (isMesh && (sides !== null || size > MAX_FULLY_LINKED)) return network.cutLinks
+  const cut = drawnLinks(input).filter(({ a, b }) => isCut(a, b) || isCut(b, a))
+  return [...network.cutLinks, ...cut.map(({ a, b }) => [a, b] as const)]
+}
+
+export function faultShapes(input: SceneInput, walls: readonly Wall[]): Shape[] {
+  const shapes: Shape[] = []
+  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
+  for (const pair of cutLinks(input)) drawCut(pen, input, pair)
+  if (input.cluster.size > MAX_LINKED) drawSectors(shapes, input)
+  drawWalls(shapes, input, walls)
+  return shapes
+}
+
+const GAP_PX = 6
+const BAR_PX = 7
+
+/** A bar across the link stops each direction that is cut, so a one-way cut has only one. */
+function drawCut(pen: Pen, input: SceneInput, [a, b]: NodePair): void {
+  for (const [from, to] of [
+    [a, b],
+    [b, a],
+  ] as const) {
+    if (!input.cluster.network.isCut(from, to)) continue
+    const [start, end] = [placeOf(input, from), placeOf(input, to)]
+    const length = distance(start, end) || 1
+    const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length]
+    const [x, y] = [start.x + dx * (length / 2 - GAP_PX / 2), start.y + dy * (length / 2 - GAP_PX / 2)]
+    pen.strokes([start.x, start.y, x, y], 'alarm', 1)
+    pen.strokes([x - dy * BAR_PX, y + dx * BAR_PX, x + dy * BAR_PX, y - dx * BAR_PX], 'alarm', 2.5)
+  }
+}
+
+export interface Wall {
+  readonly side: number
+  /** x1, y1, x2, y2. */
+  readonly ends: readonly number[]
+  /** A unit vector from the wall towards its side. */
+  readonly inwards: Point
+}
+
+/** Returns a wall between each side and the others, wherever a straight one parts them. The smallest side is first. */
+export function wallsOf(input: SceneInput): Wall[] {
+  const { cluster, radius, layoutName, sideA } = input
+  const sideOf = sidesShown(input)
+  if (sideOf === null || layoutName !== 'links' || sideA !== null) return []
+  const present = cluster.order.filter((node) => ['running', 'paused'].includes(cluster.state(node)))
+  const sides = [...group(present, sideOf)].sort(([, a], [, b]) => a.length - b.length)
+  if (sides.length < 2 || sides.length > MAX_WALLED_SIDES) return []
+  const walls = sides.flatMap(([side, members]) => {
+    const own = members.map((node) => placeOf(input, node))
+    const others = present.filter((node) => sideOf(node) !== side).map((node) => placeOf(input, node))
+    const wall = wallBetween(own, others, radius)
+    return wall ? { side, ...wall } : []
+  })
+  // Two sides share one wall.
+  return sides.length === 2 ? walls.map((wall) => ({ ...wall, ends: (walls[0] as Wall).ends })) : walls
+}
+
+/** Whether each node of a side carries its letter. In a crowd, one letter at the side's wall is enough. */
+export function isLetteredByNode({ cluster }: SceneInput, walls: readonly Wall[], side: number): boolean {
+  return cluster.size <= MAX_FULLY_LINKED || !walls.some((wall) => wall.side === side)
+}
+
+function drawWalls(shapes: Shape[], input: SceneInput, walls: readonly Wall[]): void {
+  const { textScale } = input.viewport
+  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
+  for (const wall of walls) {
+    const { ends } = wall
+    pen.strokes(ends, 'alarm', WALL_WIDTH * textScale)
+    if (isLetteredByNode(input, walls, wall.side)) continue
+    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = ends
+    const top = y1 < y2 ? { x: x1, y: y1 } : { x: x2, y: y2 }
+    const aside = 18 * textScale
+    addLetter(
+      shapes,
+      { x: top.x + aside * wall.inwards.x, y: top.y + aside * wall.inwards.y },
+      wall.side,
+      textScale,
+    )
+  }
+}
+
+function centroid(points: readonly Point[]): Point {
+  return { x: mean(points, ({ x }) => x) ?? 0, y: mean(points, ({ y }) => y) ?? 0 }
+}
+
+function wallBetween(
+  own: readonly Point[],
+  others: readonly Point[],
+  radius: number,
+): Omit<Wall, 'side'> | null {
+  const [here, there] = [centroid(own), centroid(others)]
+  const towards = Math.atan2(there.y - here.y, there.x - here.x)
+  // On a stretched ring, the line between the centroids is seldom square to the gap.
+  const candidates = [0, -0.2, 0.2, -0.4, 0.4].map((turn) => {
+    const [dx, dy] = [Math.cos(towards + turn), Math.sin(towards + turn)]
+    const along = ({ x, y }: Point): number => x * dx + y * dy
+    const [near, far] = [max(own, along) ?? 0, min(others, along) ?? 0]
+    return { dx, dy, at: (near + far) / 2, gap: far - near }
+  })
+  const line = candidates.find(({ gap }) => gap > 3 * radius)
+  if (!line) return null
+  const { dx, dy, at } = line
+  const [first = 0, last = 0] = extent(own, ({ x, y }) => y * dx - x * dy)
+  const overhang = Math.max(24, 2.4 * radius)
+  const ends = [first - overhang, last + overhang].flatMap((across) => [
+    at * dx - across * dy,
+    at * dy + across * dx,
+  ])
+  return { ends, inwards: { x: -dx, y: -dy } }
+}
+
+/** On the dial of a large cluster, each side has a sector. */
+function drawSectors(shapes: Shape[], input: SceneInput): void {
+  const { cluster, projection, viewport, sideA } = input
+  const sideOf = sidesShown(input)
+  if (sideOf === null || input.layoutName !== 'age') return
+  const around = dialOrder(cluster)
+  const starts = range(around.length).filter(
+    (rank) => rank === 0 || sideOf(around[rank] as number) !== sideOf(around[rank - 1] as number),
+  )
+  if (starts.length > MAX_WALLED_SIDES) return
+  const at = (radius: number, rank: number): Point =>
+    project(projection, polar(radius, rank === 0 ? 0 : dialAngle(rank - 0.5, around.length)))
+  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
+  for (const [index, start] of starts.entries()) {
+    const [inner, outer] = [at(0.13, start), at(1, start)]
+    pen.strokes(
+      [inner.x, inner.y, outer.x, outer.y],
+      sideA ? 'ink' : 'alarm',
+      WALL_WIDTH * viewport.textScale,
+    )
+    const middle = (start + (starts[index + 1] ?? around.length)) / 2
+    addLetter(shapes, at(1, middle), sideOf(around[start] as number), viewport.textScale)
+  }
+}
+
+/** The sides alternate between squares and discs, so that they differ at a glance. */
+export function addLetter(shapes: Shape[], at: Point, side: number, scale: number): void {
+  const pen = createPen(shapes, at, scale)
+  const look =
+    side % 2 === 0
+      ? ({ fill: 'alarm', radius: 3 } as const)
+      : ({ fill: 'paper', ink: 'alarm', line: 2, radius: 11 } as const)
+  pen.rect({ x: -11, y: -11, width: 22, height: 22 }, look)
+  if (scale >= 0.6)
+    pen.text(sideLetter(side), 0, 0, {
+      size: 15,
+      bold: true,
+      anchor: 'middle',
+      ink: side % 2 === 0 ? 'paper' : 'alarmText',
+    })
+}

@@ -1,0 +1,155 @@
+/** Draws what stands beside a node: its member list at the level of detail that has room, and its badges. */
+import { LIVE } from '../../../sim/core/belief.ts'
+import { isFalsePositive } from '../../../sim/trace/queries/detection.ts'
+import { type Box, clamp, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
+import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import type { Badge } from '../../cluster/cluster.ts'
+import { listBox, NAMED_RADIUS } from '../layout/fit.ts'
+import { NOTE_SIZE, NUMBER_SIZE } from '../list-formats.ts'
+import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
+import { listSizeOf, placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
+import { drawBars, drawLines, LINE_HEIGHT } from '../tables/strip.ts'
+import { drawCard, drawTable, stateInk, type TableInput } from '../tables/table.ts'
+
+/** Whether a node's own list is shown: it has one, and the cluster is not viewed as another node. */
+function showsOwnList({ cluster, observer }: SceneInput, node: number): boolean {
+  const state = cluster.state(node)
+  return (state === 'running' || state === 'paused') && (observer === null || observer === node)
+}
+
+/** Returns the box of what stands beside a node; null if nothing does. */
+export function listBoxOf(input: SceneInput, node: number): Box | null {
+  const { facings, level, scale, layoutName, cluster } = input
+  const facing = facings[node]
+  const room = listSizeOf(input, node)
+  if (!facing || !room) return null
+  // The member in the centre has no entry for itself worth showing, and the others come close to it.
+  if (layoutName === 'age' && node === cluster.gauge.centre && cluster.state(node) === 'running') return null
+  const note = { width: Math.min(room.width, NOTE_SIZE.width * scale), height: NOTE_SIZE.height * scale }
+  const size = level === 'number' || showsOwnList(input, node) ? room : note
+  return listBox(placeOf(input, node), facing, size, radiusOf(input, node))
+}
+
+export function listShapes(input: SceneInput, tables: TableInput | null, node: number): Shape[] {
+  const { cluster, level, scale, formats, muted } = input
+  const shapes: Shape[] = []
+  const box = listBoxOf(input, node)
+  const isUp = cluster.state(node) === 'running' || cluster.state(node) === 'paused'
+  if (box && (isUp || !muted.down)) {
+    const pen = createPen(shapes, box, scale)
+    const size = scaled(box, 1 / scale)
+    if (level === 'number' || tables === null) drawNumber(pen, input, node, size)
+    else if (!showsOwnList(input, node)) drawNote(pen, input, tables, node, size)
+    else if (level === 'table' && formats.table) {
+      drawCard(pen, size, node === cluster.selected)
+      drawTable(pen, tables, node, formats.table)
+    } else drawStrip(pen, input, tables, node, size)
+  }
+  addBadges(shapes, input, node)
+  return shapes
+}
+
+/**
+ * Writes a line on a backing, so that links and messages pass behind it. A short line keeps to the end of its box
+ * that is nearer to its node.
+ */
+function lineWriter(pen: Pen, { facings }: SceneInput, node: number, width: number) {
+  const lean = clamp(1.5 * (facings[node]?.x ?? 0), -1, 1)
+  return (text: string, y: number, style: Partial<TextStyle>): void => {
+    const backing = Math.min(width, textWidth(text, NUMBER_SIZE, style.bold))
+    const x = (width - lean * (width - backing)) / 2
+    pen.rect({ x: x - backing / 2, y: y - 7.5, width: backing, height: 15 }, { fill: 'paper', opacity: 0.88 })
+    pen.text(text, x, y, { size: NUMBER_SIZE, anchor: 'middle', maxWidth: width, ...style })
+  }
+}
+
+/** The style in which a node writes what it holds for the focus member. */
+function entryStyle({ cluster }: SceneInput, node: number): { readonly ink: Ink; readonly bold: boolean } {
+  if (!cluster.detectsFailures) return { ink: cluster.gauge.shade(node) > 0 ? 'follow' : 'soft', bold: false }
+  const belief = cluster.belief(node, cluster.focus)
+  const ink = belief === LIVE ? 'follow' : stateInk(belief)
+  return { ink, bold: ink !== 'follow' && ink !== 'soft' }
+}
+
+function drawStrip(pen: Pen, input: SceneInput, tables: TableInput, node: number, size: Size): void {
+  const { cluster } = input
+  pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper' })
+  if (tables.lists.table) {
+    drawLines(pen, tables.lists.table, node, size.width)
+    return
+  }
+  drawBars(pen, tables, node, size.width)
+  const entry = `${cluster.name(cluster.focus)}: ${cluster.gauge.text(node)}`
+  const style = {
+    size: NUMBER_SIZE,
+    anchor: 'middle',
+    maxWidth: size.width,
+    ...entryStyle(input, node),
+  } as const
+  pen.text(entry, size.width / 2, size.height - LINE_HEIGHT / 2 + 1, style)
+}
+
+/** There is room for one entry: the node's for the focus member, or the observer's for the node. */
+function drawNumber(pen: Pen, input: SceneInput, node: number, { width, height }: Size): void {
+  const { cluster, observer } = input
+  const state = cluster.state(node)
+  const write = lineWriter(pen, input, node, width)
+  const row = observer === null || observer === node ? null : cluster.lists?.row(observer, node)
+  const name = cluster.name(node)
+  if (row) write(row.brief, height / 2, { ink: stateInk(row.belief) })
+  else if (state === 'running') write(cluster.gauge.text(node), height / 2, entryStyle(input, node))
+  // A symbol has taken the name's place in the body.
+  else if (cluster.hasShortNames)
+    write(name, height / 2, { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
+  else write(name, height / 2, node === cluster.focus ? { ink: 'follow', bold: true } : {})
+}
+
+/** Says what became of a node that is down, or what the observer holds for it. */
+function drawNote(pen: Pen, input: SceneInput, { lists }: TableInput, node: number, { width }: Size): void {
+  const { cluster, observer, t } = input
+  let lines = [cluster.name(node), cluster.note(node)]
+  let ink: Ink = cluster.state(node) === 'killed' ? 'alarmText' : 'soft'
+  if (observer !== null && observer !== node) {
+    const { value, state, belief } = lists.row(observer, node)
+    const isWrong = isFalsePositive(lists.frame, observer, node)
+    lines = [`${value} · ${state}`, (isWrong && t.picture.actually[cluster.state(node)]) || '']
+    ink = belief === LIVE ? 'ink' : stateInk(belief)
+  }
+  const write = lineWriter(pen, input, node, width)
+  for (const [line, text] of lines.entries())
+    write(text, (line + 0.5) * LINE_HEIGHT, { ink, bold: line === 0 })
+}
+
+const BADGE_SIZE = 12
+const BADGE_HEIGHT = 15
+const ICONS = { clock: addClockSymbol, slow: addSlowSymbol }
+
+/** Badges stand opposite the list. Beside a dot they have room only for their icons. */
+function addBadges(shapes: Shape[], input: SceneInput, node: number): void {
+  const { cluster, compared, facings, level } = input
+  const radius = radiusOf(input, node)
+  const badges: Badge[] = [...cluster.badges(node)]
+  const difference = compared?.badgeOf(node)
+  if (difference) badges.push({ icon: null, text: difference })
+  if (cluster.state(node) === 'paused' && (level === 'table' || level === 'strip'))
+    badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
+  const hasText = radius >= NAMED_RADIUS && level !== 'dot'
+  const shown = badges.filter(({ icon }) => icon || hasText)
+  if (shown.length === 0) return
+  const widthOf = ({ icon, text }: Badge): number =>
+    (icon ? BADGE_HEIGHT + 2 : 0) + (hasText ? textWidth(text, BADGE_SIZE, true) : 0)
+  const size = { width: Math.max(...shown.map(widthOf)), height: shown.length * BADGE_HEIGHT }
+  const scale = Math.min(input.scale, Math.max(0.7, radius / 10))
+  const facing = facings[node] ?? { x: 0, y: 1 }
+  const box = listBox(placeOf(input, node), { x: -facing.x, y: -facing.y }, scaled(size, scale), radius)
+  const pen = createPen(shapes, box, scale)
+  pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', opacity: 0.88, radius: 4 })
+  for (const [line, badge] of shown.entries()) {
+    const [x, y] = [(size.width - widthOf(badge)) / 2, (line + 0.5) * BADGE_HEIGHT]
+    if (badge.icon)
+      ICONS[badge.icon](shapes, box.x + (x + BADGE_HEIGHT / 2) * scale, box.y + y * scale, 6.3 * scale)
+    if (hasText)
+      pen.text(badge.text, badge.icon ? x + BADGE_HEIGHT + 2 : x, y, { size: BADGE_SIZE, bold: true })
+  }
+}

@@ -1,0 +1,220 @@
+/**
+ * Draws the nodes. A body is the node's actual state and its shade, and the ring is what the others believe. In an
+ * observer's view both show that observer's belief.
+ */
+import { type Box, boxAround, clampBox, contains, overlaps, type Point } from '../../../ui/draw/geometry.ts'
+import { createPen, textWidth } from '../../../ui/draw/pen.ts'
+import type { Dots, Shape } from '../../../ui/draw/shape.ts'
+import { type Cluster, perMoment } from '../../cluster/cluster.ts'
+import { MAX_LINKED } from '../layout/by-age.ts'
+import { NAMED_RADIUS, OUTLINE_REACH, RING_REACH } from '../layout/fit.ts'
+import { placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
+import { addBelievedBody, addIdleBody, bodyLabel, disc, type Shading, VERDICT_INKS } from './body.ts'
+import { addLetter, isLetteredByNode, sidesShown, type Wall } from './faults.ts'
+import { addRing, ringsOf } from './ring.ts'
+
+/** Smaller bodies are plain dots, which are painted in batches. */
+const OUTLINED_RADIUS = 7
+/** A cross or a pause sign needs at least this radius, however small the other nodes are. */
+const SYMBOL_RADIUS = 4
+const MIN_DOT_RADIUS = 0.9
+const DOT_TINTS = 8
+
+export interface NodeShapes {
+  readonly dots: readonly Shape[]
+  /** By node, for the nodes in sight that are more than a dot. */
+  readonly bodies: ReadonlyMap<number, Shape[]>
+}
+
+export function nodeShapes(input: SceneInput, walls: readonly Wall[]): NodeShapes {
+  const { cluster, radius, viewport, layoutName } = input
+  const margin = 12 * radius + 100
+  const sight = {
+    x: -margin,
+    y: -margin,
+    width: viewport.size.width + 2 * margin,
+    height: viewport.size.height + 2 * margin,
+  }
+  const hasRings = cluster.hasAllPairs && cluster.detectsFailures
+  const isDial = layoutName === 'age'
+  const { batches, others } =
+    isDial && radius < OUTLINED_RADIUS ? dotsOf(cluster) : { batches: [], others: cluster.order }
+  const bodies = new Map<number, Shape[]>()
+  for (const node of others) {
+    if (!contains(sight, placeOf(input, node))) continue
+    const shapes: Shape[] = []
+    // The dial is about one member, so only that has a ring.
+    addNode(shapes, input, node, hasRings && (!isDial || node === cluster.gauge.centre))
+    addCornerMarks(shapes, input, walls, node)
+    bodies.set(node, shapes)
+  }
+  const dots = batches
+    .filter(({ belief }) => !input.muted.beliefs.has(belief))
+    .map(({ fill, tint, nodes }): Dots => {
+      const points: number[] = []
+      for (const node of nodes) {
+        const { x, y } = placeOf(input, node)
+        points.push(x, y)
+      }
+      return { shape: 'dots', points, r: Math.max(radius, MIN_DOT_RADIUS), fill, tint }
+    })
+  return { dots, bodies }
+}
+
+interface Batch extends Shading {
+  readonly belief: number
+  readonly nodes: number[]
+}
+
+/** Sorts the dial's running nodes into batches of one style. The others need a body of their own. */
+const dotsOf = perMoment((cluster) => {
+  const batches = new Map<number, Batch>()
+  const others: number[] = []
+  for (const node of cluster.order) {
+    if (node === cluster.gauge.centre || cluster.state(node) !== 'running') {
+      others.push(node)
+      continue
+    }
+    const belief = cluster.belief(node, cluster.focus)
+    const shading = dotShading(cluster, node)
+    // A tint is at most 1, so this is unique.
+    const key = 2 * belief + shading.tint
+    const batch = batches.get(key) ?? { ...shading, belief, nodes: [] }
+    batches.set(key, batch)
+    batch.nodes.push(node)
+  }
+  return { batches: [...batches.values()], others }
+})
+
+/** On the dial, a node that no longer lists the focus member as alive takes the colour of its verdict. */
+function shadingOf(cluster: Cluster, node: number, isDial: boolean): Shading {
+  const { gauge } = cluster
+  if (node === gauge.centre && !cluster.spread) return { fill: 'follow', tint: 1 }
+  const showsVerdict = isDial && cluster.detectsFailures && !cluster.spread
+  const verdict = showsVerdict ? VERDICT_INKS[cluster.belief(node, cluster.focus)] : undefined
+  return verdict ? { fill: verdict, tint: 0.55 } : { fill: 'follow', tint: gauge.shade(node) }
+}
+
+/** A dot has no outline, so it must not be as pale as a body may. */
+function dotShading(cluster: Cluster, node: number): Shading {
+  const { fill, tint } = shadingOf(cluster, node, true)
+  if (fill !== 'follow') return { fill, tint: 1 }
+  if (tint === 0) return { fill: 'removed', tint: 0.6 }
+  return { fill, tint: 0.45 + (0.55 * Math.ceil(tint * DOT_TINTS)) / DOT_TINTS }
+}
+
+function addNode(shapes: Shape[], input: SceneInput, node: number, hasRing: boolean): void {
+  const { cluster, observer, muted, level } = input
+  const place = placeOf(input, node)
+  const radius = radiusOf(input, node)
+  const state = cluster.state(node)
+  if (muted.down && state !== 'running' && state !== 'paused') {
+    shapes.push(disc(place, radius, null, 'line', 1, [2, 4]))
+    return
+  }
+  // Links must not show between the body and its ring.
+  if (hasRing && level !== 'dot') shapes.push(disc(place, radius * RING_REACH, 'paper', null))
+  const name = (tint: number): void => {
+    if (holdsName(input, node)) shapes.push(bodyLabel(place, cluster.name(node), radius, tint))
+  }
+  if (observer !== null && observer !== node) {
+    const belief = cluster.belief(observer, node)
+    addRing(shapes, place, radius, [{ belief, count: 1, firmness: 1 }], muted.beliefs)
+    if (addBelievedBody(shapes, place, radius, belief)) name(0)
+  } else {
+    if (hasRing) addRing(shapes, place, radius, ringsOf(cluster)[node] ?? [], muted.beliefs)
+    // Without a ring, the body takes its room.
+    const r = hasRing || input.layoutName === 'age' ? radius : 1.2 * radius
+    if (state === 'running') {
+      const { fill, tint } = shadingOf(cluster, node, input.layoutName === 'age')
+      const edge = tint > 0 ? fill : 'removed'
+      shapes.push({ ...disc(place, r, fill, hasRing && level === 'dot' ? null : edge), tint })
+      name(tint)
+    } else addIdleBody(shapes, place, Math.max(r, cluster.takesFaults ? SYMBOL_RADIUS : 0), state)
+  }
+}
+
+/** The side of a partition and the number of hops stand left and right of the way to the node's list. */
+function addCornerMarks(shapes: Shape[], input: SceneInput, walls: readonly Wall[], node: number): void {
+  const { cluster, facings } = input
+  const radius = radiusOf(input, node)
+  const place = placeOf(input, node)
+  const facing = facings[node] ?? { x: 0, y: 1 }
+  const corner = (side: number): Point => {
+    const reach = 1.35 * radius
+    const [along, across] = [-0.45 * reach, side * 0.9 * reach]
+    return {
+      x: place.x + facing.x * along - facing.y * across,
+      y: place.y + facing.y * along + facing.x * across,
+    }
+  }
+  const isUp = cluster.state(node) === 'running' || cluster.state(node) === 'paused'
+  const side = cluster.size > MAX_LINKED || !isUp ? undefined : sidesShown(input)?.(node)
+  const isLettered = radius >= NAMED_RADIUS
+  // Among dots, marking every other side is enough to tell them apart.
+  if (side !== undefined && isLetteredByNode(input, walls, side) && (isLettered || side % 2 === 0))
+    addLetter(shapes, corner(1), side, isLettered ? Math.max(0.6, radius / 26) : radius / 26)
+  const hops = cluster.spread?.hops(node) ?? null
+  if (hops === null || input.layoutName !== 'links' || !isLettered || input.level === 'dot') return
+  const r = Math.max(7, 0.42 * radius)
+  shapes.push(disc(corner(-1), r, 'paper', 'follow', 1.25), bodyLabel(corner(-1), String(hops), 1.45 * r, 0))
+}
+
+const TAG_SIZE = 13
+
+/** Outlines the nodes that the user has to find, and names them if their bodies are too small for that. */
+export function markShapes(input: SceneInput): Shape[] {
+  const { cluster, observer, asked, viewport, layoutName } = input
+  const shapes: Shape[] = []
+  const outline = (
+    node: number | null,
+    reach: number,
+    ink: 'ink' | 'follow',
+    dash: readonly number[] = [],
+  ): void => {
+    if (node === null) return
+    const radius = radiusOf(input, node)
+    shapes.push(disc(placeOf(input, node), Math.max(reach * radius, radius + 5), null, ink, 2, dash))
+  }
+  const { centre } = cluster.gauge
+  if (layoutName !== 'age' && centre !== cluster.selected) outline(centre, OUTLINE_REACH, 'follow')
+  outline(observer, OUTLINE_REACH, 'ink', [2, 5])
+  outline(asked, OUTLINE_REACH, 'ink', [5, 5])
+  outline(cluster.selected, OUTLINE_REACH, 'ink')
+
+  const tags: Box[] = []
+  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
+  const size = TAG_SIZE * viewport.textScale
+  for (const node of new Set([centre, cluster.selected])) {
+    // The root of a tree is plain to see, and its tag would cover the branches.
+    if (node === null || isNamed(input, node) || (layoutName === 'tree' && node !== cluster.selected))
+      continue
+    const [name, { x, y }] = [cluster.name(node), placeOf(input, node)]
+    const tag = { width: textWidth(name, size, true) + 4, height: 1.4 * size }
+    const below = OUTLINE_REACH * radiusOf(input, node) + 5 + tag.height / 2
+    let box = clampBox(boxAround({ x, y: y + below }, tag), viewport.size)
+    if (tags.some((other) => overlaps(other, box))) box = boxAround({ x, y: y - below }, tag)
+    if (!contains({ x: 0, y: 0, ...viewport.size }, { x, y })) continue
+    tags.push(box)
+    const ink = node === cluster.selected ? 'ink' : 'follow'
+    pen.rect(box, { fill: 'paper', ink, radius: 4 })
+    pen.text(name, box.x + box.width / 2, box.y + box.height / 2, { size, ink, bold: true, anchor: 'middle' })
+  }
+  return shapes
+}
+
+const MIN_NAME_SIZE = 8
+
+/** Whether the cluster's longest name would be legible in a node's body. */
+function holdsName(input: SceneInput, node: number): boolean {
+  const { name, size, hasShortNames } = input.cluster
+  return (
+    hasShortNames && bodyLabel({ x: 0, y: 0 }, name(size - 1), radiusOf(input, node), 0).size >= MIN_NAME_SIZE
+  )
+}
+
+function isNamed(input: SceneInput, node: number): boolean {
+  const { cluster, facings } = input
+  const hasNameInside = cluster.state(node) === 'running' && holdsName(input, node)
+  return hasNameInside || (Boolean(facings[node]) && cluster.state(node) !== 'running')
+}

@@ -1,0 +1,114 @@
+/** Draws the ring around a node, which is what the others believe about it. */
+import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
+import type { Point } from '../../../ui/draw/geometry.ts'
+import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import { type Cluster, perMoment } from '../../cluster/cluster.ts'
+import { RING_REACH } from '../layout/fit.ts'
+import { firmness } from '../layout/links.ts'
+import { disc } from './body.ts'
+
+/** A part of a ring: so many nodes that hold one belief. */
+export interface RingPart {
+  readonly belief: number
+  readonly count: number
+  /** From 1 down to 0, as a live entry becomes overdue. */
+  readonly firmness: number
+}
+
+/** What a ring shows, clockwise. */
+const RING_ORDER = [LIVE, SUSPECT, STALE, DEAD, REMOVED, UNKNOWN]
+/** Up to this many observers, a ring on which they disagree has a segment for each. */
+const MAX_SEGMENTS = 16
+
+/** By member. */
+export const ringsOf = perMoment((cluster): readonly (readonly RingPart[])[] => {
+  const observers = cluster.order.filter(cluster.observes)
+  return Array.from({ length: cluster.size }, (_, member) => ringOf(cluster, observers, member))
+})
+
+function ringOf(cluster: Cluster, observers: readonly number[], member: number): RingPart[] {
+  if (observers.length <= MAX_SEGMENTS) {
+    const parts = observers.flatMap((observer) => {
+      if (observer === member) return []
+      return {
+        belief: cluster.belief(observer, member),
+        count: 1,
+        firmness: firmness(cluster.left(observer, member)),
+      }
+    })
+    const [first] = parts
+    const isUnanimous = parts.every(({ belief, firmness }) => belief === first?.belief && firmness === 1)
+    return isUnanimous ? parts.slice(0, 1) : parts
+  }
+  const counts = BELIEFS.map(() => 0)
+  let known = 0
+  for (const observer of cluster.witnesses?.(member) ?? observers) {
+    const belief = observer === member ? UNKNOWN : cluster.belief(observer, member)
+    if (belief === UNKNOWN) continue
+    counts[belief] = (counts[belief] as number) + 1
+    known++
+  }
+  counts[UNKNOWN] = observers.length - known - (cluster.observes(member) ? 1 : 0)
+  return RING_ORDER.flatMap((belief) =>
+    counts[belief] ? { belief, count: counts[belief], firmness: 1 } : [],
+  )
+}
+
+const SEGMENT_GAP = 0.025
+/**
+ * On a smaller ring, dashes would blur, so the beliefs differ in how far they reach, in radii. It is made of
+ * filled shapes, which paint five times as fast as strokes.
+ */
+const MIN_DASHED_RADIUS = 13
+const SMALL_RINGS: Readonly<Record<number, readonly [Ink, number]>> = {
+  [LIVE]: ['live', 1.3],
+  [SUSPECT]: ['suspect', 1.5],
+  [STALE]: ['stale', 1.5],
+  [DEAD]: ['dead', 1.5],
+  [REMOVED]: ['removed', 1.2],
+  [UNKNOWN]: ['bodyEdge', 1.2],
+}
+
+/**
+ * Live is solid and thins once it is overdue. Suspect is finely dashed, stale coarsely, dead is notched, removed
+ * is hollow and unknown is a dotted line. A belief that the legend has hidden leaves a gap.
+ */
+export function addRing(
+  shapes: Shape[],
+  { x, y }: Point,
+  radius: number,
+  parts: readonly RingPart[],
+  hidden: ReadonlySet<number>,
+): void {
+  const total = parts.reduce((sum, { count }) => sum + count, 0)
+  const width = radius * 0.22
+  const r = radius * RING_REACH - width / 2
+  const gap = parts.length > 1 && parts.length === total ? SEGMENT_GAP : 0
+  let start = 0
+  for (const { belief, count, firmness } of parts) {
+    const [from, to] = [start + gap / 2, start + count / total - gap / 2]
+    start += count / total
+    if (hidden.has(belief)) continue
+    if (radius < MIN_DASHED_RADIUS) {
+      const [ink, reach] = SMALL_RINGS[belief] as readonly [Ink, number]
+      if (parts.length === 1) shapes.push(disc({ x, y }, reach * radius, ink, null))
+      else shapes.push({ shape: 'sector', x, y, r: reach * radius, from, to, ink })
+      continue
+    }
+    const add = (ink: Ink, dash: readonly number[], thickness: number): void => {
+      if (parts.length === 1)
+        shapes.push({ shape: 'circle', x, y, r, fill: null, ink, width: thickness, dash })
+      else shapes.push({ shape: 'arc', x, y, r, from, to, ink, width: thickness, dash })
+    }
+    if (belief === LIVE) add('live', [], firmness * width)
+    if (belief === STALE) add('stale', [width * 0.9, width * 0.5], 1.3 * width)
+    if (belief === SUSPECT) add('suspect', [width * 0.4, width * 0.4], 1.3 * width)
+    if (belief === DEAD) add('dead', [width * 1.6, width * 0.3], width)
+    if (belief === REMOVED) {
+      add('removed', [], width)
+      add('paper', [], width - 2)
+    }
+    if (belief === UNKNOWN) add('bodyEdge', [1.5, 3], 1.5)
+  }
+  if (radius < MIN_DASHED_RADIUS) shapes.push(disc({ x, y }, 1.1 * radius, 'paper', null))
+}

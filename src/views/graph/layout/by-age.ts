@@ -1,0 +1,105 @@
+/**
+ * The layout by age. The focus member is in the centre of a dial, and a node's distance is its reading on the
+ * protocol's gauge. Each node keeps its direction, so all movement is news or the lack of it.
+ */
+import { forceCollide, forceRadial, scaleLinear } from 'd3'
+import { clamp, type Point } from '../../../ui/draw/geometry.ts'
+import { type Cluster, perMoment } from '../../cluster/cluster.ts'
+import { LIMIT, OUTERMOST } from '../../presenters/presenter.ts'
+import { type Body, createForces, type Layout, moveBody } from './layout.ts'
+import { polar } from './seats.ts'
+
+/** Nodes without a reading, and those that are down, stand on the dial's rim. */
+export const RIM = OUTERMOST + 0.07
+
+/** From a reading to a radius of the dial. The middle is left to the focus member. */
+export const dialRadius = scaleLinear([0, RIM], [0.15, 1])
+
+/** Up to this many nodes make way for each other. More are small enough to be scattered instead. */
+const MAX_COLLIDING = 64
+/** Above this many nodes the dial is the only layout, so it has to show the sides of a partition. */
+export const MAX_LINKED = 256
+
+/** Returns the direction of the node that has this rank among so many. */
+export function dialAngle(rank: number, count: number): number {
+  // The dial's labels stand in a gap at twelve o'clock.
+  const gap = count <= MAX_COLLIDING ? 0.45 : 0.26
+  return gap / 2 + ((2 * Math.PI - gap) * (rank + 0.5)) / count
+}
+
+/** Returns the nodes in their order around the centre. In a large cluster each side of a partition has a sector. */
+export const dialOrder = perMoment(({ order, size, gauge, network: { sides } }): readonly number[] => {
+  const around = order.filter((node) => node !== gauge.centre)
+  if (sides === null || size <= MAX_LINKED) return around
+  return around.sort((a, b) => (sides[a] as number) - (sides[b] as number))
+})
+
+export function createAgeLayout(first: Cluster): Layout {
+  const { size } = first
+  const spacing = Math.min(0.2, 0.5 * size ** -0.385)
+  const collides = size <= MAX_COLLIDING
+  const points = first.order.map(() => ({ x: 0, y: 0 }))
+  const forces = collides ? createForces(points, 30) : null
+  const radii = new Float64Array(size)
+
+  const place = (cluster: Cluster): void => {
+    const { gauge } = cluster
+    const around = dialOrder(cluster)
+    around.forEach((node, rank) => {
+      const reading = cluster.observes(node) || cluster.state(node) === 'paused' ? gauge.distance(node) : null
+      // Scattered towards the centre only, so that no node crosses a circle that its reading has not.
+      const scatter = collides
+        ? 0
+        : ((node * SCATTER_STEP) % 1) *
+          Math.min(0.9 * gauge.step, reading !== null && reading <= LIMIT ? 1 : 0.1)
+      radii[node] = dialRadius(Math.max(-0.04, (reading ?? RIM) - scatter))
+      Object.assign(points[node] as Point, polar(radii[node], dialAngle(rank, around.length)))
+    })
+    if (gauge.centre === null) return
+    radii[gauge.centre] = 0
+    Object.assign(points[gauge.centre] as Point, { x: 0, y: 0 })
+  }
+
+  /** Lets the nodes make way for each other along their circles. */
+  const spreadOut = ({ bodies, simulation, reheat, advance }: NonNullable<typeof forces>): void => {
+    const radiusOf = ({ node }: Body): number => radii[node] as number
+    for (const body of bodies) moveBody(body, points[body.node] as Point)
+    simulation
+      .force('age', forceRadial<Body>(radiusOf).strength(1))
+      .force('collide', forceCollide(0.36 * spacing))
+    reheat(1)
+    while (advance());
+    for (const body of bodies) {
+      const found = Math.hypot(body.x, body.y) || 1
+      const kept = radiusOf(body) === 0 ? 0 : keepSide(found, radiusOf(body), spacing)
+      Object.assign(points[body.node] as Point, { x: (body.x * kept) / found, y: (body.y * kept) / found })
+    }
+  }
+
+  return {
+    points,
+    spacing,
+    links: [],
+    dialRadius: 1,
+    transposes: false,
+    outward: (node) => points[node] as Point,
+    update(cluster) {
+      place(cluster)
+      if (forces) spreadOut(forces)
+      return true
+    },
+    advance: () => false,
+    // A node's distance is a reading, which dragging must not falsify.
+    hold: () => undefined,
+  }
+}
+
+/** The R2 sequence (Roberts 2018), which scatters evenly and the same way every time. */
+const SCATTER_STEP = 0.7548776662466927
+
+/** A crowded node may leave its circle by about its own size, but never cross the timeout. */
+function keepSide(found: number, wanted: number, spacing: number): number {
+  const limit = dialRadius(LIMIT)
+  const near = clamp(found, wanted - 0.6 * spacing, wanted + 0.6 * spacing)
+  return wanted <= limit ? Math.min(near, Math.max(wanted, limit - 0.02)) : Math.max(near, limit + 0.02)
+}

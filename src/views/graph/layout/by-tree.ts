@@ -1,0 +1,106 @@
+/**
+ * The layout of a followed update. The springs are who told whom, so the graph grows into the infection tree.
+ * Nodes that have not heard yet wait on a circle around it.
+ */
+import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY } from 'd3'
+import type { Point } from '../../../ui/draw/geometry.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import { type Body, createForces, type Layout, moveBody } from './layout.ts'
+import type { Link } from './links.ts'
+import { polar, ringAngle } from './seats.ts'
+
+const BRANCH = 1.15
+/** A node's first child will have the largest subtree, so each child gets this share of the angle that is left. */
+const CHILD_SHARE = 0.42
+
+/** The directions that a node's subtree may take. */
+interface Wedge {
+  from: number
+  readonly to: number
+  readonly heading: number
+}
+
+export function createTreeLayout(first: Cluster): Layout {
+  const { size } = first
+  const leastRadius = 0.9 * Math.sqrt(size)
+  const waitingAt = (node: number, radius: number): Point => polar(radius, ringAngle(node, size))
+  const { bodies, simulation, reheat, advance, hold } = createForces(
+    first.order.map((node) => waitingAt(node, leastRadius)),
+  )
+  simulation.force('collide', forceCollide(0.5))
+  let links: readonly Link[] = []
+  let parents = new Map<number, number>()
+  let key: string | null = null
+
+  /** Puts each node that has just heard beside its parent. Returns every node's parent; the root is its own. */
+  const grow = (origin: number): Map<number, number> => {
+    const next = new Map([[origin, origin]])
+    const wedges = new Map<number, Wedge>([[origin, { from: 0, to: 2 * Math.PI, heading: 0 }]])
+    if (!parents.has(origin)) moveBody(bodies[origin] as Body, { x: 0, y: 0 })
+    for (const { a: parent, b: node } of links) {
+      const wedge = wedges.get(parent)
+      if (!wedge || next.has(node)) continue
+      const to = wedge.from + CHILD_SHARE * (wedge.to - wedge.from)
+      const heading = (wedge.from + to) / 2
+      wedges.set(node, { from: wedge.from, to, heading })
+      wedge.from = to
+      next.set(node, parent)
+      if (parents.get(node) === parent) continue
+      const { x, y } = bodies[parent] as Body
+      const step = polar(BRANCH, heading)
+      moveBody(bodies[node] as Body, { x: x + step.x, y: y + step.y })
+    }
+    return next
+  }
+
+  return {
+    points: bodies,
+    spacing: 1,
+    transposes: false,
+    get links() {
+      return links
+    },
+    advance,
+    hold,
+    outward(node) {
+      const { x, y } = bodies[node] as Body
+      const parent = bodies[parents.get(node) ?? -1] ?? { x: 0, y: 0 }
+      return { x: x - parent.x, y: y - parent.y }
+    },
+    update({ spread }) {
+      const tellings = spread?.tellings ?? []
+      if (!spread || key === `${spread.origin} ${tellings}`) return false
+      key = `${spread.origin} ${tellings}`
+      links = tellings.map(([a, b]) => ({ a, b, bond: 1 }))
+      parents = grow(spread.origin)
+      const isInTree = ({ node }: Body): boolean => parents.has(node)
+      const reach = Math.max(...bodies.filter(isInTree).map(({ x, y }) => Math.hypot(x, y)))
+      const radius = Math.max(leastRadius, reach + 1.3)
+      const springs = [...parents].flatMap(([target, source]) =>
+        source === target ? [] : [{ source, target }],
+      )
+      const anchorOf = (body: Body): Point => (isInTree(body) ? { x: 0, y: 0 } : waitingAt(body.node, radius))
+      const grip = (body: Body): number => (body.node === spread.origin ? 0.3 : 0.015)
+      // Waiting nodes would have to push through the tree to reach a larger circle.
+      for (const body of bodies)
+        if (!isInTree(body) && Math.hypot(body.x, body.y) < reach) moveBody(body, anchorOf(body))
+      simulation
+        .force('link', forceLink(springs).distance(BRANCH).strength(0.8))
+        .force(
+          'charge',
+          forceManyBody<Body>()
+            .strength((body) => (isInTree(body) ? -0.16 : 0))
+            .distanceMin(0.5)
+            .distanceMax(4),
+        )
+        .force(
+          'waiting',
+          forceRadial<Body>(radius).strength((body) => (isInTree(body) ? 0 : 0.5)),
+        )
+        .force('x', forceX<Body>((body) => anchorOf(body).x).strength(grip))
+        .force('y', forceY<Body>((body) => anchorOf(body).y).strength(grip))
+      reheat(0.8)
+      return true
+    },
+  }
+}

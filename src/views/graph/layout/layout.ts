@@ -1,0 +1,72 @@
+/** What the graph's layouts have in common. A layout knows no pixels: `fit.ts` scales it to the stage. */
+import { forceSimulation, type Simulation, type SimulationNodeDatum } from 'd3'
+import type { Point } from '../../../ui/draw/geometry.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import type { Link } from './links.ts'
+
+export interface Layout {
+  /** By node. They are moved in place. */
+  readonly points: readonly Point[]
+  /** The distance between two neighbours at rest. */
+  readonly spacing: number
+  /** The links at the last update. */
+  readonly links: readonly Link[]
+  /** The radius of a layout that is a dial around (0, 0), whose scale must not follow its nodes. */
+  readonly dialRadius?: number
+  /** Whether the layout may be mirrored along its diagonal, to suit a tall stage. */
+  readonly transposes: boolean
+  /** The direction in which a node has the most room for its list. It need not be a unit vector. */
+  outward(node: number): Point
+  /** Reads the cluster's beliefs. Returns whether that alone has moved a node. */
+  update(cluster: Cluster): boolean
+  /** Does about a frame's share of the way to rest. Returns false if the nodes were at rest already. */
+  advance(): boolean
+  /** Holds a node at a point, or with null lets it go. */
+  hold(node: number, at: Point | null): void
+}
+
+export interface Body extends SimulationNodeDatum {
+  readonly node: number
+  x: number
+  y: number
+}
+
+const TICKS_TO_REST = 120
+const RESTING = 0.01
+/** How many moves of a node fit into a frame. A small cluster comes to rest within one. */
+const MOVES_PER_FRAME = 3000
+
+export interface Forces extends Pick<Layout, 'advance' | 'hold'> {
+  readonly bodies: Body[]
+  readonly simulation: Simulation<Body, undefined>
+  reheat(alpha: number): void
+}
+
+/** Creates a d3 simulation that the page's animation loop steps, instead of d3's own timer. */
+export function createForces(starts: readonly Point[], ticksToRest = TICKS_TO_REST): Forces {
+  const bodies: Body[] = starts.map(({ x, y }, node) => ({ node, x, y }))
+  const simulation = forceSimulation(bodies)
+    .stop()
+    .alphaDecay(1 - RESTING ** (1 / ticksToRest))
+  const reheat = (alpha: number): void => void simulation.alpha(Math.max(alpha, simulation.alpha()))
+  // The cost of a tick grows faster than the number of nodes, because their collisions do.
+  const ticksPerFrame = Math.ceil(MOVES_PER_FRAME / Math.max(bodies.length, bodies.length ** 2 / 24))
+  return {
+    bodies,
+    simulation,
+    reheat,
+    advance() {
+      if (simulation.alpha() < RESTING) return false
+      for (let tick = 0; tick < ticksPerFrame && simulation.alpha() >= RESTING; tick++) simulation.tick()
+      return true
+    },
+    hold(node, at) {
+      Object.assign(bodies[node] as Body, { fx: at?.x ?? null, fy: at?.y ?? null })
+      reheat(1)
+    },
+  }
+}
+
+export function moveBody(body: Body, { x, y }: Point): void {
+  Object.assign(body, { x, y, vx: 0, vy: 0 })
+}

@@ -1,0 +1,54 @@
+/** Decides which levels of detail a cluster's lists have, and how large each is. */
+import type { Size } from '../../ui/draw/geometry.ts'
+import { textWidth } from '../../ui/draw/pen.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { FitOptions, ListSizes, Viewport } from './layout/fit.ts'
+import type { Layout } from './layout/layout.ts'
+import { LINE_HEIGHT, stripSize } from './tables/strip.ts'
+import { type TableFormat, tableFormat } from './tables/table.ts'
+
+export interface ListFormats extends FitOptions {
+  readonly table: TableFormat | null
+}
+
+export const NUMBER_SIZE = 13
+/** Says what became of a node that has no list any more. */
+export const NOTE_SIZE: Size = { width: 110, height: 2 * LINE_HEIGHT }
+
+export function listFormats(
+  cluster: Cluster,
+  layoutName: string,
+  layout: Layout,
+  viewport: Viewport,
+): ListFormats {
+  const { lists, focus, selected, order } = cluster
+  const first = [...new Set([selected ?? focus, focus])]
+  const isWord = lists?.members.length === 1
+  const numberSize = (node: number): Size => {
+    if (!cluster.hasShortNames)
+      return { width: textWidth(cluster.name(node), NUMBER_SIZE, true), height: LINE_HEIGHT }
+    return { width: isWord ? 78 : 54, height: LINE_HEIGHT - 2 }
+  }
+  const levels: ListSizes[] = [{ level: 'number', sizeOf: numberSize }]
+  const options = {
+    lists: levels,
+    omits: !cluster.hasShortNames,
+    // Long names compete for room, and those that matter get it first.
+    priority: cluster.hasShortNames ? order : [...first, ...order.filter((node) => !first.includes(node))],
+  }
+  // The other layouts are about one entry, and change shape too often for whole lists.
+  if (lists === null || isWord || layoutName !== 'links') return { ...options, table: null }
+
+  /** A node keeps the room for its list until it has been given up, so that a kill itself moves nothing. */
+  const isGone = (node: number): boolean => {
+    const own = layout.links.filter(({ a, b }) => a === node || b === node)
+    return lists.frame.up[node] !== 1 && own.some(({ bond }) => bond === 0) && own.every(({ bond }) => !bond)
+  }
+  const gone = new Set(order.filter((node) => lists.frame.up[node] !== 1 && isGone(node)))
+  const sized = (size: Size) => (node: number) => (gone.has(node) ? NOTE_SIZE : size)
+  const table = tableFormat(lists, (0.9 * viewport.room.height) / viewport.textScale)
+  const strip = stripSize(lists)
+  if (strip) levels.unshift({ level: 'strip', sizeOf: sized(strip) })
+  levels.unshift({ level: 'table', sizeOf: sized(table.size) })
+  return { ...options, table }
+}

@@ -1,0 +1,19 @@
+/** Says in a sentence or two how to read the graph. */
+import type { Messages } from '../../locales/index.ts'
+import type { Arrangement } from '../../session/view-state.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { layoutFor } from './stage.ts'
+
+/** Returns the main sentence, and one that a small screen may leave out. */
+export function pictureKey(
+  cluster: Cluster,
+  arrange: Arrangement,
+  { picture }: Messages,
+): readonly [string, string?] {
+  const { gauge, spread, lists, focus } = cluster
+  const hasTimeout = gauge.circles.some(({ isTimeout, label }) => isTimeout && label)
+  if (layoutFor(cluster, arrange) === 'age')
+    return hasTimeout ? [gauge.distanceKey, picture.beyond] : [gauge.distanceKey]
+  if (spread) return [gauge.shadeKey, picture.tree]
+  return lists && !lists.table ? [gauge.shadeKey, picture.news(focus)] : [gauge.shadeKey]
+}

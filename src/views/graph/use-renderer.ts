@@ -1,0 +1,88 @@
+/** Keeps a renderer at work in the graph's element, and the nodes' buttons over the nodes. */
+import { type RefObject, useCallback, useEffect, useRef } from 'react'
+import type { Run } from '../../session/session.ts'
+import { registerPictureSource } from '../../ui/draw/picture-source.ts'
+import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
+import { usePainter, useVisible } from '../../ui/painters.ts'
+import { REDUCED_MOTION, useMedia } from '../../ui/use-media.ts'
+import type { ClusterReader } from '../cluster/cluster.ts'
+import { OUTLINE_REACH } from './layout/fit.ts'
+import { createGraphRenderer, type GraphRenderer, type PageContext } from './renderer.ts'
+import { radiusOf, type SceneInput } from './scene-input.ts'
+
+/** Moving more buttons than this would slow the picture down, so they follow only once the run has paused. */
+const MAX_MOVING_BUTTONS = 32
+
+export function useRenderer(
+  run: Run,
+  read: ClusterReader,
+  stage: RefObject<HTMLElement | null>,
+  page: PageContext,
+): RefObject<GraphRenderer | null> {
+  const renderer = useRef<GraphRenderer | null>(null)
+  const context = useRef(page)
+  context.current = page
+  const visible = useVisible()
+  const glides = !useMedia(REDUCED_MOTION)
+
+  useEffect(() => {
+    const box = stage.current
+    const [messageCanvas, canvas] = box?.querySelectorAll('canvas') ?? []
+    const texts = box?.querySelector<SVGElement>('.graph-text')
+    const room = box?.querySelector<HTMLElement>('.graph-room')
+    if (!box || !canvas || !messageCanvas || !texts || !room) return
+    const created = createGraphRenderer(run, read, { canvas, messageCanvas, texts, room })
+    created.resize({ width: box.clientWidth || 1, height: box.clientHeight || 1 }, pixelRatio())
+    renderer.current = created
+    // A link and a print must give the same picture every time, whatever was drawn before.
+    void run.opened.then(created.forget)
+    const settle = (): void => {
+      created.forget()
+      created.paint(context.current, false)
+    }
+    addEventListener('beforeprint', settle)
+    return () => {
+      removeEventListener('beforeprint', settle)
+      renderer.current = null
+    }
+  }, [run, read, stage])
+  useCanvasHost(stage, renderer)
+
+  useEffect(() => {
+    if (!visible) return
+    return registerPictureSource({
+      painted: () => renderer.current?.painted() ?? null,
+      settled: () => renderer.current?.settled() ?? null,
+    })
+  }, [visible])
+
+  const placed = useRef<unknown>(null)
+  const paint = useCallback(() => {
+    const [box, current] = [stage.current, renderer.current]
+    current?.paint(context.current, glides)
+    const input = current?.input
+    if (!box || !input || input.places === placed.current) return
+    const buttons = box.getElementsByClassName('graph-node') as HTMLCollectionOf<HTMLElement>
+    // Until then the pointer finds the nodes through the canvas.
+    const lags = buttons.length > MAX_MOVING_BUTTONS && !(input.isStill && current.isAtRest)
+    box.toggleAttribute('data-moving', lags)
+    if (lags) return
+    placed.current = input.places
+    box.dataset.level = input.level
+    for (const button of buttons) placeButton(button, input)
+  }, [stage, glides])
+  usePainter(paint)
+  return renderer
+}
+
+const MIN_BUTTON_REACH = 6
+
+export function placeButton(button: HTMLElement, input: SceneInput): void {
+  const node = Number(button.dataset.node)
+  const place = input.places[node]
+  if (!place) return
+  const reach = Math.max(OUTLINE_REACH * radiusOf(input, node), MIN_BUTTON_REACH)
+  button.style.width = `${2 * reach}px`
+  button.style.height = `${2 * reach}px`
+  button.style.transform = `translate(${place.x - reach}px, ${place.y - reach}px)`
+}

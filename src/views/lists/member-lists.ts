@@ -1,0 +1,82 @@
+/** Member lists as rows of text and bars. The graph and the panel share them. */
+import type { MessageEntry } from '../../sim/core/round-details.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
+
+/** What one node holds for one member. */
+export interface MemberListRow {
+  readonly member: number
+  /** An index into BELIEFS. */
+  readonly belief: number
+  /** The timestamp, heartbeat counter or incarnation; a dash if the member is not listed. */
+  readonly value: string
+  /** The protocol's second column: local time, φ or suspicion timer. Empty if there is nothing to show. */
+  readonly detail: string
+  /** The belief, in the protocol's own word. */
+  readonly state: string
+  /** The share of the timeout that is left, from 1 to 0; null if no timeout is running. */
+  readonly left: number | null
+  /** The same in ms, where the timeout is a duration. */
+  readonly leftMs: number | null
+  /** The row in a word or a number, for places with room for no more. */
+  readonly brief: string
+}
+
+export interface Headings {
+  readonly value: string
+  readonly detail: string | null
+  readonly state: string
+}
+
+export interface MemberLists {
+  readonly frame: Frame
+  readonly headings: Headings
+  /** The members that have a row. */
+  readonly members: readonly number[]
+  /** Whether every live entry counts down to a timeout. */
+  readonly drains: boolean
+  row(observer: number, member: number): MemberListRow
+  /** `row(observer, member).left`, without the cost of the texts. */
+  left(observer: number, member: number): number | null
+  /** A stamp or a belief from a message, written as in the rows. */
+  stampText(stamp: number): string
+  stateText(belief: number): string
+  /** Set if the rows are those of a node table, not of members. */
+  readonly table?: TableParts
+}
+
+export interface MessageRow {
+  readonly member: number
+  /** Defaults to the member's. */
+  readonly name?: string
+  /** The stamp, the state, or both. */
+  readonly text: string
+  /** Whether it is newer than what the receiver holds. */
+  readonly isNew: boolean
+}
+
+/** What differs for a node table. `node-tables/lists.ts` provides it. */
+export interface TableParts {
+  readonly rowNames: readonly string[]
+  /** The widths of the name, value and detail columns on the graph. */
+  readonly widths: readonly [number, number, number]
+  headings(node: number): readonly [value: string, detail: string]
+  /** The table in two lines of evenly spaced texts. */
+  lines(node: number): readonly (readonly string[])[]
+  /** A sign in the table that the legend has to explain. */
+  readonly symbol?: { readonly sign: string; readonly text: string }
+  status(): string
+  messageRows(receiver: number, entries: readonly MessageEntry[]): MessageRow[]
+  describeNode(node: number): string
+  describeMerge(from: number, to: number, kind: string, changedRows: readonly number[]): string
+}
+
+/** Stands for the value of a member that is not listed. */
+export const NOT_LISTED = '–'
+
+let ids: readonly number[] = []
+
+/** Returns the nodes' ids. The array is shared, because a large cluster's lists are read on every frame. */
+export function idsUpTo(nodes: number): readonly number[] {
+  if (ids.length !== nodes) ids = [...Array(nodes).keys()]
+  return ids
+}

@@ -1,0 +1,89 @@
+/** The presenter of a protocol that has none of its own, which follows from its declaration. */
+import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
+import { seedsOf } from '../../sim/core/node-schedule.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { neighboursOf, topologyOf } from '../../sim/core/topology.ts'
+import { stampAges } from '../stamp.ts'
+import { countdownGauge, stateGauge } from './gauges.ts'
+import { type Columns, NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
+
+/** Returns T_fail if every node detects failures by it alone. */
+function timeoutMsOf({ run }: Source): number | null {
+  const { tFailMs } = run.schedule.scenario.params
+  return run.protocol.bySilence && typeof tFailMs === 'number' ? tFailMs : null
+}
+
+export const DEFAULT_PRESENTER: Presenter = {
+  columns(source) {
+    const { run, t } = source
+    const failMs = timeoutMsOf(source)
+    if (failMs !== null) return timeoutColumns(source, failMs)
+    return { headings: { value: t.lists.stamps[run.protocol.stamp], detail: null, state: t.lists.state } }
+  },
+
+  gauge(source, entries) {
+    const { run, t } = source
+    const { focus, lists, belief } = entries
+    const failMs = timeoutMsOf(source)
+    if (failMs === null || !lists.drains) return stateGauge(source, entries)
+    const stamp = t.lists.stamps[run.protocol.stamp]
+    const gauge = countdownGauge(entries, {
+      limitLabel: t.picture.timeout(t.format.exactSeconds(failMs)),
+      halfLabel: t.format.exactSeconds(failMs / 2),
+      steps: failMs / run.schedule.scenario.params.roundMs,
+      shadeKey: t.picture.shades.age(stamp, focus),
+      distanceKey: t.picture.distances.age(stamp, focus),
+    })
+    if (run.protocol.stamp !== 'timestamp') return gauge
+    const withUnit = (node: number): string =>
+      belief(node) === LIVE ? t.picture.seconds(gauge.text(node)) : gauge.text(node)
+    return { ...gauge, text: withUnit }
+  },
+
+  wiring({ run }) {
+    const { protocol, schedule } = run
+    const { scenario } = schedule
+    const name = topologyNameOf(scenario.params)
+    if (name === 'full') {
+      const keepsLists = detectsFailures(protocol)
+      const knowsAddress = (node: number, member: number): boolean =>
+        !keepsLists || seedsOf(schedule, node).includes(member)
+      return { shape: 'mesh', pairs: () => null, knowsAddress }
+    }
+    const pairsFrom = (node: number): NodePair[] =>
+      neighboursOf(topologyOf(scenario), node).flatMap((other) => (other > node ? [[node, other]] : []))
+    return {
+      shape: name === 'grid-random' ? 'grid' : name,
+      pairs: () => Array.from({ length: scenario.nodes }, (_, node) => pairsFrom(node)).flat(),
+      knowsAddress: () => true,
+    }
+  },
+}
+
+/** An entry goes stale after T_fail, counted from its timestamp or from when its counter last grew. */
+export function timeoutColumns({ run, frame, t }: Source, failMs: number): Columns {
+  const { nodes, stamps, beliefs, learnedTicks } = frame
+  const { lists, format } = t
+  const ageMs = stampAges(run, frame)
+  const isCounter = run.protocol.stamp !== 'timestamp'
+  return {
+    headings: {
+      value: lists.stamps[run.protocol.stamp],
+      detail: isCounter ? lists.localTime : null,
+      state: lists.timeLeft,
+    },
+    drains: true,
+    timeout(observer, member) {
+      if (beliefs[observer * nodes + member] !== LIVE) return NO_TIMEOUT
+      const leftMs = Math.max(0, failMs - ageMs(observer * nodes + member))
+      return { left: Math.min(1, leftMs / failMs), leftMs }
+    },
+    cells(observer, member) {
+      const pair = observer * nodes + member
+      if (!isCounter || stamps[pair] === ABSENT) return {}
+      const learnedMs = run.schedule.monotonicOf(observer).at(learnedTicks[pair] as number)
+      return { detail: format.hundredths(learnedMs / 1000) }
+    },
+  }
+}

@@ -1,0 +1,48 @@
+/** φ accrual: an entry counts down as φ rises towards the threshold. */
+import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import type { PhiRules } from '../../sim/core/phi.ts'
+import { clamp } from '../../ui/draw/geometry.ts'
+import { phiIn, phiRules } from '../panel/phi.ts'
+import { countdownGauge } from './gauges.ts'
+import { NO_TIMEOUT, type Presenter, type Source } from './presenter.ts'
+
+const rulesOf = ({ run }: Source): PhiRules =>
+  phiRules(run.protocol, run.schedule.scenario.params) as PhiRules
+
+export const phi: Partial<Presenter> = {
+  columns(source) {
+    const { run, frame, t } = source
+    const rules = rulesOf(source)
+    const phiOf = (observer: number, member: number): number | null => {
+      const pair = observer * frame.nodes + member
+      if (observer === member || frame.stamps[pair] === ABSENT) return null
+      return phiIn(frame, pair, rules, run.schedule.monotonicOf(observer))
+    }
+    return {
+      headings: { value: t.lists.stamps.heartbeat, detail: t.lists.phi, state: t.lists.headroom },
+      drains: true,
+      timeout(observer, member) {
+        if (frame.beliefs[observer * frame.nodes + member] !== LIVE) return NO_TIMEOUT
+        return { left: clamp(1 - (phiOf(observer, member) ?? 0) / rules.threshold, 0, 1), leftMs: null }
+      },
+      cells(observer, member, { state, belief }) {
+        const value = phiOf(observer, member)
+        if (value === null) return { brief: state }
+        const detail = t.format.tenths(value)
+        return { detail, brief: belief === LIVE ? `${t.lists.phi} ${detail}` : state }
+      },
+    }
+  },
+
+  gauge(source, entries) {
+    const { lists, format, picture } = source.t
+    const { threshold } = rulesOf(source)
+    return countdownGauge(entries, {
+      limitLabel: picture.threshold(format.number(threshold)),
+      halfLabel: `${lists.phi} ${format.number(threshold / 2)}`,
+      steps: 20,
+      shadeKey: picture.shades.phi(entries.focus),
+      distanceKey: picture.distances.phi(entries.focus),
+    })
+  },
+}

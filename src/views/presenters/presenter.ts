@@ -1,0 +1,82 @@
+/** What a protocol tells the views about itself. `defaults.ts` has what it need not repeat. */
+import type { Followed } from '../../session/view-state.ts'
+import type { Headings, MemberListRow, MemberLists } from '../lists/member-lists.ts'
+import type { TablePresenter, TableSource } from '../node-tables/presenter.ts'
+
+export type Source = TableSource
+
+export interface Presenter {
+  columns(source: Source): Columns
+  /** Replaces the columns, in a protocol whose nodes hold data instead of a member list. */
+  table?(source: Source): TablePresenter
+  gauge(source: Source, entries: FocusEntries): Gauge
+  wiring(source: Source): Wiring
+  /** The update that is always followed, because it is all that the protocol spreads. */
+  readonly follows?: Followed
+}
+
+export type Timeout = Pick<MemberListRow, 'left' | 'leftMs'>
+
+export const NO_TIMEOUT: Timeout = { left: null, leftMs: null }
+
+/** How a protocol's member list differs from the plain one: stamp and belief. */
+export interface Columns {
+  readonly headings: Headings
+  readonly drains?: true
+  readonly members?: readonly number[]
+  timeout?(observer: number, member: number): Timeout
+  cells?(observer: number, member: number, plain: MemberListRow): Partial<MemberListRow>
+  stateText?(belief: number): string | undefined
+}
+
+/** Every node's entry for the focus member. */
+export interface FocusEntries {
+  readonly focus: number
+  readonly lists: MemberLists
+  belief(node: number): number
+  stamp(node: number): number
+  /** The highest stamp that any node holds. */
+  newest(): number
+}
+
+/** The protocol's one number. It shades each node, and places it when the graph is arranged by age. */
+export interface Gauge {
+  /** The member in the centre of the dial; null if the number is not about a member. */
+  readonly centre: number | null
+  /** From 0, blank, to 1, fully shaded. */
+  shade(node: number): number
+  /** The number or word that stands beside a node. */
+  text(node: number): string
+  /** From 0, the centre, through LIMIT to at most OUTERMOST; null for a node that has no reading. */
+  distance(node: number): number | null
+  /** The step between neighbouring distances. Thousands of nodes are scattered over that much. */
+  readonly step: number
+  readonly circles: readonly DialCircle[]
+  /** The words for the zones between the circles. */
+  readonly zones: readonly { readonly distance: number; readonly label: string }[]
+  /** The sentences that explain the shade and the distance. */
+  readonly shadeKey: string
+  readonly distanceKey: string
+}
+
+export interface DialCircle {
+  readonly distance: number
+  readonly label?: string
+  /** Whether a node that crosses it gives the member up. */
+  readonly isTimeout?: true
+}
+
+/** The distance at which a node gives a member up. */
+export const LIMIT = 1
+export const OUTERMOST = 1.18
+
+export type NodePair = readonly [number, number]
+
+/** Which pairs of nodes the graph links, and the shape that they make when all is well. */
+export interface Wiring {
+  readonly shape: 'mesh' | 'star' | 'ring' | 'line' | 'grid' | 'subnets'
+  /** Null links every pair that has an entry. */
+  pairs(): readonly NodePair[] | null
+  /** Whether a node can call a member for which it has no entry. */
+  knowsAddress(node: number, member: number): boolean
+}

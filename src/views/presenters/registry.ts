@@ -1,0 +1,32 @@
+/** The presenters, by protocol name. */
+import type { Declaration } from '../../sim/core/protocol.ts'
+import { presentKeys } from '../node-tables/keys.ts'
+import { presentShares } from '../node-tables/shares.ts'
+import { allToAll, central, ring } from './baselines.ts'
+import { DEFAULT_PRESENTER } from './defaults.ts'
+import { progressGauge } from './gauges.ts'
+import { phi } from './phi.ts'
+import type { Presenter } from './presenter.ts'
+import { redis } from './redis.ts'
+import { rumour } from './rumour.ts'
+import { swim } from './swim.ts'
+
+function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
+  return { table, gauge: (source) => progressGauge(source, table(source)) }
+}
+
+const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
+  swim,
+  phi,
+  redis,
+  rumour,
+  'all-to-all': allToAll,
+  ring,
+  central,
+  'anti-entropy': ofTable(presentKeys),
+  'push-sum': ofTable(presentShares),
+}
+
+export function presenterFor({ name }: Pick<Declaration, 'name'>): Presenter {
+  return { ...DEFAULT_PRESENTER, ...PRESENTERS[name] }
+}

@@ -1,0 +1,44 @@
+/** SWIM: an entry has a state and an incarnation, and counts down only while it is suspect. */
+import { LIVE, SUSPECT } from '../../sim/core/belief.ts'
+import { clockAt } from '../../sim/core/clock.ts'
+import { stateGauge } from './gauges.ts'
+import { NO_TIMEOUT, type Presenter } from './presenter.ts'
+
+export const swim: Partial<Presenter> = {
+  columns({ run, frame, t }) {
+    const { params } = run.schedule.scenario
+    return {
+      headings: { value: t.lists.stamps.incarnation, detail: t.lists.timer, state: t.lists.state },
+      timeout(observer, member) {
+        if (frame.beliefs[observer * frame.nodes + member] !== SUSPECT) return NO_TIMEOUT
+        const timer = run.details.timerOf(observer, member, frame.tick)
+        if (timer === null) return NO_TIMEOUT
+        const deadlineMs = clockAt(timer.deadlineTick, params)
+        const leftMs = Math.max(0, deadlineMs - clockAt(frame.tick, params))
+        const wholeMs = Math.max(1, deadlineMs - clockAt(timer.startTick, params))
+        return { left: Math.min(1, leftMs / wholeMs), leftMs }
+      },
+      cells: (_observer, _member, { leftMs, state }) => ({
+        detail: leftMs === null ? '' : t.format.roughly(leftMs),
+        brief: state,
+      }),
+    }
+  },
+
+  gauge(source, entries) {
+    const { focus, lists, belief, stamp, newest } = entries
+    const gauge = stateGauge(source, entries)
+    // The incarnation tells something only once a refutation has raised it.
+    if (newest() <= 0) return gauge
+    const { picture } = source.t
+    return {
+      ...gauge,
+      shade: (node) => (belief(node) === LIVE && stamp(node) === newest() ? 1 : gauge.shade(node)),
+      text: (node) =>
+        belief(node) === LIVE
+          ? picture.incarnation(gauge.text(node), lists.stampText(stamp(node)))
+          : gauge.text(node),
+      shadeKey: picture.shades.incarnation(focus),
+    }
+  },
+}

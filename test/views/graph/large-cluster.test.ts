@@ -1,0 +1,117 @@
+/** The graph of a large cluster, which is always arranged by age. */
+import { describe, expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { createViewState } from '../../../src/session/view-state.ts'
+import { ABSENT, LIVE } from '../../../src/sim/core/belief.ts'
+import { distance } from '../../../src/ui/draw/geometry.ts'
+import { callsToShow, readSampledCluster } from '../../../src/views/cluster/sampled.ts'
+import { targetAt } from '../../../src/views/graph/hit-test.ts'
+import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
+import { flattenScene } from '../../../src/views/graph/scene.ts'
+import { LIMIT } from '../../../src/views/presenters/presenter.ts'
+import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
+import { sampleOf, sampleRounds } from '../../support/samples.ts'
+
+const NODES = 600
+
+/** Returns a function that draws a round, from as much of a session as the graph reads. */
+function graphOf(raw, rounds) {
+  const at = sampleRounds({ nodes: NODES, ...raw }, 0, rounds)
+  return (round, { viewState = {}, ...options } = {}) => {
+    const source = at(round)
+    const tick = 10 * round
+    source.frame.up.set(source.now.up)
+    source.frame.tick = tick
+    const player = { store: { get: () => ({ playing: false, cursorTick: tick }) } }
+    const store = { get: () => ({ scenario: source.schedule.scenario }) }
+    const run = {
+      ...source,
+      player,
+      store,
+      shownTick: tick,
+      trace: { ticksPerRound: 10 },
+      viewState: createViewState(viewState),
+    }
+    const { input, scene } = drawCluster(run, readSampledCluster(run, enLazy), { t: enLazy, ...options })
+    const radiusOf = (node) =>
+      distance(input.places[node], input.projection.offset) / input.projection.scale.x
+    return { input, scene, radiusOf, sample: source.now }
+  }
+}
+
+const others = [...Array(NODES).keys()].slice(1)
+const dotsOf = (scene, fill) =>
+  scene.shapes
+    .filter((shape) => shape.shape === 'dots' && shape.fill === fill)
+    .flatMap(({ points }) => points).length / 2
+
+describe('with timestamps', () => {
+  const actions = [
+    { at: 300, kind: 'partition', members: others.filter((node) => node % 2 === 1).join() },
+    { at: 300, kind: 'kill', node: 8 },
+  ]
+  const draw = graphOf({ params: { exchange: 'push-pull', tFailMs: 1750 }, actions }, 36)
+
+  test('exactly the nodes that gave the member up are amber and outside the circle', () => {
+    const { scene, radiusOf, sample } = draw(29)
+    const outside = others.filter((node) => radiusOf(node) > dialRadius(LIMIT))
+    expect(outside.length).toBeGreaterThan(0)
+    expect(outside).toEqual(others.filter((node) => sample.beliefs[node] !== LIVE))
+    expect([dotsOf(scene, 'stale'), dotsOf(scene, 'follow')]).toEqual([
+      outside.length,
+      others.length - outside.length,
+    ])
+    expect(dotsOf(draw(29, { viewState: { muted: ['stale'] } }).scene, 'stale')).toBe(0)
+  })
+
+  test('a node with a newer timestamp is further in', () => {
+    const { radiusOf, sample } = draw(29)
+    const byRadius = others
+      .filter((node) => sample.beliefs[node] === LIVE)
+      .sort((a, b) => radiusOf(a) - radiusOf(b))
+    const stamps = byRadius.map((node) => sample.has[node])
+    expect(stamps).toEqual(stamps.toSorted((a, b) => b - a))
+  })
+
+  test('interleaved sides get a lettered sector each, and a killed node a cross', () => {
+    const { input, scene } = draw(36)
+    const isOnTheRight = (node) => input.places[node].x > input.projection.offset.x
+    expect(others.filter((node) => isOnTheRight(node) !== (node % 2 === 0)).length).toBeLessThanOrEqual(1)
+    expect(textsOf(flattenScene(scene))).toEqual(expect.arrayContaining(['A', 'B']))
+    expect(scene.shapes.filter(({ shape }) => shape === 'cross')).toMatchObject([input.places[8]])
+  })
+
+  test('a dot can be pointed at, is named when selected, and shows its entry when zoomed in', () => {
+    const { input, scene } = draw(29, { viewState: { selected: 77 } })
+    expect(targetAt(input, [], input.places[77], 'mouse')).toEqual({ kind: 'node', node: 77 })
+    expect(textsOf(flattenScene(scene))).toContain('n77')
+    const { x, y } = input.places[77]
+    const zoomed = draw(29, { viewport: viewportOf({ zoom: { k: 12, x: 500 - 12 * x, y: 300 - 12 * y } }) })
+    expect(textsOf(flattenScene(zoomed.scene))).toEqual(
+      expect.arrayContaining(['n77', input.cluster.gauge.text(77)]),
+    )
+  })
+})
+
+test('with a rumour, the distance is the round of infection', () => {
+  const draw = graphOf({ protocol: 'rumour', params: { feedback: false, k: 100 } }, 9)
+  const heardBy = (round) => {
+    const { sample } = draw(round)
+    return others.filter((node) => sample.stamps[sample.has[node]] !== ABSENT)
+  }
+  const { radiusOf } = draw(9)
+  for (const round of [3, 6, 9]) {
+    const heard = heardBy(round)
+    const later = others.filter((node) => !heard.includes(node))
+    expect(Math.max(...heard.map(radiusOf))).toBeLessThan(Math.min(...later.map(radiusOf)))
+  }
+})
+
+test('a message is shown if it carries the followed update, or if its sender or receiver is selected', () => {
+  const before = sampleOf(6, { has: Uint16Array.of(1, 0, 0, 0, 0, 0) })
+  const next = sampleOf(6, { calls: Uint16Array.of(0, 1, 2, 3, 4, 5), lost: Uint8Array.of(0, 1, 0) })
+  expect(callsToShow(before, next, 3, 250)).toEqual([
+    { from: 0, to: 1, isLost: false, isNews: true },
+    { from: 2, to: 3, isLost: true, isNews: false },
+  ])
+})

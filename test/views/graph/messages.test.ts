@@ -1,0 +1,73 @@
+/** The messages on the graph, and the marks of the faults that stop them. */
+import { expect, test } from 'vitest'
+import { distance } from '../../../src/ui/draw/geometry.ts'
+import { targetAt } from '../../../src/views/graph/hit-test.ts'
+import { cutLinks, wallsOf } from '../../../src/views/graph/layers/faults.ts'
+import { messagePosition } from '../../../src/views/graph/layers/messages.ts'
+import { drawGraph, textsOf } from '../../support/graph.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const params = { latencyMinTicks: 4, latencyMaxTicks: 4 }
+
+async function open(raw, tick) {
+  const run = openLocalRun(scenarioOf({ params, ...raw }))
+  await drawAt(run, tick)
+  return run
+}
+
+test.each([12, 40])(
+  'among %i nodes, a purple message is one that updates the focus member’s entry',
+  async (nodes) => {
+    const run = await open({ nodes }, 62)
+    const { messages } = (await drawGraph(run)).input
+    const held = (node) => run.frame.stamps[node * nodes]
+    const before = [...Array(nodes).keys()].map(held)
+    await drawAt(run, 65)
+    const receivers = (list) => [...new Set(list.map(({ to }) => to))].sort()
+    const updated = messages.filter(({ to }) => held(to) > before[to])
+    expect(updated.length).toBeGreaterThan(0)
+    expect(receivers(messages.filter(({ isNews }) => isNews))).toEqual(receivers(updated))
+  },
+)
+
+test('a message shows its content when pointed at, and unasked only beside tables', async () => {
+  const run = await open({ nodes: 12 }, 62)
+  const { input, scene } = await drawGraph(run)
+  expect([input.level, scene.cards]).toEqual(['strip', []])
+  const [message] = input.messages
+  const pointed = targetAt(input, [], messagePosition(input, message), 'mouse')
+  expect(pointed).toEqual({ kind: 'message', from: message.from, seq: message.seq, to: message.to })
+  const { groups } = (await drawGraph(run, {}, undefined, { pointed })).scene
+  expect(groups.filter(({ kind }) => kind === 'message').map(({ shapes }) => textsOf(shapes)[0])).toEqual([
+    expect.stringContaining(`n${message.from} → n${message.to}`),
+  ])
+  expect((await drawGraph(await open({ nodes: 3 }, 62))).scene.cards.length).toBeGreaterThan(0)
+})
+
+test('a partition is marked at once, and the messages across it die half-way', async () => {
+  const run = await open({ nodes: 12, actions: [{ at: 100, kind: 'partition', members: '0-5' }] }, 105)
+  const { input } = await drawGraph(run)
+  const crossing = input.messages.filter(({ from, to }) => from < 6 !== to < 6)
+  expect(crossing.length).toBeGreaterThan(0)
+  for (const message of crossing) {
+    const at = messagePosition(input, message)
+    expect(message.loss).toBeGreaterThan(0)
+    expect(distance(at, input.places[message.from])).toBeCloseTo(distance(at, input.places[message.to]))
+  }
+  const [x1, y1, x2, y2] = wallsOf(input)[0].ends
+  const sides = input.places.map(({ x, y }) => Math.sign((x2 - x1) * (y - y1) - (y2 - y1) * (x - x1)))
+  expect(sides).toEqual([...Array(6).fill(sides[0]), ...Array(6).fill(-sides[0])])
+})
+
+test('a cut link is marked, and can be pointed at', async () => {
+  const run = await open(
+    { nodes: 4, params: { topology: 'line' }, actions: [{ at: 20, kind: 'one-way', from: 1, to: 2 }] },
+    30,
+  )
+  const { input } = await drawGraph(run)
+  expect(new Set(cutLinks(input).map(String))).toEqual(new Set(['1,2']))
+  const [a, b] = [input.places[1], input.places[2]]
+  const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }
+  expect(targetAt({ ...input, messages: [] }, [], middle, 'mouse')).toEqual({ kind: 'link', from: 1, to: 2 })
+})
