@@ -2,7 +2,7 @@
  * `npm run bench`: prints tables, then one line of JSON. A missed target is reported but does not fail the
  * command. A measurement that could not run does.
  *
- *     npm run bench -- --only advisor,crowd,fleet,frames,lab,limits,logs,recording,size,sweep,texts,twins   some parts; all when left out
+ *     npm run bench -- --only advisor,crowd,fleet,frames,graph,lab,limits,logs,recording,size,sweep,texts,twins   some parts; all when left out
  *     npm run bench -- --only fleet --nodes 12,64 --repeats 9
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief     a quarter of the rounds, in a minute
  *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
@@ -12,6 +12,7 @@
  *     npm run bench -- --only crowd-halves --size 2000 --repeats 30     memberlist, partitioned into halves
  *     npm run bench -- --only texts --repeats 0         time to open a link with a script, without frame rates
  *     npm run bench -- --only frames --views matrix --repeats 3
+ *     npm run bench -- --only graph --cases 64,256      the graph's frame rate against a bare canvas
  *     npm run bench -- --only soak --rounds 100000      never part of all, because it takes hours
  */
 import { parseArgs } from 'node:util'
@@ -20,6 +21,7 @@ import { benchAdvisor } from './experiments/advisor.ts'
 import { benchSweep } from './experiments/sweep.ts'
 import { benchLab } from './experiments/trials.ts'
 import { benchFrames } from './frames.ts'
+import { benchGraph } from './graph.ts'
 import { benchHalves, benchMergeLoop } from './large-cluster/lower-bounds.ts'
 import { benchCrowdPage } from './large-cluster/page.ts'
 import { benchRounds, NODES } from './large-cluster/rounds.ts'
@@ -38,7 +40,7 @@ const { values } = parseArgs({
   options: {
     only: {
       type: 'string',
-      default: 'size,limits,lab,sweep,advisor,crowd,fleet,frames,recording,texts,twins,logs',
+      default: 'size,limits,lab,sweep,advisor,crowd,fleet,frames,graph,recording,texts,twins,logs',
     },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },
@@ -69,6 +71,8 @@ const parts: Readonly<Record<string, () => unknown>> = {
   'crowd-paper': () => measureSwim(NODES, 'paper', Number(values.repeats)),
   'crowd-memberlist': () => measureSwim(NODES, 'memberlist', Number(values.repeats)),
   frames: () => benchFrames(url, Number(values.repeats), values.views),
+  graph: () =>
+    benchGraph(url, (values.cases || '12,64,256,4096,10000').split(',').map(Number), Number(values.repeats)),
   lab: () => benchLab(Number(values.repeats)),
   limits: benchLimits,
   logs: () => benchLogs(url),

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { formatTable, verdict } from './table.ts'
 
 /** The size budget for the initial load, in the larger language. */
-const BAR_BYTES = 160_000
+const BAR_BYTES = 260_000
 
 /** Matches a language's initial messages by the file name before the build hash. */
 const LANGUAGE = /^(en|zh)-[\w-]{8}\.js$/

@@ -1,0 +1,129 @@
+/** Compares the graph's frame rate while a partition plays with that of a bare canvas of as many moving circles. */
+import type { Page } from '@playwright/test'
+import { launchBrowser } from './browser.ts'
+import { median } from './statistics.ts'
+import { formatTable, verdict } from './table.ts'
+
+const TARGET = 0.9
+const ROUNDS_PER_SECOND = 2
+const TICKS_PER_ROUND = 10
+
+export interface GraphFigures {
+  readonly nodes: number
+  readonly graphPerSecond: number
+  readonly barePerSecond: number
+  readonly ratio: number
+  readonly passes: boolean
+}
+
+export async function benchGraph(
+  url: string,
+  sizes: readonly number[],
+  repeats: number,
+): Promise<GraphFigures[]> {
+  const browser = await launchBrowser()
+  const figures: GraphFigures[] = []
+  try {
+    for (const nodes of sizes) {
+      const [graph, bare]: [number[], number[]] = [[], []]
+      for (let repeat = 0; repeat < repeats; repeat++) {
+        const page = await browser.newPage({
+          viewport: { width: 1440, height: 900 },
+          locale: 'en',
+          serviceWorkers: 'block',
+        })
+        const { perSecond, size } = await playPartition(page, url, nodes)
+        graph.push(perSecond)
+        await page.goto('about:blank')
+        bare.push(await page.evaluate(moveCircles, { nodes, ...size }))
+        await page.close()
+      }
+      const ratio = median(graph) / median(bare)
+      figures.push({
+        nodes,
+        graphPerSecond: median(graph),
+        barePerSecond: median(bare),
+        ratio,
+        passes: ratio >= TARGET,
+      })
+    }
+  } finally {
+    await browser.close()
+  }
+  console.log(
+    `\nFrames a second while a partition plays at ${ROUNDS_PER_SECOND} rounds/s and 1440×900, medians of ${repeats}\n`,
+  )
+  const rows = figures.map(({ nodes, graphPerSecond, barePerSecond, ratio, passes }) => [
+    String(nodes),
+    graphPerSecond.toFixed(1),
+    barePerSecond.toFixed(1),
+    ratio.toFixed(2),
+    verdict(passes),
+  ])
+  console.log(formatTable([['nodes', 'graph', 'bare canvas', 'ratio', `at least ${TARGET}`], ...rows]))
+  return figures
+}
+
+/** Plays from the partition until both sides have given each other up and come to rest. */
+async function playPartition(page: Page, url: string, nodes: number) {
+  const timeoutRounds = Math.ceil(Math.log2(nodes)) + 6
+  const tick = (timeoutRounds + 2) * TICKS_PER_ROUND
+  const scenario = {
+    nodes,
+    params: { exchange: 'push-pull', tFailMs: 250 * timeoutRounds },
+    actions: [{ at: tick, kind: 'partition', members: `0-${Math.floor(nodes / 2) - 1}` }],
+  }
+  await page.goto(
+    `${url}#run=${Buffer.from(JSON.stringify({ scenario: {}, speed: ROUNDS_PER_SECOND })).toString('base64url')}`,
+  )
+  await page.locator('.graph-node').first().waitFor()
+  await page.waitForLoadState('networkidle')
+  await page.evaluate((raw) => window.playground.load(raw), scenario)
+  await page.evaluate((to) => window.playground.seek(to), tick)
+  const perSecond = await page.evaluate(
+    async (forMs) => {
+      await window.playground.play()
+      const startMs = performance.now()
+      let frames = 0
+      for (; performance.now() - startMs < forMs; frames++) await new Promise(requestAnimationFrame)
+      return (1000 * frames) / (performance.now() - startMs)
+    },
+    (1000 * (timeoutRounds + 3)) / ROUNDS_PER_SECOND,
+  )
+  const { width = 0, height = 0 } = (await page.locator('.graph').boundingBox()) ?? {}
+  return { perSecond, size: { width, height } }
+}
+
+/** Runs in the page. Returns the frames a second. */
+async function moveCircles({
+  nodes,
+  width,
+  height,
+}: {
+  nodes: number
+  width: number
+  height: number
+}): Promise<number> {
+  const canvas = document.body.appendChild(Object.assign(document.createElement('canvas'), { width, height }))
+  const context = canvas.getContext('2d') as CanvasRenderingContext2D
+  const radius = Math.min(22, Math.max(1.5, 170 / Math.sqrt(nodes)))
+  const startMs = performance.now()
+  let frames = 0
+  for (; performance.now() - startMs < 4000; frames++) {
+    await new Promise(requestAnimationFrame)
+    context.clearRect(0, 0, width, height)
+    for (let node = 0; node < nodes; node++) {
+      const [reach, angle] = [0.45 * Math.sqrt(node / nodes), 2.4 * node + frames / 100]
+      context.beginPath()
+      context.arc(
+        width * (0.5 + reach * Math.cos(angle)),
+        height * (0.5 + reach * Math.sin(angle)),
+        radius,
+        0,
+        2 * Math.PI,
+      )
+      context.fill()
+    }
+  }
+  return (1000 * frames) / (performance.now() - startMs)
+}
