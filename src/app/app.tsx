@@ -8,6 +8,7 @@ import { useStore } from '../ui/use-store.ts'
 import { type MenuRequest, OpenMenuContext } from '../views/context-menu.ts'
 import { Legend } from '../views/legend/legend.tsx'
 import { type PartitionDraft, PartitionDraftContext } from '../views/partition-draft.ts'
+import { shownView, useSupportedViews } from '../views/registry.ts'
 import { TasksContext } from '../views/tasks-context.ts'
 import { Header } from './header/header.tsx'
 import type { OpenDialog } from './overlays.tsx'
@@ -17,7 +18,9 @@ import { Stage } from './playground/stage/stage.tsx'
 import { StageHead } from './playground/stage/stage-head.tsx'
 import { ProgressBar, Transport } from './playground/transport/transport.tsx'
 import { navigate, openLesson, route } from './route.ts'
+import { useShellMode } from './shell-mode.ts'
 import './page.css'
+import './modes.css'
 
 /**
  * Loaded lazily, since the first paint shows neither. A dialog opened before they arrive appears when they
@@ -45,6 +48,8 @@ export function App({ run }: RunProps) {
   const page = useStore(route, (state) => state.page)
   const lesson = useStore(route, (state) => state.lesson)
   const navigations = useStore(route, (state) => state.navigations)
+  const { mode, step, phase } = useShellMode()
+  const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const Page = page === 'playground' ? null : PAGE_COMPONENTS[page]
   const main = useRef<HTMLElement>(null)
   const content = useRef<HTMLElement>(null)
@@ -76,16 +81,11 @@ export function App({ run }: RunProps) {
   }, [run, openBreaking])
   return (
     <OpenMenuContext value={point}>
-      <div className="page">
+      <div className="page" data-mode={mode} data-step={step} data-phase={phase} data-view={view}>
         <button type="button" className="skip" onClick={() => (content.current ?? main.current)?.focus()}>
           {Page ? t.skipToContent : t.skip}
         </button>
-        <Header
-          run={run}
-          openBreaking={openBreaking}
-          openSettings={() => setOpen('settings')}
-          openHelp={() => setOpen('help')}
-        />
+        <Header run={run} openSettings={() => setOpen('settings')} openHelp={() => setOpen('help')} />
         {Page && (
           <main key={navigations} ref={content} className="content-page" tabIndex={-1}>
             <Page run={run} />

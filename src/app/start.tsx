@@ -16,11 +16,12 @@ import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createLazyApi } from './api/lazy-api.ts'
 import { repairPageUrl } from './browser/forwarded-url.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
+import { surviveTranslation } from './browser/translation.ts'
 import { openPageLanguage } from './page-language.ts'
 import { openPreferences } from './preferences.ts'
-import { syncHiddenParts } from './presentation.ts'
 import { runFragment, startRouting } from './route.ts'
 import { Shell } from './shell.tsx'
+import { syncRootMode } from './shell-mode.ts'
 import { readUrlOptions } from './url-options.ts'
 
 /** The engine and the registry. They are injected so that the page imports neither. */
@@ -49,12 +50,13 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
     isConfirmed: snapshot !== null,
     after: firstPaint,
   })
-  syncHiddenParts(run)
+  syncRootMode(run)
   const preferences = openPreferences(theme)
   const pageLanguage = await openPageLanguage(preferences, run.viewState)
   const fetchMessages = () => loadAllMessages(pageLanguage.get().t.language)
   window.playground = createLazyApi(run, fetchMessages)
   startDrawing(run)
+  surviveTranslation(root)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
   await firstPaint
   const { setUpBrowser } = await import('./browser/setup.ts')

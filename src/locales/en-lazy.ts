@@ -16,6 +16,7 @@ import { enFaultMenu } from './en/fault-menu.ts'
 import { enFaultFields, enFaults } from './en/faults.ts'
 import { enGlossary } from './en/glossary.ts'
 import { enGuide, enHelp } from './en/help.ts'
+import { enIntro } from './en/intro.ts'
 import { enLargeCluster } from './en/large-cluster.ts'
 import { enLessons, enLessonTitles } from './en/lessons.ts'
 import { enLogFindings } from './en/log-findings.ts'
@@ -66,6 +67,7 @@ export const enLazy = {
   exerciseTitles: enExerciseTitles,
   help: enHelp,
   guide: enGuide,
+  intro: enIntro(format),
   course: enCourse(format),
   glossary: enGlossary,
   parameters: enParameters,

@@ -18,6 +18,7 @@ import { zhFaultMenu } from './zh/fault-menu.ts'
 import { zhFaultFields, zhFaults } from './zh/faults.ts'
 import { zhGlossary } from './zh/glossary.ts'
 import { zhGuide, zhHelp } from './zh/help.ts'
+import { zhIntro } from './zh/intro.ts'
 import { zhLargeCluster } from './zh/large-cluster.ts'
 import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
 import { zhLogFindings } from './zh/log-findings.ts'
@@ -66,6 +67,7 @@ export const zhLazy: Messages = {
   exerciseTitles: zhExerciseTitles,
   help: zhHelp,
   guide: zhGuide,
+  intro: zhIntro(format),
   course: zhCourse(format),
   glossary: zhGlossary,
   parameters: zhParameters,

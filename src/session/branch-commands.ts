@@ -7,6 +7,8 @@ import type { CommandContext } from './command-queue.ts'
 export interface BranchCommands {
   /** Validates and opens an untrusted scenario. */
   load(raw: unknown): Promise<Result<Scenario>>
+  /** Like `load`, but if the scenario shares its past with the current one, the cursor stays within that past. */
+  continueWith(scenario: Scenario): Promise<Result<Scenario>>
   /** Returns to the start and keeps the scheduled actions. Restarts the engine if it has failed. */
   reset(): Promise<void>
   /** Returns to the branch that the last reset or load replaced. */
@@ -34,6 +36,7 @@ export function createBranchCommands(parts: CommandContext): BranchCommands {
       if (!read.ok) return Promise.resolve(read)
       return enqueue(async () => reportError(await switcher.openScenario(read.value)))
     },
+    continueWith: (scenario) => enqueue(async () => reportError(await switcher.continueWith(scenario))),
     reset: () =>
       enqueue(async () => {
         const { status, scenario, replay } = store.get()

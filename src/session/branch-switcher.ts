@@ -34,6 +34,8 @@ export interface BranchSwitcher {
   switchTo(branch: number): Promise<void>
   /** Opens a validated scenario at its start. */
   openScenario(scenario: Scenario): Promise<Result<Scenario>>
+  /** Opens a validated scenario, at the cursor if the two runs are the same up to there. */
+  continueWith(scenario: Scenario): Promise<Result<Scenario>>
   /**
    * Opens saved branches, in addition to the existing ones or instead of them, at the start of branch
    * `shown`.
@@ -82,7 +84,7 @@ export function createBranchSwitcher({
     open(branch, branches, kept.length > 0 ? store.get().branch : null)
   }
 
-  return {
+  const switcher: BranchSwitcher = {
     savedBranches,
     pushUndo,
     async switchTo(id) {
@@ -110,6 +112,21 @@ export function createBranchSwitcher({
       await cursor.recording.start()
       return ok(scenario)
     },
+    async continueWith(scenario) {
+      const { divergence } = await import('./divergence.ts')
+      const fork = divergence(store.get().scenario, scenario, registry.faults)
+      if (fork === -1) return switcher.openScenario(scenario)
+      const kept = savedBranches()
+      const capacity = checkBranchLimit(kept)
+      if (!capacity.ok) return capacity
+      const tick = Math.min(Math.floor(cursor.store.get().cursorTick), fork ?? NEVER)
+      pushUndo(null)
+      store.set({
+        branches: [...kept, { ...rootBranch(kept.length, scenario), cursorTick: tick, seenTick: tick }],
+      })
+      await switcher.switchTo(kept.length)
+      return ok(scenario)
+    },
     openBranches(saved, shown, instead = false) {
       const kept = instead && store.get().history.length === 0 ? [] : keptBranches()
       const capacity = checkBranchLimit(kept, saved.length)
@@ -120,4 +137,5 @@ export function createBranchSwitcher({
       return ok(branch)
     },
   }
+  return switcher
 }

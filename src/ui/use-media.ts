@@ -7,8 +7,11 @@ export const WIDE = '(min-width: 61rem)'
 /** Wide enough to read code in half of the space that the side panel leaves. */
 export const EXTRA_WIDE = '(min-width: 110rem)'
 
-/** A phone. The run's actions move next to its settings, because the view tabs need a whole row. */
+/** A phone. */
 export const NARROW = '(max-width: 44rem)'
+
+/** Too low for two fault lanes: see timeline.css. */
+export const SHORT = '(max-height: 38rem)'
 
 /** Too small for the fault lanes below the timeline: see lanes.css. */
 export const NO_LANES = '(max-width: 44rem) and (max-height: 38rem)'

@@ -26,8 +26,10 @@ test('clicking only the highlighted elements kills a node and shows its detectio
   await expect
     .poll(async () => new Set(await beliefsOf(page, node)), { timeout: 30_000 })
     .toEqual(new Set(['stale']))
-  await expect(page.getByText('All nodes have detected it.')).toBeVisible()
-  expect(await highlighted(page), 'no hint remains').toBeNull()
+  await expect(page.getByText(`so all marked n${node} stale`)).toBeVisible()
+  const preset = await highlighted(page)
+  await page.mouse.click(preset?.x ?? 0, preset?.y ?? 0)
+  await expect(page.locator('.graph-node'), 'the last hint is the preset for five nodes').toHaveCount(5)
 })
 
 test('opening a link shows no onboarding hint', async ({ page }) => {
@@ -37,20 +39,26 @@ test('opening a link shows no onboarding hint', async ({ page }) => {
   expect(await highlighted(page)).toBeNull()
 })
 
-test('selecting a node keeps the metrics and the latest events visible', async ({ page }) => {
+test('the panel always has a full member list, with the focus member marked', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 16)
+  const list = page.getByRole('table', { name: /^what n\d+ believes/ })
+  await expect(list).toHaveAccessibleName(/^what n1 /)
+  await expect(list).toBeInViewport({ ratio: 1 })
+  await expect(list.locator('tbody tr')).toHaveCount(12)
+  await expect(list.locator('.focus th')).toHaveText('n0')
   await call(page, 'act', { kind: 'kill', node: 4 })
-  await call(page, 'step', 1)
-  await page.locator('.graph-node').nth(2).click()
-  await expect(page.getByRole('heading', { name: 'n2', exact: true })).toBeVisible()
-  await expect(page.getByText('11 of 12')).toBeInViewport()
-  await expect(page.locator('.event-log').getByText('n4 was killed')).toBeInViewport()
+  await call(page, 'step', 30)
+  await expect(list.locator('tr.focus')).toHaveText(/^n4.*stale/)
+  await page.locator('[data-node="2"]').click()
+  await expect(list).toHaveAccessibleName(/^what n2 /)
+  await expect(page.getByRole('list', { name: 'Faults in force' })).toContainText('n4 killed')
 })
 
 test('a technical term shows its explanation on hover and by keyboard', async ({ page }) => {
   await openPage(page)
   await call(page, 'select', 2)
+  await page.locator('.node-details summary').click()
   const word = page.locator('.member-entries dfn').last()
   const meaning = page.locator(`[id="${await word.getAttribute('aria-describedby')}"]`)
   await expect(meaning).toBeHidden()

@@ -31,12 +31,12 @@ test('component styles take precedence over element defaults @smoke', async ({ p
 test('a click made before the lazy chunks have loaded takes effect afterwards', async ({ page }) => {
   let isHeld = true
   const held: (() => void)[] = []
-  await page.route(/assets\/(overlays|lazy-commands|event-log|fault-menu)-.*\.js/, async (route) => {
+  await page.route(/assets\/(overlays|lazy-commands|run-panel|fault-menu)-.*\.js/, async (route) => {
     if (isHeld) await new Promise<void>((letGo) => held.push(letGo))
     await route.continue()
   })
   await page.goto('/')
-  await expect(page.getByRole('heading', { name: 'Cluster status' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Next round' })).toBeVisible()
   await expect.poll(() => held.length).toBeGreaterThan(0)
   await page.getByRole('button', { name: 'Next round' }).click()
   await page.getByRole('button', { name: 'Break something' }).click()
@@ -54,7 +54,7 @@ test('a key pressed before the handlers are attached is not lost', async ({ page
     await route.continue()
   })
   await page.goto('/')
-  await expect(page.getByRole('heading', { name: 'Cluster status' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Next round' })).toBeVisible()
   await expect.poll(() => held.length).toBeGreaterThan(0)
   await page.keyboard.press('p')
   await expect(page.locator('header')).toBeVisible()

@@ -30,7 +30,7 @@ test.describe('in a lecture hall', () => {
     await page.keyboard.press('p')
     for (const part of hidden) await expect(part).toBeHidden()
     const seen = await letters(page)
-    expect(seen.length).toBeGreaterThan(10)
+    expect(seen.map(({ text }) => text)).toEqual(expect.arrayContaining(['Next round', 'round 18', 'n4']))
     expect(seen.filter(({ px }) => px < 24)).toEqual([])
     await expect(page.locator('.position')).toBeInViewport({ ratio: 1 })
     await page.getByRole('button', { name: 'End the presentation' }).click()
@@ -46,18 +46,18 @@ test.describe('in a lecture hall', () => {
     for (const part of hidden) await expect(part).toBeVisible()
   })
 
-  test('the graph stays still while the legend gains a line', async ({ page }) => {
+  test('the graph stays still while messages come and go', async ({ page }) => {
     await openPage(page, linkTo({ scenario: { nodes: 5 }, present: true }))
     await expect(page.locator('header')).toBeHidden()
     const legend = page.locator('.stage-foot .legend')
     const before = await page.locator('.graph').boundingBox()
     await call(page, 'seek', 22)
-    await expect(legend.getByText('new to the receiver')).toBeVisible()
+    await expect(page.locator('.position')).toContainText('round 2')
     expect(await page.locator('.graph').boundingBox()).toEqual(before)
     expect(await legend.evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0)
   })
 
-  test('beside a question the whole legend is in sight, on 16:9, 16:10 and 4:3', async ({ page }) => {
+  test('beside a question the legend fits its row, on 16:9, 16:10 and 4:3', async ({ page }) => {
     await openPage(page, '/?lesson=clock&at=1-reveal')
     await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
     await page.keyboard.press('p')
@@ -66,7 +66,9 @@ test.describe('in a lecture hall', () => {
     await expect(legend).toContainText('wrong clock')
     for (const height of [720, 800, 960]) {
       await page.setViewportSize({ width: 1280, height })
-      await expect.poll(() => legend.evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0)
+      await expect
+        .poll(() => legend.getByRole('list').evaluate((list) => list.scrollWidth - list.clientWidth))
+        .toBe(0)
     }
   })
 })

@@ -9,6 +9,14 @@ const phone = { width: 390, height: 844 }
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true }).first()
 const panel = (page: Page, name: string) => page.locator(`#view-${name}`)
 
+/** Returns a button of the legend, and opens the rest of the legend if it is there. */
+async function legendEntry(page: Page, name: string) {
+  const entry = page.locator('.stage-foot').getByRole('button', { name, includeHidden: true })
+  await expect(entry).toBeAttached()
+  if (await entry.isHidden()) await page.getByRole('button', { name: 'More symbols' }).click()
+  return entry
+}
+
 test('two views open side by side by keyboard, show the same run, and are stored in the link', async ({
   page,
   browser,
@@ -29,7 +37,7 @@ test('two views open side by side by keyboard, show the same run, and are stored
   await page.locator('.graph-node').nth(4).click()
   await expect(page.locator('.twin tbody tr').nth(4)).toHaveAttribute('aria-selected', 'true')
   await page.keyboard.press('e')
-  await page.locator('.stage-foot').getByRole('button', { name: 'Show: alive' }).click()
+  await (await legendEntry(page, 'Show: alive')).click()
 
   const elsewhere = await browser.newContext()
   const other = await elsewhere.newPage()
@@ -37,7 +45,7 @@ test('two views open side by side by keyboard, show the same run, and are stored
   await expect(panel(other, 'graph')).toBeInViewport({ ratio: 1 })
   await expect(other.locator('.twin tbody tr')).toHaveCount(12)
   await expect(other.getByRole('region', { name: 'Viewing as n4' })).toBeVisible()
-  await expect(other.getByRole('button', { name: 'Show: alive' })).toHaveAttribute('aria-pressed', 'false')
+  await expect(await legendEntry(other, 'Show: alive')).toHaveAttribute('aria-pressed', 'false')
   await elsewhere.close()
 
   await showView(page, 'table')
@@ -167,7 +175,7 @@ test('the legend hides its entries in the graph and in the matrix', async ({ pag
   const live = [0, 114, 178]
   await expect.poll(() => paintedIn('graph', live)).toBeGreaterThan(500)
   await expect.poll(() => paintedIn('matrix', live)).toBeGreaterThan(500)
-  const entry = page.locator('.stage-foot').getByRole('button', { name: 'Show: alive' })
+  const entry = await legendEntry(page, 'Show: alive')
   await entry.focus()
   await page.keyboard.press('Enter')
   await expect(entry).toHaveAttribute('aria-pressed', 'false')

@@ -1,6 +1,6 @@
 /** The page's header: title, scenario summary, size presets, navigation, Share and the page menu. */
 
-import { useId } from 'react'
+import { type ReactNode, useEffect, useId } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../locales/label.ts'
 import { LANGUAGE_NAMES, LANGUAGE_TAGS, LANGUAGES } from '../../locales/language.ts'
@@ -19,38 +19,40 @@ import { shareRequest } from '../playground/share/share-request.ts'
 import { THEMES, usePreferences } from '../preferences.ts'
 import { navigate, PAGES, route } from '../route.ts'
 import { RouteLink } from '../route-link.tsx'
-import { RunTools } from './run-tools.tsx'
 import '../../ui/menu.css'
 import './header.css'
 
 interface Props {
   readonly run: Run
-  openBreaking(): void
   openSettings(): void
   openHelp(): void
 }
 
 /** The header of every page. Only the playground has the controls of the run. */
-export function Header({ run, openBreaking, openSettings, openHelp }: Props) {
+export function Header({ run, openSettings, openHelp }: Props) {
   const t = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const narrow = useMedia(NARROW)
   const isPlayground = useStore(route, ({ page }) => page === 'playground')
+  const isLesson = useStore(route, ({ lesson }) => lesson !== null)
+  // A phone's header is one row, which has room for the run's controls or for the links.
+  const hasLinks = !narrow || !isPlayground || isLesson
   return (
     <header>
-      <h1>{t.title}</h1>
+      <h1 translate="no">{t.title}</h1>
       {isPlayground && (
         <Slot run={run} part="header">
           <button type="button" className="chip" title={t.header.change} onClick={openSettings}>
             <Icon name="tune" />
-            <span>{describeScenario(scenario, t)}</span>
+            <span>
+              {hasLinks ? describeScenario(scenario, t) : protocolName(t.protocolNames, scenario.protocol)}
+            </span>
           </button>
           <SizePresets run={run} />
-          {narrow && <RunTools run={run} openBreaking={openBreaking} branches />}
         </Slot>
       )}
       <span className="gap" />
-      <Navigation />
+      {hasLinks && <Navigation />}
       <button
         type="button"
         className="share"
@@ -60,7 +62,9 @@ export function Header({ run, openBreaking, openSettings, openHelp }: Props) {
         <Icon name="share" />
         <span className="word">{t.header.share}</span>
       </button>
-      <PageMenu run={run} openHelp={openHelp} />
+      <PageMenu run={run} openHelp={openHelp}>
+        {!hasLinks && <Navigation />}
+      </PageMenu>
     </header>
   )
 }
@@ -88,19 +92,22 @@ function Navigation() {
 }
 
 interface PageMenuProps {
+  readonly children: ReactNode
   readonly run: Run
   openHelp(): void
 }
 
 /** The menu for language, theme and help. */
-function PageMenu({ run, openHelp }: PageMenuProps) {
+function PageMenu({ run, openHelp, children }: PageMenuProps) {
   const { language, header } = useMessages()
   const [{ theme }, prefer] = usePreferences()
   const id = useId()
+  useEffect(() => route.watch(() => document.getElementById(id)?.hidePopover()), [id])
   return (
     <>
       <RoundButton icon="more" label={header.menu} className="page-menu-button" popoverTarget={id} />
       <div id={id} popover="auto" className="menu page-menu">
+        {children}
         {/* biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields. */}
         <div className="languages" role="group" aria-label={header.language}>
           {LANGUAGES.map((each) => (
@@ -108,6 +115,7 @@ function PageMenu({ run, openHelp }: PageMenuProps) {
               key={each}
               type="button"
               className="quiet"
+              translate="no"
               lang={LANGUAGE_TAGS[each]}
               aria-pressed={each === language}
               popoverTarget={id}
@@ -179,6 +187,7 @@ function SizePresets({ run }: { readonly run: Run }) {
           key={size}
           type="button"
           className="quiet"
+          translate="no"
           aria-label={t.nodes(size)}
           aria-pressed={size === nodes}
           onClick={() => size !== nodes && void resize(size)}

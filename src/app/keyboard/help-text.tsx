@@ -62,7 +62,9 @@ export function HelpText() {
           <div key={meaning}>
             <dt>
               {keys.map((key) => (
-                <kbd key={key}>{key}</kbd>
+                <kbd translate="no" key={key}>
+                  {key}
+                </kbd>
               ))}
             </dt>
             <dd>{help.does[meaning]}</dd>

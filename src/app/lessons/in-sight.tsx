@@ -1,6 +1,7 @@
 /** Keeps choices and feedback from going unnoticed under the sticky buttons and playback controls. */
 import { useEffect, useRef, useState } from 'react'
 import { useMessages } from '../../ui/messages.ts'
+import { RoundButton } from '../../ui/round-button.tsx'
 
 /** Clears the fade above the sticky buttons. */
 const GAP_PX = 32
@@ -44,8 +45,13 @@ export function MoreBelow() {
     bringIntoView(covered)
   }
   return (
-    <button ref={button} type="button" className="lesson-more" hidden={covered === null} onClick={show}>
-      {`↓ ${lessons.moreBelow}`}
-    </button>
+    <RoundButton
+      ref={button}
+      icon="down"
+      label={lessons.moreBelow}
+      className="lesson-more"
+      inert={covered === null}
+      onClick={show}
+    />
   )
 }

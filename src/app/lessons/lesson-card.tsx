@@ -10,12 +10,13 @@ import { useStore } from '../../ui/use-store.ts'
 import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
 import { useViewState } from '../../views/use-run.ts'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
+import { useShellStep } from '../shell-mode.ts'
 import { formatAnswers } from './answers.ts'
 import type { StoredAnswers } from './course/answered.ts'
 import { bringIntoView } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { isPlaylist, phasesOf } from './lesson-state.ts'
-import { SelectedNodePanel } from './panel-parts.tsx'
+import { SelectedList, SelectedNodePanel } from './panel-parts.tsx'
 import { QuestionCard } from './question-card.tsx'
 import { StopCard } from './stop-card.tsx'
 
@@ -35,6 +36,9 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
   const { question, phase, isAway } = state
   const asked = lesson.questions[question]
   const text = texts.questions[question]
+  const step = asked?.form.kind === 'none' ? 'stop' : 'question'
+  // A caption has no answer to keep back.
+  useShellStep(asked ? step : 'practice', asked && text?.question ? phase : undefined)
   const container = useRef<HTMLDivElement>(null)
   // Move the focus at each phase, for screen reader and keyboard users.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the focus moves once per phase.
@@ -104,6 +108,7 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
         </>
       )}
       {showsProperties && <DetectorProperties run={run} />}
+      {asked && <SelectedList run={run} />}
       <div className="lesson-ends">
         {(question > 0 || (phase !== 'ask' && phasesOf(asked)[0] !== 'reveal')) && (
           <button type="button" className="quiet" onClick={session.back}>

@@ -60,7 +60,12 @@ export function createLessonNavigator(
     if (run.incident) await run.closeIncident(context.showsLogs())
     const scenario = scenarios[at] as Scenario
     const name = nameOf(scenarios.findIndex((one) => isSameScenario(one, scenario)))
-    const opening = loading.then(() => request === latestRequest && openScenarioBranch(run, scenario, name))
+    // A stop that plays on from the previous one must not show the empty cluster of round 0 first.
+    const continues = viewed === at - 1 && viewed >= 0 && (context.currentQuestion()?.askedTick ?? 0) > 0
+    const isStop = context.currentQuestion()?.form.kind === 'none'
+    const opening = loading.then(
+      () => request === latestRequest && openScenarioBranch(run, scenario, name, continues && isStop),
+    )
     loading = opening.catch(() => undefined)
     const hasSwitched = await opening
     if (request !== latestRequest) return

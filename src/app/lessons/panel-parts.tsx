@@ -4,10 +4,8 @@ import type { Run, RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { focusMember } from '../../views/lists/focus.ts'
-import { useRefresh } from '../../views/use-refresh.ts'
-import { useViewState } from '../../views/use-run.ts'
-import { NodePanel } from '../playground/node/node-panel.tsx'
+import { useRun, useViewState } from '../../views/use-run.ts'
+import { NodeList, NodePanel } from '../playground/node/node-panel.tsx'
 
 export interface LessonPanelProps {
   readonly run: Run
@@ -40,11 +38,17 @@ export function SelectedNodePanel({ run }: RunProps) {
   return selected === null ? null : <NodePanel key={selected} run={run} node={selected} />
 }
 
-/** The texts speak of tables. This says where they are, and is visible only while the graph has no room for them. */
-export function TablesNote({ run }: RunProps) {
-  useRefresh(run)
+/** The texts speak of tables, for which the graph may have no room. This shows the selected node's, or says how. */
+export function SelectedList({ run }: RunProps) {
   const { lessons } = useMessages()
-  return detectsFailures(run.protocol) ? (
-    <p className="note lesson-tables">{lessons.tables(focusMember(run))}</p>
-  ) : null
+  const selected = useViewState(run, (viewState) => viewState.selected)
+  const hasLists = useRun(run, ({ replay }) => replay === null && detectsFailures(run.protocol))
+  const isPresented = useViewState(run, (viewState) => viewState.present)
+  if (!hasLists || isPresented) return null
+  if (selected === null) return <p className="note lesson-tables">{lessons.tables}</p>
+  return (
+    <section className="node-list">
+      <NodeList run={run} node={selected} />
+    </section>
+  )
 }

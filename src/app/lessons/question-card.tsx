@@ -17,7 +17,6 @@ import { OrderGuess } from './guess/order-guess.tsx'
 import { MoreBelow } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { type LessonState, phasesOf } from './lesson-state.ts'
-import { TablesNote } from './panel-parts.tsx'
 
 interface Props {
   readonly run: Run
@@ -42,7 +41,6 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
   return (
     <>
       {phase === 'ask' && <p className="lesson-scene">{texts.scene}</p>}
-      {phase === 'ask' && state.question === 0 && !inClass && <TablesNote run={run} />}
       <h2 className={isOver ? 'past' : undefined}>{keepUnits(texts.question)}</h2>
       {isOver && outcome && texts.happened !== '' && (
         <p className="lesson-happened">{keepUnits(fillFigures(texts.happened, outcome.figures, messages))}</p>
@@ -129,7 +127,7 @@ function PhaseButtons({ session, state: { phase, inClass }, hasGuess, hasWhy, pl
     why: lessons.next,
   }
   return (
-    <div className="lesson-foot" data-beat={phase}>
+    <div className="lesson-foot">
       {phase === 'stopped' && <p>{lessons.stopped}</p>}
       <button
         type="button"

@@ -33,7 +33,7 @@ export function StopCard({ question, texts, session, state }: Props) {
         {phase === 'why' && <p className="lesson-why">{texts.why}</p>}
         {phase === 'why' && texts.source !== '' && <p className="note">{lessons.source(texts.source)}</p>}
       </div>
-      <div className="lesson-foot" data-beat={texts.question === '' ? undefined : phase}>
+      <div className="lesson-foot">
         <button type="button" className="prime" onClick={session.next}>
           {label()}
         </button>

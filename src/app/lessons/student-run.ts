@@ -16,14 +16,20 @@ export function applyLessonView({ viewState }: Run, changes: Partial<ViewState>)
 /**
  * Switches to the branch called `name` that has this scenario, or loads it as a new one. The student's own
  * branches are left alone even if they have the same scenario, as they do for the author of a playlist. Returns
- * whether the branch has changed.
+ * whether the branch has changed. With `continues`, a new branch keeps the past that it shares with the current run.
  */
-export async function openScenarioBranch(run: Run, scenario: Scenario, name: string): Promise<boolean> {
+export async function openScenarioBranch(
+  run: Run,
+  scenario: Scenario,
+  name: string,
+  continues = false,
+): Promise<boolean> {
   const { branches, branch } = run.saved()
   const matches = branches.filter((one) => one.name === name && isSameScenario(one.scenario, scenario))
   if (matches.some(({ id }) => id === branch)) return false
   if (matches[0]) await run.switchBranch(matches[0].id)
-  else if ((await run.load(scenario)).ok) run.rename(run.store.get().branch, name)
+  else if ((await (continues ? run.continueWith(scenario) : run.load(scenario))).ok)
+    run.rename(run.store.get().branch, name)
   return true
 }
 

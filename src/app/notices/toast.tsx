@@ -30,6 +30,9 @@ export function Toast({ run }: RunProps) {
   }, [previous, held])
   // A hypothesis has its own toast, and two would leave a phone no room for the view.
   const isSimulated = useSimulatedTitle(run) !== null
+  // The offer is about the run, so it ends when the user leaves the playground.
+  const isAway = useStore(route, ({ page }) => page !== 'playground')
+  if (isAway && dismissed !== previous) setDismissed(previous)
   const shown = previous !== null && previous !== dismissed && !isSimulated
   return (
     <div

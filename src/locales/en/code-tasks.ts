@@ -22,7 +22,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
       ? `Nothing: in ${number(runs)} runs with random faults every invariant held, and the cluster behaved like the built-in protocol.`
       : `${plural(invariants, 'One invariant', `${number(invariants)} invariants`)} did not hold in ${number(runs)} runs with random faults.`,
   brokenIn: (breaking: number, runs: number): string =>
-    `Violated in ${number(breaking)} of ${number(runs)} runs.`,
+    `Violated in ${number(breaking)} of ${number(runs)} runs:`,
   smallest: {
     run: (nodes: number, faults: readonly string[], when: string): string =>
       `The smallest failing run has ${number(nodes)} nodes and ${faults.length === 0 ? 'no faults' : `${plural(faults.length, 'one fault', `${number(faults.length)} faults`)} (${list(faults)})`}. It goes wrong in ${when}.`,

@@ -38,6 +38,8 @@ export const enNode = ({ number, plural }: Format) => ({
     worker: (name: string): string => `worker ${name}`,
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',
+    details: 'Details',
+    address: 'Made-up address',
     close: 'Close the member list',
     entries: {
       heading: (node: number): string => `What the others hold for ${nodeName(node)}`,
@@ -70,7 +72,7 @@ export const enNode = ({ number, plural }: Format) => ({
     actions: 'Actions',
   },
   members: {
-    heading: 'Member list',
+    held: (node: number): string => `What ${nodeName(node)} knows`,
     caption: (observer: number, time: string): string => `what ${nodeName(observer)} believes at ${time}`,
     member: 'member',
     none: '–',

@@ -48,6 +48,7 @@ export const enEvents = ({ number, plural }: Format) => ({
     quit: (node: number): string => `${nodeName(node)} quit`,
     froze: (node: number): string => `${nodeName(node)} was paused`,
     goesOn: (node: number): string => `${nodeName(node)} resumed`,
+    firstStart: (node: number): string => `${nodeName(node)} joined`,
     restarted: (node: number): string => `${nodeName(node)} restarted`,
     agreed: 'converged: all beliefs are correct',
     joined: (sentences: readonly string[]): string => `${sentences.join('; ')}.`,
@@ -79,7 +80,9 @@ export const enEvents = ({ number, plural }: Format) => ({
         `${number(count)} ${plural(count, 'node believes', 'nodes believe')} ${nodeName(member)} is alive again`,
       by: (observer: number, count: number): string =>
         `${nodeName(observer)} believes ${number(count)} ${plural(count, 'other is', 'others are')} alive again`,
-      all: (count: number): string => `${number(count)} nodes are believed alive again`,
+      /** Other entries for the same nodes may still be wrong. */
+      all: (count: number, entries: number): string =>
+        `${number(entries)} entries for ${number(count)} nodes went back to alive`,
     },
   },
   eventLog: {

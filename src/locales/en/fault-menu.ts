@@ -2,7 +2,7 @@
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
-export const enFaultMenu = ({ number }: Format) => {
+export const enFaultMenu = ({ plural, number }: Format) => {
   return {
     /** Dialog headings, by the kind of target. */
     headings: {
@@ -19,11 +19,22 @@ export const enFaultMenu = ({ number }: Format) => {
           : `A worker with ${number(nodes.length)} nodes (${nodeName(first)} to ${nodeName(last)})`
       return `${who} crashed (${message}). The other nodes keep running.`
     },
+    inForce: {
+      label: 'Faults in force',
+      count: (count: number): string => `${number(count)} ${plural(count, 'fault', 'faults')}`,
+      restart: 'Restart',
+      resume: 'Resume',
+      heal: 'Heal',
+      healAll: 'Heal all links',
+      correct: 'Correct',
+      speedUp: 'Full speed',
+    },
     lanes: {
       label: 'Scheduled',
       at: (what: string, when: string): string => `${what}, ${when}`,
       whenOpen: (from: string): string => `from ${from} on`,
       keys: 'Left and right move it by one round; with Shift they move its end, with Alt its start. Up and down select another. Delete removes it, Enter shows more.',
+      count: (count: number): string => `${number(count)} scheduled`,
       many: (count: number, when: string): string => `${number(count)} scheduled in ${when}: show all`,
       fewer: 'Show fewer lanes',
     },

@@ -8,7 +8,10 @@ export interface Failure {
   readonly isFrozen: boolean
   readonly observers: number
   readonly believers: number
+  /** Those that no longer believe it alive. */
   readonly noticed: number
+  /** Those of them that only suspect it. */
+  readonly suspicious: number
   /** Until the next entry for it times out; null if no timeout is running. */
   readonly nextMs: number | null
 }
@@ -73,8 +76,9 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
         `The message from ${nodeName(from)} to ${nodeName(to)} is lost${isDown ? `: ${nodeName(to)} is down` : ''}.`,
       informed: (informed: number, nodes: number): string =>
         `${number(informed)} of ${count(nodes, 'node', 'nodes')} ${plural(informed, 'has', 'have')} heard the rumour.`,
-      spread: (node: number, stamp: string, holders: number, others: number): string =>
-        `${nodeName(node)}’s latest ${stamp} has reached ${number(holders)} of ${count(others, 'other node', 'other nodes')}.`,
+      /** `lowest` and `highest` are the values that the other nodes hold. */
+      held: (node: number, stamp: string, lowest: string, highest: string): string =>
+        `${nodeName(node)} is at ${stamp}. The others hold ${lowest === highest ? lowest : `${lowest} to ${highest}`}.`,
       outdone: (node: number, stamp: string, holders: number, others: number): string =>
         `${number(holders)} of ${count(others, 'other node', 'other nodes')} ${plural(holders, 'holds', 'hold')} a higher value than ${nodeName(node)}’s own ${stamp}.`,
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
@@ -84,8 +88,13 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
         `${nodeName(node)} is listed as alive by ${number(believers)} of ${count(others, 'other node', 'other nodes')}.`,
       falsePositive: (node: number, noticed: number, others: number): string =>
         `${nodeName(node)} is running, but is no longer listed as alive by ${number(noticed)} of ${count(others, 'other node', 'other nodes')}.`,
-      failed: ({ node, isFrozen, observers, believers, noticed, nextMs }: Failure): string => {
+      failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }: Failure): string => {
         const what = `${nodeName(node)} is ${isFrozen ? 'paused' : 'down'}`
+        if (believers === 0 && suspicious > 0) {
+          const sure = noticed - suspicious
+          const rest = sure > 0 ? `; ${number(sure)} ${plural(sure, 'has', 'have')} declared it dead` : ''
+          return `${what}. ${number(suspicious)} of ${count(observers, 'node', 'nodes')} ${plural(suspicious, 'suspects', 'suspect')} it${rest}.`
+        }
         if (believers === 0)
           return `${what}. ${number(noticed)} of ${count(observers, 'node', 'nodes')} ${plural(noticed, 'has', 'have')} detected it.`
         const next = nextMs === null ? '' : ` Next timeout in ${seconds(nextMs)}.`
@@ -94,6 +103,7 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
     },
     legend: {
       label: 'Legend',
+      more: 'More symbols',
       body: 'centre: actual state',
       ring: 'ring: what others believe',
       timeLeft: 'bar: time left until stale',

@@ -4,9 +4,9 @@ import { nodeName } from '../node-name.ts'
 
 export const enHelp = {
   text: [
-    'Each node keeps a member list with the latest timestamp it has heard from each member. Every round it puts its own clock time into the list and sends the list to another node, which keeps the newer timestamps. The settings offer other protocols and explain each of them.',
-    'No node is told that another has failed. A member whose timestamp gets too old is marked stale, and later removed. Detection takes time, and can produce false positives.',
-    'In the graph, the centre of a node shows its actual state, and the ring around it shows what the others believe. Each node shows as much of its list as there is room for: zoom in, or point at a node, to see more. Click a message to see what it carries.',
+    'In timestamp gossip, each node keeps a member list with the latest timestamp it has heard from each member. Every round it puts its own clock time into the list and sends the list to another node, which keeps the newer timestamps. The settings offer other protocols and explain each of them.',
+    'In timestamp gossip, no node is told that another has failed. A member whose timestamp gets too old is marked stale, and later removed. Detection takes time, and can produce false positives.',
+    'In the graph, the centre of a node shows its actual state, and the ring around it shows what the others believe. Each node shows as much of its list as there is room for: zoom in, or select a node, to see more. Click a message to see what it carries.',
   ] as readonly string[],
   glossary: 'Glossary',
   keys: 'Keys',
@@ -48,12 +48,21 @@ export const enHelp = {
   },
 }
 
+export interface GuideFacts {
+  readonly node: number
+  readonly timeout: string
+  /** Whether to point to the preset for five nodes. */
+  readonly offersFive: boolean
+}
+
 export const enGuide = {
-  step: (_node: number): string => 'Press Next round.',
-  spread: (_node: number): string => 'The lists fill as the nodes hear of each other. Keep going.',
-  choose: (_node: number): string => 'Now select a node.',
-  kill: (node: number): string => `Kill ${nodeName(node)}.`,
-  wait: (node: number): string => `Keep going, and watch ${nodeName(node)}’s bar drain in every list.`,
-  noticed: (_node: number): string =>
-    'All nodes have detected it. Real clusters wait longer, to avoid false positives.',
+  step: (_facts: GuideFacts): string => 'Press Next round.',
+  spread: ({ offersFive }: GuideFacts): string =>
+    `The nodes are hearing of each other. Keep going${offersFive ? ', or choose 5 nodes at the top' : ''}.`,
+  choose: (_facts: GuideFacts): string => 'All nodes know each other. Now select one.',
+  kill: ({ node }: GuideFacts): string => `Kill ${nodeName(node)}. Nobody will be told.`,
+  wait: ({ node, timeout }: GuideFacts): string =>
+    `${nodeName(node)}’s timestamp has stopped. Keep going until it is over ${timeout} old.`,
+  noticed: ({ node, timeout, offersFive }: GuideFacts): string =>
+    `No new timestamp for ${timeout}, so all marked ${nodeName(node)} stale.${offersFive ? ' Now try 5 nodes, at the top.' : ''}`,
 }

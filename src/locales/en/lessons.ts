@@ -149,8 +149,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   finished: 'You have finished this lesson.',
   nextLesson: 'Next lesson',
   toYourRun: 'Back to your run',
-  tables: (focus: number): string =>
-    `Under each node is its row for ${nodeName(focus)}. Select a node to read its whole table.`,
+  tables: 'Select a node to read its whole table here.',
   hands: 'Raise your hands: who expects what?',
   away: 'This is not the lesson’s run. Look around as long as you like.',
   comeBack: 'Back to the lesson',

@@ -9,7 +9,6 @@ export const enSharing = (format: Format) => ({
     lead: 'A change in the past starts a new branch. The earlier run stays here, and you can return to it.',
     open: (branch: number, count: number): string =>
       `Branch ${format.number(branch)} of ${format.number(count)}`,
-    short: (branch: number, count: number): string => `${format.number(branch)}/${format.number(count)}`,
     name: (branch: number): string => `Branch ${format.number(branch)}`,
     /** Why the branch was created: an action was added, edited or removed. */
     cause: {

@@ -85,13 +85,13 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       /** `belief` is what all believe, if it is the same. */
       allNoticed: (node: number, belief: string | null): string => {
         if (belief === 'suspect') return `all suspect ${nodeName(node)}`
+        if (belief === null) return `none believes ${nodeName(node)} alive`
         return belief === 'dead' ? `all declared ${nodeName(node)} dead` : `all detected ${nodeName(node)}`
       },
       /** For running nodes: a false positive, or the result of a partition. */
       falseAlarm: (node: number): string => `${nodeName(node)} suspected`,
       falseAlarms: (count: number): string => `${nodes(count)} suspected`,
       agreed: 'converged',
-      more: (count: number): string => `+${number(count)}`,
       ways: 'More controls',
       recording: 'More controls; recording a video',
       computing: 'Computing …',
@@ -132,14 +132,6 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       label: 'Details',
       larger: 'Show more details',
       smaller: 'Show fewer details',
-    },
-    intro: {
-      heading: 'What you are looking at',
-      /** `workers` is the number of Web Workers that host the nodes; null when each has its own. */
-      text: (workers: number | null): string =>
-        `Each circle is a node, ${workers === null ? 'running in its own Web Worker' : `and ${workers} Web Workers run all of them`}. It keeps a list of the cluster’s members and sends messages to the others. No node is ever told that another has failed: it has to detect that.`,
-      newHere: 'New here? Start with this two-minute lesson:',
-      lesson: 'How fast gossip spreads',
     },
     news: {
       failed: 'The cluster is not running. Close other tabs with clusters, then try again. Your run is kept.',

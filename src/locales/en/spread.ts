@@ -146,7 +146,7 @@ export const enSpread = ({ number, plural }: Format) => {
         delays: DetectionDelays,
         { isOver, unaware }: Outage,
       ): string =>
-        `${name}: ${number(count)} of ${number(all)} ${isOver ? 'had detected it before it was back' : plural(count, 'has detected it', 'have detected it')}${when(count, delays, true)}${unawareNote(unaware)}.`,
+        `${name}: ${number(count)} of ${number(all)} ${isOver ? 'had stopped believing it alive before it was back' : 'stopped believing it alive'}${when(count, delays, true)}${unawareNote(unaware)}.`,
       unnoticed: (name: string, all: number, since: string, { isOver, unaware }: Outage): string =>
         isOver
           ? `${name}: none of ${number(all)} had detected it when it was back after ${since}${unawareNote(unaware)}.`
@@ -186,7 +186,7 @@ export const enSpread = ({ number, plural }: Format) => {
         update: 'solid: carries updates',
         old: 'hollow: nothing new',
         lost: 'lost',
-        up: 'restarted',
+        up: 'started',
         frozen: 'paused',
         wrong: 'false positive',
         several: 'changes',

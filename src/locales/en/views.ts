@@ -115,8 +115,8 @@ export const enViews = ({ number, percent, plural }: Format) => ({
     falseAlarms: 'False positives',
     acrossCut: 'Suspicions across the partition',
     oldest: {
-      timestamp: 'Oldest timestamp not yet stale',
-      heartbeat: 'Oldest heartbeat not yet stale',
+      timestamp: 'Age of the oldest live timestamp',
+      heartbeat: 'Longest wait for a live member’s heartbeat',
     },
     lastAcked: 'Longest since last ack',
     oldestOf: (observer: number, member: number): string => `${nodeName(member)} at ${nodeName(observer)}`,
@@ -127,8 +127,11 @@ export const enViews = ({ number, percent, plural }: Format) => ({
       const what = `${nodeName(node)} ${truth === 'left' ? 'has left' : `is ${truth === 'frozen' ? 'paused' : truth}`}`
       if (unaware === observers) return `${what}: no other node knows it`
       return [
-        `${what}: ${number(detected)} of ${number(observers)} have detected it`,
-        ...(suspicious > 0
+        // A suspicion is not yet a detection: the member may still refute it.
+        suspicious > 0 && suspicious === detected
+          ? `${what}: ${number(suspicious)} of ${number(observers)} only ${plural(suspicious, 'suspects', 'suspect')} it`
+          : `${what}: ${number(detected - suspicious)} of ${number(observers)} have detected it`,
+        ...(suspicious > 0 && suspicious < detected
           ? [`${number(suspicious)} only ${plural(suspicious, 'suspects', 'suspect')} it`]
           : []),
         ...(truth === 'frozen' && declaredDead > 0

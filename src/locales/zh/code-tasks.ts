@@ -20,7 +20,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     invariants === 0
       ? `没有：在 ${number(runs)} 次带随机故障的运行中，所有不变量都成立，集群的行为与内置协议一致。`
       : `在 ${number(runs)} 次带随机故障的运行中，有 ${number(invariants)} 个不变量不成立。`,
-  brokenIn: (breaking, runs) => `${number(runs)} 次运行中有 ${number(breaking)} 次不成立。`,
+  brokenIn: (breaking, runs) => `${number(runs)} 次运行中有 ${number(breaking)} 次不成立：`,
   smallest: {
     run: (nodes, faults, when) =>
       `最小的失败用例有 ${number(nodes)} 个节点，${faults.length === 0 ? '没有故障' : `${number(faults.length)} 个故障（${list(faults)}）`}。出错的时刻：${when}。`,

@@ -29,6 +29,8 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     worker: (name) => `Worker ${name}`,
     actions: (node) => `对 ${nodeName(node)} 的操作`,
     more: '更多',
+    details: '详细信息',
+    address: '虚构的地址',
     close: '关闭成员列表',
     entries: {
       heading: (node) => `其他节点中 ${nodeName(node)} 的条目`,
@@ -56,7 +58,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     actions: '操作',
   },
   members: {
-    heading: '成员列表',
+    held: (node) => `${nodeName(node)} 所知的内容`,
     caption: (observer, time) => `${nodeName(observer)} 在 ${time}时的判断`,
     member: '成员',
     none: '–',

@@ -50,6 +50,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
     quit: (node) => `${nodeName(node)} 退出`,
     froze: (node) => `${nodeName(node)} 被暂停`,
     goesOn: (node) => `${nodeName(node)} 恢复运行`,
+    firstStart: (node) => `${nodeName(node)} 加入`,
     restarted: (node) => `${nodeName(node)} 重启`,
     agreed: '已收敛：所有判断均正确',
     joined: (sentences) => `${sentences.join('；')}。`,
@@ -69,7 +70,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
       one: (observer, member) => `${nodeName(observer)} 重新认为 ${nodeName(member)} 存活`,
       of: (count, member) => `${number(count)} 个节点重新认为 ${nodeName(member)} 存活`,
       by: (observer, count) => `${nodeName(observer)} 重新认为其他 ${number(count)} 个节点存活`,
-      all: (count) => `${number(count)} 个节点重新被认为存活`,
+      all: (count, entries) => `涉及 ${number(count)} 个节点的 ${number(entries)} 个条目恢复为存活`,
     },
   },
   eventLog: {

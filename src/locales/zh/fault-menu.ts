@@ -20,11 +20,22 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
           : `一个 Worker 及其中 ${number(nodes.length)} 个节点（${nodeName(first)} 至 ${nodeName(last)}）`
       return `${who}已崩溃（${message}）。其他节点继续运行。`
     },
+    inForce: {
+      label: '当前故障',
+      count: (count) => `${number(count)} 个故障`,
+      restart: '重启',
+      resume: '恢复运行',
+      heal: '修复',
+      healAll: '修复所有链路',
+      correct: '校正',
+      speedUp: '恢复全速',
+    },
     lanes: {
       label: '计划',
       at: (what, when) => `${what}，${when}`,
       whenOpen: (from) => `从${from}起`,
       keys: '左右键移动一轮；按住 Shift 调整结束时间，按住 Alt 调整开始时间。上下键切换。Delete 删除，Enter 查看详情。',
+      count: (count) => `${number(count)} 项计划`,
       many: (count, when) => `${when}有 ${number(count)} 项计划：全部显示`,
       fewer: '收起',
     },

@@ -53,8 +53,8 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       lost: (from, to, isDown) =>
         `${nodeName(from)} 发给 ${nodeName(to)} 的消息丢失${isDown ? `：${nodeName(to)} 已停止` : ''}。`,
       informed: (informed, nodes) => `${number(nodes)} 个节点中，${number(informed)} 个已收到谣言。`,
-      spread: (node, stamp, holders, others) =>
-        `${nodeName(node)} 的最新${stamp} 已传到其余 ${number(others)} 个节点中的 ${number(holders)} 个。`,
+      held: (node, stamp, lowest, highest) =>
+        `${nodeName(node)} 当前为${stamp}，其他节点持有 ${lowest === highest ? lowest : `${lowest} 至 ${highest}`}。`,
       outdone: (node, stamp, holders, others) =>
         `其余 ${number(others)} 个节点中，${number(holders)} 个持有的值高于 ${nodeName(node)} 自己的${stamp}。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
@@ -64,8 +64,12 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
         `其余 ${number(others)} 个节点中，${number(believers)} 个认为 ${nodeName(node)} 存活。`,
       falsePositive: (node, noticed, others) =>
         `${nodeName(node)} 仍在运行，但其余 ${number(others)} 个节点中有 ${number(noticed)} 个不再认为它存活。`,
-      failed: ({ node, isFrozen, observers, believers, noticed, nextMs }) => {
+      failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }) => {
         const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已停止'}`
+        if (believers === 0 && suspicious > 0) {
+          const rest = noticed > suspicious ? `，${number(noticed - suspicious)} 个已判定它失效` : ''
+          return `${what}。${number(observers)} 个节点中，${number(suspicious)} 个怀疑它${rest}。`
+        }
         if (believers === 0) return `${what}。${number(observers)} 个节点中，${number(noticed)} 个已检测到。`
         const next = nextMs === null ? '' : `距下一次超时还有 ${seconds(nextMs)}。`
         return `${what}，但 ${number(believers)} 个节点仍认为它存活。${next}`
@@ -73,6 +77,7 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
     },
     legend: {
       label: '图例',
+      more: '更多图例',
       body: '圆心：实际状态',
       ring: '圆环：其他节点的判断',
       timeLeft: '长条：距过期的剩余时间',

@@ -9,7 +9,6 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
     heading: '分支',
     lead: '在过去的时刻进行操作会产生新分支。之前的运行保留在这里，可随时返回。',
     open: (branch, count) => `分支 ${format.number(branch)} / ${format.number(count)}`,
-    short: (branch, count) => `${format.number(branch)}/${format.number(count)}`,
     name: (branch) => `分支 ${format.number(branch)}`,
     cause: {
       act: (what, when) => `${when}${what}`,

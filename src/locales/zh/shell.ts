@@ -78,12 +78,12 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     firstNoticed: (node, observer) => `${nodeName(observer)} 检测到 ${nodeName(node)} 失效`,
     allNoticed: (node, belief) => {
       if (belief === 'suspect') return `全体怀疑 ${nodeName(node)}`
+      if (belief === null) return `无节点认为 ${nodeName(node)} 存活`
       return belief === 'dead' ? `全体判定 ${nodeName(node)} 失效` : `全体已检测到 ${nodeName(node)} 失效`
     },
     falseAlarm: (node) => `${nodeName(node)} 被怀疑`,
     falseAlarms: (count) => `${number(count)} 个节点被怀疑`,
     agreed: '已收敛',
-    more: (count) => `+${number(count)}`,
     ways: '更多操作',
     recording: '更多操作；正在录制视频',
     computing: '正在计算…',
@@ -120,13 +120,6 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     close: '关闭',
   },
   panel: { label: '详情', larger: '显示更多详情', smaller: '显示更少详情' },
-  intro: {
-    heading: '图示说明',
-    text: (workers) =>
-      `每个圆是一个节点，${workers === null ? '运行在独立的 Web Worker 中' : `全部运行在 ${workers} 个 Web Worker 中`}。它维护一份成员列表，并与其他节点交换消息。节点失效时没有任何通知，只能靠其他节点检测。`,
-    newHere: '初次使用？先看两分钟的课程：',
-    lesson: 'Gossip 的传播速度',
-  },
   news: {
     failed: '集群未在运行。请关闭其他运行集群的标签页后重试，当前运行会保留。',
   },

@@ -113,7 +113,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       outagesHeading: '检测时间',
       noOutages: '没有节点失效。终止一个节点，查看其他节点多久后检测到。',
       noticed: (name, count, all, delays, { isOver, unaware }) =>
-        `${name}：${isOver ? '恢复之前，' : ''}${number(count)} / ${number(all)} 个节点已检测到，${when(count, delays, true)}${unawareNote(unaware)}。`,
+        `${name}：${isOver ? '恢复之前，' : ''}${number(count)} / ${number(all)} 个节点不再认为它存活，${when(count, delays, true)}${unawareNote(unaware)}。`,
       unnoticed: (name, all, since, { isOver, unaware }) =>
         isOver
           ? `${name}：${since}后恢复，此前 ${number(all)} 个节点均未检测到${unawareNote(unaware)}。`
@@ -150,7 +150,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         update: '实心：带有更新',
         old: '空心：没有更新',
         lost: '丢失',
-        up: '重启',
+        up: '启动',
         frozen: '暂停',
         wrong: '误报',
         several: '个变化',

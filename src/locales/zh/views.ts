@@ -101,8 +101,10 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
       const what = `${nodeName(node)} ${states[truth]}`
       if (unaware === observers) return `${what}：其他节点都不知道它`
       return [
-        `${what}：${number(detected)} / ${number(observers)} 个节点已检测到`,
-        ...(suspicious > 0 ? [`其中 ${number(suspicious)} 个仅怀疑`] : []),
+        suspicious > 0 && suspicious === detected
+          ? `${what}：${number(suspicious)} / ${number(observers)} 个节点仅怀疑它`
+          : `${what}：${number(detected - suspicious)} / ${number(observers)} 个节点已检测到`,
+        ...(suspicious > 0 && suspicious < detected ? [`${number(suspicious)} 个仅怀疑`] : []),
         ...(truth === 'frozen' && declaredDead > 0 ? [`${number(declaredDead)} 个判定它失效`] : []),
         ...(unaware > 0 ? [`${number(unaware)} 个不知道它`] : []),
       ].join('，')

@@ -1,7 +1,13 @@
 /** Renders a sentence, formatting the parts between backticks as code. */
 export function InlineCode({ children }: { readonly children: string }) {
   return children.split('`').map((piece, i) =>
-    // biome-ignore lint/suspicious/noArrayIndexKey: parts are identified by position.
-    i % 2 === 1 ? <code key={i}>{piece}</code> : piece,
+    i % 2 === 1 ? (
+      // biome-ignore lint/suspicious/noArrayIndexKey: parts are identified by position.
+      <code translate="no" key={i}>
+        {piece}
+      </code>
+    ) : (
+      piece
+    ),
   )
 }

@@ -26,7 +26,7 @@ export function LineGlossary({ line, params }: Props) {
         {meanings.map(({ written, means }) => (
           <div key={written}>
             <dt>
-              <code>{written}</code>
+              <code translate="no">{written}</code>
             </dt>
             <dd>{means}</dd>
           </div>
@@ -69,7 +69,7 @@ export function useTokenTooltip(params: Params): TokenTooltip {
   }
   const tip = (
     <div ref={box} popover="manual" role="tooltip" className="meaning">
-      <code>{hovered?.meaning.written}</code>
+      <code translate="no">{hovered?.meaning.written}</code>
       <br />
       {hovered?.meaning.means}
     </div>

@@ -61,7 +61,7 @@ function describeEvent(item: ClusterEvent, { happened, views }: Messages): strin
     case 'down':
       return happened[exitReasonKey(item.reason)](item.node)
     case 'up':
-      return happened.restarted(item.node)
+      return happened[item.isFirst ? 'firstStart' : 'restarted'](item.node)
     case 'froze':
       return happened.froze(item.node)
     case 'goes-on':
@@ -105,9 +105,10 @@ export function describeTransientEvents(
   const { again, doubted, falseAlarm, cutOff } = happened
   const nodes = new Set(items.map((item) => item.node)).size
   const observers = new Set(items.map((item) => item.observer)).size
-  const phrase = (one: string, { by, of, all }: typeof doubted): string => {
+  const entries = new Set(items.map((item) => `${item.observer} ${item.node}`)).size
+  const phrase = (one: string, { by, of, all }: Omit<typeof again, 'one'>): string => {
     if (nodes === 1) return observers === 1 ? one : of(observers, node)
-    return observers === 1 ? by(observer, nodes) : all(nodes)
+    return observers === 1 ? by(observer, nodes) : all(nodes, entries)
   }
   if (kind === 'recovered') return phrase(again.one(observer, node), again)
   const what = phrase(views.believes[beliefName(to)](observer, node), doubted)

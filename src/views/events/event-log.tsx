@@ -7,6 +7,7 @@ import type { EventGroup, LogEvent } from '../../sim/trace/queries/event-groups.
 import { Icon } from '../../ui/icon.tsx'
 import { LazyIcon } from '../../ui/lazy-icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { runTimeBase } from '../actual-state.ts'
 import { type EventFeed, useEventFeed } from './event-feed.ts'
 import {
@@ -20,6 +21,9 @@ import './event-log.css'
 
 /** The number of lines shown at first, and added on each request. */
 const PAGE_SIZE = 40
+
+/** A shorter log is quicker to read than to filter. */
+const MIN_LINES_TO_FILTER = 4
 
 const EVERYTHING: EventLogFilter = { groups: new Set(EVENT_CATEGORIES), node: null }
 
@@ -53,6 +57,7 @@ function EventList({ run, feed: { items, lines, describe } }: RunProps & { reado
   const [filter, setFilter] = useState(EVERYTHING)
   const [pages, setPages] = useState(1)
   const { latest, older, ahead, next } = eventPage(items, run.frame.tick, filter, pages * PAGE_SIZE, lines)
+  const hasFilters = filter !== EVERYTHING || latest.length + ahead >= MIN_LINES_TO_FILTER
   const change = (nextFilter: EventLogFilter): void => {
     setFilter(nextFilter)
     setPages(1)
@@ -60,7 +65,7 @@ function EventList({ run, feed: { items, lines, describe } }: RunProps & { reado
   const goTo = (item: LogEvent): void => void run.player.seek(item.tick + 1)
   return (
     <>
-      <EventFilterBar nodes={filterableNodes(run, items)} filter={filter} change={change} />
+      {hasFilters && <EventFilterBar nodes={filterableNodes(run, items)} filter={filter} change={change} />}
       {next !== null && (
         <button type="button" className="quiet ahead" title={eventLog.aheadTitle} onClick={() => goTo(next)}>
           <Icon name="up" /> {eventLog.ahead(ahead)}
@@ -124,7 +129,7 @@ function EventFilterBar({ nodes, filter, change }: EventFilterBarProps) {
       >
         <option value="">{eventLog.everyNode}</option>
         {nodes.map((node) => (
-          <option key={node} value={node}>
+          <option key={node} value={node} translate="no">
             {nodeName(node)}
           </option>
         ))}
@@ -162,7 +167,9 @@ function EventRow({ run, line, describe, goTo }: EventRowProps) {
         onClick={() => (several ? setOpen(!open) : goTo(item))}
       >
         <LazyIcon name={several && open ? 'up' : eventIcon(item)} />
-        <span className="what">{describe(line)}</span>
+        <span className="what">
+          <Names>{describe(line)}</Names>
+        </span>
         <span className="when">
           {round} <small>{seconds}</small>
         </span>

@@ -15,8 +15,16 @@ export interface SeenEvents {
 export function useSeenEvents(run: Run): SeenEvents {
   useRefresh(run)
   const horizonTick = furthestTickShown(run)
-  const events = eventsBefore(run.events, horizonTick)
-  return { events: run.store.get().kind === 'trace' ? withTies(run.trace, events) : events, horizonTick }
+  return { events: describedEvents(run, eventsBefore(run.events, horizonTick)), horizonTick }
+}
+
+/** Adds what the sentences need to know beyond the events: ties, and whether a start is a node's first. */
+export function describedEvents(run: Run, events: readonly ClusterEvent[]): readonly ClusterEvent[] {
+  const tied = run.store.get().kind === 'trace' ? withTies(run.trace, events) : events
+  const absent = new Set(run.schedule.absent)
+  return tied.map((item) =>
+    item.kind === 'up' && absent.delete(item.node) ? { ...item, isFirst: true } : item,
+  )
 }
 
 /** Returns the furthest tick that the cursor has reached. */

@@ -14,10 +14,12 @@ import { isInFlight } from '../../sim/trace/queries/in-flight-message.ts'
 import { informedIn } from '../../sim/trace/queries/metrics.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { recentFlights } from '../cluster/traced-messages.ts'
 import { focusMember } from '../lists/focus.ts'
 import { type Merge, mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
+import { hasMeaningfulAge } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { usePlayer } from '../use-run.ts'
 
@@ -111,7 +113,7 @@ function focusInWords(run: Run, t: Messages): string {
   const focus = focusMember(run)
   const lists = readMemberLists(run, t)
   const others = running.filter((node) => node !== focus)
-  const { truth, believers, detected, observers } = detectionCountsOf(frame, focus)
+  const { truth, believers, detected, suspicious, observers } = detectionCountsOf(frame, focus)
   if (truth === 'down' && frame.reason[focus] === NOT_YET) return narration.notJoined(focus)
   if (truth === 'down' && frame.reason[focus] === LEFT) return narration.left(focus, believers, observers)
   if (truth !== 'up') {
@@ -124,19 +126,21 @@ function focusInWords(run: Run, t: Messages): string {
       isFrozen: truth === 'frozen',
       believers,
       noticed: detected,
+      suspicious,
       observers,
       nextMs,
     })
   }
   const own = frame.stamps[focus * frame.nodes + focus] as number
   if (detected > 0) return narration.falsePositive(focus, detected, observers)
-  if (protocol.stamp === 'incarnation' || own === ABSENT) return narration.listed(focus, believers, observers)
   const held = others.map((node) => frame.stamps[node * frame.nodes + focus] as number)
+  if (!hasMeaningfulAge(protocol) || held.length === 0 || [own, ...held].includes(ABSENT))
+    return narration.listed(focus, believers, observers)
   const stamp = t.stamps[protocol.stamp].of(own)
   // After a restart, a clock jump or a flipped bit.
   const higher = held.filter((value) => value > own).length
   if (higher > 0) return narration.outdone(focus, stamp, higher, observers)
-  return narration.spread(focus, stamp, held.filter((value) => value === own).length, observers)
+  return narration.held(focus, stamp, lists.stampText(Math.min(...held)), lists.stampText(Math.max(...held)))
 }
 
 /** One line under the graph that says what is happening in it. Only a step by message is announced. */
@@ -147,7 +151,7 @@ export function Caption({ run }: { readonly run: Run }) {
   const { phase, text } = graphCaption(run, t)
   return (
     <p className="graph-caption" aria-live={isAnnounced ? 'polite' : 'off'}>
-      {phase && <b>{t.narration.phases[phase]}</b>} {text}
+      {phase && <b>{t.narration.phases[phase]}</b>} <Names>{text}</Names>
     </p>
   )
 }

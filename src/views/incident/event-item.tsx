@@ -71,7 +71,10 @@ export function LogLineText({ event: { line } }: EventProps) {
   if (!line) return <p className="log-line">{replay.noLine}</p>
   return (
     <p className="log-line">
-      <bdi>{replay.line(line.file, line.number)}</bdi> <samp dir="ltr">{line.text}</samp>
+      <bdi>{replay.line(line.file, line.number)}</bdi>{' '}
+      <samp translate="no" dir="ltr">
+        {line.text}
+      </samp>
     </p>
   )
 }

@@ -13,14 +13,14 @@ interface Props {
   readonly node: number
 }
 
-export function TablePanel({ run, node }: Props) {
+export function TablePanel({ run, node, level }: Props & { readonly level: number }) {
   const t = useMessages()
   const { frame, protocol } = run
   const presenter = presenterOf(run, t)
   if (!presenter || frame.up[node] !== 1) return null
   return (
     <section className="table-panel">
-      <h3>{t.tables.of(node)}</h3>
+      <h3 aria-level={level}>{t.tables.of(node)}</h3>
       <dl>
         {presenter.rowNames.map((name, row) => (
           <div key={name}>

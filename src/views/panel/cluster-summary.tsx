@@ -25,13 +25,12 @@ import { actualSides } from '../sides.ts'
 import { hasMeaningfulAge, stampAges } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun } from '../use-run.ts'
+import { SampleSummary } from './sample-summary.tsx'
 import './cluster-summary.css'
 
 const LastAcked = lazy(async () => (await import('./last-acked.tsx')).LastAcked)
 
 const DetectorProperties = lazy(async () => (await import('./detector-properties.tsx')).DetectorProperties)
-
-const SampleSummary = lazy(async () => (await import('./sample-summary.tsx')).SampleSummary)
 
 const TableSummary = lazy(async () => (await import('../node-tables/table-summary.tsx')).TableSummary)
 
@@ -84,12 +83,12 @@ function TraceSummary({ run }: RunProps) {
           <dt>{truth.up(metrics.frozen, slow, wrongClocks)}</dt>
           <dd>{truth.upOf(metrics.up, frame.nodes)}</dd>
         </div>
-        <div>
-          <dt>{truth.right}</dt>
-          <dd>{truth.rightOf(metrics.right, metrics.pairs)}</dd>
-        </div>
         {detects && (
           <>
+            <div>
+              <dt>{truth.right}</dt>
+              <dd>{truth.rightOf(metrics.right, metrics.pairs)}</dd>
+            </div>
             <div className={metrics.unnoticed > 0 ? 'alarm' : 'calm'}>
               <dt>{truth.unnoticed}</dt>
               <dd>{format.number(metrics.unnoticed)}</dd>
@@ -135,9 +134,15 @@ interface DetectionListProps {
 }
 
 /** Declaring a frozen node dead is a false positive, however many observers agree. */
-function iconOf({ truth, detected, declaredDead, observers }: DetectionCounts): 'alarm' | 'check' | 'cross' {
+function iconOf({
+  truth,
+  detected,
+  suspicious,
+  declaredDead,
+  observers,
+}: DetectionCounts): 'alarm' | 'check' | 'cross' {
   if (truth === 'frozen' && declaredDead > 0) return 'alarm'
-  return detected === observers ? 'check' : 'cross'
+  return detected - suspicious === observers ? 'check' : 'cross'
 }
 
 /** A graceful leave is not a failure. */

@@ -1,7 +1,7 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
 import { type ReactNode, useState } from 'react'
 import type { Run } from '../../session/session.ts'
-import { LIVE } from '../../sim/core/belief.ts'
+import { LIVE, STALE } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { beliefName } from '../beliefs.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
@@ -58,17 +58,29 @@ export function EntryCells({ row, headings, isSelf, isFocus, remark }: CellsProp
   const { format } = useMessages()
   const { belief, value, detail, state, left, leftMs } = row
   const hasBar = belief === LIVE && left !== null
+  const hasRunOut = belief === STALE
   return (
     <>
-      <td className="figure">{value}</td>
-      {headings.detail !== null && <td className="figure">{detail}</td>}
+      <td className="figure" translate="no">
+        {value}
+      </td>
+      {headings.detail !== null && (
+        <td className="figure" translate="no">
+          {detail}
+        </td>
+      )}
       <td className={`belief ${isSelf ? 'self' : beliefName(belief)}`}>
-        {hasBar ? (
+        {hasBar || hasRunOut ? (
           <span className="time-left">
             <span className={isFocus ? 'bar focus' : 'bar'} aria-hidden="true">
-              <span style={{ transform: `scaleX(${left})` }} />
+              <span style={{ transform: `scaleX(${hasBar ? left : 0})` }} />
             </span>
-            <span className="unseen">{state}</span> {leftMs !== null && format.seconds(leftMs)}
+            <span className={hasBar ? 'unseen' : 'left'}>{state}</span>
+            {hasBar && leftMs !== null && (
+              <span className="left" translate="no">
+                {` ${format.seconds(leftMs)}`}
+              </span>
+            )}
           </span>
         ) : (
           <>

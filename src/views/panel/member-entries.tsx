@@ -42,7 +42,9 @@ export function MemberEntries({ run, member, level }: Props) {
         <tbody>
           {rows.map(({ node, row }) => (
             <tr key={node}>
-              <th scope="row">{nodeName(node)}</th>
+              <th scope="row" translate="no">
+                {nodeName(node)}
+              </th>
               <EntryCells row={row} headings={lists.headings} isSelf={false} isFocus />
             </tr>
           ))}
@@ -60,7 +62,7 @@ export function MemberEntries({ run, member, level }: Props) {
       )}
       {isAwaited && (
         <button type="button" className="run-on" onClick={() => void run.player.runToEvent()}>
-          <Icon name="step" /> {entries.runOn} <kbd>N</kbd>
+          <Icon name="step" /> {entries.runOn} <kbd translate="no">N</kbd>
         </button>
       )}
     </section>

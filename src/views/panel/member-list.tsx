@@ -6,6 +6,7 @@ import type { RoundSample } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { focusMember } from '../lists/focus.ts'
 import { contactsOf } from '../samples/counts.ts'
 import { describeBeliefCounts, failedFirst, memberListsOf, stampIn } from '../samples/lists.ts'
 import { describeStamp } from '../stamp.ts'
@@ -25,6 +26,7 @@ export function MemberList({ run, observer }: Props) {
   const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run
+  const focus = focusMember(run)
   const lists = memberListsOf(run, t)
   const sample = run.samples?.current
   const list = sample?.close === observer ? sample.list : null
@@ -51,8 +53,8 @@ export function MemberList({ run, observer }: Props) {
               ? stampIn(sample, observer, member)
               : (frame.stamps[observer * frame.nodes + member] as number)
             return (
-              <tr key={member}>
-                <th scope="row">
+              <tr key={member} className={member === focus ? 'focus' : undefined}>
+                <th scope="row" translate="no">
                   {stamp === ABSENT ? (
                     nodeName(member)
                   ) : (
@@ -74,7 +76,7 @@ export function MemberList({ run, observer }: Props) {
                   row={lists.row(observer, member)}
                   headings={lists.headings}
                   isSelf={member === observer}
-                  isFocus={followed === member}
+                  isFocus={member === focus}
                   remark={remarkOn(member)}
                 />
               </tr>

@@ -59,7 +59,9 @@ export function MessageContent({ run, from, seq }: Props) {
             <tbody>
               {rows.map(({ member, name = nodeName(member), text, isNew }) => (
                 <tr key={`${member} ${text}`} className={isNew ? 'new' : undefined}>
-                  <th scope="row">{name}</th>
+                  <th scope="row" translate="no">
+                    {name}
+                  </th>
                   <td>
                     {text} {isNew && <small>{message.isNew}</small>}
                   </td>

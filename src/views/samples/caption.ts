@@ -11,12 +11,20 @@ export function describeFocus({ samples, frame, protocol }: Run, { narration, la
   if (!sample) return later.loading
   if (protocol.stamp === 'rumour')
     return narration.informed(countHolders(sample, newestStamp(sample)), countUpIn(sample))
-  const { node, truth, believers, detected, observers } = sampleCounts(sample)
+  const { node, truth, believers, detected, suspicious, observers } = sampleCounts(sample)
   if (truth === 'down' && frame.reason[node] === NOT_YET) return narration.notJoined(node)
   if (truth === 'down' && frame.reason[node] === LEFT) return narration.left(node, believers, observers)
   const isFrozen = truth === 'up' && frame.frozen[node] === 1
   if (truth === 'down' || isFrozen)
-    return narration.failed({ node, isFrozen, believers, noticed: detected, observers, nextMs: null })
+    return narration.failed({
+      node,
+      isFrozen,
+      believers,
+      noticed: detected,
+      suspicious,
+      observers,
+      nextMs: null,
+    })
   if (detected > 0) return narration.falsePositive(node, detected, observers)
   return narration.listed(node, believers, observers)
 }

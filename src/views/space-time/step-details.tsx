@@ -166,8 +166,12 @@ function describeTrigger(run: Run, step: NodeStep, t: Messages): string {
   const name = nodeName(step.node)
   const { spaceTime } = t
   switch (step.kind) {
-    case 'up':
-      return step.tick === 0 ? spaceTime.starts(name) : spaceTime.startsAgain(name)
+    case 'up': {
+      const hasRun = run.events.some(
+        (one) => one.kind === 'down' && one.node === step.node && one.tick <= step.tick,
+      )
+      return hasRun ? spaceTime.startsAgain(name) : spaceTime.starts(name)
+    }
     case 'down':
       return t.happened[exitReasonKey(step.reason)](step.node)
     case 'wake':

@@ -138,7 +138,7 @@ const TableRow = memo(function TableRow(props: TableRowProps) {
   const fault = t.faults[kind] as string
   return (
     <tr className={up ? undefined : 'down'} aria-selected={selected}>
-      <th scope="row">
+      <th scope="row" translate="no">
         <button
           type="button"
           className="member"

@@ -6,7 +6,9 @@ import { type ActiveFault, activeFaultsOf } from '../../sim/core/active-fault.ts
 import type { TimeBase } from '../../sim/core/clock.ts'
 import { labelWidth } from '../../ui/draw/label-width.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { LazyIcon } from '../../ui/lazy-icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { NARROW, SHORT, useMedia } from '../../ui/use-media.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { useOpenMenu } from '../context-menu.ts'
 import { usePlan } from '../use-run.ts'
@@ -51,7 +53,7 @@ export function Lanes({ run, spanRounds, width }: TrackProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not a form.
     <div
-      className="lanes"
+      className={all ? 'lanes expanded' : 'lanes'}
       data-walked
       role="group"
       aria-label={t.acting.lanes.label}
@@ -122,10 +124,11 @@ interface GroupProps {
 
 /** A button that stands for several overlapping actions. */
 function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
-  const { format, acting, time } = useMessages()
+  const { acting, time } = useMessages()
   const { ticksPerRound, roundMs } = timeBase
   const from = Math.min(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
   const until = Math.max(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
+  const label = acting.lanes.count(activeFaults.length)
   const name = acting.lanes.many(activeFaults.length, time.range(from, until, roundMs))
   return (
     <button
@@ -140,8 +143,7 @@ function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
       title={name}
       onClick={open}
     >
-      <Icon name="more" />
-      <span className="label">{format.number(activeFaults.length)}</span>
+      {labelWidth(label) < group.width ? <span className="label">{label}</span> : <LazyIcon name="list" />}
     </button>
   )
 }
@@ -160,7 +162,6 @@ interface DrawnLanes {
   readonly groups: readonly { readonly group: PlacedGroup; readonly members: readonly ActiveFault[] }[]
 }
 
-const WIDE_PX = 520
 const BAR_PX = 22
 const THUMB_PX = 40
 const ALL_ROWS = 1000
@@ -175,7 +176,10 @@ function useLanes(
 ): DrawnLanes {
   const t = useMessages()
   const { activeFaults, faults, scenario } = usePlan(run)
-  const minWidth = width >= WIDE_PX ? BAR_PX : THUMB_PX
+  const isNarrow = useMedia(NARROW)
+  const restingRows = useMedia(SHORT) || isNarrow ? 1 : 2
+  const rows = all ? ALL_ROWS : restingRows
+  const minWidth = isNarrow ? THUMB_PX : BAR_PX
 
   const byKey = useMemo(
     () => new Map(activeFaults.map((activeFault) => [keys.of(activeFault.action), activeFault])),
@@ -186,9 +190,8 @@ function useLanes(
       const label = ICON_PX + labelWidth(actionLabel(t.faultMessages, activeFault.action, scenario.params))
       return { key, ...extentOf(activeFault, pxPerTick, width), label }
     })
-    const rows = all ? ALL_ROWS : width >= WIDE_PX ? 2 : 1
     return layoutLanes(items, { width, rows, minWidth })
-  }, [byKey, t, pxPerTick, width, minWidth, all, scenario.params])
+  }, [byKey, t, pxPerTick, width, minWidth, rows, scenario.params])
 
   /** The bar being dragged is drawn at its new position; the others stay in place. */
   const shown = (key: number, activeFault: ActiveFault): ActiveFault => {

@@ -51,6 +51,7 @@ function eventMark(item: LogEvent, { ends, happened, transport, views }: Message
       return { look: item.reason === LEFT ? 'plain' : 'alarm', icon: 'cross', text, rank: 0 }
     }
     case 'up':
+      if (item.isFirst) return { look: 'plain', icon: 'plus', text: happened.firstStart(item.node), rank: 1 }
       return { look: 'plain', icon: 'reset', text: transport.restarted(item.node), rank: 1 }
     case 'froze':
       return { look: 'plain', icon: 'pause', text: transport.froze(item.node), rank: 1 }
@@ -95,8 +96,7 @@ function eventMark(item: LogEvent, { ends, happened, transport, views }: Message
 
 export interface PlacedMark extends TimelineMark {
   readonly x: number
-  readonly lane: number
-  /** The part of the text that fits. */
+  /** The text, if it fits. */
   readonly label: string
   /** The number of other marks that this one stands for. */
   readonly hidden: number
@@ -105,18 +105,13 @@ export interface PlacedMark extends TimelineMark {
 export interface MarkConstraints {
   readonly width: number
   readonly spanTicks: number
-  readonly lanes: number
   /** Half the width of a mark without its label, in pixels. */
   readonly halfWidth: number
   /** Returns a label's width in pixels. */
   measure(text: string): number
-  /** Formats a short "and n more". */
-  more(count: number): string
 }
 
 const GAP_PX = 8
-/** The stem of a mark in an upper lane passes through the lanes below it. */
-const STEM_PX = 3
 
 /** Places the marks by rank and counts those that do not fit. Labels then get the remaining space. */
 export function layoutMarks(
@@ -126,44 +121,24 @@ export function layoutMarks(
   const placed: PlacedMark[] = []
   for (const mark of dedupe(marks, constraints).sort((a, b) => a.rank - b.rank || a.tick - b.tick)) {
     const x = (mark.tick / constraints.spanTicks) * constraints.width
-    const place = fitInLane({ ...mark, x, lane: 0, label: '', hidden: 0 }, placed, constraints)
-    if (place) placed.push(place)
+    const bare = { ...mark, x, label: '', hidden: 0 }
+    if (fits(bare, placed, constraints)) placed.push(bare)
     else countNearest(placed, x)
   }
-  placed.forEach((bare, i) => {
-    const others = placed.filter((_, other) => other !== i)
-    const labelled = labelsOf(bare, constraints).map((label) =>
-      fitInLane({ ...bare, label }, others, constraints),
-    )
-    placed[i] = labelled.find((place) => place !== null) ?? bare
+  return placed.map((bare) => {
+    const labelled = { ...bare, label: bare.text }
+    const others = placed.filter((other) => other !== bare)
+    return fits(labelled, others, constraints) ? labelled : bare
   })
-  return placed
 }
 
-/** Returns a mark's candidate labels, longest first. */
-function labelsOf({ text, hidden }: PlacedMark, { more }: MarkConstraints): readonly string[] {
-  return hidden === 0 ? [text] : [`${text} ${more(hidden)}`, more(hidden)]
-}
-
-/** Returns the mark in the lowest lane with room for it and its label, or null. */
-function fitInLane(
-  mark: PlacedMark,
-  others: readonly PlacedMark[],
-  constraints: MarkConstraints,
-): PlacedMark | null {
+function fits(mark: PlacedMark, others: readonly PlacedMark[], constraints: MarkConstraints): boolean {
+  const { width, halfWidth } = constraints
   const end = endOf(mark, constraints)
-  if (mark.label !== '' && end > constraints.width + 2 * GAP_PX) return null
-  for (let lane = 0; lane < constraints.lanes; lane++) {
-    const isFree = others.every((other) => {
-      if (other.lane > lane)
-        return end <= other.x - STEM_PX || mark.x - constraints.halfWidth >= other.x + STEM_PX
-      const reach = other.lane < lane ? STEM_PX : constraints.halfWidth
-      const reached = other.lane < lane ? mark.x + STEM_PX : end
-      return reached <= other.x - constraints.halfWidth || mark.x - reach >= endOf(other, constraints)
-    })
-    if (isFree) return { ...mark, lane }
-  }
-  return null
+  if (mark.label !== '' && end > width + 2 * GAP_PX) return false
+  return others.every(
+    (other) => end <= other.x - halfWidth || mark.x - halfWidth >= endOf(other, constraints),
+  )
 }
 
 function endOf({ x, label }: PlacedMark, { halfWidth, measure }: MarkConstraints): number {

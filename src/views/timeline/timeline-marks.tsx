@@ -7,7 +7,7 @@ import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { labelWidth } from '../../ui/draw/label-width.ts'
 import { LazyIcon } from '../../ui/lazy-icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { NO_LANES, useMedia } from '../../ui/use-media.ts'
+import { NARROW, NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { useSeenEvents } from '../events/seen-events.ts'
@@ -21,8 +21,7 @@ export interface TrackProps {
   readonly width: number
 }
 
-const TWO_LANES_PX = 520
-/** Half a mark's width. With a single lane, half a touch target's. */
+/** Half a mark's width. On a phone, half a touch target's. */
 const REACH_PX = 9
 const THUMB_REACH_PX = 20
 
@@ -43,7 +42,7 @@ export function TimelineMarks({ run, spanRounds, width }: TrackProps) {
   const hasLanes = !useMedia(NO_LANES)
   const { events } = useSeenEvents(run)
   const { ticksPerRound } = run.trace
-  const lanes = width >= TWO_LANES_PX ? 2 : 1
+  const halfWidth = useMedia(NARROW) ? THUMB_REACH_PX : REACH_PX
   const eventCount = events.length
   const others = useStore(extraMarks, ({ marks }) => marks)
   // biome-ignore lint/correctness/useExhaustiveDependencies: events are only appended, so their count tracks changes.
@@ -59,13 +58,22 @@ export function TimelineMarks({ run, spanRounds, width }: TrackProps) {
             {
               width,
               spanTicks: spanRounds * ticksPerRound,
-              lanes,
-              halfWidth: lanes === 1 ? THUMB_REACH_PX : REACH_PX,
+              halfWidth,
               measure: labelWidth,
-              more: t.transport.more,
             },
           ),
-    [eventCount, events.at(-1)?.tick, spanRounds, ticksPerRound, width, lanes, t, hasLanes, scenario, others],
+    [
+      eventCount,
+      events.at(-1)?.tick,
+      spanRounds,
+      ticksPerRound,
+      width,
+      halfWidth,
+      t,
+      hasLanes,
+      scenario,
+      others,
+    ],
   )
   return (
     <>
@@ -86,20 +94,20 @@ const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
   const timeBase = runTimeBase(run)
   return (
     <div className="marks">
-      {marks.map(({ key, tick, x, lane, look, icon, label, hidden, text, more = [] }) => {
+      {marks.map(({ key, tick, x, look, icon, label, hidden, text, more = [] }) => {
         const others = [...more, ...(hidden > 0 ? [eventLog.more(hidden)] : [])]
         return (
           <button
             key={key}
             type="button"
-            className={`timeline-mark ${look} lane-${lane}`}
+            className={`timeline-mark ${look}`}
             style={{ transform: `translateX(${x}px)` }}
             title={[
               text,
               transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase)),
               ...others,
             ].join(', ')}
-            aria-label={[...accessibleName(label, text), ...others].join(', ')}
+            aria-label={[text, ...others].join(', ')}
             onClick={() => void run.player.seek(tick + 1)}
           >
             <LazyIcon name={icon} />
@@ -110,12 +118,6 @@ const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
     </div>
   )
 })
-
-/** The accessible name must start with the visible label. */
-function accessibleName(label: string, text: string): readonly string[] {
-  if (text.startsWith(label)) return [text]
-  return label.includes(text) ? [label] : [label, text]
-}
 
 /** Marks the tick at which a challenge's goal is reached, or will be if nothing changes. */
 function GoalLine({ run, spanRounds, width }: TrackProps) {

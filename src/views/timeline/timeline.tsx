@@ -52,9 +52,7 @@ export function Timeline({ run }: RunProps) {
         />
         <TimelineAxis spanRounds={spanRounds} roundMs={timeBase.roundMs} width={width} />
       </div>
-      <div className="lanes-place">
-        {activeFaults.length > 0 && <Lanes run={run} spanRounds={spanRounds} width={width} />}
-      </div>
+      {activeFaults.length > 0 && <Lanes run={run} spanRounds={spanRounds} width={width} />}
     </div>
   )
 }

@@ -45,7 +45,7 @@ const memberList: TextCheck = {
     textsOf(
       <MemberList run={run} observer={observerIn(run)} />,
       t,
-      /<th scope="row">(.*?)<\/th><td class="figure">(.*?)<\/td>.*?<td class="belief (\w+)">/g,
+      /<th scope="row"[^>]*>(.*?)<\/th><td class="figure"[^>]*>(.*?)<\/td>.*?<td class="belief (\w+)">/g,
     ).filter(() => showsStamps(run)),
   should(witness, run, { format }) {
     const observer = observerIn(run)

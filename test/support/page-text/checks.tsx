@@ -4,7 +4,6 @@ import type { Messages } from '../../../src/locales/index.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { clockAt } from '../../../src/sim/core/clock.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
-import { withTies } from '../../../src/sim/trace/queries/event-log.ts'
 import { spreadOf } from '../../../src/sim/trace/queries/infection.ts'
 import { outagesAt } from '../../../src/sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../../src/sim/trace/queries/round-stats.ts'
@@ -12,6 +11,7 @@ import { clockSkewMs, runTimeBase, slowdownOf } from '../../../src/views/actual-
 import { beliefName, beliefsShown } from '../../../src/views/beliefs.ts'
 import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
 import { EventLog } from '../../../src/views/events/event-log.tsx'
+import { describedEvents } from '../../../src/views/events/seen-events.ts'
 import { describeSpread } from '../../../src/views/follow/describe-spread.ts'
 import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
 import { LastAcked } from '../../../src/views/panel/last-acked.tsx'
@@ -80,9 +80,12 @@ function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
   const oldest = trusted.length === 0 ? truth.noneTrusted : t.format.seconds(Math.max(...trusted))
   return [
     `${truth.up(frozen, slow, wrong)} = ${truth.upOf(up.length, witness.nodes.length)}`,
-    `${truth.right} = ${truth.rightOf(right, pairs.length)}`,
     ...(detectsFailures(run.protocol)
-      ? [`${truth.unnoticed} = ${unnoticed}`, `${truth.falseAlarms} = ${alarms.length - across}`]
+      ? [
+          `${truth.right} = ${truth.rightOf(right, pairs.length)}`,
+          `${truth.unnoticed} = ${unnoticed}`,
+          `${truth.falseAlarms} = ${alarms.length - across}`,
+        ]
       : []),
     ...(across > 0 ? [`${truth.acrossCut} = ${across}`] : []),
     ...(hasMeaningfulAge(run.protocol)
@@ -201,7 +204,7 @@ const counts: TextCheck = {
     textsOf(
       <TableView run={run} />,
       t,
-      /<tr.*?<th scope="row">(.*?)<\/th>.*?<\/td><td class="deeds">.*?<\/td>(.*?)(?:<td class="figure wide">|<\/tr>)/g,
+      /<tr.*?<th scope="row"[^>]*>(.*?)<\/th>.*?<\/td><td class="deeds">.*?<\/td>(.*?)(?:<td class="figure wide">|<\/tr>)/g,
     ).map((row) => row.replace(' = ', ' ')),
   should: (witness, run) =>
     witness.nodes.map((node) => {
@@ -337,7 +340,7 @@ const marks: TextCheck = {
   name: 'the marks of the time line',
   says: (run, t) =>
     timelineMarks(
-      withTies(run.trace, run.events).filter(({ tick }) => tick < run.frame.tick),
+      describedEvents(run, run.events).filter(({ tick }) => tick < run.frame.tick),
       t,
     ).map(({ tick, text }) => `${tick}: ${text}`),
   should(witness, run, t) {

@@ -91,7 +91,7 @@ export function marksByWitness(
         agreed: () => transport.agreed,
         down: () => transport.ended(node, ends[endOf(reason)]),
         frozen: () => transport.froze(node),
-        up: () => transport.restarted(node),
+        up: () => (isJoin(witness, group[0] as Fact) ? happened.firstStart(node) : transport.restarted(node)),
         'goes-on': () => transport.goesOn(node),
         'all-noticed': () => transport.allNoticed(node, belief),
         'all-declared': () => transport.allNoticed(node, belief),
@@ -106,6 +106,13 @@ export function marksByWitness(
       return `${tick}: ${(texts[what] ?? noticed)()}`
     }),
   )
+}
+
+/** A node that starts without ever having gone down has joined. */
+function isJoin({ facts }: Witness, start: Fact): boolean {
+  return !facts
+    .slice(0, facts.indexOf(start))
+    .some(({ what, node }) => what === 'down' && node === start.node)
 }
 
 /** Groups the facts: all minor ones between two major ones are reported together. */
@@ -170,10 +177,11 @@ function manyInWords(
   const [first] = facts as readonly [Passing]
   const judged = new Set(facts.map(({ node }) => node)).size
   const judges = new Set(facts.map(({ observer }) => observer)).size
+  const entries = new Set(facts.map(({ observer, node }) => `${observer} ${node}`)).size
   const isOver = first.what === 'recovered'
   const many = isOver ? again : doubted
   const what = (): string => {
-    if (judged > 1) return judges > 1 ? many.all(judged) : many.by(first.observer, judged)
+    if (judged > 1) return judges > 1 ? many.all(judged, entries) : many.by(first.observer, judged)
     if (judges > 1) return many.of(judges, first.node)
     if (isOver) return again.one(first.observer, first.node)
     return views.believes[beliefName(first.to)](first.observer, first.node)
@@ -200,7 +208,7 @@ function inWords(
     case 'frozen':
       return happened.froze(node)
     case 'up':
-      return happened.restarted(node)
+      return isJoin(witness, facts[0] as Fact) ? happened.firstStart(node) : happened.restarted(node)
     case 'goes-on':
       return happened.goesOn(node)
     case 'all-noticed':

@@ -21,13 +21,45 @@ async function runWithKill(tick: number, protocol = 'timestamps'): Promise<Run> 
 const sentences = (run: Run, t: Messages) =>
   textsOf(<EventLogSection run={run} />, t, /<span class="what">(.*?)<\/span>/g)
 
-test('there is no section, and no filter, until the cursor has passed an event', async () => {
+test('there is no section until the cursor has passed an event', async () => {
   const run = await runWithKill(0)
   expect(markupOf(<EventLogSection run={run} />, enLazy)).toBe('')
   await drawAt(run, 201)
-  expect(markupOf(<EventLogSection run={run} />, enLazy)).toMatch(/<h2>Events<.*Filter events/)
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).toContain('<h2>Events<')
   await drawAt(run, 0)
   expect(markupOf(<EventLogSection run={run} />, enLazy)).toBe('')
+})
+
+test('only a long log has filters', async () => {
+  const actions = [1, 2, 3, 4, 5, 6].map((node) => ({ at: 10 * node, kind: 'kill', node }))
+  const run = openLocalRun(scenarioOf({ nodes: 12, actions }))
+  await drawAt(run, 11)
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).not.toContain('Filter events')
+  await drawAt(run, 61)
+  expect(markupOf(<EventLogSection run={run} />, enLazy)).toContain('Filter events')
+})
+
+test('a node joins once, and restarts after that', async () => {
+  const actions = [
+    { at: 20, kind: 'join', node: 3, through: 0 },
+    { at: 40, kind: 'restart', node: 3 },
+  ]
+  const run = openLocalRun(scenarioOf({ nodes: 4, actions }))
+  await drawAt(run, 50)
+  const starts = sentences(run, enLazy).filter((text) => /joined|restarted/.test(text))
+  expect(starts).toEqual(['n3 restarted', 'n3 joined'])
+})
+
+test('after a heal the log counts the entries that recovered, and does not call their nodes recovered', async () => {
+  const actions = [{ at: 100, kind: 'partition', members: '0-5', forTicks: 300 }]
+  const run = openLocalRun(scenarioOf({ nodes: 12, seed: 7, actions }))
+  let line: RegExpExecArray | null = null
+  for (let tick = 410; line === null && tick < 1500; tick += 10) {
+    await drawAt(run, tick)
+    line = /(\d+) entries for \d+ nodes went back to alive/.exec(sentences(run, enLazy).join('\n'))
+  }
+  const recovered = run.events.filter(({ kind, tick }) => kind === 'recovered' && tick < run.frame.tick)
+  expect(Number(line?.[1])).toBe(recovered.length)
 })
 
 describe('when all survivors time out in one tick', () => {

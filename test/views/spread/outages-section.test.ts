@@ -13,15 +13,15 @@ function sentence(ticks: readonly number[], t = enLazy): string {
 }
 
 test.each([
-  [[300], 'n3: 1 of 3 has detected it, after 20 rounds (5 s).'],
-  [[300, 300, 300], 'n3: 3 of 3 have detected it, all at the same moment, after 20 rounds (5 s).'],
+  [[300], 'n3: 1 of 3 stopped believing it alive, after 20 rounds (5 s).'],
+  [[300, 300, 300], 'n3: 3 of 3 stopped believing it alive, all at the same moment, after 20 rounds (5 s).'],
   [
     [300, 300, 320],
-    'n3: 3 of 3 have detected it: 2 at the same moment after 20 rounds (5 s), half after 20 rounds (5 s), the last after 22 rounds (5.5 s).',
+    'n3: 3 of 3 stopped believing it alive: 2 at the same moment after 20 rounds (5 s), half after 20 rounds (5 s), the last after 22 rounds (5.5 s).',
   ],
   [
     [300, 310, 320],
-    'n3: 3 of 3 have detected it: the first after 20 rounds (5 s), half after 21 rounds (5.25 s), the last after 22 rounds (5.5 s).',
+    'n3: 3 of 3 stopped believing it alive: the first after 20 rounds (5 s), half after 21 rounds (5.25 s), the last after 22 rounds (5.5 s).',
   ],
 ])('detections at ticks %j', (ticks, expected) => {
   expect(sentence(ticks)).toBe(expected)
@@ -29,6 +29,6 @@ test.each([
 
 test('a tie in Chinese', () => {
   expect(sentence([300, 300, 300], zhLazy)).toBe(
-    'n3：3 / 3 个节点已检测到，均在同一时刻，用时 20 轮（5 秒）。',
+    'n3：3 / 3 个节点不再认为它存活，均在同一时刻，用时 20 轮（5 秒）。',
   )
 })

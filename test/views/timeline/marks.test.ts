@@ -11,10 +11,8 @@ import { CASES } from '../../support/cases.ts'
 const room: MarkConstraints = {
   width: 600,
   spanTicks: 600,
-  lanes: 2,
   halfWidth: 9,
   measure: (text) => text.length * 7,
-  more: (count) => `+${count}`,
 }
 
 function mark(tick: number, text: string, rank = 0): TimelineMark {
@@ -22,12 +20,12 @@ function mark(tick: number, text: string, rank = 0): TimelineMark {
 }
 
 function labels(marks: readonly TimelineMark[]): readonly string[] {
-  return layoutMarks(marks, room).map(({ label, lane }) => `${label}@${lane}`)
+  return layoutMarks(marks, room).map(({ label }) => label)
 }
 
 describe('marks on the timeline', () => {
-  test('appear in the lower lane with their labels', () => {
-    expect(labels([mark(100, 'n3 killed'), mark(400, 'n7 killed')])).toEqual(['n3 killed@0', 'n7 killed@0'])
+  test('appear with their labels', () => {
+    expect(labels([mark(100, 'n3 killed'), mark(400, 'n7 killed')])).toEqual(['n3 killed', 'n7 killed'])
   })
 
   test('are all placed before any gets a label', () => {
@@ -36,26 +34,26 @@ describe('marks on the timeline', () => {
       ['n7 killed', 0],
       ['n3 restarted', 0],
     ])
-    expect(placed.map(({ label }) => label)).toEqual(['n7 killed', 'n3 restarted'])
+    expect(placed.map(({ label }) => label)).toEqual(['', 'n3 restarted'])
   })
 
-  test('show a count of the others where there is no more room', () => {
+  test('stand for the others where there is no more room, without a count in the label', () => {
     const marks = [0, 1, 2, 3, 4, 5].map((at) => mark(300 + at, `n${at} killed`))
     const placed = layoutMarks(marks, room)
     expect(placed).toHaveLength(1)
-    expect(placed[0]).toMatchObject({ hidden: 5, label: 'n0 killed +5' })
+    expect(placed[0]).toMatchObject({ hidden: 5, label: 'n0 killed' })
   })
 
-  test('use shorter labels at the end of the timeline', () => {
+  test('have no label at the end of the timeline', () => {
     const marks = [0, 1, 2].map((at) => mark(560 + at, `n${at} killed`))
-    expect(labels(marks)).toEqual(['+2@0'])
+    expect(labels(marks)).toEqual([''])
   })
 
   test('merge false positives at one position', () => {
     const wolves = Array.from({ length: 500 }, (_, i) => mark(300 + (i % 9), 'false alarm', 4))
     // Nine ticks span two positions on this timeline.
     expect(layoutMarks(wolves, room).map(({ label, hidden }) => [label, hidden])).toEqual([
-      ['false alarm +1', 1],
+      ['false alarm', 1],
     ])
   })
 
@@ -64,13 +62,12 @@ describe('marks on the timeline', () => {
       maxLength: 60,
     })
     fc.assert(
-      fc.property(marks, fc.constantFrom(1, 2, 3), (drawn, lanes) => {
+      fc.property(marks, (drawn) => {
         const given = drawn.map(({ tick, rank, size }, i) => ({
           ...mark(tick, 'x'.repeat(size + 1), rank),
           key: `${i}`,
         }))
-        const here = { ...room, lanes }
-        const placed = layoutMarks(given, here)
+        const placed = layoutMarks(given, room)
         expect(placed.reduce((sum, { hidden }) => sum + 1 + hidden, 0)).toBe(given.length)
         for (const [i, one] of placed.entries())
           for (const other of placed.slice(i + 1)) expect(areApart(one, other)).toBe(true)
@@ -81,7 +78,6 @@ describe('marks on the timeline', () => {
 })
 
 function areApart(one: PlacedMark, other: PlacedMark): boolean {
-  if (one.lane !== other.lane) return true
   const [left, right] = one.x <= other.x ? [one, other] : [other, one]
   return left.x + room.halfWidth + room.measure(left.label) <= right.x - room.halfWidth
 }

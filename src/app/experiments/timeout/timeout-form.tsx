@@ -168,7 +168,9 @@ function CurrentSettings({ question: { system, settings }, config, registry }: C
         <tbody>
           {system.settings.map((setting) => (
             <tr key={setting.key} className={setting.param in settings ? 'is-set' : undefined}>
-              <th scope="row">{setting.key}</th>
+              <th scope="row" translate="no">
+                {setting.key}
+              </th>
               <td>
                 {formatValue(system, setting, Number(settings[setting.param] ?? defaults[setting.param]))}
               </td>

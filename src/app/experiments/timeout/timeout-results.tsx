@@ -87,7 +87,7 @@ function Recommendation({ advice, isDone, registry }: RecommendationProps) {
             <td />
             {columns.map(({ heading, change }) => (
               <th key={heading} scope="col">
-                {heading} <code>{change}</code>
+                {heading} <code translate="no">{change}</code>
               </th>
             ))}
           </tr>
@@ -155,7 +155,9 @@ function Configuration({ label, text, isDone }: ConfigurationProps) {
   return (
     <section className="timeout-block" aria-label={label}>
       <h3>{label}</h3>
-      <pre ref={block}>{text}</pre>
+      <pre translate="no" ref={block}>
+        {text}
+      </pre>
       <button
         type="button"
         className={isDone ? 'prime' : undefined}

@@ -159,7 +159,9 @@ export function BlankTable({ table: { caption, groups, rows }, cell }: TableProp
       <tbody>
         {rows.map(([name, ...given], row) => (
           <tr key={name}>
-            <th scope="row">{name}</th>
+            <th scope="row" translate="no">
+              {name}
+            </th>
             {columns.map(({ key }, at) => (
               <td key={key}>{given[at] ?? cell(row * blankColumns.length + at - given.length)}</td>
             ))}

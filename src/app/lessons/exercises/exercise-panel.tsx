@@ -14,9 +14,10 @@ import { useStore } from '../../../ui/use-store.ts'
 import { graphSlot } from '../../../views/graph/slot.ts'
 import { navigate, route, updateRoute } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
+import { useShellStep } from '../../shell-mode.ts'
 import { bringIntoView } from '../in-sight.tsx'
 import { NextSteps } from '../next-steps.tsx'
-import { LessonHeader, type LessonPanelProps, TablesNote } from '../panel-parts.tsx'
+import { LessonHeader, type LessonPanelProps, SelectedList } from '../panel-parts.tsx'
 import { markCompleted } from '../progress.ts'
 import { isSameScenario, openScenarioBranch } from '../student-run.ts'
 import { useChallengeRun } from '../use-challenge-run.ts'
@@ -114,6 +115,7 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
     setChecked([...written])
   }
   const isOnGraph = table !== undefined && slot !== null && !demo.hasBegun
+  useShellStep(isOnGraph ? 'table' : 'form')
   const form = (
     <form
       className={isOnGraph ? 'exercise-form on-graph' : 'exercise-form'}
@@ -157,7 +159,6 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
         )}
         {table && <TableFeedback fields={fields} />}
         {demo.hasBegun && <p className="note">{watch}</p>}
-        {demo.hasBegun && !table && <TablesNote run={run} />}
         {(isSolved || showsKey) && <p className="lesson-why">{why}</p>}
       </div>
       {checked && !isSolved && !showsKey && (
@@ -166,6 +167,7 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
         </button>
       )}
       {isSolved && <NextSteps after={EXERCISE_PREFIX + exercise.name} learn={learn} />}
+      {demo.hasBegun && <SelectedList run={run} />}
     </>
   )
 }

@@ -49,7 +49,7 @@ export function NodesGuess({
             className={isOver && truth?.includes(node) ? 'true' : undefined}
             onClick={() => run.viewState.set({ selected: node })}
           >
-            {nodeName(node)}
+            <span translate="no">{nodeName(node)}</span>
             {marks.length > 0 && <small>{marks.join(' · ')}</small>}
             {showsOthers && (
               <small className="share">

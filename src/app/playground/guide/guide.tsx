@@ -3,6 +3,7 @@ import './guide.css'
 import { useEffect } from 'react'
 import type { Run } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useRefresh } from '../../../views/use-refresh.ts'
 import { usePlayer } from '../../../views/use-run.ts'
@@ -16,7 +17,7 @@ interface Props {
 /** Shows a new user the next step, and sets a data attribute so that CSS highlights its control. */
 export function Guide({ run, close }: Props) {
   useRefresh(run)
-  const { guide, dismiss } = useMessages()
+  const { guide, dismiss, format } = useMessages()
   const playing = usePlayer(run, (state) => state.playing)
   const now = guideStepOf(run)
   const step = now?.step
@@ -35,9 +36,14 @@ export function Guide({ run, close }: Props) {
     if (isOver) close()
   }, [isOver, close])
   if (now === null) return null
+  const { nodes, params } = run.store.get().scenario
+  const hasPresets = !run.viewState.get().hide.some((part) => part === 'header' || part === 'settings')
+  const timeout = format.duration(Number(params.tFailMs))
   return (
     <div className="guide">
-      <p role="status">{guide[now.step](now.node)}</p>
+      <p role="status">
+        <Names>{guide[now.step]({ node: now.node, timeout, offersFive: hasPresets && nodes > 5 })}</Names>
+      </p>
       {now.step !== 'step' && <RoundButton icon="close" label={dismiss} onClick={close} />}
     </div>
   )

@@ -224,7 +224,7 @@ function Hosts({ replay, imported, correct }: PartProps) {
             <tbody>
               {summary.hosts.map(({ id, member, events }) => (
                 <tr key={id}>
-                  <th scope="row" title={id}>
+                  <th scope="row" translate="no" title={id}>
                     {replay.shortNames[member]}
                   </th>
                   <td className="figure">{format.number(events)}</td>

@@ -3,11 +3,14 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
+import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { workerName } from '../../../sim/core/shards.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
+import { isRunning } from '../../../sim/trace/frame.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { LazyIcon } from '../../../ui/lazy-icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { describeNodeState } from '../../../views/actual-state.ts'
 import { elementCentre, useOpenMenu } from '../../../views/context-menu.ts'
@@ -50,7 +53,7 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
   return (
     <section className="node-panel" ref={section}>
       <div className="panel-head">
-        <h2>{nodeName(node)}</h2>
+        <h2 translate="no">{nodeName(node)}</h2>
         <p className={up ? 'truth' : 'truth down'}>{describeNodeState(run, node, t)}</p>
         <RoundButton
           icon="close"
@@ -58,12 +61,8 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
           onClick={() => run.viewState.set({ selected: null })}
         />
       </div>
-      <p className="note figure">
-        {nodeAddress(node)}
-        {hasTrace && ` · ${t.node.worker(workerName(node, frame.nodes))}`}
-      </p>
-      <HealthLine run={run} node={node} />
       <NodeActions run={run} node={node} />
+      <HealthLine run={run} node={node} />
       {hasViewActions && !table && (
         <div className="view-actions">
           <FollowNext run={run} node={node} up={up} />
@@ -73,15 +72,33 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
       {children}
       {hasTrace && pair?.observer === node && <PairDetails run={run} pair={pair} />}
       {Panel && <Panel run={run} node={node} />}
-      {table && <TablePanel run={run} node={node} />}
-      {up && !table && (
-        <>
-          <h3>{t.members.heading}</h3>
-          <MemberList run={run} observer={node} />
-        </>
-      )}
-      <MemberEntries run={run} member={node} />
+      <NodeList run={run} node={node} level={3} />
+      {!isRunning(frame, node) && <MemberEntries run={run} member={node} />}
+      <details className="node-details">
+        <summary>{t.node.details}</summary>
+        <p className="note figure">
+          {t.node.address} <span translate="no">{nodeAddress(node)}</span>
+          {hasTrace && ` · ${t.node.worker(workerName(node, frame.nodes))}`}
+        </p>
+        {isRunning(frame, node) && <MemberEntries run={run} member={node} />}
+      </details>
     </section>
+  )
+}
+
+/** What a node holds, under a heading: its member list, or its table. A node that is down holds nothing. */
+export function NodeList({ run, node, level = 2 }: Props & { readonly level?: number }) {
+  useRefresh(run)
+  const { lists, members } = useMessages()
+  if (run.frame.up[node] !== 1) return null
+  if (run.protocol.table) return <TablePanel run={run} node={node} level={level} />
+  return (
+    <>
+      <h3 aria-level={level}>
+        <Names>{(detectsFailures(run.protocol) ? lists.of : members.held)(node)}</Names>
+      </h3>
+      <MemberList run={run} observer={node} />
+    </>
   )
 }
 
@@ -131,14 +148,15 @@ function NodeActions({ run, node }: Props) {
       })}
       <button
         type="button"
-        className="quiet"
+        className="quiet round"
+        title={t.node.more}
         aria-haspopup="dialog"
         aria-label={t.acting.menu.moreFor(node)}
         onClick={({ currentTarget }) =>
           point({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
         }
       >
-        {t.node.more} <Icon name="more" />
+        <Icon name="more" />
       </button>
     </div>
   )

@@ -1,6 +1,5 @@
 /** The playback controls of an incident, which steps by events and shows wall-clock time. */
 import type { RunProps } from '../../../session/session.ts'
-import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { loggedClock } from '../../../views/incident/describe.ts'
 import { LoggedTimeline } from '../../../views/incident/logged-timeline.tsx'
@@ -15,6 +14,7 @@ export function ReplayTransport({ run, replay }: RunProps & ReplayProps) {
       run={run}
       back={['event', words.back, words.backTitle]}
       speedLabel={words.speed}
+      position={<Clock replay={replay} />}
       buttons={
         <button
           type="button"
@@ -24,12 +24,10 @@ export function ReplayTransport({ run, replay }: RunProps & ReplayProps) {
           aria-disabled={isLast}
           onClick={() => replay.step(1)}
         >
-          <Icon name="step" />
           <span>{words.next}</span>
         </button>
       }
     >
-      <Clock replay={replay} />
       <LoggedTimeline replay={replay} />
     </TransportBar>
   )

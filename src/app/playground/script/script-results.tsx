@@ -37,8 +37,8 @@ export function ScriptResults({ run, verdict: { runs, broken, isOver }, example 
         {(smallest ? [smallest, ...broken.filter((one) => one !== smallest)] : broken).map((one) => (
           <li key={one.invariant}>
             <p>
-              {lookUpLabel(ownText.invariants, one.invariant)}{' '}
-              <span className="note">{ownText.brokenIn(one.runs, runs)}</span>
+              <strong>{ownText.brokenIn(one.runs, runs)}</strong>{' '}
+              <q>{lookUpLabel(ownText.invariants, one.invariant)}</q>
             </p>
             {one === detailed && <SmallestRun run={run} broken={one} />}
             {example.invariant === one.invariant ? (

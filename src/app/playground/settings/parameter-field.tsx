@@ -38,7 +38,7 @@ export function ParameterField(props: Props) {
   const id = useId()
   const label = (
     <>
-      {parameterLabel(names, parameter.name)} {real && <code>{real}</code>}
+      {parameterLabel(names, parameter.name)} {real && <code translate="no">{real}</code>}
     </>
   )
   const hint = names[parameter.name]?.hint

@@ -82,7 +82,7 @@ export function ShareFiles({ run, close }: Props) {
           </button>
         </div>
         <p className="hint">
-          {share.shivizParser} <code>{SHIVIZ_PARSER}</code>
+          {share.shivizParser} <code translate="no">{SHIVIZ_PARSER}</code>
         </p>
       </section>
     </>

@@ -1,4 +1,4 @@
-/** The toolbar above the views. */
+/** The tabs, tools and banners that float over the top of the stage. */
 import './stage-head.css'
 import '../../../views/follow/caption.css'
 import { useState } from 'react'
@@ -9,6 +9,7 @@ import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { NARROW, useMedia, WIDE } from '../../../ui/use-media.ts'
+import { useStore } from '../../../ui/use-store.ts'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
 import {
   isUnsupported,
@@ -20,9 +21,10 @@ import {
   whyUnsupported,
 } from '../../../views/registry.ts'
 import { useRun, useViewState } from '../../../views/use-run.ts'
-import { OtherBranches, RunTools } from '../../header/run-tools.tsx'
+import { route } from '../../route.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { Slot } from '../replay/slot.tsx'
+import { HistoryTools, RunTools } from './run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
 
 const ObserverBanner = lazy(
@@ -37,7 +39,16 @@ interface Props {
   openBreaking(): void
 }
 
-/** The row above the views: their tabs, the run's tools, and the caption of the followed update. */
+/** Tells the views how much of the stage's top is covered. */
+function publishInset(head: HTMLDivElement): () => void {
+  const publish = (): void =>
+    head.parentElement?.style.setProperty('--stage-inset-top', `${head.offsetHeight}px`)
+  const observer = new ResizeObserver(publish)
+  observer.observe(head)
+  publish()
+  return () => observer.disconnect()
+}
+
 export function StageHead({ run, openBreaking }: Props) {
   const { views, dismiss } = useMessages()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
@@ -49,16 +60,18 @@ export function StageHead({ run, openBreaking }: Props) {
   const present = useViewState(run, (viewState) => viewState.present)
   const wide = useMedia(WIDE)
   const narrow = useMedia(NARROW)
-  // On a phone the tools are in the header, unless a link hides it.
-  const hasTools = useViewState(run, ({ hide }) => hide.includes('header')) || !narrow
+  // On a phone, undo and the branches are in the panel, unless a link hides it.
+  const hasHistory = useViewState(run, ({ hide }) => hide.includes('panel')) || !narrow
   const two = wide && beside !== null
   const kind = useRun(run, () => viewKindOf(run))
   // The view state is then that of the waiting run, which keeps its views.
   const isReplay = kind === 'incident'
   // The view to explain: a disabled tab that was pressed, or one that a link or a smaller cluster left open.
   const [pressed, setPressed] = useState<string | null>(null)
+  // A lesson loads its run before its view, and the moment between needs no explanation.
+  const isLesson = useStore(route, ({ lesson }) => lesson !== null)
   const unsupported = useViewState(run, (viewState) =>
-    [pressed, ...(isReplay ? [] : [viewState.view, viewState.beside])].find((name) =>
+    [pressed, ...(isReplay || isLesson ? [] : [viewState.view, viewState.beside])].find((name) =>
       isUnsupported(name, kind),
     ),
   )
@@ -74,7 +87,7 @@ export function StageHead({ run, openBreaking }: Props) {
   const isInRow = comparing && !narrow
   const compareButton = <CompareButton run={run} explain={() => setPressed(COMPARE)} />
   return (
-    <div className={two ? 'stage-head two' : 'stage-head'}>
+    <div className={two ? 'stage-head two' : 'stage-head'} ref={publishInset}>
       <Slot run={run}>{caption !== null && <p className="caption">{caption}</p>}</Slot>
       {present && (
         <RoundButton
@@ -84,34 +97,35 @@ export function StageHead({ run, openBreaking }: Props) {
           onClick={() => togglePresenting(run)}
         />
       )}
-      <div className="head-first">
-        <ViewTabs place="first" view={view} comparing={comparing} kind={kind} choose={chooseWith(showView)}>
-          {!isInRow && compareButton}
-          {wide && !comparing && (
-            <button
-              type="button"
-              className="quiet"
-              aria-pressed={two}
-              title={views.besideTitle}
-              onClick={() => toggleSplitView(run)}
-            >
-              <Icon name="columns" /> {views.beside}
-            </button>
-          )}
-        </ViewTabs>
-        {isInRow && compareButton}
-        {/* In split view, the branches go next to the first row of tabs and the other tools next to the second. */}
-        {two && <OtherBranches run={run} />}
-        {hasTools && !two && <RunTools run={run} openBreaking={openBreaking} branches />}
-      </div>
-      {two && (
-        <div className="head-second">
-          <ViewTabs place="second" view={beside} kind={kind} choose={chooseWith(showSecondaryView)} />
-          <RunTools run={run} openBreaking={openBreaking} branches={false} />
+      <div className="stage-tools">
+        <div className="head-first">
+          <ViewTabs place="first" view={view} comparing={comparing} kind={kind} choose={chooseWith(showView)}>
+            {!isInRow && compareButton}
+            {wide && !comparing && (
+              <button
+                type="button"
+                className="quiet"
+                aria-pressed={two}
+                title={views.besideTitle}
+                onClick={() => toggleSplitView(run)}
+              >
+                <Icon name="columns" /> {views.beside}
+              </button>
+            )}
+          </ViewTabs>
+          {isInRow && compareButton}
+          {hasHistory && <HistoryTools run={run} />}
+          {!two && <RunTools run={run} openBreaking={openBreaking} />}
         </div>
-      )}
+        {two && (
+          <div className="head-second">
+            <ViewTabs place="second" view={beside} kind={kind} choose={chooseWith(showSecondaryView)} />
+            <RunTools run={run} openBreaking={openBreaking} />
+          </div>
+        )}
+      </div>
       {unsupported && (
-        <div className="follow-caption observer-banner" role="status">
+        <div className="follow-caption observer-banner stage-notice" role="status">
           <p>{whyUnsupported(unsupported, kind, views)}</p>
           <RoundButton icon="close" label={dismiss} onClick={dismissReason} />
         </div>

@@ -101,7 +101,7 @@ export function ViewTabs({ place, view, comparing, kind, choose, children }: Pro
           ))}
       </div>
       <button type="button" className="quiet more-views" aria-label={views.moreLabel} popoverTarget={id}>
-        {views.more} <Icon name="down" />
+        <span>{views.more}</span> <Icon name="down" />
       </button>
       {/* biome-ignore lint/a11y: the click comes from one of the menu's buttons, by mouse or by key. */}
       <div

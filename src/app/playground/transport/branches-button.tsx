@@ -1,5 +1,4 @@
 /** The button that opens the tree of a session's branches. */
-import './branches-button.css'
 import { useState } from 'react'
 import type { RunProps } from '../../../session/session.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
@@ -8,7 +7,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { BranchTree } from '../../../views/panel/branch-tree.tsx'
 import { useRun } from '../../../views/use-run.ts'
 
-/** Shows the current branch and opens the branch tree. */
+/** Opens the branch tree. The count means nothing to a newcomer, so it is only in the button's name. */
 export function BranchesButton({ run }: RunProps) {
   const { branches } = useMessages().recording
   const branch = useRun(run, (state) => state.branch)
@@ -18,13 +17,12 @@ export function BranchesButton({ run }: RunProps) {
     <>
       <button
         type="button"
-        className="quiet branches-button"
-        aria-label={branches.open(branch + 1, count)}
+        className="quiet round branches-button"
+        title={branches.heading}
         onClick={() => setOpen(true)}
       >
         <LazyIcon name="branch" />
-        <span className="word">{branches.open(branch + 1, count)}</span>
-        <span className="short">{branches.short(branch + 1, count)}</span>
+        <span className="unseen">{branches.open(branch + 1, count)}</span>
       </button>
       <Dialog heading={branches.heading} open={open} close={() => setOpen(false)}>
         <p className="hint branches-lead">{branches.lead}</p>

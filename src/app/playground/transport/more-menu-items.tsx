@@ -42,7 +42,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
     <>
       <button type="button" className="bare" onClick={() => run.player.play(true)}>
         {more.playBackward}
-        <kbd>J</kbd>
+        <kbd translate="no">J</kbd>
       </button>
       <button
         type="button"
@@ -51,7 +51,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
         onClick={() => void run.player.stepMessage(-1)}
       >
         {more.messageBack}
-        <kbd>[</kbd>
+        <kbd translate="no">[</kbd>
       </button>
       <div className="until">
         <label>
@@ -74,7 +74,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
           onClick={() => void run.player.runToEvent()}
         >
           {more.go}
-          <kbd>N</kbd>
+          <kbd translate="no">N</kbd>
         </button>
       </div>
       <fieldset className="clicker">
@@ -95,12 +95,12 @@ export function MoreMenuItems({ run, onRecording }: Props) {
       </fieldset>
       <button type="button" className="bare" onClick={() => togglePresenting(run)}>
         {more.present}
-        <kbd>P</kbd>
+        <kbd translate="no">P</kbd>
       </button>
       {!isInLesson && (
         <button type="button" className="bare" onClick={add}>
           {playlist.addToPlaylist}
-          <kbd>A</kbd>
+          <kbd translate="no">A</kbd>
         </button>
       )}
       {planned && (

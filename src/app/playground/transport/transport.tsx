@@ -27,12 +27,22 @@ interface BarProps extends RunProps {
   speedLabel(speed: number): string
   /** The rounds per second that the browser reaches, if it cannot keep up. */
   readonly reached?: number | null
-  /** The position and the timeline. */
+  readonly position: ReactNode
+  /** The timeline. */
   readonly children: ReactNode
 }
 
 /** The playback controls of any kind of recording. */
-export function TransportBar({ run, isHeld, back, buttons, speedLabel, reached = null, children }: BarProps) {
+export function TransportBar({
+  run,
+  isHeld,
+  back,
+  buttons,
+  speedLabel,
+  reached = null,
+  position,
+  children,
+}: BarProps) {
   const { transport } = useMessages()
   const { controls } = run
   const playing = useStore(controls.store, (state) => state.playing)
@@ -72,21 +82,24 @@ export function TransportBar({ run, isHeld, back, buttons, speedLabel, reached =
           </button>
           {buttons}
         </div>
-        <div className="pace">
-          <select
-            className="speed"
-            aria-label={transport.speed}
-            title={reached === null ? transport.speed : transport.reachedTitle(reached)}
-            value={controls.speeds.indexOf(speed)}
-            onChange={({ target }) => controls.setSpeed(controls.speeds[Number(target.value)] as number)}
-          >
-            {controls.speeds.map((each, i) => (
-              <option key={each} value={i}>
-                {speedLabel(each)}
-              </option>
-            ))}
-          </select>
-          {reached !== null && Number.isFinite(speed) && <small>{transport.reached(reached)}</small>}
+        <div className="readout">
+          {position}
+          <div className="pace">
+            <select
+              className="speed"
+              aria-label={transport.speed}
+              title={reached === null ? transport.speed : transport.reachedTitle(reached)}
+              value={controls.speeds.indexOf(speed)}
+              onChange={({ target }) => controls.setSpeed(controls.speeds[Number(target.value)] as number)}
+            >
+              {controls.speeds.map((each, i) => (
+                <option key={each} value={i}>
+                  {speedLabel(each)}
+                </option>
+              ))}
+            </select>
+            {reached !== null && Number.isFinite(speed) && <small>{transport.reached(reached)}</small>}
+          </div>
         </div>
         {children}
       </section>
@@ -113,6 +126,7 @@ export function Transport({ run }: RunProps) {
       }
       speedLabel={(rounds) => (Number.isFinite(rounds) ? transport.speedOf(rounds) : transport.fastest)}
       reached={reached}
+      position={<Position run={run} />}
       buttons={
         <>
           <button
@@ -122,12 +136,11 @@ export function Transport({ run }: RunProps) {
             disabled={isHeld}
             onClick={() => void run.player.nextRound()}
           >
-            <Icon name="step" />
             <span>{transport.step}</span>
           </button>
           <button
             type="button"
-            className="step"
+            className="step next-message"
             title={transport.nextMessageTitle}
             // It stays clickable, and then says why it does not work at this size.
             aria-disabled={!hasMessages || undefined}
@@ -142,7 +155,6 @@ export function Transport({ run }: RunProps) {
         </>
       }
     >
-      <Position run={run} />
       <Timeline run={run} />
     </TransportBar>
   )

@@ -8,7 +8,8 @@ export type ClusterEvent =
       readonly reason: number
     })
   | (Staged & { readonly kind: 'froze'; readonly tick: number; readonly node: number })
-  | { readonly kind: 'up'; readonly tick: number; readonly node: number }
+  /** `isFirst` marks a node's first start. Like `tied`, it is set only for the page's own log. */
+  | { readonly kind: 'up'; readonly tick: number; readonly node: number; readonly isFirst?: true }
   | { readonly kind: 'goes-on'; readonly tick: number; readonly node: number }
   /** The first observer to detect that a node is down or paused. */
   | (Judged & Staged & Tied & { readonly kind: 'first-noticed' })

@@ -22,7 +22,7 @@ export const CodeLine = memo(function CodeLine(props: Props) {
       <button type="button" className="line-number" aria-label={label} tabIndex={isTabStop ? 0 : -1}>
         {number}
       </button>
-      <code>
+      <code translate="no">
         <HighlightedCode text={text.slice(0, from)} />
         {to > from && (
           <mark>

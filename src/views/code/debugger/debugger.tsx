@@ -127,11 +127,13 @@ function StepSummary({ text, followed, at, next }: StepSummaryProps) {
   return (
     <div className="code-step-summary" aria-live="polite">
       <h2>{codeView.lineOf(step.line, step.routine)}</h2>
-      <code className="unseen">{text.slice(step.start, step.end)}</code>
+      <code translate="no" className="unseen">
+        {text.slice(step.start, step.end)}
+      </code>
       <ul>
         {assigned.map(({ path, value }) => (
           <li key={path}>
-            <code>
+            <code translate="no">
               {path} = <b>{formatScriptValue(value, path, messages)}</b>
             </code>
           </li>

@@ -160,7 +160,7 @@ function GoListing({ part: { scriptFunction, lines, bugs } }: { readonly part: O
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change.
           <li key={line} className={bug ? 'buggy' : undefined}>
-            <code>
+            <code translate="no">
               <HighlightedCode text={text} />
             </code>
             {bug && <p>{codeView.bugs[bug.what]}</p>}

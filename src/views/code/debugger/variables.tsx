@@ -50,7 +50,7 @@ function VariableList({ heading, names, changes }: VariableListProps) {
         {single.map(({ name, value }) => (
           <div key={name} className={changes.some(({ path }) => path === name) ? 'changed' : undefined}>
             <dt>
-              <code>{name}</code>
+              <code translate="no">{name}</code>
             </dt>
             <dd className="figure">{formatScriptValue(value, name, messages)}</dd>
           </div>
@@ -94,7 +94,7 @@ function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
           <th scope="col">{messages.codeView.member}</th>
           {tables.map(({ name }) => (
             <th key={name} scope="col" className="figure">
-              <code>{name}</code>
+              <code translate="no">{name}</code>
             </th>
           ))}
         </tr>
@@ -104,8 +104,8 @@ function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
           const names = pointed.filter(({ value }) => value === member).map(({ name }) => name)
           return (
             <tr key={nodeName(member)} className={names.length > 0 ? 'current-member' : undefined}>
-              <th scope="row">
-                {nodeName(member)} {names.length > 0 && <code>{names.join(', ')}</code>}
+              <th scope="row" translate="no">
+                {nodeName(member)} {names.length > 0 && <code translate="no">{names.join(', ')}</code>}
               </th>
               {tables.map(({ name, value }) => {
                 const path = `${name}[${member}]`

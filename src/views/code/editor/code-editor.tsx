@@ -82,7 +82,7 @@ export function CodeEditor(props: Props) {
     }),
     [view],
   )
-  return <div ref={host} className="code-editor" data-text-input />
+  return <div ref={host} className="code-editor" translate="no" data-text-input />
 }
 
 /**

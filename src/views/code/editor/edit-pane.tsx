@@ -146,7 +146,7 @@ function ApiReference({ kinds }: { readonly kinds: readonly string[] }) {
         {Object.entries(codeNames).map(([name, entry]) => (
           <div key={name}>
             <dt>
-              <code>{entry.written}</code>
+              <code translate="no">{entry.written}</code>
             </dt>
             <dd>{entry.means}</dd>
           </div>

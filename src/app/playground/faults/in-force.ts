@@ -1,0 +1,80 @@
+/** Lists the faults in force at the cursor, each with the way to end it and no other. */
+import type { Messages } from '../../../locales/index.ts'
+import { actionLabel, lookUpLabel } from '../../../locales/label.ts'
+import type { Run } from '../../../session/session.ts'
+import type { ActiveFault } from '../../../sim/core/active-fault.ts'
+import type { Action } from '../../../sim/core/scenario.ts'
+import { NETWORK_FAULT_TYPES } from '../../../sim/faults/network.ts'
+import { hasNotJoined } from '../../../sim/trace/queries/detection.ts'
+import { exitReasonKey, runTimeBase } from '../../../views/actual-state.ts'
+
+export interface FaultInForce {
+  readonly key: string
+  readonly text: string
+  /** For a row that has no room for the text. */
+  readonly brief?: string
+  /** The label of the button that ends it. */
+  readonly remedy: string
+  end(): Promise<unknown>
+}
+
+export function faultsInForce(run: Run, t: Messages): readonly FaultInForce[] {
+  return [...stoppedNodes(run, t), ...lastingFaults(run, t)]
+}
+
+/** The frame says who is down, since a process can also crash or quit by itself. */
+function stoppedNodes(run: Run, { transport, ends, acting }: Messages): FaultInForce[] {
+  const { frame } = run
+  const { restart, resume } = acting.inForce
+  const faults: FaultInForce[] = []
+  for (let node = 0; node < frame.nodes; node++) {
+    const key = `node ${node}`
+    if (frame.frozen[node] === 1)
+      faults.push({
+        key,
+        text: transport.froze(node),
+        remedy: resume,
+        end: () => run.inject({ kind: 'thaw', node }),
+      })
+    else if (frame.up[node] !== 1 && !hasNotJoined(frame, node) && frame.tick > 0) {
+      const text = transport.ended(node, ends[exitReasonKey(frame.reason[node] as number)])
+      faults.push({ key, text, remedy: restart, end: () => run.inject({ kind: 'restart', node }) })
+    }
+  }
+  return faults
+}
+
+/** Ends one fault by setting its duration. The actions of its tick are rewritten with it, to keep their order. */
+function endNow(run: Run, action: Action): Promise<unknown> {
+  const ended = { ...action, forTicks: Math.ceil(run.frame.tick) - action.at }
+  const together = run.store.get().scenario.actions.filter(({ at }) => at === action.at)
+  return run.revise(together.map((old) => ({ old, next: old === action ? ended : old })))
+}
+
+/** Faults of the network, of a clock or of a node's speed. */
+function lastingFaults(run: Run, t: Messages): FaultInForce[] {
+  const { tick } = run.frame
+  const words = t.acting.inForce
+  const active = run.schedule.activeFaults.filter(({ from, until }) => from < tick && tick < until)
+  const ofNetwork = active.filter(({ fault }) => NETWORK_FAULT_TYPES.has(fault.question))
+  const remedyOf = (one: ActiveFault): Pick<FaultInForce, 'remedy' | 'end'> | null => {
+    const { fault, action } = one
+    const { node } = action
+    if (fault.question === 'clock')
+      return { remedy: words.correct, end: () => run.inject({ kind: 'sync', node }) }
+    if (fault.question === 'pace' && fault.every(action) > 1)
+      return { remedy: words.speedUp, end: () => run.inject({ kind: 'slow', node, every: 1 }) }
+    if (!ofNetwork.includes(one)) return null
+    const healAll = () => run.inject({ kind: 'heal' })
+    if (ofNetwork.length === 1) return { remedy: words.heal, end: healAll }
+    // A swizzle spreads its cuts over its duration, so shortening it would change the past.
+    if (fault.kind === 'swizzle') return { remedy: words.healAll, end: healAll }
+    return { remedy: words.heal, end: () => endNow(run, action) }
+  }
+  return active.flatMap((one) => {
+    const remedy = remedyOf(one)
+    const text = actionLabel(t.faultMessages, one.action, runTimeBase(run))
+    const brief = 'node' in one.action ? text : lookUpLabel(t.faults, one.fault.kind)
+    return remedy ? { key: `fault ${one.key}`, text, brief, ...remedy } : []
+  })
+}

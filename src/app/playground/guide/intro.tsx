@@ -1,0 +1,50 @@
+/** The side panel's account of the run's protocol, and its pointer to the lessons. */
+import './intro.css'
+import type { RunProps } from '../../../session/session.ts'
+import { satisfiesParameters } from '../../../sim/core/parameter.ts'
+import type { Scenario } from '../../../sim/core/scenario.ts'
+import { suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
+import { SWIM_PARAMETERS } from '../../../sim/protocols/swim/settings.ts'
+import { lazy } from '../../../ui/lazy.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { useRun } from '../../../views/use-run.ts'
+import { completedLessons } from '../../lessons/progress.ts'
+import { openLesson } from '../../route.ts'
+
+const NextSteps = lazy(async () => (await import('../../lessons/next-steps.tsx')).NextSteps)
+
+/** The lesson suggested to new users. */
+const FIRST_LESSON = 'rumour'
+
+function timeoutMsOf({ nodes, params }: Scenario): number {
+  const { tFailMs, nodeTimeoutMs = 0 } = params
+  return satisfiesParameters(params, SWIM_PARAMETERS)
+    ? suspicionBounds(nodes, params).minMs
+    : Number(tFailMs ?? nodeTimeoutMs)
+}
+
+/** Says what the protocol does each round and how it detects a failure. A custom script may do anything. */
+export function Intro({ run }: RunProps) {
+  const { intro, format } = useMessages()
+  const scenario = useRun(run, (state) => state.scenario)
+  const account = intro.accounts[scenario.protocol]
+  if (!account || scenario.code) return null
+  return (
+    <section className="intro">
+      <h2>{intro.heading}</h2>
+      <p>{account(scenario.params, format.duration(timeoutMsOf(scenario)))}</p>
+    </section>
+  )
+}
+
+/** Offers the first lesson, or the next one to a user who has begun the course. */
+export function LessonOffer() {
+  const { intro } = useMessages()
+  if (completedLessons().size > 0) return <NextSteps learn={openLesson} />
+  return (
+    <button type="button" className="first-lesson" onClick={() => openLesson(FIRST_LESSON)}>
+      <span>{intro.newHere}</span>
+      <strong>{intro.lesson}</strong>
+    </button>
+  )
+}

@@ -1,0 +1,91 @@
+/** The side panel of a simulated run: how the protocol works, one node's member list, the status and the events. */
+import type { RunProps } from '../../session/session.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { lazy } from '../../ui/lazy.tsx'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { useStore } from '../../ui/use-store.ts'
+import { EventLogSection } from '../../views/events/event-log.tsx'
+import { Legend } from '../../views/legend/legend.tsx'
+import { focusMember } from '../../views/lists/focus.ts'
+import { ClusterSummary } from '../../views/panel/cluster-summary.tsx'
+import { MemberEntries } from '../../views/panel/member-entries.tsx'
+import { SampleStatus } from '../../views/panel/sample-summary.tsx'
+import { useRefresh } from '../../views/use-refresh.ts'
+import { useRun, useViewState } from '../../views/use-run.ts'
+import { PLAYLIST, route } from '../route.ts'
+import { Guide } from './guide/guide.tsx'
+import { Intro, LessonOffer } from './guide/intro.tsx'
+import { NodeList, NodePanel } from './node/node-panel.tsx'
+import { HistoryTools } from './stage/run-tools.tsx'
+
+const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
+const PlaylistEditor = lazy(
+  async () => (await import('../lessons/custom/playlist-editor.tsx')).PlaylistEditor,
+)
+
+interface Props extends RunProps {
+  readonly guided: boolean
+  endGuide(): void
+}
+
+export function RunPanel({ run, guided, endGuide }: Props) {
+  const selected = useViewState(run, (viewState) => viewState.selected)
+  const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
+  const hasScript = useRun(run, ({ scenario }) => scenario.code !== undefined)
+  const isLargeCluster = useRun(run, (state) => state.kind === 'samples')
+  // The prompts name the playback controls.
+  const canGuide = useViewState(run, ({ present, hide }) => !present && !hide.includes('playback'))
+  const isEditing = useStore(route, ({ at }) => at === PLAYLIST)
+  const isNarrow = useMedia(NARROW)
+  const intro = !isEditing && <Intro run={run} />
+  const status = isLargeCluster && <SampleStatus run={run} />
+  return (
+    <div className="run-panel">
+      {isEditing && <PlaylistEditor run={run} />}
+      {!isNarrow && intro}
+      {guided && canGuide && !isEditing && <Guide run={run} close={endGuide} />}
+      {hasScript && <ScriptPanel run={run} />}
+      {selected !== null && (
+        <NodePanel key={selected} run={run} node={selected}>
+          {status}
+        </NodePanel>
+      )}
+      {/* A phone's sheet starts low, so what there is to do comes before what there is to read. */}
+      {isNarrow && intro}
+      {selected === null && status}
+      <DefaultList run={run} />
+      <ClusterSummary run={run} />
+      {isNew && !guided && !isEditing && <LessonOffer />}
+      <EventLogSection run={run} />
+      <FailedFocus run={run} />
+      <Legend run={run} />
+      {isNarrow && <HistoryTools run={run} />}
+    </div>
+  )
+}
+
+/**
+ * Shows a member list when no node that has one is selected: that of the first node other than the focus member, whose
+ * own entry would say nothing. A large cluster records a whole list only for the selected node.
+ */
+function DefaultList({ run }: RunProps) {
+  useRefresh(run)
+  const selected = useViewState(run, (viewState) => viewState.selected)
+  const { up } = run.frame
+  if (run.samples || (selected !== null && up[selected] === 1)) return null
+  const focus = focusMember(run)
+  const other = up.findIndex((isUp, node) => isUp === 1 && node !== focus)
+  return (
+    <section className="node-list">
+      <NodeList run={run} node={other < 0 ? focus : other} />
+    </section>
+  )
+}
+
+/** What the survivors hold for a focus member that has failed. A selected node's own panel says that itself. */
+function FailedFocus({ run }: RunProps) {
+  useRefresh(run)
+  const focus = focusMember(run)
+  const isShown = !isRunning(run.frame, focus) && focus !== run.viewState.get().selected
+  return isShown ? <MemberEntries run={run} member={focus} level={2} /> : null
+}

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { faultsInForce } from '../../../../src/app/playground/faults/in-force.ts'
+import { enLazy } from '../../../../src/locales/en-lazy.ts'
+import { drawAt, openLocalRun } from '../../../support/open-run.ts'
+import { scenarioOf } from '../../../support/play.ts'
+
+const actions = [
+  { kind: 'kill', node: 1 },
+  { kind: 'freeze', node: 2, forTicks: 0 },
+  { kind: 'offset', node: 3, aheadMs: 500 },
+  { kind: 'slow', node: 4, every: 3 },
+  { kind: 'partition', members: '0-2' },
+  { kind: 'loss', percent: 20 },
+].map((action) => ({ at: 20, ...action }))
+
+test('each fault is listed once it has begun, and its button ends it and no other, leaving the past as it was', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 6, actions }))
+  const listed = () => faultsInForce(run, enLazy)
+  await drawAt(run, 20)
+  expect(listed()).toEqual([])
+  await drawAt(run, 40)
+  const past = [2, 3].map((round) => run.trace.wordsOf(round).slice())
+  expect(listed().map(({ remedy }) => remedy)).toEqual([
+    'Restart',
+    'Resume',
+    'Correct',
+    'Full speed',
+    'Heal',
+    'Heal',
+  ])
+  for (let tick = 50; listed().length > 0; tick += 10) {
+    const [first, ...rest] = listed()
+    await first?.end()
+    await drawAt(run, tick)
+    expect(listed().map(({ text }) => text)).toEqual(rest.map(({ text }) => text))
+  }
+  expect([2, 3].map((round) => run.trace.wordsOf(round))).toEqual(past)
+  expect(run.store.get().branches).toHaveLength(1)
+})
+
+test('a node that has yet to join is no fault', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 4, actions: [{ at: 90, kind: 'join', node: 3, through: 0 }] }))
+  await drawAt(run, 20)
+  expect(faultsInForce(run, enLazy)).toEqual([])
+})

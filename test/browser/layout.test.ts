@@ -1,0 +1,83 @@
+/** How much of the window the picture has, and that nothing resizes it or moves a control. */
+import { showPage } from './controls.ts'
+import { call, expect, openPage, type Page, test } from './fixture.ts'
+
+const boxOf = (page: Page, selector: string) => page.locator(selector).boundingBox()
+
+async function graphShare(page: Page): Promise<number> {
+  const graph = await boxOf(page, '#view-graph')
+  const window = page.viewportSize()
+  return graph && window ? (graph.width * graph.height) / (window.width * window.height) : 0
+}
+
+const FIXED = ['#view-graph', '#tab-matrix', '.break-button', '.next-round', '.sizes', '.timeline-place']
+
+for (const [width, height, share] of [
+  [1440, 900, 0.58],
+  [1366, 768, 0.55],
+  [390, 844, 0.55],
+] as const)
+  test(`at ${width}×${height} the graph has the window, and a first visit moves nothing`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height })
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await openPage(page, '/')
+    await expect(page.locator('.guide')).toContainText('Press Next round')
+    expect(await graphShare(page)).toBeGreaterThanOrEqual(share)
+    const boxes = () => Promise.all(FIXED.map((selector) => boxOf(page, selector)))
+    const first = await boxes()
+    const expectStill = async (prompt: string): Promise<void> => {
+      await expect(page.locator('.guide')).toContainText(prompt)
+      expect(await boxes()).toEqual(first)
+    }
+    await call(page, 'step', 8)
+    await expectStill('select one')
+    await page.locator('[data-node="4"]').click()
+    await expectStill('Kill n4')
+    await page.getByRole('button', { name: 'Kill n4', exact: true }).click()
+    await expectStill('timestamp has stopped')
+    await call(page, 'step', 10)
+    await expectStill('all marked n4 stale')
+    await page.getByRole('button', { name: '5 nodes', exact: true }).click()
+    await expect(page.locator('.toast')).toBeVisible()
+    await expectStill('Press Next round')
+    if (width < 700) await page.locator('.page-menu-button').click()
+    await showPage(page, 'lessons')
+    await expect(page.locator('.toast')).toHaveCount(0)
+  })
+
+test('in a lesson on a phone the graph has 40% of the window, before and after the answer', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  for (const at of ['1-ask', '1-reveal']) {
+    await page.goto(`/?lesson=rumour&at=${at}`)
+    await expect(page.locator('.lesson-foot')).toBeVisible()
+    expect(await graphShare(page)).toBeGreaterThanOrEqual(0.4)
+  }
+})
+
+test('a partition is healed with one click beside the button that caused it', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'act', { kind: 'partition', members: '0-5' })
+  await call(page, 'step', 2)
+  const faults = page.getByRole('list', { name: 'Faults in force' })
+  await expect(faults.getByRole('listitem')).toHaveText([/^Partition/])
+  await faults.getByRole('button', { name: 'Heal' }).click()
+  await expect(faults).toHaveCount(0)
+  await expect(page.locator('.event-log')).toContainText('Heal')
+})
+
+test('the legend has at most five entries, and the rest behind a button', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'act', { kind: 'kill', node: 4 })
+  await call(page, 'step', 30)
+  const entries = page.locator('.stage-foot').getByRole('listitem')
+  const more = page.getByRole('button', { name: 'More symbols' })
+  await expect(more).toBeVisible()
+  const shown = await entries.count()
+  expect(shown).toBeLessThanOrEqual(5)
+  await more.click()
+  expect(await entries.count()).toBeGreaterThan(shown)
+})
