@@ -5,7 +5,8 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 const sample = (name: string): Buffer => readFileSync(inProject(`test/formats/samples/${name}.json`))
 const release = JSON.parse(readFileSync(inProject('test/published/release-03e52e71.json'), 'utf8'))
 
-const drop = (page: Page, content: Buffer | string): Promise<boolean> =>
+/** Returns false if the page took the file. */
+const dispatchDrop = (page: Page, content: Buffer | string): Promise<boolean> =>
   page.evaluate(
     (bytes) => {
       const dataTransfer = new DataTransfer()
@@ -14,6 +15,10 @@ const drop = (page: Page, content: Buffer | string): Promise<boolean> =>
     },
     [...Buffer.from(content)],
   )
+
+/** Drops a file once the page listens for it, which is a moment after it has opened. */
+const drop = (page: Page, content: Buffer | string): Promise<void> =>
+  expect.poll(() => dispatchDrop(page, content)).toBe(false)
 
 test('a wrong lesson names its question and keeps the run, and one in Windows-1252 opens', async ({
   page,
