@@ -3,7 +3,11 @@ import { findBrowser, findHeadlessShell } from './scripts/browser.mjs'
 import { QUIET_ARGS } from './scripts/browser-args.mjs'
 
 const browser = { executablePath: findBrowser(), args: QUIET_ARGS }
-const headlessShell = { ...browser, executablePath: findHeadlessShell() ?? browser.executablePath }
+const headlessShell = {
+  executablePath: findHeadlessShell() ?? browser.executablePath,
+  // See test/browser/shared-context.ts.
+  args: [...QUIET_ARGS, '--process-per-site'],
+}
 
 /**
  * The tests of how the page is shipped. They run one at a time because several build the single-file page into the same
@@ -12,7 +16,7 @@ const headlessShell = { ...browser, executablePath: findHeadlessShell() ?? brows
 const DISTRIBUTION = /(embed|offline|one-file|scorm)\.test\.ts$/
 
 // `npm test` runs the tests tagged @smoke; `npm run test:full` runs the others.
-export default defineConfig({
+export default defineConfig<{ sharesContext: boolean }>({
   testDir: 'test/browser',
   testMatch: '**/*.test.ts',
   reporter: 'list',
@@ -38,6 +42,6 @@ export default defineConfig({
   },
   projects: [
     { name: 'distribution', testMatch: DISTRIBUTION, workers: 1, use: { launchOptions: browser } },
-    { name: 'page', testIgnore: DISTRIBUTION, use: { launchOptions: headlessShell } },
+    { name: 'page', testIgnore: DISTRIBUTION, use: { launchOptions: headlessShell, sharesContext: true } },
   ],
 })

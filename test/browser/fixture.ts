@@ -1,6 +1,7 @@
-import { test as base, type ConsoleMessage, expect, type Page } from '@playwright/test'
+import { type ConsoleMessage, expect, type Page, type WebError } from '@playwright/test'
 import type { Playground } from '../../src/app/api/api.ts'
 import { some } from '../support/some.ts'
+import { test as base } from './shared-context.ts'
 
 declare global {
   interface Window {
@@ -27,7 +28,7 @@ export const test = base.extend<{ readonly watched: undefined }>({
   watched: [
     async ({ context }, use) => {
       const errors: string[] = []
-      await context.addInitScript(() => {
+      const script = await context.addInitScript(() => {
         // A popup keeps the window of its initial blank document, where this script has already run.
         if (Object.hasOwn(window, 'violations')) return
         const violations: string[] = []
@@ -36,12 +37,15 @@ export const test = base.extend<{ readonly watched: undefined }>({
           violations.push(`${violatedDirective} ${blockedURI}`),
         )
       })
-      context.on('console', (message) => {
+      const onConsole = (message: ConsoleMessage): void => {
         if (isConsoleProblem(message)) errors.push(message.text())
-      })
-      context.on('weberror', (error) => errors.push(String(error.error())))
+      }
+      const onError = (error: WebError): void => void errors.push(String(error.error()))
+      context.on('console', onConsole).on('weberror', onError)
       await use(undefined)
       for (const page of context.pages()) errors.push(...(await page.evaluate(() => window.violations ?? [])))
+      context.off('console', onConsole).off('weberror', onError)
+      await script.dispose()
       context.pages().forEach(letRoutesGo)
       expect(errors).toEqual([])
     },
