@@ -66,7 +66,7 @@ export const en: LessonText = {
     pointAt: [
       'The message’s card, and n0’s estimate, which does not move when it sends.',
       'The weights, which keep changing after the estimates have stopped.',
-      'The line under the graph: the estimates agree, but not with the true mean, and no node lights up.',
+      'The line under the graph: the estimates agree, but not with the true mean, and no node turns fully purple.',
     ],
   },
 }

@@ -19,16 +19,20 @@ export interface Cluster {
   readonly size: number
   /** Another recording has other members. */
   readonly recording: object
-  /** Changes whenever the beliefs or their ages may have. Compare it item by item. */
+  /** Its items change whenever the recording, the states, the beliefs or their ages may have. */
   readonly moment: readonly unknown[]
   /** The cursor's position in rounds, or in events. */
   readonly position: number
+  /** `stepping` while the picture moves towards a cursor that stands still. */
+  readonly motion: 'playing' | 'stepping' | 'still'
   /** Whether the beliefs about every member are known, and not only those about the focus member. */
   readonly hasAllPairs: boolean
   /** Whether the user can inject faults, which is not so in the past of a real cluster. */
   readonly takesFaults: boolean
   /** Whether names are as short as "n12", so that they fit inside a node. */
   readonly hasShortNames: boolean
+  /** The accessible name of a picture of it. */
+  readonly label: string
   /** The members, in the order of their names. */
   readonly order: readonly number[]
   readonly focus: number
@@ -72,7 +76,10 @@ export interface Cluster {
   caption(): string
 }
 
-/** Caches what follows from the beliefs alone, which the graph draws on many frames as its nodes glide. */
+/**
+ * Caches what follows from the beliefs alone, which the graph draws on many frames as its nodes glide. The key is
+ * the `moment` array itself, which the renderer reuses for as long as its items are the same.
+ */
 export function perMoment<Value>(read: (cluster: Cluster) => Value): (cluster: Cluster) => Value {
   const known = new WeakMap<Cluster['moment'], Value>()
   return (cluster) => {

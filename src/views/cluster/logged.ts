@@ -12,7 +12,7 @@ import { type Accusation, type ActualState, type Cluster, WHOLE_NETWORK } from '
 export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: Messages): Cluster | null {
   if (replay === null) return null
   const { frame, order, shortNames, states } = replay
-  const { count, selected } = replay.store.get()
+  const { count, selected, playing } = replay.store.get()
   const focus = replay.focus ?? order[0] ?? 0
   const name = (member: number): string => shortNames[member] ?? ''
   const belief = (observer: number, member: number): number => drawnBelief(frame.belief(observer, member))
@@ -36,7 +36,10 @@ export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: Messages):
   return {
     size: order.length,
     recording: replay,
-    moment: [count, focus],
+    // A pause begins and ends between two events.
+    moment: [replay, count, focus, [...states].join()],
+    motion: playing ? 'playing' : 'still',
+    label: t.replay.heading(frame.observers.length),
     position: count,
     hasAllPairs: true,
     takesFaults: false,

@@ -11,7 +11,14 @@ import { describeActualState, nodeBadges, runTimeBase } from '../actual-state.ts
 import { idsUpTo } from '../lists/member-lists.ts'
 import { type DialCircle, type Gauge, LIMIT } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { type ActualState, type Badge, type Network, type Spread, WHOLE_NETWORK } from './cluster.ts'
+import {
+  type ActualState,
+  type Badge,
+  type Cluster,
+  type Network,
+  type Spread,
+  WHOLE_NETWORK,
+} from './cluster.ts'
 
 export function simulatedParts(run: Run, t: Messages) {
   const { frame, protocol, viewState } = run
@@ -19,6 +26,8 @@ export function simulatedParts(run: Run, t: Messages) {
     size: frame.nodes,
     recording: run.trace,
     position: run.shownTick / run.trace.ticksPerRound,
+    motion: motionOf(run),
+    label: t.graph.label,
     takesFaults: true,
     hasShortNames: true,
     order: idsUpTo(frame.nodes),
@@ -40,6 +49,12 @@ export function simulatedParts(run: Run, t: Messages) {
       return badges
     },
   }
+}
+
+function motionOf({ player, shownTick }: Run): Cluster['motion'] {
+  const { playing, cursorTick } = player.store.get()
+  if (playing) return 'playing'
+  return cursorTick === shownTick ? 'still' : 'stepping'
 }
 
 function actualState({ up, frozen, reason }: Frame, node: number): ActualState {

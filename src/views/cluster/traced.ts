@@ -47,7 +47,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
 
   return {
     ...simulatedParts(run, t),
-    moment: [frame.tick, trace.wordsOf(round), run.schedule, run.details.version, focus, followed],
+    moment: [trace, frame.tick, trace.wordsOf(round), run.schedule, run.details.version, focus, followed],
     hasAllPairs: true,
     focus,
     belief,
@@ -85,6 +85,8 @@ function spreadOf(origin: number, { infections }: FollowedSpread, ticksPerRound:
 function describeNode(run: Run, node: number, t: Messages): string {
   const { observer } = run.viewState.get()
   const name = nodeName(node)
+  // A tooltip may still be about the cluster before this one.
+  if (node >= run.frame.nodes) return name
   if (observer !== null && node !== observer)
     return `${name}: ${describeCell(run, { observer, subject: node }, t)}`
   const opinions = beliefCountsOf(run.frame, node)

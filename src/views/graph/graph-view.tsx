@@ -23,12 +23,12 @@ import { readTracedCluster } from '../cluster/traced.ts'
 import { ComparedRunContext } from '../compared-run.ts'
 import { usePartitionDraft } from '../partition-draft.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { usePlayer, useViewState } from '../use-run.ts'
+import { useViewState } from '../use-run.ts'
 import { nodeInDirection } from './arrow-navigation.ts'
 import { Caption } from './caption.tsx'
 import { GraphFoot } from './graph-foot.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
-import { MAX_LINKED } from './layout/by-age.ts'
+import { MAX_LINKED } from './layout/links.ts'
 import { NodeButton } from './node-button.tsx'
 import { PartitionLayer } from './partition-layer.tsx'
 import { offerSlot } from './slot.ts'
@@ -49,7 +49,6 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
   const t = useMessages()
   useRefresh(run)
   useViewState(run, (viewState) => viewState)
-  const isPlaying = usePlayer(run, (state) => state.playing)
   const cluster = read(run, t)
   const { size = 0, selected = null } = cluster ?? {}
   const stage = useRef<HTMLDivElement>(null)
@@ -79,11 +78,15 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
   useEffect(() => {
     if (isDense && selected !== null) reach(selected)
   }, [isDense, selected, reach])
-  // A button that React has just made, or given to another node, is not in its place yet.
+  const isWalking = useRef(false)
+  // A button that React has just made is not in its place yet, and may be the one that an arrow key went to.
   useLayoutEffect(() => {
     const input = renderer.current?.input
     const buttons = stage.current?.querySelectorAll<HTMLElement>('.graph-node') ?? []
-    for (const button of buttons) if (input && (isDense || !button.style.width)) placeButton(button, input)
+    for (const button of buttons) if (input && !button.style.width) placeButton(button, input)
+    if (isWalking.current)
+      stage.current?.querySelector<HTMLElement>(`[data-node="${stop}"]`)?.focus({ preventScroll: true })
+    isWalking.current = false
   })
   const walk = (event: KeyboardEvent): void => {
     const isPlain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey
@@ -92,11 +95,11 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
     event.preventDefault()
     const next = nodeInDirection(renderer.current?.input?.places ?? [], stop, event.key)
     if (next === null) return
+    isWalking.current = true
     reach(next)
-    stage.current?.querySelector<HTMLElement>(`[data-node="${next}"]`)?.focus({ preventScroll: true })
   }
 
-  const isBusy = isPlaying && size > MAX_DESCRIBED_NODES
+  const isBusy = cluster?.motion === 'playing' && size > MAX_DESCRIBED_NODES
   const caption: ReactNode = cluster?.lists ? (
     <Caption run={run} />
   ) : (
@@ -109,7 +112,7 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
         className={zoom.isZoomed ? 'graph zoomed' : 'graph'}
         ref={stage}
         role="group"
-        aria-label={t.graph.label}
+        aria-label={cluster?.label ?? t.graph.label}
         data-recording={run.kind}
         onKeyDown={walk}
         {...pointer}
@@ -122,8 +125,7 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
         {cluster &&
           (isDense ? [stop] : cluster.order).map((node) => (
             <NodeButton
-              // The one button of a large cluster keeps the keyboard's focus as it moves.
-              key={isDense ? 'stop' : node}
+              key={node}
               node={node}
               label={isBusy && node !== stop ? cluster.name(node) : cluster.describe(node)}
               selected={selected === node}

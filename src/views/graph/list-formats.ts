@@ -9,6 +9,8 @@ import { type TableFormat, tableFormat } from './tables/table.ts'
 
 export interface ListFormats extends FitOptions {
   readonly table: TableFormat | null
+  /** The nodes that have room only for a note. */
+  readonly gone: readonly number[]
 }
 
 export const NUMBER_SIZE = 13
@@ -37,18 +39,18 @@ export function listFormats(
     priority: cluster.hasShortNames ? order : [...first, ...order.filter((node) => !first.includes(node))],
   }
   // The other layouts are about one entry, and change shape too often for whole lists.
-  if (lists === null || isWord || layoutName !== 'links') return { ...options, table: null }
+  if (lists === null || isWord || layoutName !== 'links') return { ...options, table: null, gone: [] }
 
   /** A node keeps the room for its list until it has been given up, so that a kill itself moves nothing. */
   const isGone = (node: number): boolean => {
     const own = layout.links.filter(({ a, b }) => a === node || b === node)
-    return lists.frame.up[node] !== 1 && own.some(({ bond }) => bond === 0) && own.every(({ bond }) => !bond)
+    return own.some(({ bond }) => bond === 0) && own.every(({ bond }) => !bond)
   }
-  const gone = new Set(order.filter((node) => lists.frame.up[node] !== 1 && isGone(node)))
-  const sized = (size: Size) => (node: number) => (gone.has(node) ? NOTE_SIZE : size)
+  const gone = order.filter((node) => lists.frame.up[node] !== 1 && isGone(node))
+  const sized = (size: Size) => (node: number) => (gone.includes(node) ? NOTE_SIZE : size)
   const table = tableFormat(lists, (0.9 * viewport.room.height) / viewport.textScale)
   const strip = stripSize(lists)
   if (strip) levels.unshift({ level: 'strip', sizeOf: sized(strip) })
   levels.unshift({ level: 'table', sizeOf: sized(table.size) })
-  return { ...options, table }
+  return { ...options, table, gone }
 }

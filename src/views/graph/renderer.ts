@@ -89,9 +89,14 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
     clearCanvas(context)
     paintScene(context, scene, palette, density)
   }
-  const throttled = (cluster: Cluster, isPlaying: boolean, nowMs: number): Cluster => {
-    const isTooSoon = isPlaying && cluster.size > MAX_FULLY_LINKED && nowMs - lastRead.atMs < READ_INTERVAL_MS
-    if (!isTooSoon && !areSame(cluster.moment, lastRead.moment))
+  /** Keeps the last moment while nothing has changed, and for a while after that in a larger cluster that plays. */
+  const throttled = (cluster: Cluster, nowMs: number): Cluster => {
+    const isBusy = cluster.motion === 'playing' && cluster.size > MAX_FULLY_LINKED
+    const waits =
+      isBusy &&
+      cluster.recording === drawn?.input.cluster.recording &&
+      nowMs - lastRead.atMs < READ_INTERVAL_MS
+    if (!waits && !areSame(cluster.moment, lastRead.moment))
       lastRead = { moment: cluster.moment, atMs: nowMs }
     return { ...cluster, moment: lastRead.moment }
   }
@@ -119,26 +124,16 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
       const nowMs = performance.now()
       const elapsedMs = glides && drawn ? Math.min(nowMs - lastMs, MAX_FRAME_MS) : AT_ONCE
       lastMs = nowMs
-      const settings = [
-        viewport,
-        palette,
-        pointed,
-        page.t,
-        page.compared && page,
-        page.sideA,
-        run.viewState.get(),
-      ]
-      const now = [...settings, ...sourcesOf(run), forgets]
-      if (viewport === null || (stage.isAtRest && areSame(now, sources))) return
+      const settings = [viewport, palette, pointed, page, run.viewState.get()]
+      const now = [...settings, ...clusterSources(run)]
+      if (viewport === null || (stage.isAtRest && !forgets && areSame(now, sources))) return
       const current = read(run, page.t)
       if (current === null) return
       sources = now
 
-      const { playing, cursorTick, lastMove } = run.player.store.get()
-      const cluster = throttled(current, playing, nowMs)
-      const isStill = !playing && cursorTick === run.shownTick
-      const jump = Math.abs(cluster.position - (drawn?.input.cluster.position ?? 0))
-      if ((!playing && jump > MAX_CONTINUOUS_ROUNDS) || (forgets && isStill)) stage.forget()
+      const cluster = throttled(current, nowMs)
+      const isStill = cluster.motion === 'still'
+      if (hasJumped(drawn?.input.cluster, cluster) || (forgets && isStill)) stage.forget()
       if (isStill) forgets = false
       const staging = stage.step(cluster, run.viewState.get().arrange, viewport, elapsedMs)
       const input = sceneInputOf(run, cluster, staging, { ...page, pointed })
@@ -146,15 +141,13 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
       messageCanvas.classList.toggle('on-top', areMessagesOnTop(input))
 
       // Laying out SVG text costs more than all the painting, so text that keeps changing is on the canvas.
-      const isBusy = playing || (cluster.size > MAX_FULLY_LINKED && !(isStill && stage.isAtRest))
-      // A message's card stands where the message is.
-      const hasCards = isStill || pointed?.kind === 'message'
-      const cursor = [hasCards && run.shownTick, playing || cursorTick, lastMove, cluster.selected]
-      const ofNodes = [...settings, ...cursor, cluster.moment, staging, isBusy]
+      const isMoving = !isStill || !stage.isAtRest
+      const paintsText = cluster.motion === 'playing' || (isMoving && cluster.size > MAX_FULLY_LINKED)
+      const ofNodes = [...settings, ...sceneSources(input), staging, paintsText]
       const scene = drawn && areSame(ofNodes, nodeSources) ? drawn.scene : graphScene(input)
       if (scene !== drawn?.scene) {
-        repaint(canvas, isBusy ? flattenScene(scene) : scene.shapes)
-        patchGroups(texts, isBusy ? [] : scene.groups)
+        repaint(canvas, paintsText ? flattenScene(scene) : scene.shapes)
+        patchGroups(texts, paintsText ? [] : scene.groups)
       }
       nodeSources = ofNodes
       drawn = { input, scene }
@@ -201,7 +194,7 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
 }
 
 /** Everything that a cluster is read from. An action in the past rewrites a round's words. */
-function sourcesOf(run: Run): readonly unknown[] {
+function clusterSources(run: Run): readonly unknown[] {
   const { trace, shownTick, details, samples, replay } = run
   const words = trace.wordsOf(Math.floor(shownTick / trace.ticksPerRound))
   const stores = [run.store, run.player.store].map((store) => store.get())
@@ -214,4 +207,17 @@ function sourcesOf(run: Run): readonly unknown[] {
     samples?.current,
     replay?.store.get(),
   ]
+}
+
+/** What the nodes' scene shows of a cluster. Unlike the messages, it changes only a few times a round. */
+function sceneSources({ cluster, pointed }: SceneInput): readonly unknown[] {
+  const { moment, selected, merge, motion, position } = cluster
+  // A card stands where its message is.
+  const hasCards = motion === 'still' || pointed?.kind === 'message'
+  return [moment, selected, merge?.flight.from, merge?.flight.seq, hasCards ? position : null]
+}
+
+function hasJumped(before: Cluster | undefined, now: Cluster): boolean {
+  const distance = Math.abs(now.position - (before?.position ?? 0))
+  return now.motion !== 'playing' && distance > MAX_CONTINUOUS_ROUNDS
 }

@@ -31,8 +31,6 @@ export interface SceneInput extends Staging, SceneContext {
   readonly messages: readonly ShownMessage[]
   /** By kind of message. */
   readonly kinds: readonly { readonly name: string; readonly arrow: Arrow }[]
-  /** Whether the cursor stands still, so that a message's content can be read. */
-  readonly isStill: boolean
 }
 
 /** More messages than this cannot be told apart. */
@@ -48,7 +46,6 @@ export function sceneInputOf(
 ): SceneInput {
   const { protocol, schedule } = run
   const { observer, pair, muted: hidden } = run.viewState.get()
-  const { playing, cursorTick } = run.player.store.get()
   const muted = mutedOf(cluster.takesFaults ? hidden : [], protocol.messageKinds)
   const arrows = arrowsOf(protocol, schedule.scenario.params)
   const hasMembers = cluster.lists !== null && !cluster.lists.table
@@ -69,7 +66,6 @@ export function sceneInputOf(
       name: kindName(context.t.messageKinds, kind),
       arrow: arrows[index] as Arrow,
     })),
-    isStill: !playing && cursorTick === run.shownTick,
   }
 }
 

@@ -5,11 +5,12 @@
 import type { Arrangement } from '../../session/view-state.ts'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { createAgeLayout, MAX_LINKED } from './layout/by-age.ts'
+import { createAgeLayout } from './layout/by-age.ts'
 import { createLinkLayout, createSeatedLayout } from './layout/by-links.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
 import { fitLayout, type Geometry, project, unproject, type Viewport } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
+import { MAX_LINKED } from './layout/links.ts'
 import { type ListFormats, listFormats } from './list-formats.ts'
 
 const LAYOUTS = {
@@ -84,9 +85,14 @@ export function createStage(): Stage {
         layout = LAYOUTS[layoutName](cluster)
         layoutKey = key
         moment = []
+        held = null
         hasMoved = true
       }
-      if (!areSame(cluster.moment, moment) && layout.update(cluster)) hasMoved = true
+      if (!areSame(cluster.moment, moment)) {
+        if (layout.update(cluster)) hasMoved = true
+        // A node that was given up and has restarted needs room for its list again.
+        if (target?.formats.gone.some((node) => cluster.state(node) === 'running')) hasMoved = true
+      }
       moment = cluster.moment
       isSettling = layout.advance()
       if (isSettling) hasMoved = true

@@ -64,7 +64,8 @@ export function useRenderer(
     if (!box || !input || input.places === placed.current) return
     const buttons = box.getElementsByClassName('graph-node') as HTMLCollectionOf<HTMLElement>
     // Until then the pointer finds the nodes through the canvas.
-    const lags = buttons.length > MAX_MOVING_BUTTONS && !(input.isStill && current.isAtRest)
+    const lags =
+      buttons.length > MAX_MOVING_BUTTONS && !(input.cluster.motion === 'still' && current.isAtRest)
     box.toggleAttribute('data-moving', lags)
     if (lags) return
     placed.current = input.places

@@ -227,3 +227,14 @@ test.each([12, 40])(
     expect(step().places).toEqual((await drawGraph(run)).input.places)
   },
 )
+
+test('by age, a killed node stays where it was', async () => {
+  const { run, until } = watch({
+    nodes: 100,
+    params: { exchange: 'push-pull' },
+    actions: [{ at: 100, kind: 'kill', node: 7 }],
+  })
+  run.viewState.set({ arrange: 'age', focus: 0 })
+  const before = (await until(10)).places[7]
+  expect((await until(13)).places[7]).toEqual(before)
+})

@@ -9,6 +9,7 @@ import { distance } from '../../../src/ui/draw/geometry.ts'
 import { accusationsOf, readLoggedCluster } from '../../../src/views/cluster/logged.ts'
 import { RING_REACH } from '../../../src/views/graph/layout/fit.ts'
 import { graphScene, wholePicture } from '../../../src/views/graph/scene.ts'
+import { areSame } from '../../../src/views/graph/stage.ts'
 import { axisLabels } from '../../../src/views/incident/axis-labels.ts'
 import {
   describeEvent,
@@ -60,6 +61,24 @@ describe('the graph', () => {
         ...places.filter((_, other) => other !== member).map((place) => distance(place, places[member])),
       )
     expect(nearest(2)).toBeGreaterThan(1.2 * nearest(3))
+  })
+
+  test('reads another moment for other logs, and when a pause begins between two events', () => {
+    const momentOf = (replay) => readLoggedCluster({ replay }, enLazy).moment
+    expect(areSame(momentOf(replayAt(3)), momentOf(replayAt(3)))).toBe(false)
+    const [first] = OUTAGE.events
+    const pause = {
+      timeMs: first.timeMs + 9000,
+      kind: 'paused',
+      observer: 0,
+      subject: null,
+      durationMs: 5000,
+    }
+    const replay = replayAt(0, { ...OUTAGE, events: [first, pause] })
+    const before = momentOf(replay)
+    expect(areSame(momentOf(replay), before)).toBe(true)
+    replay.seekTime(first.timeMs + 6000)
+    expect(areSame(momentOf(replay), before)).toBe(false)
   })
 
   test('points at the subject of a warning while it is the current event', () => {

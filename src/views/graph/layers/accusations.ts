@@ -1,7 +1,7 @@
 /** Draws who accuses whom, which is what logs have instead of messages. */
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
-import type { Accusation } from '../../cluster/cluster.ts'
+import { type Accusation, perMoment } from '../../cluster/cluster.ts'
 import { OUTLINE_REACH } from '../layout/fit.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 
@@ -13,13 +13,13 @@ const STYLES: Readonly<Record<Accusation['kind'], { readonly ink: Ink; readonly 
     signal: { ink: 'soft', dash: [2, 4] },
   }
 
+const accusationsIn = perMoment((cluster) => cluster.accusations())
+
 export function accusationShapes(input: SceneInput): Shape[] {
   const gap = OUTLINE_REACH * input.radius + 2
-  return input.cluster
-    .accusations()
-    .flatMap((accusation) =>
-      accusationArrow(accusation, placeOf(input, accusation.from), placeOf(input, accusation.to), gap),
-    )
+  return accusationsIn(input.cluster).flatMap((accusation) =>
+    accusationArrow(accusation, placeOf(input, accusation.from), placeOf(input, accusation.to), gap),
+  )
 }
 
 /** The arrow keeps `gap` from both ends. Opposite arrows are drawn side by side. */

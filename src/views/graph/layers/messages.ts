@@ -116,10 +116,10 @@ const CARD_ANGLES = [2, -2, 3, -3, 1, -1, 4].map((eighths) => (eighths * Math.PI
 
 /** A message has a card while it is pointed at, and beside full tables while it stands still and has room. */
 export function placeCards(input: SceneInput): PlacedCard[] {
-  const { messages, level, isStill, cluster, radius, kinds, viewport, t } = input
+  const { messages, level, cluster, radius, kinds, viewport, t } = input
   const flying = messages.filter(({ loss }) => loss === null)
   const pointed = flying.filter((message) => isPointed(input, message))
-  const wanted = level === 'table' && isStill ? new Set([...pointed, ...flying]) : pointed
+  const wanted = level === 'table' && cluster.motion === 'still' ? new Set([...pointed, ...flying]) : pointed
   const cards: PlacedCard[] = []
   let lists: readonly Box[] | null = null
   const size = arrowSize(input)

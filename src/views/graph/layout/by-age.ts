@@ -7,9 +7,10 @@ import { clamp, type Point } from '../../../ui/draw/geometry.ts'
 import { type Cluster, perMoment } from '../../cluster/cluster.ts'
 import { LIMIT, OUTERMOST } from '../../presenters/presenter.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
+import { MAX_LINKED } from './links.ts'
 import { polar } from './seats.ts'
 
-/** Nodes without a reading, and those that are down, stand on the dial's rim. */
+/** Nodes without a reading stand on the dial's rim. */
 export const RIM = OUTERMOST + 0.07
 
 /** From a reading to a radius of the dial. The middle is left to the focus member. */
@@ -17,8 +18,6 @@ export const dialRadius = scaleLinear([0, RIM], [0.15, 1])
 
 /** Up to this many nodes make way for each other. More are small enough to be scattered instead. */
 const MAX_COLLIDING = 64
-/** Above this many nodes the dial is the only layout, so it has to show the sides of a partition. */
-export const MAX_LINKED = 256
 
 /** Returns the direction of the node that has this rank among so many. */
 export function dialAngle(rank: number, count: number): number {
@@ -46,14 +45,13 @@ export function createAgeLayout(first: Cluster): Layout {
     const { gauge } = cluster
     const around = dialOrder(cluster)
     around.forEach((node, rank) => {
-      const reading = cluster.observes(node) || cluster.state(node) === 'paused' ? gauge.distance(node) : null
-      // Scattered towards the centre only, so that no node crosses a circle that its reading has not.
-      const scatter = collides
-        ? 0
-        : ((node * SCATTER_STEP) % 1) *
-          Math.min(0.9 * gauge.step, reading !== null && reading <= LIMIT ? 1 : 0.1)
-      radii[node] = dialRadius(Math.max(-0.04, (reading ?? RIM) - scatter))
-      Object.assign(points[node] as Point, polar(radii[node], dialAngle(rank, around.length)))
+      const state = cluster.state(node)
+      const hasList = cluster.observes(node) || state === 'paused'
+      // A node that stops stays where it was, so that its move cannot be taken for a verdict.
+      const stays = (state === 'killed' || state === 'left') && radii[node] !== 0
+      if (!stays)
+        radii[node] = radiusFor(node, hasList ? gauge.distance(node) : null, collides ? 0 : gauge.step)
+      Object.assign(points[node] as Point, polar(radii[node] as number, dialAngle(rank, around.length)))
     })
     if (gauge.centre === null) return
     radii[gauge.centre] = 0
@@ -96,6 +94,13 @@ export function createAgeLayout(first: Cluster): Layout {
 
 /** The R2 sequence (Roberts 2018), which scatters evenly and the same way every time. */
 const SCATTER_STEP = 0.7548776662466927
+
+/** Nodes with one reading are scattered over most of a step, towards the centre, so that none crosses a circle. */
+function radiusFor(node: number, reading: number | null, step: number): number {
+  const isInside = reading !== null && reading <= LIMIT
+  const depth = isInside ? 0.9 * step : Math.min(0.9 * step, 0.1)
+  return dialRadius(Math.max(-0.04, (reading ?? RIM) - depth * ((node * SCATTER_STEP) % 1)))
+}
 
 /** A crowded node may leave its circle by about its own size, but never cross the timeout. */
 function keepSide(found: number, wanted: number, spacing: number): number {

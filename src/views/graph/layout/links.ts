@@ -14,6 +14,9 @@ export interface Link {
 /** Up to this many nodes, every pair has a link. */
 export const MAX_FULLY_LINKED = 24
 
+/** Above this many nodes there are no springs at all. */
+export const MAX_LINKED = 256
+
 /** An entry is clearly overdue once less than this share of its timeout is left. */
 const OVERDUE = 0.35
 const WEAKEST = 0.25
