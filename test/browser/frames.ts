@@ -19,7 +19,7 @@ export function waitForLayout(page: Page): Promise<void> {
       if (performance.now() > deadlineMs) throw new Error('The graph does not come to rest.')
       const before = positions()
       await new Promise(requestAnimationFrame)
-      still = positions() === before ? still + 1 : 0
+      still = positions() === before && !document.querySelector('.graph[data-moving]') ? still + 1 : 0
     }
   })
 }

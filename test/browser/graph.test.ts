@@ -5,6 +5,7 @@ import { call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
 const LAPTOP = { width: 1440, height: 900 }
+const SMALL_LAPTOP = { width: 1366, height: 768 }
 const HALL = { width: 1920, height: 1080 }
 const PHONE = { width: 390, height: 844 }
 const OPENING = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
@@ -19,7 +20,7 @@ const textsOf = (page) =>
     const selector = document.querySelector('.graph-text .merge')
       ? '.graph-text .merge text'
       : '.graph-text text'
-    return [...document.querySelectorAll(`${selector}, .graph-caption, .stage-foot .legend li`)]
+    return [...document.querySelectorAll(`${selector}, .graph-caption, .graph-key, .stage-foot .legend li`)]
       .filter((element) => element.checkVisibility())
       .map((element) => {
         const { left, right, top, bottom } = element.getBoundingClientRect()
@@ -36,7 +37,7 @@ async function readableTimestamps(page) {
   const texts = await textsOf(page)
   return texts.filter(
     ({ text, px, left, right, top, bottom }, i) =>
-      /\d\.\d\d$/.test(text) &&
+      /\d\.\d\d( s)?$/.test(text) &&
       texts[i + 1]?.text !== '→' &&
       px >= 11 &&
       left >= 0 &&
@@ -75,17 +76,17 @@ for (const [locale, colorScheme] of [
     test('no text on the graph overlaps another, at any size and on any screen', async ({ page }) => {
       test.slow()
       await openPage(page)
-      for (const nodes of [4, 5, 8, 12, 24, 64]) {
+      for (const nodes of [5, 12, 40]) {
         await call(page, 'load', { nodes, params: OPENING, actions: [{ at: 60, kind: 'kill', node: 2 }] })
-        if (nodes > 4) await page.locator('.toast button').last().click()
-        for (const viewport of [LAPTOP, HALL, PHONE]) {
+        for (const viewport of [LAPTOP, SMALL_LAPTOP, HALL, PHONE]) {
           await page.setViewportSize(viewport)
           if (viewport === HALL) await page.keyboard.press('p')
-          for (const tick of [62, 70]) {
+          for (const tick of [62, 190]) {
             await call(page, 'seek', tick)
             await waitForFrames(page, 6)
             const texts = await textsOf(page)
-            expect(texts.length).toBeGreaterThan(nodes)
+            // On a phone, forty nodes are dots without any text.
+            if (nodes < 40 || viewport !== PHONE) expect(texts.length).toBeGreaterThan(nodes)
             const touches = (a, b) =>
               Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
               Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
@@ -115,10 +116,11 @@ test('the opening screen has one prompt, at most 24 controls, and a legend of wh
   expect(await controls.count()).toBeLessThanOrEqual(24)
   await expect(page.locator('.first-lesson, .event-filter')).toHaveCount(0)
   await expect(page.locator('.stage-foot .legend li')).toHaveText([
-    /centre/,
     /ring/,
-    /entry for n0/,
-    /unknown/,
+    /link/,
+    /overdue/,
+    /request/,
+    /reply/,
   ])
   await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none')
   await button(page, '5 nodes').click()
@@ -150,7 +152,7 @@ test('after a kill, every node and the panel show what the survivors hold @smoke
   await call(page, 'seek', 130)
   const rows = page.locator('.member-entries tbody tr')
   await expect(rows).toHaveText(Array(11).fill(/^n\d+1\.75alive 0\.50\ss$/))
-  await expect(page.locator('.graph-text text', { hasText: /^n3: (.* → )?1\.75$/ })).toHaveCount(11)
+  await expect(page.locator('.graph-text text', { hasText: /^n3: 1\.75 s$/ })).toHaveCount(11)
   await call(page, 'step', 3)
   await expect(rows).toHaveText(Array(11).fill(/stale$/))
   await expect(page.locator('.event-log')).not.toContainText('first')
@@ -166,14 +168,11 @@ test('a SWIM ack shows the updates that it piggybacks', async ({ page }) => {
   await expect(page.locator('.message-content tbody tr')).toHaveText([/^n3suspect 0\s*suspect 0$/])
 })
 
-test('hovering opens a table, and zooming brings the tables back by wheel, keys and button', async ({
-  page,
-}) => {
+test('zooming brings the tables back by wheel, keys and button', async ({ page }) => {
   await openPage(page, '/')
   await call(page, 'step', 8)
   const graph = page.locator('.graph')
   await page.locator('.graph-node').nth(5).hover()
-  await expect(page.locator('.graph-text .open')).toContainText(/^n5timestamptime leftn0/)
   await expect(async () => {
     await page.mouse.wheel(0, -400)
     await expect(graph).toHaveAttribute('data-level', 'table', { timeout: 500 })
@@ -189,6 +188,48 @@ test('hovering opens a table, and zooming brings the tables back by wheel, keys 
   await expect(graph).toHaveAttribute('data-level', 'strip')
 })
 
+const centresOf = (page) =>
+  page.locator('.graph-node').evaluateAll((nodes) =>
+    nodes.map((node) => {
+      const { x, y, width, height } = node.getBoundingClientRect()
+      return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) }
+    }),
+  )
+
+test('a killed node drifts out as it is detected, and a link opens with the same picture @smoke', async ({
+  page,
+}) => {
+  await openPage(page, '/')
+  await call(page, 'step', 8)
+  await waitForLayout(page)
+  const before = await centresOf(page)
+  await page.locator('[data-node="3"]').click()
+  await button(page, 'Kill n3').click()
+  await waitForLayout(page)
+  expect(await centresOf(page)).toEqual(before)
+  for (let round = 0; round < 9; round++) await call(page, 'step', 1)
+  await waitForLayout(page)
+  const after = await centresOf(page)
+  const others = after.filter((_, node) => node !== 3).map(({ x }) => x)
+  expect(after[3].x - Math.max(...others)).toBeGreaterThan(100)
+
+  const link = await call(page, 'link')
+  await page.goto('about:blank')
+  await openPage(page, link)
+  await expect.poll(() => centresOf(page)).toEqual(after)
+})
+
+test('the arrangement by age is one click away, and is part of the link', async ({ page }) => {
+  await openPage(page, linkTo({ scenario: { params: OPENING }, tick: 80 }))
+  await button(page, 'age').click()
+  await expect(page.locator('.graph-text')).toContainText(/timeout 2\ss/)
+  expect(await violations(page)).toEqual([])
+  const link = await call(page, 'link')
+  await page.goto('about:blank')
+  await openPage(page, link)
+  await expect(button(page, 'age')).toHaveAttribute('aria-pressed', 'true')
+})
+
 test('a presentation keeps the steps and Kill, and gives the graph three quarters of the height', async ({
   page,
 }) => {
@@ -199,7 +240,7 @@ test('a presentation keeps the steps and Kill, and gives the graph three quarter
   await expect(button(page, 'Restart n3')).toBeInViewport({ ratio: 1 })
   for (const name of ['Next round', 'Next message'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 })
-  await expect(page.locator('.stage-foot .legend')).toContainText('new to the receiver')
+  await expect(page.locator('.graph-key')).toContainText('timestamp for n3')
   expect((await page.locator('.graph').boundingBox()).height).toBeGreaterThanOrEqual(0.75 * HALL.height)
 })
 
@@ -219,7 +260,7 @@ test('an exported picture has the numbers, the round and the legend', async ({ p
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true })
 
-  test('the whole list of the selected node is on the graph, and the handle covers no text', async ({
+  test('the whole list of the selected node is in the panel, and the handle covers no text', async ({
     page,
   }) => {
     await openPage(page, '/')
@@ -230,9 +271,7 @@ test.describe('on a phone', () => {
     expect(handle.y + handle.height).toBeLessThanOrEqual(guide.y + 1)
     await call(page, 'step', 8)
     await page.locator('.graph-node').nth(4).tap()
-    const table = page.locator('.graph-text .open')
-    await expect(table).toBeInViewport({ ratio: 1 })
-    await expect(table.locator('text', { hasText: /^n\d+$/ })).toHaveCount(13)
+    await expect(page.locator('.member-list tbody tr')).toHaveCount(12)
   })
 
   test('a pinch zooms the graph', async ({ page }) => {

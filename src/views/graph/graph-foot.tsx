@@ -3,6 +3,7 @@ import type { MouseEvent, ReactNode } from 'react'
 import type { Run } from '../../session/session.ts'
 import { ARRANGEMENTS } from '../../session/view-state.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import type { Cluster } from '../cluster/cluster.ts'
 import { useViewState } from '../use-run.ts'
@@ -22,7 +23,7 @@ export function GraphFoot({ run, cluster, zoom, children }: Props) {
   const t = useMessages()
   const { arrange: words } = t.picture
   const arrange = useViewState(run, (viewState) => viewState.arrange)
-  const [main, more] = cluster ? pictureKey(cluster, arrange, t) : []
+  const [main = '', more = ''] = cluster ? pictureKey(cluster, arrange, t) : []
   const zoomOut = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
     // This button is about to go away, so its neighbour takes the focus.
     currentTarget.parentElement?.querySelector<HTMLElement>(':scope > :last-child')?.focus()
@@ -49,9 +50,11 @@ export function GraphFoot({ run, cluster, zoom, children }: Props) {
       )}
       <div className="graph-words">
         {children}
-        {/* A new element for a new sentence, because browser translation replaces the text that React would update. */}
-        <p className="graph-key" key={`${main}${more}`}>
-          {main} {more && <span className="more">{more}</span>}
+        <p className="graph-key">
+          <Names>{main}</Names>{' '}
+          <span className="more">
+            <Names>{more}</Names>
+          </span>
         </p>
       </div>
       <div className="zoom">

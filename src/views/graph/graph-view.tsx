@@ -17,6 +17,7 @@ import {
 import type { Run } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { useVisible } from '../../ui/painters.ts'
 import type { ClusterReader } from '../cluster/cluster.ts'
 import { readTracedCluster } from '../cluster/traced.ts'
@@ -103,7 +104,9 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
   const caption: ReactNode = cluster?.lists ? (
     <Caption run={run} />
   ) : (
-    <p className="graph-caption">{cluster?.caption() ?? t.later.loading}</p>
+    <p className="graph-caption">
+      <Names>{cluster?.caption() ?? t.later.loading}</Names>
+    </p>
   )
   return (
     <div className="graph-view">
