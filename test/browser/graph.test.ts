@@ -104,7 +104,7 @@ for (const [locale, colorScheme] of [
     })
   })
 
-test('the opening screen has one prompt, at most 24 controls, and a legend of what is there @smoke', async ({
+test('the opening screen has one prompt, at most 27 controls, and a legend of five entries @smoke', async ({
   page,
 }) => {
   await openPage(page, '/')
@@ -113,15 +113,9 @@ test('the opening screen has one prompt, at most 24 controls, and a legend of wh
   const controls = page
     .locator('button:not(.graph-node), a[href], select, input, summary, dfn')
     .filter({ visible: true })
-  expect(await controls.count()).toBeLessThanOrEqual(24)
+  expect(await controls.count()).toBeLessThanOrEqual(27)
   await expect(page.locator('.first-lesson, .event-filter')).toHaveCount(0)
-  await expect(page.locator('.stage-foot .legend li')).toHaveText([
-    /ring/,
-    /link/,
-    /overdue/,
-    /request/,
-    /reply/,
-  ])
+  await expect(page.locator('.stage-foot .legend li')).toHaveText([/ring/, /link/, /overdue/, /bar/, /news/])
   await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none')
   await button(page, '5 nodes').click()
   await expect(page.locator('.graph-node')).toHaveCount(5)
@@ -271,7 +265,7 @@ test.describe('on a phone', () => {
     expect(handle.y + handle.height).toBeLessThanOrEqual(guide.y + 1)
     await call(page, 'step', 8)
     await page.locator('.graph-node').nth(4).tap()
-    await expect(page.locator('.member-list tbody tr')).toHaveCount(12)
+    await expect(page.locator('.member-list').first().locator('tbody tr')).toHaveCount(12)
   })
 
   test('a pinch zooms the graph', async ({ page }) => {

@@ -20,7 +20,7 @@ test('the form starts a line whose members are removed without a further wait', 
   })
   // The line turns round at the end of its first row, so the second row runs from right to left.
   const left = async (node: number) => (await page.locator(`[data-node="${node}"]`).boundingBox())?.x ?? 0
-  await expect.poll(async () => (await left(5)) - (await left(6))).toBeGreaterThan(100)
+  await expect.poll(async () => (await left(6)) - (await left(7))).toBeGreaterThan(100)
 })
 
 test('the indicators name a missed crash and the first false positive, and jump to them', async ({

@@ -1,17 +1,17 @@
 /** Renders the graph without a page. */
 import { en } from '../../src/locales/en.ts'
 import { readTracedCluster } from '../../src/views/cluster/traced.ts'
-import { NO_ZOOM } from '../../src/views/graph/layout/fit.ts'
+import { NO_ZOOM } from '../../src/views/graph/layout/projection.ts'
 import { graphScene } from '../../src/views/graph/scene.ts'
 import { sceneInputOf } from '../../src/views/graph/scene-input.ts'
 import { AT_ONCE, createStage } from '../../src/views/graph/stage.ts'
 
 /** The room that the graph has, and its text size, on the screens that the page is made for. */
 export const SCREENS = {
-  laptop: { area: { width: 1064, height: 660 }, textScale: 1 },
-  'small laptop': { area: { width: 990, height: 530 }, textScale: 1 },
+  laptop: { area: { width: 1057, height: 623 }, textScale: 1 },
+  'small laptop': { area: { width: 1002, height: 491 }, textScale: 1 },
   presentation: { area: { width: 1900, height: 780 }, textScale: 2 },
-  phone: { area: { width: 382, height: 400 }, textScale: 1 },
+  phone: { area: { width: 382, height: 372 }, textScale: 1 },
 }
 
 export function viewportOf(view = {}) {

@@ -4,7 +4,7 @@ import type { Run } from '../../session/session.ts'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
 import { ViewTooltip } from '../tooltip.tsx'
 import { useRefresh } from '../use-refresh.ts'
-import { OUTLINE_REACH } from './layout/fit.ts'
+import { OUTLINE_REACH } from './layout/list-placement.ts'
 import type { GraphRenderer } from './renderer.ts'
 import { radiusOf } from './scene-input.ts'
 

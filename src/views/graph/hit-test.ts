@@ -6,7 +6,7 @@ import { cutLinks } from './layers/faults.ts'
 import { drawnLinks } from './layers/links.ts'
 import { listBoxOf } from './layers/lists.ts'
 import { messagePosition, type PlacedCard } from './layers/messages.ts'
-import { RING_REACH } from './layout/fit.ts'
+import { RING_REACH } from './layout/list-placement.ts'
 import { placeOf, radiusOf, type SceneInput } from './scene-input.ts'
 
 /** Hit radii. Touch is less precise than a mouse. */

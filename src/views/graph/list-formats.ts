@@ -2,8 +2,9 @@
 import type { Size } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { FitOptions, ListSizes, Viewport } from './layout/fit.ts'
+import type { FitOptions, ListSizes } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
+import type { Viewport } from './layout/projection.ts'
 import { LINE_HEIGHT, stripSize } from './tables/strip.ts'
 import { type TableFormat, tableFormat } from './tables/table.ts'
 

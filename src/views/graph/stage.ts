@@ -8,9 +8,10 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createLinkLayout, createSeatedLayout } from './layout/by-links.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
-import { fitLayout, type Geometry, project, unproject, type Viewport } from './layout/fit.ts'
+import { fitLayout, type Geometry } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
 import { MAX_LINKED } from './layout/links.ts'
+import { project, unproject, type Viewport } from './layout/projection.ts'
 import { type ListFormats, listFormats } from './list-formats.ts'
 
 const LAYOUTS = {

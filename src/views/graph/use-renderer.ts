@@ -6,7 +6,7 @@ import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
 import { usePainter, useVisible } from '../../ui/painters.ts'
 import { REDUCED_MOTION, useMedia } from '../../ui/use-media.ts'
 import type { ClusterReader } from '../cluster/cluster.ts'
-import { OUTLINE_REACH } from './layout/fit.ts'
+import { OUTLINE_REACH } from './layout/list-placement.ts'
 import { createGraphRenderer, type GraphRenderer, type PageContext } from './renderer.ts'
 import { radiusOf, type SceneInput } from './scene-input.ts'
 

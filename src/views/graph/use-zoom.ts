@@ -3,6 +3,7 @@ import { zoom as createZoom, select, zoomIdentity, zoomTransform } from 'd3'
 import { type RefObject, useEffect, useMemo, useState } from 'react'
 import type { Point } from '../../ui/draw/geometry.ts'
 import { useVisible } from '../../ui/painters.ts'
+import { NO_ZOOM } from './layout/projection.ts'
 import type { GraphRenderer } from './renderer.ts'
 import { onZoomRequest } from './zoom-requests.ts'
 
@@ -32,8 +33,10 @@ export function useZoom(
       .touchable(true)
       .filter((event: Event) => isZoomGesture(event, zoomTransform(limited().node() as HTMLElement).k))
       .on('zoom', ({ transform }) => {
-        renderer.current?.zoomTo(transform)
-        setZoomed(transform.k > 1)
+        // Zooming in and out by the same steps leaves a rounding error.
+        const zoom = transform.k > 1.001 ? transform : NO_ZOOM
+        renderer.current?.zoomTo(zoom)
+        setZoomed(zoom !== NO_ZOOM)
       })
     /** The picture's size and how far it can be zoomed change with the window and the run. */
     const limited = () => {

@@ -86,6 +86,12 @@ function linkItems(run: Run, t: Messages): Items {
       text: detects && isMesh ? legend.link : legend.neighbours,
     },
     hasLinks && detects && { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
+    !isFollowing(run) &&
+      readMemberLists(run, t).drains && {
+        name: 'bar',
+        sign: LEGEND_SYMBOLS.bar,
+        text: run.protocol.bySilence ? t.legend.timeLeft : t.legend.headroom,
+      },
     isFollowing(run) && !isMesh && { name: 'hops', sign: hopsSymbol(t.legend.hopsSign), text: t.legend.hops },
   ]
 }
@@ -125,24 +131,18 @@ function messageItems(run: Run, t: Messages): Items {
   })
   const streams = protocol.streams?.(params) === true
   return [
-    ...kinds,
     !protocol.table && news,
+    ...kinds,
     streams && { name: 'stream', sign: LEGEND_SYMBOLS.stream, text: t.legend.stream },
   ]
 }
 
 /** The signs in the lists, and in the rings. */
 function detailItems(run: Run, t: Messages, isDial: boolean): Items {
-  const { protocol } = run
-  const { drains, table } = readMemberLists(run, t)
+  const { table } = readMemberLists(run, t)
   if (isDial || isFollowing(run)) return []
   const symbol = table?.symbol
   return [
-    drains && {
-      name: 'bar',
-      sign: LEGEND_SYMBOLS.bar,
-      text: protocol.bySilence ? t.legend.timeLeft : t.legend.headroom,
-    },
     ...beliefItems(run, t, beliefSymbol),
     symbol && {
       name: 'symbol',

@@ -7,7 +7,7 @@ import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../src/sim/core/bel
 import { LOGGED_BELIEFS, LOGGED_SIGNALS } from '../../../src/sim/trace/incident.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { accusationsOf, readLoggedCluster } from '../../../src/views/cluster/logged.ts'
-import { RING_REACH } from '../../../src/views/graph/layout/fit.ts'
+import { RING_REACH } from '../../../src/views/graph/layout/list-placement.ts'
 import { graphScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { areSame } from '../../../src/views/graph/stage.ts'
 import { axisLabels } from '../../../src/views/incident/axis-labels.ts'

@@ -2,7 +2,7 @@
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { type Accusation, perMoment } from '../../cluster/cluster.ts'
-import { OUTLINE_REACH } from '../layout/fit.ts'
+import { OUTLINE_REACH } from '../layout/list-placement.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 
 const STYLES: Readonly<Record<Accusation['kind'], { readonly ink: Ink; readonly dash: readonly number[] }>> =

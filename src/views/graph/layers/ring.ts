@@ -3,8 +3,8 @@ import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { type Cluster, perMoment } from '../../cluster/cluster.ts'
-import { RING_REACH } from '../layout/fit.ts'
 import { firmness } from '../layout/links.ts'
+import { RING_REACH } from '../layout/list-placement.ts'
 import { disc } from './body.ts'
 
 /** A part of a ring: so many nodes that hold one belief. */

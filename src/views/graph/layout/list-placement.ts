@@ -1,0 +1,83 @@
+/** Finds each list a place beside its node where it touches no other list and no node. */
+import { type Box, boxAround, contains, overlaps, type Point, type Size } from '../../../ui/draw/geometry.ts'
+import type { Viewport } from './projection.ts'
+
+/** How far a node's ring reaches, and the outline of a selection, in radii. */
+export const RING_REACH = 1.4
+export const OUTLINE_REACH = 1.62
+
+/** No more lists than this are drawn. */
+const MAX_LISTS_IN_SIGHT = 100
+
+/** Returns the box of a list that lies beside a node, in the direction of a unit vector. */
+export function listBox(place: Point, facing: Point, size: Size, radius: number): Box {
+  const gap = OUTLINE_REACH * radius + 1
+  // The box slides along the direction until the node's outline no longer touches it.
+  const clears = (along: number): boolean =>
+    Math.hypot(
+      Math.max(0, Math.abs(facing.x) * along - size.width / 2),
+      Math.max(0, Math.abs(facing.y) * along - size.height / 2),
+    ) >= gap
+  let [near, far] = [0, gap + Math.hypot(size.width, size.height) / 2]
+  while (far - near > 0.25) {
+    if (clears((near + far) / 2)) far = (near + far) / 2
+    else near = (near + far) / 2
+  }
+  return boxAround({ x: place.x + facing.x * far, y: place.y + facing.y * far }, size)
+}
+
+/** Turns away from the preferred direction by these angles, in turns, until a list has room. */
+const DETOURS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8].map((sixteenths) => sixteenths / 16)
+const LIST_GAP = 2
+
+interface Placement {
+  readonly places: readonly Point[]
+  readonly radius: number
+  /** The order in which the nodes get room. */
+  readonly priority: readonly number[]
+  sizeOf(node: number): Size
+  /** The direction that a list would like best. */
+  wishOf(node: number): Point
+  /** Whether a list may turn all the way round. A large one that faced inwards would cover the messages. */
+  readonly mayFaceInwards: boolean
+  readonly mayOmit: boolean
+}
+
+/** Returns the direction of each list; null if one has no room and may not be left out. */
+export function placeLists(placement: Placement, { room, size, zoom }: Viewport): (Point | null)[] | null {
+  const { places, radius, priority, sizeOf, wishOf, mayFaceInwards, mayOmit } = placement
+  const inSight = priority.filter((node) => contains({ x: 0, y: 0, ...size }, places[node] as Point))
+  if (inSight.length > MAX_LISTS_IN_SIGHT && !mayOmit) return null
+  const facings = places.map((): Point | null => null)
+  const taken: Box[] = []
+  const isFree = (box: Box): boolean =>
+    (zoom.k > 1 || encloses(room, box)) &&
+    !taken.some((other) => overlaps(box, other, LIST_GAP)) &&
+    !inSight.some((node) => distanceToBox(places[node] as Point, box) < RING_REACH * radius)
+  const detours = mayFaceInwards ? DETOURS : DETOURS.slice(0, 9)
+  for (const node of inSight.slice(0, MAX_LISTS_IN_SIGHT)) {
+    const boxTowards = (facing: Point): Box => listBox(places[node] as Point, facing, sizeOf(node), radius)
+    const detour = detours.find((turns) => isFree(boxTowards(turned(wishOf(node), turns))))
+    if (detour === undefined && !mayOmit) return null
+    if (detour === undefined) continue
+    facings[node] = turned(wishOf(node), detour)
+    taken.push(boxTowards(facings[node]))
+  }
+  return facings
+}
+
+function turned({ x, y }: Point, turns: number): Point {
+  const [cos, sin] = [Math.cos(2 * Math.PI * turns), Math.sin(2 * Math.PI * turns)]
+  return { x: x * cos - y * sin, y: x * sin + y * cos }
+}
+
+function encloses(outer: Box, { x, y, width, height }: Box): boolean {
+  return contains(outer, { x, y }) && contains(outer, { x: x + width, y: y + height })
+}
+
+export function distanceToBox({ x, y }: Point, box: Box): number {
+  return Math.hypot(
+    Math.max(0, box.x - x, x - box.x - box.width),
+    Math.max(0, box.y - y, y - box.y - box.height),
+  )
+}

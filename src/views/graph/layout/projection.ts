@@ -1,0 +1,118 @@
+/** Maps a layout's units to the pixels of the stage. */
+import type { Box, Point, Size } from '../../../ui/draw/geometry.ts'
+import type { Layout } from './layout.ts'
+
+/** A point p of the unzoomed picture is drawn at k · p + (x, y), as in d3-zoom. */
+export interface Zoom extends Point {
+  readonly k: number
+}
+
+export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
+
+export interface Viewport {
+  readonly size: Size
+  /** The part of the stage that no control or caption covers. */
+  readonly room: Box
+  /** How much larger than usual the page's text is. */
+  readonly textScale: number
+  readonly zoom: Zoom
+}
+
+/** From a layout's units to pixels. */
+export interface Projection {
+  readonly isTransposed: boolean
+  readonly scale: Point
+  readonly offset: Point
+}
+
+/** A shape is stretched by at most this much along the stage's longer direction, and across it. */
+const MAX_STRETCH = { along: 1.5, across: 1.15 }
+/** The tables of up to this many nodes squeeze their ring, which may then be stretched further. */
+const MAX_SQUEEZED = 6
+const SQUEEZED_STRETCH = { along: 1.9, across: 1.5 }
+/** Two neighbours stand at most this many pixels apart. */
+const MAX_SPACING = 380
+const EDGE = 6
+
+/** Returns the largest projection that keeps each node's extent, a box around (0, 0), inside the room. */
+export function projectionFor(
+  { points, dialRadius, transposes }: Layout,
+  { room, textScale }: Viewport,
+  extentOf: (node: number) => Box,
+): Projection {
+  const isTransposed = transposes && room.height > room.width
+  const corners =
+    dialRadius === undefined ? points : [-dialRadius, dialRadius].map((at) => ({ x: at, y: at }))
+  const extents = corners.map((_, node) => extentOf(node))
+  const axisOf = (axis: 'x' | 'y', length: 'width' | 'height'): Axis => {
+    const other = axis === 'x' ? 'y' : 'x'
+    return {
+      start: room[axis] + EDGE,
+      length: room[length] - 2 * EDGE,
+      items: corners.map((point, node) => {
+        const box = extents[node] as Box
+        return { at: point[isTransposed ? other : axis], before: box[axis], after: box[axis] + box[length] }
+      }),
+    }
+  }
+  const [across, down] = [axisOf('x', 'width'), axisOf('y', 'height')]
+  const limit = dialRadius === undefined ? MAX_SPACING * textScale : Number.POSITIVE_INFINITY
+  const [maxX, maxY] = [largestScale(across, limit), largestScale(down, limit)]
+  const stretch = points.length <= MAX_SQUEEZED ? SQUEEZED_STRETCH : MAX_STRETCH
+  const { along, across: other } = dialRadius === undefined ? stretch : { along: 1, across: 1 }
+  const isWide = room.width > room.height
+  const scale = {
+    x: Math.min(maxX, maxY * (isWide ? along : other)),
+    y: Math.min(maxY, maxX * (isWide ? other : along)),
+  }
+  return { isTransposed, scale, offset: { x: centring(across, scale.x), y: centring(down, scale.y) } }
+}
+
+interface Axis {
+  readonly start: number
+  readonly length: number
+  /** Each node's coordinate, and how many pixels before and after it the node reaches. */
+  readonly items: readonly { readonly at: number; readonly before: number; readonly after: number }[]
+}
+
+function endsAt({ items }: Axis, scale: number): readonly [number, number] {
+  let [low, high] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
+  for (const { at, before, after } of items) {
+    low = Math.min(low, scale * at + before)
+    high = Math.max(high, scale * at + after)
+  }
+  return [low, high]
+}
+
+function largestScale(axis: Axis, limit: number): number {
+  let [fits, exceeds] = [0, Math.min(limit, axis.length)]
+  while (exceeds - fits > 0.01) {
+    const scale = (fits + exceeds) / 2
+    const [low, high] = endsAt(axis, scale)
+    if (high - low <= axis.length) fits = scale
+    else exceeds = scale
+  }
+  return Math.max(fits, 0.01)
+}
+
+function centring(axis: Axis, scale: number): number {
+  const [low, high] = endsAt(axis, scale)
+  return axis.start + (axis.length - low - high) / 2
+}
+
+export function zoomed({ isTransposed, scale, offset }: Projection, { k, x, y }: Zoom): Projection {
+  return {
+    isTransposed,
+    scale: { x: k * scale.x, y: k * scale.y },
+    offset: { x: k * offset.x + x, y: k * offset.y + y },
+  }
+}
+
+export function project({ isTransposed, scale, offset }: Projection, { x, y }: Point): Point {
+  return { x: offset.x + scale.x * (isTransposed ? y : x), y: offset.y + scale.y * (isTransposed ? x : y) }
+}
+
+export function unproject({ isTransposed, scale, offset }: Projection, at: Point): Point {
+  const [x, y] = [(at.x - offset.x) / scale.x, (at.y - offset.y) / scale.y]
+  return isTransposed ? { x: y, y: x } : { x, y }
+}
