@@ -252,6 +252,16 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ],
   ['memberlist:\n\tgossip_nodes: 5', 'loki gossip_nodes=5@2; (syntax@2)'],
   // Files that have no gossip settings.
+  ['# scylla.yaml\nphi_convict_threshold: 8', 'scylla'],
+  ['commitlog_directory: /var/lib/scylla/commitlog\nnum_tokens: 256', 'scylla'],
+  ['failure_detector_timeout_in_ms: 5000', 'scylla'],
+  ['services:\n  db:\n    image: scylladb/scylla:6.2\n    command: --seeds=db', 'scylla'],
+  ['# We may move to ScyllaDB.\ncluster_name: not-scylla\nnum_tokens: 16', 'cassandra'],
+  ['services:\n  a:\n    image: bitnami/redis-cluster:7.2', 'redis'],
+  [
+    'environment:\n  VALKEY_NODES: a b c\n  VALKEY_CLUSTER_NODE_TIMEOUT: 5000',
+    'redis cluster-node-timeout=5000@3',
+  ],
   ['{"data_dir":"/opt/nomad","server":{"enabled":true,"bootstrap_expect":3}}', 'nomad'],
   ['route:\n  receiver: a\nreceivers:\n- name: a', 'alertmanager-file'],
   // Look-alikes.

@@ -103,8 +103,11 @@ function candidatesOf(question: TimeoutQuestion, current: Settings, defaults: Se
     for (const value of [...longer, ...shorter])
       timeouts.push({ [param]: Math.min(maximum, Math.max(minimum, step, Math.ceil(value / step) * step)) })
   }
-  return [...timeouts, ...(system.variants?.(current) ?? []), defaults]
-    .map((change) => ({ ...current, ...change }))
+  const base = probeFillsInterval(current)
+    ? { ...current, probeTimeoutMs: Math.floor(Number(current.roundMs) / 2) }
+    : current
+  return [{}, ...timeouts, ...(system.variants?.(base) ?? []), defaults]
+    .map((change) => ({ ...base, ...change }))
     .filter((settings) => isAllowed(system, settings))
 }
 
@@ -113,7 +116,12 @@ function isAllowed(system: System, settings: Settings): boolean {
     const value = settings[param] ?? minimum
     return value >= minimum && value <= maximum
   })
-  return inRange && !probeOutlastsInterval(settings)
+  return inRange && !probeFillsInterval(settings)
+}
+
+/** Whether the probe timeout leaves none of the interval for indirect probes and the TCP fallback. */
+export function probeFillsInterval({ probeTimeoutMs, roundMs = 0 }: Settings): boolean {
+  return probeTimeoutMs !== undefined && probeTimeoutMs >= roundMs
 }
 
 /** Whether the probe timeout is longer than the probe interval, which the model cannot run. */

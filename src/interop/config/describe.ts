@@ -6,7 +6,7 @@ import {
   isQuietAndFaster,
   roundRate,
 } from '../../experiments/advisor/advice.ts'
-import { simulatedTimes } from '../../experiments/advisor/plan.ts'
+import { probeFillsInterval, simulatedTimes } from '../../experiments/advisor/plan.ts'
 import { changedSettings, defaultSettings } from '../../experiments/advisor/systems.ts'
 import type { enTimeout } from '../../locales/en/timeout.ts'
 import type { Format } from '../../locales/format.ts'
@@ -23,7 +23,8 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
     case 'unknown-system':
       return errors.unknownSystem
     case 'nomad':
-      return errors.nomad
+    case 'scylla':
+      return errors[error.code]
     case 'alertmanager-file':
       return errors.alertmanagerFile
     case 'syntax':
@@ -154,6 +155,7 @@ export function describeAdvice(
   })
   const isBelowDefault = verdict === 'no-false-positives' && isQuietAndFaster(other, current)
   const notes = [
+    ...(probeFillsInterval(current.settings) ? [timeout.notes.noIndirectProbes] : []),
     timeout.notes.conditions(question.system.name, question),
     ...(current.falsePositives.mean === 0 ? [timeout.notes.notReproduced] : []),
     timeout.notes.intervals,

@@ -35,7 +35,7 @@ interface AtSetting<Code> {
 
 export type ConfigError =
   | { readonly code: 'too-long'; readonly maximum: number }
-  | { readonly code: 'unknown-system' | 'nomad' | 'alertmanager-file' }
+  | { readonly code: 'unknown-system' | 'nomad' | 'scylla' | 'alertmanager-file' }
   | { readonly code: 'syntax'; readonly line: number }
   | AtSetting<'bad-value' | 'out-of-range' | 'placeholder'>
 
@@ -57,6 +57,11 @@ export const NO_CONFIG: Config = { systems: [], errors: [], warnings: [], isJson
 
 /** Only Nomad has blocks of these names. */
 const NOMAD = /^[ \t]*(server|client|server_join)[ \t]*\{|"(server|client)": *\{\s*"enabled"/m
+/** ScyllaDB's own keys, folders, images and resources. Its other settings are named as Cassandra's are. */
+const SCYLLA =
+  /\b(failure[_-]detector[_-]timeout[_-]in[_-]ms|murmur3_partitioner_ignore_msb_bits|consistent_cluster_management|developer[_-]mode|api_(ui|doc)_dir|ScyllaCluster|SCYLLA_ARGS)\b|\/scylla(db)?(?![\w.-])|\bscylladb\/|\bscylla\.yaml\b/
+/** The heading of its stock file, or the file's name above an excerpt. */
+const SCYLLA_HEADING = /^(#|\$ (sudo )?cat|==>) *(\S{0,200}scylla\.yaml\b|Scylla(DB)? storage config)/im
 const ALERTMANAGER_FILE = /^route:/m
 /** A gossip block's key as JSON writes it (escaped, in a Helm chart's string), or the start of a JSON file. */
 const JSON_KEY = /"gossip_[lw]an\\?"\s*:|^\s*\{\s*"/
@@ -82,6 +87,8 @@ export function readConfig(input: string): Config {
   }
   const detected = [...new Set(written.map(({ system }) => system))]
   if (detected.length === 0) detected.push(...SYSTEMS.filter(({ id }) => isMarked(id, code)).slice(0, 1))
+  if (detected.every(({ id }) => id === 'cassandra') && (SCYLLA.test(code) || SCYLLA_HEADING.test(input)))
+    return fail({ code: 'scylla' })
   if (detected.length === 0)
     return fail({ code: ALERTMANAGER_FILE.test(code) ? 'alertmanager-file' : 'unknown-system' })
 

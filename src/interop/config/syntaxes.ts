@@ -36,7 +36,12 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
     prefix: '',
     marker: /\b(seed_provider|endpoint_snitch|num_tokens|commitlog_sync|cassandraYaml|CASSANDRA_SEEDS)\b/,
   },
-  redis: { parent: /(^|\.)$/, prefix: '', marker: /\b(cluster-enabled|cluster-config-file|appendonly)\b/ },
+  redis: {
+    parent: /(^|\.)$/,
+    prefix: '',
+    marker:
+      /\b(cluster-enabled|cluster-config-file|appendonly|(redis|valkey)-cluster|(REDIS|VALKEY)_(NODES|CLUSTER_\w+))\b|-cli --cluster\b/,
+  },
   akka: {
     parent: /(^|\.)akka\.cluster\.failure-detector\.$/,
     prefix: 'akka.cluster.failure-detector.',

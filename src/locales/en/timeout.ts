@@ -47,6 +47,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       unknownSystem: 'This does not look like the configuration of a supported system.',
       nomad:
         'This looks like Nomad, whose gossip timing cannot be configured. Its clients do not gossip: their timeout is heartbeat_grace.',
+      scylla:
+        'This looks like ScyllaDB, whose detector is not simulated. It ignores phi_convict_threshold and waits for a fixed time: set failure_detector_timeout_in_ms above your longest pause.',
       alertmanagerFile:
         'This looks like alertmanager.yml, which has no gossip settings. Give the command line with its --cluster flags.',
       placeholder: (line: number, key: string): string =>
@@ -123,6 +125,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         'False positives are for the whole cluster. Parentheses give 90% confidence intervals, and the runs tell two settings apart only where these do not overlap. A rate too low to show in the simulated minutes can still be many a day; more runs lower that bound.',
       belowDefault: (change: string): string =>
         `${change} was faster, but minutes of simulated time cannot justify a timeout below the default.`,
+      noIndirectProbes:
+        'Warning: your probe timeout equals the probe interval. That leaves no time for indirect probes or the TCP fallback, so one lost packet raises a suspicion. Set the timeout to about half the interval.',
       notReproduced:
         'If your cluster flaps all the same, enter longer pauses or more loss, or look for a blocked port.',
       moreTraffic: 'The recommended settings send more traffic, because they probe or gossip more often.',

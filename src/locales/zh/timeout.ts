@@ -26,6 +26,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       unknownSystem: '这不像是受支持系统的配置。',
       nomad:
         '这像是 Nomad 的配置，它的 gossip 时间参数不可配置。它的客户端不参与 gossip，其超时由 heartbeat_grace 决定。',
+      scylla:
+        '这像是 ScyllaDB 的配置，它的故障检测器不在模拟范围内。它忽略 phi_convict_threshold，只等待固定的时间：请把 failure_detector_timeout_in_ms 设得比最长的暂停更长。',
       alertmanagerFile: '这像是 alertmanager.yml，其中没有 gossip 设置。请提供带 --cluster 参数的命令行。',
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,
       syntax: (line) => `第 ${line} 行：语法有误。`,
@@ -88,6 +90,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       intervals:
         '误报按整个集群计。括号内为 90% 置信区间，只有区间不重叠时才能区分两个设置。在模拟时段内未出现的误报，一天内仍可能多次出现；增加运行次数可以降低这一上界。',
       belowDefault: (change) => `${change} 更快，但短时间的模拟不足以支持低于默认值的超时。`,
+      noIndirectProbes:
+        '警告：你的探测超时等于探测间隔，间接探测和 TCP 备用探测都来不及进行，丢一个包就会引起怀疑。请把超时设为间隔的一半左右。',
       notReproduced: '如果你的集群仍在抖动，请填入更长的暂停或更高的丢包率，或检查端口是否被阻断。',
       moreTraffic: '推荐设置的探测或 gossip 更频繁，因此流量更大。',
       fixedTimeout: (system) =>

@@ -71,6 +71,15 @@ test('the current settings come first, then a timeout that outlasts the pause', 
   ])
 })
 
+test.each([
+  { settings: { probeTimeoutMs: 1000, suspicionMult: 6 } },
+  { system: SYSTEMS.find(({ id }) => id === 'alertmanager'), pauseMs: 0 },
+])('no alternative has a probe timeout as long as its interval', (question) => {
+  const [, ...others] = candidatesIn(planOf(question), registry)
+  expect(others.length).toBeGreaterThan(1)
+  for (const { settings } of others) expect(settings.probeTimeoutMs).toBeLessThan(settings.roundMs)
+})
+
 test("a longer probe interval leaves Consul's other defaults alone", () => {
   expect(planOf({ settings: { roundMs: 3000 } }).cells[0]?.scenario.params).toMatchObject({
     roundMs: 3000,
