@@ -72,7 +72,10 @@ export const enParameters: ByName<ParameterText> = {
   stagger: { label: 'Staggered rounds', hint: 'Nodes start their rounds at different moments.' },
   latencyMinTicks: { label: 'Minimum latency', hint: 'The shortest time a message takes.' },
   latencyMaxTicks: { label: 'Maximum latency', hint: 'The longest time a message takes.' },
-  seeds: { label: 'Seed nodes', hint: 'How many members a new node knows at the start.' },
+  seeds: {
+    label: 'Seed nodes',
+    hint: 'How many members a new node knows at the start. A single seed knows nobody itself.',
+  },
   spread: {
     label: 'Send to',
     hint: 'Gossip sends to a few random members each round, broadcast to all that are believed alive.',

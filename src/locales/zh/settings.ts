@@ -62,7 +62,10 @@ export const zhParameters: ByName<ParameterText> = {
   stagger: { label: '错开轮次', hint: '各节点在不同时刻开始每一轮。' },
   latencyMinTicks: { label: '最小延迟', hint: '消息传输的最短时间。' },
   latencyMaxTicks: { label: '最大延迟', hint: '消息传输的最长时间。' },
-  seeds: { label: '种子节点数', hint: '新节点启动时已知的成员数。' },
+  seeds: {
+    label: '种子节点数',
+    hint: '新节点启动时已知的成员数。只有一个种子节点时，它自己不认识任何成员。',
+  },
   spread: { label: '传播方式', hint: 'Gossip 每轮发给几个随机成员，广播发给所有被认为存活的成员。' },
   exchange: {
     label: '交换方式',

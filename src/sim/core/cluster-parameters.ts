@@ -44,7 +44,7 @@ export const CLUSTER_PARAMETERS = [
   STAGGER,
   LATENCY_MIN_TICKS,
   LATENCY_MAX_TICKS,
-  number('seeds', { unit: 'count', default: 3, minimum: 2, maximum: 16 }),
+  number('seeds', { unit: 'count', default: 3, minimum: 1, maximum: 16 }),
 ]
 
 /** Declared by the protocols that pick random partners with `pickNeighbours`. */

@@ -31,8 +31,10 @@ export function nodeScheduleOf(schedule: FaultSchedule, node: number): NodeSched
 /** Returns the node's initial contacts. */
 export function seedsOf({ scenario, absent }: FaultSchedule, node: number): readonly number[] {
   const { nodes, params } = scenario
+  // A single seed is the same node for everyone, so that node has no contact of its own.
+  const isSingle = params.seeds === 1
   const first: number[] = []
   for (let member = 0; first.length < params.seeds && member < nodes; member++)
-    if (member !== node && !absent.has(member)) first.push(member)
-  return first
+    if ((isSingle || member !== node) && !absent.has(member)) first.push(member)
+  return first.filter((member) => member !== node)
 }
