@@ -217,7 +217,15 @@ describe('a preset', () => {
     }
     expect(JSON.parse((await check(plan)).stdout).plan.scenario).toEqual({
       protocol: 'phi',
-      params: { form: 'chitchat', roundMs: 1000, fanout: 3, window: 1000 },
+      params: {
+        form: 'chitchat',
+        roundMs: 1000,
+        fanout: 3,
+        window: 1000,
+        ticksPerRound: 100,
+        latencyMinTicks: 1,
+        latencyMaxTicks: 1,
+      },
     })
   })
 
@@ -228,6 +236,15 @@ describe('a preset', () => {
   ])('is rejected in %j', async (file, hint) => {
     expect(await check(file)).toMatchObject({ code: 2, stderr: expect.stringContaining(hint) })
   })
+
+  test.each(['pekko', 'cassandra', 'chitchat', 'consul', 'nomad', 'impatient'])(
+    '%s has the same parameters in detect as in a file',
+    async (preset) => {
+      const detected = await cli(`detect --preset ${preset} --nodes 3 --trials 1 --quiet-rounds 1`)
+      const { scenario } = JSON.parse((await check({ preset })).stdout)
+      expect(JSON.parse(detected.stdout).params).toEqual(scenario.params)
+    },
+  )
 
   test('in detect keeps all of the system’s mechanisms, unless --param says otherwise', async () => {
     const line = 'detect --preset consul --nodes 3 --trials 1 --quiet-rounds 1'

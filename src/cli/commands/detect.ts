@@ -78,10 +78,11 @@ export function detectCommand(context: Context): Command {
     })
 }
 
-/** A preset stands for a real system, so it keeps the mechanisms that a measurement otherwise switches off. */
+/** A preset keeps its network and the mechanisms that a measurement otherwise switches off, as it does in a file. */
 function presetParams({ protocol, params }: NamedPreset): Params {
   const all: Params = unwrap(readParams(parametersOf(protocol), params))
-  const kept = Object.entries(all).filter(([name]) => Object.hasOwn(protocol.measured ?? {}, name))
+  const replaced = { ...NETWORK, ...protocol.measured }
+  const kept = Object.entries(all).filter(([name]) => Object.hasOwn(replaced, name))
   return { ...Object.fromEntries(kept), ...params }
 }
 
@@ -114,6 +115,6 @@ Above ${MAX_COPIED_NODES} nodes, timestamps and SWIM kill several nodes in one r
 0.1% per period), sample once per period and count no false positives. SWIM's
 members then know each other from the start.
 
-Parameters (by default ${format(NETWORK)}):
+Parameters (without --preset, ${format(NETWORK)}):
 ${protocols.join('\n')}`
 }

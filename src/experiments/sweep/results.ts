@@ -45,7 +45,7 @@ export function readResults(text: string, registry: Registry): Result<Results> {
     found.push(one.value)
   }
   const { key } = plan.value
-  const editions = [4, 5].filter((rules) => found.some((one) => one.rules === rules && one.plan !== key))
+  const editions = [4, 5, 6].filter((rules) => found.some((one) => one.rules === rules && one.plan !== key))
   const former = new Map(editions.map((rules) => [rules, keyInEdition(rules, raw.value, registry)]))
   const current = found.map((one) => (one.plan === former.get(one.rules) ? { ...one, plan: key } : one))
   return ok({ text: head.trim(), plan: plan.value, found: current })
@@ -68,7 +68,14 @@ const ADDED_IN: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 
 /** Returns the key that a plan had in an edition. A key covers every parameter, so a new default changes it. */
 function keyInEdition(rules: number, raw: unknown, registry: Registry): string | null {
-  const plan = readPlan(raw, registry, (written) => {
+  const protocols = registry.protocols.map((protocol) => ({
+    ...protocol,
+    presets: protocol.presets?.map(({ name, params, former }) => ({
+      name,
+      params: { ...params, ...former?.(rules) },
+    })),
+  }))
+  const plan = readPlan(raw, { ...registry, protocols }, (written) => {
     const read = readScenario(written, registry, rules)
     if (!read.ok) return read
     const added = ADDED_IN[read.value.protocol] ?? {}

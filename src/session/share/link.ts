@@ -4,7 +4,14 @@
  * detected. Links are untrusted input.
  */
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
+import {
+  isRecord,
+  type Registry,
+  readScenario,
+  type Scenario,
+  withoutDefaults,
+} from '../../sim/core/scenario.ts'
+import { presetsOf } from '../../sim/core/scenario-variation.ts'
 import { readSpeed, writeSpeed } from '../player/player-state.ts'
 import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
 
@@ -189,15 +196,30 @@ export function readShared(raw: object, registry: Registry): Result<SharedRun> {
   if (!read.ok) return read
   const scenario = read.value
   const tick = readPosition(wanted, 0)
+  const looks = readViewState(raw, scenario.nodes)
   return ok({
     scenario,
     tick,
     speed: readSpeed(speed),
-    looks: readViewState(raw, scenario.nodes),
+    looks: looks.twin ? { ...looks, twin: withFormerPreset(looks.twin, editionIn(given), registry) } : looks,
     // The digest is only valid at its original position.
     digest: tick === wanted && isDigest(digest) ? digest : null,
     ...(typeof rules === 'number' ? { rules } : {}),
   })
+}
+
+/** A comparison names its preset, so an older one also needs the values that the preset had then. */
+function withFormerPreset(twin: object, rules: number | undefined, { protocols }: Registry): object {
+  const { changes, ...single } = twin as Record<string, unknown>
+  const given: unknown[] = Array.isArray(changes) ? changes : [single]
+  const migrated = given.flatMap((change) => {
+    const named = isRecord(change) && change.name === 'preset' && change.value
+    const preset = presetsOf(protocols).find(({ name }) => name === named)
+    const former = (rules !== undefined && preset?.former?.(rules)) || {}
+    return [change, ...Object.entries(former).map(([name, value]) => ({ name, value }))]
+  })
+  if (migrated.length === given.length) return twin
+  return Array.isArray(changes) ? { ...twin, changes: migrated } : { changes: migrated }
 }
 
 /** The rules edition whose defaults a link or file omits; undefined for the current one. */

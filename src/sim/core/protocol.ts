@@ -11,6 +11,14 @@ import type { Topology } from './topology.ts'
 
 type AnyParameters = readonly Parameter[]
 
+export interface Preset {
+  readonly name: string
+  /** The parameters that it leaves out, including those of the network, have the protocol's defaults. */
+  readonly params: Params
+  /** The values that were different in an earlier rules edition. */
+  former?(rules: number): Params | undefined
+}
+
 /**
  * A protocol's static description, which is all that forms, links, checks and views need. Its functions
  * receive the protocol's own and the shared parameter values.
@@ -61,7 +69,7 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
    */
   names?(params: SettingsOf<Parameters>): boolean
   /** Named sets of parameter values. */
-  readonly presets?: readonly { readonly name: string; readonly params: Params }[]
+  readonly presets?: readonly Preset[]
   /**
    * The real system that these parameters model, or null. Its timing may be tuned, but not its rules. Product
    * names are not translated.

@@ -2,8 +2,8 @@
 
 import { CLUSTER_PARAMETERS } from './cluster-parameters.ts'
 import type { Action, Fault } from './fault.ts'
-import type { ParameterValue, Params } from './parameter.ts'
-import type { Declaration } from './protocol.ts'
+import type { ParameterValue } from './parameter.ts'
+import type { Declaration, Preset } from './protocol.ts'
 import type { Registry } from './scenario.ts'
 import { LOSS, withLoss } from './steady-loss.ts'
 
@@ -46,9 +46,7 @@ export function withValue(scenario: RawScenario, name: string, value: ParameterV
 }
 
 /** A preset and the protocol that it belongs to. */
-export interface NamedPreset<Protocol extends Declaration = Declaration> {
-  readonly name: string
-  readonly params: Params
+export interface NamedPreset<Protocol extends Declaration = Declaration> extends Preset {
   readonly protocol: Protocol
 }
 

@@ -25,9 +25,9 @@
  */
 
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
-import type { Params } from '../core/parameter.ts'
+import { before, type Params } from '../core/parameter.ts'
 import { exceedsPhiThreshold } from '../core/phi.ts'
-import type { Declaration, Message, Outgoing, Protocol } from '../core/protocol.ts'
+import type { Declaration, Message, Outgoing, Preset, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
 import { pickSome } from '../core/rng.ts'
 import { stampEntries } from '../core/round-details.ts'
@@ -73,6 +73,16 @@ import {
 /** Cassandra's five seconds, at its one gossip a second. */
 const MAX_LOCAL_PAUSE_ROUNDS = 5
 
+/** A round of 1 s and a latency of 10 ms. The default ticks would make that 300 to 800 ms. */
+function systemPreset(name: string, params: Params): Preset {
+  const network = { ticksPerRound: 100, latencyMinTicks: 1, latencyMaxTicks: 1 }
+  return {
+    name,
+    params: { ...params, roundMs: 1000, window: 1000, ...network },
+    former: before(7, { ticksPerRound: 10, latencyMinTicks: 3, latencyMaxTicks: 8 }),
+  }
+}
+
 export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   name: 'phi',
   parameters: PHI_SETTINGS,
@@ -83,9 +93,9 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   notes: ['meanUs', 'sdUs'],
   panel: 'phi',
   presets: [
-    { name: 'pekko', params: { carrier: 'direct', roundMs: 1000, window: 1000 } },
-    { name: 'cassandra', params: { form: 'cassandra', roundMs: 1000, window: 1000 } },
-    { name: 'chitchat', params: { form: 'chitchat', roundMs: 1000, fanout: 3, window: 1000 } },
+    systemPreset('pekko', { carrier: 'direct' }),
+    systemPreset('cassandra', { form: 'cassandra' }),
+    systemPreset('chitchat', { form: 'chitchat', fanout: 3 }),
   ],
   systemOf(params) {
     if (isPekkoCluster(params)) return 'Pekko / Akka'

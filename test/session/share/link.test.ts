@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { isRunFragment, readFragment, writeFragment } from '../../../src/session/share/link.ts'
+import { isRunFragment, readFragment, writeFragment, writeLink } from '../../../src/session/share/link.ts'
+import { readComparison, twinOf } from '../../../src/session/twin/comparison.ts'
 import { RULES_EDITION } from '../../../src/sim/core/digest.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { CASES } from '../../support/cases.ts'
@@ -171,4 +172,16 @@ describe('a hostile link', () => {
     })
     expect(looksOf(farLink)).toEqual(viewStateFrom({}))
   })
+})
+
+test.each([
+  [6, { changes: [{ name: 'preset', value: 'pekko' }] }, [10, 3, 8]],
+  [1, { name: 'preset', value: 'cassandra' }, [10, 3, 8]],
+  [7, { changes: [{ name: 'preset', value: 'pekko' }] }, [100, 1, 1]],
+])('a comparison with a preset keeps the network of edition %i', (rules, twin, expected) => {
+  const link = writeLink('run', JSON.stringify({ scenario: { protocol: 'phi' }, rules, twin }))
+  const { scenario, looks } = read(link).value
+  const comparison = readComparison(looks.twin, scenario, WORKER_REGISTRY)
+  const { params } = twinOf(scenario, comparison, WORKER_REGISTRY).value
+  expect([params.ticksPerRound, params.latencyMinTicks, params.latencyMaxTicks]).toEqual(expected)
 })
