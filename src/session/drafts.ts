@@ -1,60 +1,94 @@
 /** Persists script drafts and the user's own protocol in localStorage, where it is available. */
 import { type Code, readCode } from '../sim/core/custom-protocol.ts'
+import { taskOfSource } from './task-sources.ts'
 
 const DRAFTS_KEY = 'gossip-playground-texts'
 
-/** The limit on drafts of scripts that are not a built-in listing. The oldest is dropped. */
+/** The limit on drafts of scripts that are neither a listing nor a task. The oldest is dropped. */
 const MAX_IMPORTED_DRAFTS = 20
 
-type Drafts = Readonly<Record<string, string>>
+const TASK_KEY_PREFIX = 'task:'
+
+/** By key, oldest first. */
+type Drafts = Map<string, string>
 
 /** While storage is blocked or full, the drafts last until the page is closed. */
 let unstoredDrafts: Drafts | null = null
+
+/** The student's versions of a task's script that have run on this page, each with the task's key. */
+const taskVersions = new Map<string, string>()
 
 /**
  * Returns the draft based on `origin`, or null. For a built-in listing, `origin` is the protocol's name,
  * since the listing may change; for any other script it is the source itself.
  */
 export function readDraft(origin: string): string | null {
-  const drafts = readDrafts()
-  return Object.hasOwn(drafts, origin) ? (drafts[origin] ?? null) : null
+  return readDrafts().get(keyOf(origin)) ?? null
 }
 
-/** Saves a draft, or deletes it with null. */
+/** Saves a draft, or goes back to `origin` with null. */
 export function saveDraft(origin: string, text: string | null): void {
-  const { [origin]: _, ...others } = readDrafts()
-  const drafts = Object.entries(text === null ? others : { ...others, [origin]: text })
-  const isForeign = ([began]: readonly [string, string]): boolean => began.includes('\n')
-  const foreign = drafts.filter(isForeign).slice(-MAX_IMPORTED_DRAFTS)
-  const own = drafts.filter((draft) => !isForeign(draft))
-  const all = Object.fromEntries([...own, ...foreign])
+  const drafts = readDrafts()
+  const key = keyOf(origin)
+  const draft = text ?? (taskVersions.has(origin) ? origin : null)
+  // The newest draft goes last.
+  drafts.delete(key)
+  if (draft !== null) drafts.set(key, draft)
+  const imported = [...drafts.keys()].filter((one) => one.includes('\n'))
+  for (const oldest of imported.slice(0, -MAX_IMPORTED_DRAFTS)) drafts.delete(oldest)
   try {
-    localStorage.setItem(DRAFTS_KEY, JSON.stringify(all))
+    localStorage.setItem(DRAFTS_KEY, JSON.stringify(Object.fromEntries(drafts)))
     unstoredDrafts = null
   } catch {
-    unstoredDrafts = all
+    unstoredDrafts = drafts
   }
 }
 
 /**
  * Clears the draft of `origin` once it runs and is therefore in the link. A protocol's own draft is kept, and
- * updated to the newest version.
+ * updated to the newest version. So is a task's, whose link holds no script.
  */
 export function settleDraft(protocol: string, origin: string, text: string): void {
+  const key = keyOf(origin)
+  if (key.startsWith(TASK_KEY_PREFIX)) {
+    if (taskOfSource(text) === undefined) taskVersions.set(text, key)
+    return
+  }
+  taskVersions.delete(text)
   if (origin === protocol) return
   if (readDraft(protocol) === origin) saveDraft(protocol, text)
   saveDraft(origin, null)
 }
 
+/** A task's draft is stored under the task's name, since its source may change. */
+function keyOf(origin: string): string {
+  const task = taskOfSource(origin)
+  return task === undefined ? (taskVersions.get(origin) ?? origin) : TASK_KEY_PREFIX + task
+}
+
 function readDrafts(): Drafts {
-  if (unstoredDrafts) return unstoredDrafts
+  if (unstoredDrafts) return new Map(unstoredDrafts)
   try {
     const stored: unknown = JSON.parse(localStorage.getItem(DRAFTS_KEY) ?? '{}')
     const texts = Object.entries(Object(stored)).filter(([, text]) => typeof text === 'string')
-    return Object.fromEntries(texts) as Drafts
+    return withTaskKeys(new Map(texts as [string, string][]))
   } catch {
-    return {}
+    return new Map()
   }
+}
+
+/**
+ * Renames the drafts that earlier releases stored under a task's source. If a task has several, the newest gets
+ * the name, and the others wait until that one is discarded.
+ */
+function withTaskKeys(drafts: Drafts): Drafts {
+  for (const [origin, text] of [...drafts].reverse()) {
+    const task = taskOfSource(origin)
+    if (task === undefined || drafts.has(TASK_KEY_PREFIX + task)) continue
+    drafts.delete(origin)
+    drafts.set(TASK_KEY_PREFIX + task, text)
+  }
+  return drafts
 }
 
 const PROTOCOL_KEY = 'gossip-playground-protocol'

@@ -1,5 +1,8 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { plantBug, TASKS } from '../../src/lessons/tasks.ts'
 import { readDraft, saveDraft, settleDraft } from '../../src/session/drafts.ts'
+import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
+import RELEASES from '../published/tasks.json'
 
 const KEY = 'gossip-playground-texts'
 const kept = new Map<string, string>()
@@ -67,4 +70,57 @@ test('without storage a draft stays in memory, and is stored once that works aga
   vi.stubGlobal('localStorage', storage)
   saveDraft('phi', 'two')
   expect(JSON.parse(kept.get(KEY) ?? '')).toEqual({ swim: 'one', phi: 'two' })
+})
+
+describe.each(TASKS)('the task $name', (task) => {
+  const source = plantBug(TIMESTAMPS, task)
+  const released = Object.values(RELEASES).flatMap(({ listing, tasks }) =>
+    tasks.filter(({ name }) => name === task.name).map((old) => plantBug(listing, old)),
+  )
+
+  test('stores its draft under its name (if not, add its source to task-sources.ts)', () => {
+    saveDraft(source, 'mine\n')
+    expect(JSON.parse(kept.get(KEY) ?? '')).toEqual({ [`task:${task.name}`]: 'mine\n' })
+  })
+
+  test('offers the draft of every release, however many other drafts follow', () => {
+    for (const old of released) {
+      kept.set(KEY, JSON.stringify({ [old]: 'mine\n' }))
+      for (let i = 0; i < 25; i++) saveDraft(`text ${i}\n`, 'other')
+      expect(readDraft(source)).toBe('mine\n')
+      saveDraft(source, null)
+      expect(readDraft(source)).toBe(null)
+    }
+  })
+
+  test('offers the newest draft of several releases first, and loses none', () => {
+    kept.set(KEY, JSON.stringify(Object.fromEntries(released.map((old, at) => [old, `draft ${at}`]))))
+    for (const at of [...released.keys()].reverse()) {
+      expect(readDraft(source)).toBe(`draft ${at}`)
+      saveDraft(source, null)
+    }
+  })
+
+  test('keeps the newest edit, whether or not it has run', () => {
+    saveDraft(source, 'first\n')
+    settleDraft('timestamps', source, 'first\n')
+    expect(readDraft(source)).toBe('first\n')
+    saveDraft('first\n', 'second\n')
+    expect(readDraft(source)).toBe('second\n')
+    settleDraft('timestamps', 'first\n', 'second\n')
+    saveDraft('second\n', 'third\n')
+    saveDraft('second\n', null)
+    expect(JSON.parse(kept.get(KEY) ?? '')).toEqual({ [`task:${task.name}`]: 'second\n' })
+  })
+})
+
+test('tasks with the same solution keep separate drafts', () => {
+  const sources = TASKS.slice(0, 2).map((task) => plantBug(TIMESTAMPS, task))
+  for (const [at, source] of sources.entries()) {
+    saveDraft(source, TIMESTAMPS)
+    settleDraft('timestamps', source, TIMESTAMPS)
+    expect(readDraft(TIMESTAMPS)).toBe(TIMESTAMPS)
+    saveDraft(TIMESTAMPS, `edit ${at}`)
+  }
+  expect(sources.map(readDraft)).toEqual(['edit 0', 'edit 1'])
 })

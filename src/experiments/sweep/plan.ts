@@ -4,7 +4,7 @@
  */
 
 import { CUSTOM_PROTOCOL } from '../../sim/core/custom-protocol.ts'
-import { digestHex, EMPTY_DIGEST, foldDigest } from '../../sim/core/digest.ts'
+import { digestOfText } from '../../sim/core/digest.ts'
 import { LATER_PARAMETERS } from '../../sim/core/later-parameters.ts'
 import { type ParameterValue, readInteger } from '../../sim/core/parameter.ts'
 import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
@@ -112,7 +112,7 @@ export function readPlan(
     trials: trials.value,
     seed: seed.value,
     cells: cells.value,
-    key: keyOf(JSON.stringify(identity, withoutLaterDefaults)),
+    key: digestOfText(JSON.stringify(identity, withoutLaterDefaults)),
   })
 }
 
@@ -209,10 +209,4 @@ function withoutLaterDefaults(this: unknown, key: string, value: unknown): unkno
   const isBuiltIn = key === 'params' && isRecord(this) && this.protocol !== CUSTOM_PROTOCOL
   if (!isBuiltIn || !isRecord(value)) return value
   return Object.fromEntries(Object.entries(value).filter(([name, one]) => LATER_PARAMETERS.get(name) !== one))
-}
-
-/** Returns the digest of a string. */
-function keyOf(text: string): string {
-  const words = Uint32Array.from({ length: text.length }, (_, at) => text.charCodeAt(at))
-  return digestHex(foldDigest(EMPTY_DIGEST, words))
 }

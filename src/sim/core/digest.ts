@@ -36,3 +36,9 @@ export function digestHex(digest: Digest): string {
 function hex(word: number): string {
   return (word >>> 0).toString(16).padStart(8, '0')
 }
+
+/** Returns the digest of a string. Stored data is keyed by it, so it must never change. */
+export function digestOfText(text: string): string {
+  const words = Uint32Array.from({ length: text.length }, (_, at) => text.charCodeAt(at))
+  return digestHex(foldDigest(EMPTY_DIGEST, words))
+}
