@@ -17,8 +17,8 @@ import { useStore } from '../../ui/use-store.ts'
 import { useDocumentTitle } from '../content-page.tsx'
 import { ErrorNotice } from '../notices/error-notice.tsx'
 import { navigate, route } from '../route.ts'
-import { recordAnswer, type StoredAnswers, storedAnswers } from './course/answered.ts'
-import { lessonNumber, titleOf } from './course/outline.ts'
+import { answersName, recordAnswer, type StoredAnswers, storedAnswers } from './course/answered.ts'
+import { titleOf } from './course/outline.ts'
 import { CUSTOM_LESSON, type LessonJson, readCustomLessonFragment } from './custom/custom-lesson.ts'
 import { editLesson } from './custom/playlist.ts'
 import { LessonCard } from './lesson-card.tsx'
@@ -121,13 +121,14 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
       const heading = messages.lessonTitles[name]?.title ?? found.title
       const branchName = (question: number): string => lessons.branch(heading, question + 1)
       const at = readLessonPosition(route.get().at, found.lesson)
-      const earlier = storedAnswers(name, found.lesson)
+      const storedAs = answersName(name, name === CUSTOM_LESSON ? route.get().fragment : '')
+      const earlier = storedAnswers(storedAs, found.lesson)
       const guesses = earlier.map((answer) => answer?.guess ?? null)
       session = startLesson(run, found.lesson, { branchName, studentBranchName: lessons.home, at, guesses })
       session.watch(() => {
         if (!session) return
         writeLessonPosition(name, session.get())
-        if (lessonNumber(name)) recordAnswer(name, found.lesson, session.get())
+        recordAnswer(storedAs, found.lesson, session.get())
       })
       writeLessonPosition(name, session.get())
       setOpen({ ...found, session, earlier })

@@ -1,5 +1,7 @@
-/** Stores the student's answers to the course's lessons, so that a resumed lesson has them. */
+/** Stores the student's answers to lessons and playlists, so that a resumed one has them. */
 import type { Answer, AnswerForm, Figure, Figures, FigureUnit, Lesson } from '../../../lessons/lesson.ts'
+import { readLink } from '../../../session/share/link.ts'
+import { digestOfText } from '../../../sim/core/digest.ts'
 import type { LessonState } from '../lesson-state.ts'
 
 const KEY_PREFIX = 'gossip-playground-answered-'
@@ -23,6 +25,15 @@ export interface Answered {
   readonly savedAt: number
 }
 
+/**
+ * Returns the name that a lesson's answers are stored under. All custom lessons have the same name, so each is
+ * known by what its link holds, which no later release can change.
+ */
+export function answersName(lesson: string, fragment: string): string {
+  const link = readLink(fragment)
+  return link.ok ? `${lesson}-${digestOfText(JSON.stringify(link.value))}` : lesson
+}
+
 /** Returns null if the student has seen no result, or if what is stored makes no sense. */
 export function answeredIn(lesson: string): Answered | null {
   const { answers, savedAt } = read(lesson)
@@ -42,7 +53,8 @@ export function storedAnswers(name: string, { questions }: Lesson): StoredAnswer
 /** Stores the current question's prediction once it runs, and its result once that is shown. */
 export function recordAnswer(name: string, lesson: Lesson, state: LessonState): void {
   const { question, phase, guesses, outcomes } = state
-  if (phase === 'ask' || question >= lesson.questions.length) return
+  const form = lesson.questions[question]?.form
+  if (phase === 'ask' || form === undefined || form.kind === 'none') return
   const answers = storedAnswers(name, lesson)
   const outcome = phase === 'reveal' || phase === 'why' ? outcomes[question] : null
   const figures = outcome?.didHappen ? outcome.figures : (answers[question]?.figures ?? null)

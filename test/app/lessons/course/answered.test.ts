@@ -1,7 +1,13 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { answeredIn, recordAnswer, storedAnswers } from '../../../../src/app/lessons/course/answered.ts'
+import {
+  answeredIn,
+  answersName,
+  recordAnswer,
+  storedAnswers,
+} from '../../../../src/app/lessons/course/answered.ts'
 import type { LessonState } from '../../../../src/app/lessons/lesson-state.ts'
 import type { Answer, AnswerForm, Lesson } from '../../../../src/lessons/lesson.ts'
+import { writeLink } from '../../../../src/session/share/link.ts'
 
 const CHOICE: AnswerForm = { kind: 'choice', choices: 3 }
 const lessonOf = (...forms: AnswerForm[]): Lesson =>
@@ -76,4 +82,11 @@ test('without storage nothing is counted', () => {
   vi.stubGlobal('localStorage', undefined)
   reach(0, 'reveal')
   expect(answeredIn('clock')).toBeNull()
+})
+
+test('each custom lesson has its own answers, also when its link was forwarded', () => {
+  const [one, other] = [writeLink('ask', '{"title":"One"}'), writeLink('ask', '{"title":"Other"}')]
+  expect(answersName('own', one)).not.toBe(answersName('own', other))
+  expect(answersName('own', `${one}&utm_source=chat`)).toBe(answersName('own', one))
+  expect(answersName('clock', '')).toBe('clock')
 })
