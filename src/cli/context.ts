@@ -2,6 +2,8 @@
 export interface Context {
   stdout(text: string): void
   stderr(text: string): void
+  /** Standard error with control characters intact, if `stderr` escapes them. Never for a user's text. */
+  rawStderr?(text: string): void
   stdin(): AsyncIterable<Uint8Array>
   /** Whether standard error is a terminal, which can show a progress bar. */
   readonly isTerminal: boolean

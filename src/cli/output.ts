@@ -1,6 +1,17 @@
 /** Formatting that the commands share. */
+import { showControls } from '../sim/core/control-characters.ts'
 import { RULES_EDITION } from '../sim/core/digest.ts'
 import type { Context } from './context.ts'
+
+/** Escapes the control characters in all output, so that no command has to remember to. */
+export function withVisibleControls(context: Context): Context {
+  return {
+    ...context,
+    stdout: (text) => context.stdout(showControls(text, '\n')),
+    stderr: (text) => context.stderr(showControls(text, '\n')),
+    rawStderr: context.stderr,
+  }
+}
 
 /** Prints a report as one line of JSON that names the rules edition. */
 export function printReport(context: Context, report: object): void {

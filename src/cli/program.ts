@@ -21,7 +21,7 @@ import { sweepCommand } from './commands/sweep.ts'
 import { theoryCommand } from './commands/theory.ts'
 import type { Context } from './context.ts'
 import { CliError, EXIT_USAGE } from './errors.ts'
-import { examples } from './output.ts'
+import { examples, withVisibleControls } from './output.ts'
 import { VERSION } from './package-info.ts'
 
 /** Every command, in the order of the help. */
@@ -59,7 +59,8 @@ export function createProgram(context: Context): Command {
 }
 
 /** Runs a command line and returns its exit code. Only unexpected errors are thrown. */
-export async function runCli(args: readonly string[], context: Context): Promise<number> {
+export async function runCli(args: readonly string[], host: Context): Promise<number> {
+  const context = withVisibleControls(host)
   try {
     await createProgram(context).parseAsync(withDefaultCommand(args), { from: 'user' })
     return 0

@@ -12,10 +12,11 @@ const CLEAR_LINE = '\r\u001b[K'
  * Runs `work` with a progress bar on standard error, if that is a terminal, and erases the bar afterwards.
  */
 export async function withProgress<T>(
-  context: Pick<Context, 'isTerminal' | 'stderr'>,
+  context: Pick<Context, 'isTerminal' | 'stderr' | 'rawStderr'>,
   work: (onProgress?: OnProgress) => T | Promise<T>,
 ): Promise<T> {
   if (!context.isTerminal) return work()
+  const draw = context.rawStderr ?? context.stderr
   const startMs = performance.now()
   let nextDrawMs = DELAY_MS
   try {
@@ -23,10 +24,10 @@ export async function withProgress<T>(
       const elapsedMs = performance.now() - startMs
       if (elapsedMs < nextDrawMs) return
       nextDrawMs = elapsedMs + REDRAW_MS
-      context.stderr(CLEAR_LINE + formatBar(done / total, elapsedMs))
+      draw(CLEAR_LINE + formatBar(done / total, elapsedMs))
     })
   } finally {
-    if (nextDrawMs > DELAY_MS) context.stderr(CLEAR_LINE)
+    if (nextDrawMs > DELAY_MS) draw(CLEAR_LINE)
   }
 }
 

@@ -1,4 +1,5 @@
 /** Writes text for spreadsheets. Names come from links and files, so none may become a formula. */
+import { showControls, unicodeEscape } from '../sim/core/control-characters.ts'
 
 export type CsvValue = string | number | boolean | null
 
@@ -20,18 +21,21 @@ export function scriptCsv(rows: readonly (readonly CsvValue[])[], json: string):
   return [...rows.map(csvLine), `# ${escapeJson(json)}`].join('\n')
 }
 
-/** Returns CSV for Excel and LibreOffice. The byte order mark selects UTF-8, and the JSON is one cell. */
+/** Returns CSV for Excel and LibreOffice. The byte order mark selects UTF-8, and the last line is a comment. */
 export function spreadsheetCsv(rows: readonly (readonly CsvValue[])[], json: string): string {
   const asText = (value: CsvValue): CsvValue =>
     typeof value === 'string' && NUMBER_LIKE.test(value) ? `'${value}` : value
-  const lines = [...rows.map((row) => row.map(asText)), [`# ${escapeJson(json)}`]].map(csvLine)
+  // A spreadsheet splits the comment at its commas, and a cell such as `-5]` must not start with its sign.
+  const comment = `# ${escapeJson(json).replaceAll(',-', ', -')}`
+  const lines = [...rows.map((row) => csvLine(row.map(asText))), comment]
   return `\ufeff${lines.join('\r\n')}\r\n`
 }
 
-/** Hides formulas behind JSON's own escapes, which leave its meaning as it is. */
+/** Hides formulas and control characters behind JSON's own escapes, which leave its meaning as it is. */
 function escapeJson(json: string): string {
-  const escaped = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
-  return json.replace(/"(?:[^"\\]|\\.)*"/g, (text) => text.replace(FORMULA_INSIDE, escaped))
+  return json.replace(/"(?:[^"\\]|\\.)*"/g, (text) =>
+    showControls(text).replace(FORMULA_INSIDE, unicodeEscape),
+  )
 }
 
 function csvLine(row: readonly CsvValue[]): string {
@@ -40,9 +44,9 @@ function csvLine(row: readonly CsvValue[]): string {
 
 function csvText(value: string): string {
   // Where the list separator is a semicolon, Excel splits there and ignores quotes inside the line.
-  const text = value
-    .split(/(?<=[;\t\r\n])/)
+  const text = showControls(value)
+    .split(/(?<=;)/)
     .map(escapeFormula)
     .join('')
-  return /[",;#\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
+  return /[",;#]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }

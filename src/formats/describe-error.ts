@@ -4,6 +4,7 @@
  */
 import { enFileErrors } from '../locales/en/file-errors.ts'
 import { createFormat } from '../locales/format.ts'
+import { showControls } from '../sim/core/control-characters.ts'
 import { stepsOf } from '../sim/core/input-path.ts'
 import type { FileKind, InputError, InputErrorCode } from '../sim/core/result.ts'
 
@@ -33,6 +34,9 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
     `${cells} cells of ${trials} trials each are too many. The limit is ${maximum} trials in all.`,
   'plan-too-large': ({ maximum }) =>
     `The actions and scripts of all cells together are longer than the limit of ${maximum} characters.`,
+  'too-large-for-protocol': ({ maximum }) => `This protocol runs with at most ${maximum} nodes.`,
+  'too-large-for-script': ({ maximum }) => `A script runs with at most ${maximum} nodes.`,
+  'too-large-for-broadcast': ({ maximum }) => `Broadcast runs with at most ${maximum} nodes.`,
   'not-a-lesson': () => 'A lesson must be an object with a title and questions.',
   'not-a-scenario': () =>
     'A scenario must be an object such as { "nodes": 12, "params": {}, "actions": [] }.',
@@ -84,6 +88,5 @@ export function describeError({ code, values }: InputError): string {
       ? sentence
       : `${where}: ${sentence}`
   const text = `${position}${located}${suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`}`
-  // A file's control characters must not reach the terminal.
-  return text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, '\ufffd')
+  return showControls(text.replace(/[“”]/g, '"'))
 }

@@ -62,6 +62,8 @@ test('the plan is found in every table that holds it', async () => {
     JSON.stringify({ rules: 4, plan, rows: [] }),
     spreadsheetCsv([['line', 'across']], text),
     `line,across\n# ${text}\n`,
+    // One release quoted the last line.
+    `\ufeffline,across\r\n"# ${text.replaceAll('"', '""')}"\r\n`,
     `<svg xmlns="http://www.w3.org/2000/svg"><metadata>${escaped}</metadata></svg>`,
   ])
     expect(JSON.parse((await cli('check -', { stdin })).stdout)).toMatchObject({ kind: 'plan', plan })

@@ -34,20 +34,20 @@ test('the command’s CSV has plain lines, and its plan in a comment', () => {
   ])
 })
 
-test('the page’s CSV has a byte order mark, names as text, and its plan in one cell', () => {
+test('the page’s CSV has a byte order mark, names as text, and its plan in a comment', () => {
   const csv = spreadsheetCsv(ROWS, JSON.stringify(PLAN))
   expect([...Buffer.from(csv).subarray(0, 3)]).toEqual([0xef, 0xbb, 0xbf])
-  expect(cellsOf(csv)).toEqual([
+  expect(cellsOf(csv).slice(0, -1)).toEqual([
     ["'=1+1", '-489.5'],
     ["'-x", ''],
     ['Größe, "中"', '0'],
     ["'1-2", 'true'],
-    ['# {"values":["\\u003d1+1","push-pull",-5]}'],
   ])
+  expect(csv.split('\r\n').slice(-2)).toEqual(['# {"values":["\\u003d1+1","push-pull", -5]}', ''])
 })
 
 test('no name becomes a formula with either separator, and the plan keeps its meaning', () => {
-  const names = fc.string({ unit: fc.constantFrom(...'=+-@＝,;"\\ \t\r\n#a1'), maxLength: 8 })
+  const names = fc.string({ unit: fc.constantFrom(...'=+-@＝,;"\\ \t\r\n#a1\u001b\u202e'), maxLength: 8 })
   const check = (line: string, across: string): void => {
     const plan = { values: [line, across] }
     const given = [[[line, across, 1]], JSON.stringify(plan)] as const
@@ -59,7 +59,9 @@ test('no name becomes a formula with either separator, and the plan keeps its me
             .flat()
             .filter((cell) => /^\s*[=+@＝-]/.test(cell)),
         ).toEqual([])
-    for (const footer of [forScripts.split('\n').at(-1), cellsOf(forPeople).at(-1)?.[0]])
+    expect(forScripts.split('\n'), 'a name cannot start a line').toHaveLength(2)
+    expect(forPeople.replaceAll('\r\n', '')).not.toMatch(/[\p{Cc}\p{Bidi_Control}]/u)
+    for (const footer of [forScripts.split('\n').at(-1), forPeople.split('\r\n').at(-2)])
       expect(JSON.parse(footer?.slice(2) ?? '')).toEqual(plan)
   }
   fc.assert(fc.property(names, names, check), { numRuns: CASES.plain })

@@ -2,6 +2,7 @@
 
 import { spreadsheetCsv } from '../../experiments/csv.ts'
 import { asCsv, asJson, editionOf, sweepRows } from '../../experiments/sweep/table.ts'
+import { showControls } from '../../sim/core/control-characters.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { download } from '../playground/share/download.ts'
 import type { MeasurementProgress } from './measurement.ts'
@@ -116,7 +117,7 @@ function coloursOf(results: Element): { readonly ink?: string; readonly paper?: 
 function element(name: string, attributes: Readonly<Record<string, string>>, text = ''): SVGElement {
   const made = document.createElementNS(SVG, name)
   for (const [attribute, value] of Object.entries(attributes)) made.setAttribute(attribute, value)
-  made.textContent = text
+  made.textContent = showControls(text)
   return made
 }
 

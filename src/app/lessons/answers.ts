@@ -5,6 +5,7 @@ import type { Answer, Lesson, Question } from '../../lessons/lesson.ts'
 import { fillFigures, type LessonText, type QuestionText } from '../../lessons/lesson-text.ts'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
+import { showControls } from '../../sim/core/control-characters.ts'
 import type { StoredAnswers } from './course/answered.ts'
 import type { LessonState } from './lesson-state.ts'
 
@@ -28,7 +29,7 @@ export function formatAnswers(
     const happened = figures ? fillFigures(text.happened, figures, messages) : ''
     const lines = [`${i + 1}. ${text.question}`, expected, happened].filter(Boolean)
     // The answers may be pasted into a spreadsheet, where a tab or a line break starts a cell.
-    return lines.map((line) => escapeFormula(line.replace(/[\t\r\n]+/g, ' '))).join('\n')
+    return lines.map((line) => escapeFormula(showControls(line.replace(/[\t\r\n]+/g, ' ')))).join('\n')
   })
   return parts.join('\n\n')
 }

@@ -15,3 +15,10 @@ test('formats the answers of a student as plain text', async () => {
     ].join('\n\n'),
   )
 })
+
+test('shows the control characters of a custom lesson', async () => {
+  const questions = texts.en.questions.map((text) => ({ ...text, question: 'a\u001b\u202eb' }))
+  const state = { guesses: [], outcomes: [] }
+  const answers = formatAnswers(rumour, { ...texts.en, questions }, state, await loadAllMessages('en'))
+  expect(answers).toContain('1. a\\u001b\\u202eb')
+})
