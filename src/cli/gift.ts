@@ -4,19 +4,24 @@
  */
 
 import { worksheetAsGift } from '../lessons/exercises/export.ts'
+import { EXERCISE_PREFIX } from '../lessons/exercises/list.ts'
 import { drawWorksheet, readSeed } from '../lessons/exercises/registry.ts'
 import { type GiftAnswers, type GiftQuestion, writeGift } from '../lessons/gift.ts'
 import type { Answer, Question, ScenarioTrace } from '../lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../lessons/lesson-text.ts'
 import { LESSONS } from '../lessons/registry.ts'
+import { enQuiz } from '../locales/en/quiz.ts'
 import { loadAllMessages } from '../locales/index.ts'
 import type { Language } from '../locales/language.ts'
 import { nodeName } from '../locales/node-name.ts'
+import { zhQuiz } from '../locales/zh/quiz.ts'
 import { readScenario } from '../sim/core/scenario.ts'
 import { absentNodes } from '../sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
 import { createTrace } from '../sim/trace/trace.ts'
+
+const QUIZ_TEXTS = { en: enQuiz, zh: zhQuiz }
 
 /** Runs a scenario on one thread. */
 function simulate(raw: object, rounds: number): ScenarioTrace {
@@ -31,44 +36,56 @@ function simulate(raw: object, rounds: number): ScenarioTrace {
   return { scenario, trace }
 }
 
-function answersOf({ form }: Question, answer: Answer, text: QuestionText): GiftAnswers {
+function answersOf({ form, accepted }: Question, answer: Answer, text: QuestionText): GiftAnswers {
   const { choices = [], events = [] } = text
   const [right = 0] = answer
   switch (form.kind) {
     case 'choice':
       return { kind: 'choice', right, options: choices.map(({ answer, reply }) => ({ text: answer, reply })) }
-    case 'number':
-      // A guess within a tenth is as good.
-      return {
-        kind: 'number',
-        right: { value: right, tolerance: Math.max(form.step, Math.round(right / 10)) },
-      }
+    case 'number': {
+      // Moodle accepts both bounds.
+      const [low, high] = accepted ?? [right, right]
+      return { kind: 'number', right: { value: (low + high) / 2, tolerance: (high - low) / 2 } }
+    }
     case 'nodes':
       return { kind: 'word', right: nodeName(right) }
     case 'order':
       return { kind: 'order', events: answer.map((event) => events[event] ?? '') }
     case 'none':
     case 'curve':
-      return { kind: 'essay' }
+      throw new Error(`a quiz cannot mark the form "${form.kind}"`)
   }
 }
 
-/** Returns the questions of all lessons. */
-export async function lessonsAsGift(language: Language): Promise<string> {
+/** Returns the line that links to a position in a lesson or an exercise; none without the page's address. */
+function linkLines(base: URL | undefined, lesson: string, at: string, locale: Language): readonly string[] {
+  if (base === undefined) return []
+  const url = new URL(base)
+  for (const [name, value] of Object.entries({ lesson, at, locale })) url.searchParams.set(name, value)
+  url.hash = ''
+  return [QUIZ_TEXTS[locale].link(url.href)]
+}
+
+/** Returns the questions of all lessons that can stand alone. `base` is the page's address. */
+export async function lessonsAsGift(language: Language, base?: URL): Promise<string> {
   const t = await loadAllMessages(language)
+  const quiz = QUIZ_TEXTS[language]
   const all: GiftQuestion[] = []
   for (const { name, load } of LESSONS) {
     const [{ questions }, texts] = await load()
     for (const [at, question] of questions.entries()) {
       const text = texts[language].questions[at]
-      if (text === undefined) continue
+      const asked = quiz.questions[name]?.[at]
+      if (!text || !asked) continue
       const played = simulate(question.scenario, question.lastRound)
       const tick = question.end(played)
       if (tick === null) throw new Error('the run has no answer')
-      const unit = question.form.kind === 'number' ? ` (${question.form.unit})` : ''
+      const unit = question.form.kind === 'number' ? quiz.units[question.form.unit] : undefined
       all.push({
         title: `${t.lessonTitles[name]?.title ?? name} ${at + 1}`,
-        text: `${text.scene} ${text.question}${unit}`,
+        text: [asked, ...(unit ? [unit] : []), ...linkLines(base, name, `${at + 1}-ask`, language)].join(
+          '\n',
+        ),
         answers: answersOf(question, question.answer(played, tick), text),
         why: `${fillFigures(text.happened, question.figures(played, tick), t)} ${text.why}`,
       })
@@ -78,12 +95,18 @@ export async function lessonsAsGift(language: Language): Promise<string> {
 }
 
 /** Returns the worksheet of each seed. */
-export async function worksheetsAsGift(seeds: readonly string[], language: Language): Promise<string> {
+export async function worksheetsAsGift(
+  seeds: readonly string[],
+  language: Language,
+  base?: URL,
+): Promise<string> {
   const t = await loadAllMessages(language)
   const sheets: string[] = []
   for (const seed of seeds.map(readSeed)) {
     const exercises = await drawWorksheet(seed, async (scenario, rounds) => simulate(scenario, rounds))
-    sheets.push(worksheetAsGift(exercises, seed, t))
+    const linkTo = (name: string): readonly string[] =>
+      linkLines(base, EXERCISE_PREFIX + name, seed, language)
+    sheets.push(worksheetAsGift(exercises, seed, t, linkTo))
   }
   return sheets.join('\n')
 }

@@ -1,4 +1,5 @@
 /** Writes questions in GIFT, a text format that Moodle imports. */
+import { showControls } from '../sim/core/control-characters.ts'
 
 export interface GiftQuestion {
   readonly title: string
@@ -28,8 +29,6 @@ export type GiftAnswers =
   | { readonly kind: 'word'; readonly right: string }
   /** The events in their right order. */
   | { readonly kind: 'order'; readonly events: readonly string[] }
-  /** Marked by a person. */
-  | { readonly kind: 'essay' }
 
 export function writeGift(questions: readonly GiftQuestion[]): string {
   return questions
@@ -58,8 +57,6 @@ function writeAnswers(answers: GiftAnswers): string {
       return `=${escaped(answers.right)}`
     case 'order':
       return answers.events.map((event, at) => `\n  =${at + 1} -> ${escaped(event)}`).join('')
-    case 'essay':
-      return ''
   }
 }
 
@@ -68,5 +65,7 @@ function writeRange({ value, tolerance }: Range): string {
 }
 
 function escaped(text: string): string {
-  return text.replace(/[~=#{}:\\]/g, '\\$&').replaceAll('\n', '\\n')
+  return showControls(text, '\n')
+    .replace(/[~=#{}:\\]/g, '\\$&')
+    .replaceAll('\n', '\\n')
 }

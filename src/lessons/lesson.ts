@@ -61,6 +61,11 @@ export interface Question extends LessonSetup {
   figures(played: ScenarioTrace, tick: number): Figures
   /** Returns the node to select when the answer is revealed. */
   markedNode?(played: ScenarioTrace, tick: number): number | null
+  /**
+   * For a number that depends on chance: the lowest and the highest answer that a quiz accepts. No expected
+   * mistake may lie between them. Without this, only the exact answer is right.
+   */
+  readonly accepted?: readonly [low: number, high: number]
   /** What the lesson claims about any run. Tests check it against a hundred seeds. */
   readonly claim: Claim
   /** A real cluster's logs, which the page replays in place of the scenario. The answer follows from them. */

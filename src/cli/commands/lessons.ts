@@ -1,8 +1,13 @@
 /** The `lessons` command: exports the lessons' questions for Moodle. */
-import { Argument, Command } from 'commander'
+import { Argument, Command, InvalidArgumentError } from 'commander'
 import { LANGUAGES, type Language } from '../../locales/language.ts'
 import type { Context } from '../context.ts'
 import { examples } from '../output.ts'
+
+interface Options {
+  readonly exercises?: string[]
+  readonly base?: URL
+}
 
 export function lessonsCommand(context: Context): Command {
   return new Command('lessons')
@@ -11,12 +16,20 @@ export function lessonsCommand(context: Context): Command {
     .addArgument(new Argument('<format>', 'export format').choices(['gift']))
     .addArgument(new Argument('[language]', 'language of the questions').choices(LANGUAGES).default('en'))
     .option('--exercises <seeds...>', 'print the exercises instead, once for each seed')
+    .option('--base <url>', 'address of your copy of the page, to link each question to its run', parseBase)
     .addHelpText(
       'after',
       examples('lessons gift zh > questions.gift', 'lessons gift --exercises 1 2 3 > exercises.gift'),
     )
-    .action(async (_format: string, language: Language, { exercises }: { exercises?: string[] }) => {
+    .action(async (_format: string, language: Language, { exercises, base }: Options) => {
       const { lessonsAsGift, worksheetsAsGift } = await import('../gift.ts')
-      context.stdout(await (exercises ? worksheetsAsGift(exercises, language) : lessonsAsGift(language)))
+      context.stdout(
+        await (exercises ? worksheetsAsGift(exercises, language, base) : lessonsAsGift(language, base)),
+      )
     })
+}
+
+function parseBase(text: string): URL {
+  if (/^https?:\/\//i.test(text) && URL.canParse(text)) return new URL(text)
+  throw new InvalidArgumentError('It must be an address such as https://example.org/gossip/.')
 }

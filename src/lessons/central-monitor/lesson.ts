@@ -30,6 +30,7 @@ export const lesson: Lesson = {
       end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
+      accepted: [1100, 1500],
       claim: { minPercent: 100, holds: ([ms = 0]) => ms <= 2000 },
     },
     {

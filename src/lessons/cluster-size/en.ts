@@ -21,7 +21,7 @@ export const en: LessonText = {
           reply: 'The timeout is the same, but a timestamp now takes longer to arrive.',
         },
         {
-          answer: 'About 30: each pair errs as often as before',
+          answer: 'About 30: each pair errs as often as with 8 nodes',
           reply:
             'There are more pairs, and each also errs more often. Timestamps are older when they arrive.',
         },

@@ -50,6 +50,7 @@ export const lesson: Lesson = {
       end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
+      accepted: [2200, 2600],
       claim: { minPercent: 95, holds: ([ms = 0]) => ms <= 3000 },
     },
     {

@@ -204,7 +204,7 @@ export const probes: Exercise<Probes> = {
         blank(t.indirect(helpers), indirect, t.indirectRule, [
           [Array.from({ length: helpers }).reduce((all: number) => all * direct, direct), t.twoMessages],
           [indirect / direct, t.forgotDirect],
-          [probeFailureProbability(loss, 1), t.oneHelper],
+          ...(helpers === 1 ? [] : [[probeFailureProbability(loss, 1), t.oneHelper] as const]),
         ]),
       ],
       why: t.why(loss, helpers),

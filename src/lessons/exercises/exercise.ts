@@ -90,7 +90,7 @@ export function numberBlank(label: string, answer: number, details: NumberDetail
   const { tolerance = 0 } = details
   const mistakes = details.mistakes
     .filter(([value], at, all) => all.findIndex(([other]) => other === value) === at)
-    .filter(([value]) => Number.isFinite(value) && !isWithin(value, answer, tolerance))
+    .filter(([value]) => Number.isFinite(value) && !isWithin(value, answer, 0))
     .map(([value, reply]) => ({ value, reply }))
   return { ...details, kind: 'number', label, answer, tolerance, mistakes }
 }

@@ -4,7 +4,13 @@ import { type GiftAnswers, writeGift } from '../gift.ts'
 import { type Blank, mistakeTolerance, type ProblemTable } from './exercise.ts'
 import { type DrawnExercise, EXERCISE_TEXTS } from './registry.ts'
 
-export function worksheetAsGift(exercises: readonly DrawnExercise[], seed: string, t: Messages): string {
+/** `linkTo` returns the lines that end each question of an exercise. */
+export function worksheetAsGift(
+  exercises: readonly DrawnExercise[],
+  seed: string,
+  t: Messages,
+  linkTo: (name: string) => readonly string[] = () => [],
+): string {
   const { units } = EXERCISE_TEXTS[t.language]
   return writeGift(
     exercises.flatMap(({ name, pose }) => {
@@ -13,7 +19,9 @@ export function worksheetAsGift(exercises: readonly DrawnExercise[], seed: strin
         const unit = blank.kind === 'number' && blank.unit ? ` (${units[blank.unit]})` : ''
         return {
           title: `${t.exerciseTitles[name]?.title} ${at + 1} (${seed})`,
-          text: [statement, ...(table ? tableLines(table) : []), blank.label + unit].join('\n'),
+          text: [statement, ...(table ? tableLines(table) : []), blank.label + unit, ...linkTo(name)].join(
+            '\n',
+          ),
           answers: answersOf(blank),
           why,
         }

@@ -26,7 +26,7 @@ export const en: LessonText = {
       choices: [
         { answer: 'No: the slow nodes wait long enough', reply: 'Correct.' },
         {
-          answer: 'Yes: the slow nodes pause just as before',
+          answer: 'Yes: the slow nodes still pause',
           reply:
             'They do pause as before. But they now wait longer, and read the refutation before they decide.',
         },

@@ -41,6 +41,7 @@ export const lesson: Lesson = {
       form: { kind: 'number', unit: 'rounds', minimum: 1, maximum: 24, step: 1 },
       answer: (played, tick) => [roundsTaken(played, tick)],
       showsPartialAnswer: true,
+      accepted: [4, 6],
       claim: { minPercent: 95, holds: ([rounds = 0]) => rounds >= 4 && rounds <= 9 },
     },
     {

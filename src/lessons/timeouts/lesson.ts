@@ -58,8 +58,12 @@ const healthy = (nodes: number): Omit<Question, 'claim'> => ({
 
 export const lesson: Lesson = {
   questions: [
-    { ...healthy(10), claim: { minPercent: 95, holds: ([share = 0]) => share >= 5 && share <= 20 } },
-    { ...healthy(40), claim: { minPercent: 95, holds: ([share = 0]) => share >= 45 } },
+    {
+      ...healthy(10),
+      accepted: [5, 15],
+      claim: { minPercent: 95, holds: ([share = 0]) => share >= 5 && share <= 20 },
+    },
+    { ...healthy(40), accepted: [45, 60], claim: { minPercent: 95, holds: ([share = 0]) => share >= 45 } },
   ],
   turn: healthy(20),
 }

@@ -38,11 +38,13 @@ export const lesson: Lesson = {
     {
       ...gossip('line', 16, 10),
       ...spreading,
+      accepted: [24, 34],
       claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 20 && rounds <= 40 },
     },
     {
       ...gossip('grid', 64, 10),
       ...spreading,
+      accepted: [23, 33],
       claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 20 && rounds <= 36 },
     },
   ],

@@ -27,11 +27,11 @@ export const en: LessonText = {
       question: 'A minute later, does any table still show n5 as alive?',
       choices: [
         {
-          answer: 'No, now it is gone for good',
+          answer: 'No, it is gone for good',
           reply: 'Correct.',
         },
         {
-          answer: 'Yes, the changes make little difference',
+          answer: 'Yes, some still do',
           reply:
             'They change the outcome. By the time a node removes n5, no other node is still sending n5’s old counter.',
         },

@@ -27,11 +27,11 @@ export const zh: LessonText = {
       question: '一分钟后，还有表显示 n5 存活吗？',
       choices: [
         {
-          answer: '没有，这次被彻底移除了',
+          answer: '没有，它被彻底移除了',
           reply: '正确。',
         },
         {
-          answer: '有，这些改动作用不大',
+          answer: '有，仍有一些',
           reply: '结果完全不同。等到有节点移除 n5 时，已经没有节点在发送它的旧心跳计数。',
         },
       ],

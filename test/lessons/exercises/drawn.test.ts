@@ -141,6 +141,22 @@ test('probing in turn leaves at most the key’s periods between two probes of a
   expect(longest).toBe(pose('en').blanks.at(-1)?.answer)
 })
 
+test('no tolerance of any exercise covers a known mistake', async () => {
+  const rounded = (await drawWorksheet('1', simulate)).filter(({ pose }) =>
+    pose('en').blanks.some((blank) => blank.kind === 'number' && blank.tolerance > 0),
+  )
+  expect(rounded).not.toEqual([])
+  for (const { name } of rounded)
+    for (let seed = 0; seed < 300; seed++) {
+      const { blanks } = (await drawExercise(name, String(seed), simulate)).pose('en')
+      for (const { label, answer, tolerance, mistakes } of blanks.filter((blank) => blank.kind === 'number'))
+        expect(
+          mistakes.filter(({ value }) => Math.abs(value - answer) <= tolerance + 1e-9),
+          label,
+        ).toEqual([])
+    }
+})
+
 describe('GIFT', () => {
   test('a number has its known mistakes as answers worth nothing, and signs are escaped', () => {
     const wrong = [{ value: 41, tolerance: 0, reply: 'a = b' }]

@@ -132,14 +132,17 @@ function PrintedProblem({ problem, isKey }: { readonly problem: Problem; readonl
         <span className="worksheet-line" /> {blank.unit && text.units[blank.unit]}
       </>
     ) : (
-      blank.options.map((option) => (
-        <span
-          key={option.text}
-          className={blank.options.length > 2 ? 'worksheet-option long' : 'worksheet-option'}
-        >
-          {`☐ ${option.text}`}
-        </span>
-      ))
+      // One box, so that a line breaks before the options and not between them.
+      <span className={blank.options.length > 2 ? undefined : 'worksheet-options'}>
+        {blank.options.map((option) => (
+          <span
+            key={option.text}
+            className={blank.options.length > 2 ? 'worksheet-option long' : 'worksheet-option'}
+          >
+            {`☐ ${option.text}`}
+          </span>
+        ))}
+      </span>
     )
   return (
     <>

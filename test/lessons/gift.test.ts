@@ -1,0 +1,96 @@
+/** The exported questions stand alone, and mark no expected mistake as right. */
+import { describe, expect, test } from 'vitest'
+import { lessonsAsGift, worksheetsAsGift } from '../../src/cli/gift.ts'
+import { LESSONS } from '../../src/lessons/registry.ts'
+import { enQuiz } from '../../src/locales/en/quiz.ts'
+import { loadAllMessages } from '../../src/locales/index.ts'
+import { zhQuiz } from '../../src/locales/zh/quiz.ts'
+import { measured } from '../support/cases.ts'
+import { play, scenarioOf, traceOf } from '../support/play.ts'
+
+/** By numeric question: what reasoning gives, and the values that the mistakes in the teacher's notes lead to. */
+const NUMBERS: Record<string, { right: number[]; wrong: number[] }> = {
+  'rumour 1': { right: [5, 6], wrong: [3, 7, 8] },
+  'asking 1': { right: [5, 6], wrong: [1] },
+  'asking 2': { right: [3], wrong: [4, 5, 6, 7] },
+  'topology 1': { right: [29, 30], wrong: [15] },
+  'topology 2': { right: [28], wrong: [14, 112] },
+  'patience 1': { right: [10], wrong: [0] },
+  'patience 2': { right: [50], wrong: [0, 10] },
+  'growing 1': { right: [2250, 2500], wrong: [10_000] },
+  'watchman 1': { right: [1250], wrong: [1000] },
+  'clock 2': { right: [65_000], wrong: [5000, 55_000, 60_000] },
+  'cost 1': { right: [31], wrong: [30, 32] },
+  'cost 2': { right: [2], wrong: [1, 3] },
+  'replicas 2': { right: [6], wrong: [0, 5, 7, 12] },
+  'averaging 2': { right: [6], wrong: [0, 5, 5.5, 7] },
+}
+
+const lessons = await Promise.all(LESSONS.map(async ({ name, load }) => ({ name, loaded: await load() })))
+const questions = lessons.flatMap(({ name, loaded: [lesson, texts] }) =>
+  lesson.questions.map((question, at) => ({ id: `${name} ${at + 1}`, name, at, question, texts })),
+)
+
+test('every numeric question has its expected mistakes listed', () => {
+  const numeric = questions.filter(({ question }) => question.form.kind === 'number')
+  expect(numeric.map(({ id }) => id)).toEqual(Object.keys(NUMBERS))
+})
+
+test.each(questions.filter(({ question }) => question.accepted))(
+  '$id accepts its own run',
+  ({ question }) => {
+    const scenario = scenarioOf(question.scenario)
+    const played = { scenario, trace: traceOf(scenario, play(scenario, question.lastRound)) }
+    const [answer] = question.answer(played, question.end(played) ?? 0)
+    expect(answer).toBeGreaterThanOrEqual(question.accepted?.[0] ?? 0)
+    expect(answer).toBeLessThanOrEqual(question.accepted?.[1] ?? 0)
+  },
+)
+
+measured('the export accepts the right numbers and no expected mistake, and links to each run', async () => {
+  const exported = (await lessonsAsGift('en', new URL('https://example.org/gossip/#old'))).split('\n\n')
+  const { lessonTitles } = await loadAllMessages('en')
+  const asked = questions.filter(({ question }) => question.form.kind !== 'curve')
+  expect(exported).toHaveLength(asked.length)
+  for (const [index, { id, name, at }] of asked.entries()) {
+    const gift = exported[index]?.replace(/\\([:=])/g, '$1') ?? ''
+    expect(gift).toContain(`::${lessonTitles[name]?.title} ${at + 1}::`)
+    expect(gift).toContain(`https://example.org/gossip/?lesson=${name}&at=${at + 1}-ask&locale=en {`)
+    const [, value, tolerance] = /\{#([\d.]+):([\d.]+)/.exec(gift) ?? []
+    const { right = [], wrong = [] } = NUMBERS[id] ?? {}
+    const accepted = [...right, ...wrong].filter((one) => Math.abs(one - Number(value)) <= Number(tolerance))
+    expect(accepted, id).toEqual(right)
+  }
+})
+
+test('an exported exercise links to its seed', async () => {
+  const gift = await worksheetsAsGift(['group a'], 'zh', new URL('https://example.org/'))
+  expect(gift).toContain('https\\://example.org/?lesson\\=exercise-merge&at\\=group+a&locale\\=zh {')
+})
+
+/** Words that point at the picture or at the question before. */
+const LEANING = {
+  en: /\b(this (time|cluster|run)|these nodes|now|so far|as before|the same (run|ring)|the changes|watch|look at|draw|row)\b/i,
+  zh: /这次|这一次|现在|刚才|此前|还是|留意|画出|所在的行|和以前|这些改动/,
+}
+
+describe.each([
+  ['en', enQuiz],
+  ['zh', zhQuiz],
+] as const)('in %s', (language, quiz) => {
+  test('every question is worded for a quiz, unless it is drawn', () => {
+    const worded = lessons.map(({ name, loaded: [lesson] }) => [
+      name,
+      lesson.questions.map(({ form }) => (form.kind === 'curve' ? null : expect.any(String))),
+    ])
+    expect(quiz.questions).toEqual(Object.fromEntries(worded))
+  })
+
+  test('no question or choice leans on a picture or on another question', () => {
+    const shown = questions.flatMap(({ name, at, texts }) => {
+      const { choices = [], events = [] } = texts[language].questions[at] ?? {}
+      return [quiz.questions[name]?.[at] ?? '', ...choices.map(({ answer }) => answer), ...events]
+    })
+    expect(shown.filter((text) => LEANING[language].test(text))).toEqual([])
+  })
+})
