@@ -13,7 +13,7 @@ import {
 } from '../formats/reader.ts'
 import { readConfig } from '../interop/config/read.ts'
 import { err, ok, type Result } from '../sim/core/result.ts'
-import type { Scenario } from '../sim/core/scenario.ts'
+import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Context } from './context.ts'
 import { CliError, reasonOf, unwrap } from './errors.ts'
@@ -31,7 +31,7 @@ export async function loadFile<K extends Kind>(
   path: string,
   kinds: readonly K[],
   context: Context,
-  registry = LARGE_CLUSTER_REGISTRY,
+  registry: Registry = LARGE_CLUSTER_REGISTRY,
 ): Promise<ContentOf<K>> {
   const bytes = await readBytes(
     path,

@@ -116,7 +116,7 @@ function count(
   })
 }
 
-function reportDeath(death: Death, timeBase: TimeBase): DeathReport {
+export function reportDeath(death: Death, timeBase: TimeBase): DeathReport {
   const round = (tick: number): number | null => (tick < 0 ? null : roundOf(tick, timeBase))
   return {
     node: death.node,
@@ -158,7 +158,7 @@ export function runScenario(
 // Collects the failures of a run from its events: when each was detected, plus the false positives.
 
 /** A process that stopped, and when the others detected it. A tick is −1 if the stage was not reached. */
-interface Death {
+export interface Death {
   readonly node: number
   readonly reason: string
   readonly tick: number
@@ -170,6 +170,12 @@ interface Death {
   allDeadTick: number
   /** When it was restarted. */
   restartTick: number
+}
+
+/** Returns a failure that nobody has detected yet. */
+export function newDeath({ node, reason, tick }: ClusterEvent & { readonly kind: 'down' }): Death {
+  const never = { firstSuspicionTick: -1, allSuspicionTick: -1, firstDeadTick: -1, allDeadTick: -1 }
+  return { node, reason: REASONS[reason] as string, tick, ...never, restartTick: -1 }
 }
 
 export interface DeathWatch {
@@ -192,9 +198,7 @@ export function createDeathWatch(first: Frame): DeathWatch {
     const death = open.get(item.node)
     if (item.kind === 'false-alarm') falseAlarms++
     else if (item.kind === 'down') {
-      const born = { node: item.node, reason: REASONS[item.reason] as string, tick: item.tick }
-      const never = { firstSuspicionTick: -1, allSuspicionTick: -1, firstDeadTick: -1, allDeadTick: -1 }
-      const begun = { ...born, ...never, restartTick: -1 }
+      const begun = newDeath(item)
       recordStages(begun, item)
       open.set(item.node, begun)
       deaths.push(begun)

@@ -39,6 +39,7 @@ describe('a usage error exits with 2 and a message', () => {
     ['--port 70000', '--port must be between 0 and 65535, not 70000.'],
     ['--prot 80', '(Did you mean --port?)'],
     ['lessons gift de', 'Allowed choices are en, zh.'],
+    ['lessons gift --base example.org', 'It must be an address such as https://'],
     ['lessons qti', 'Allowed choices are gift.'],
     ['spread --fanout -1', '--fanout must be between 1 and 64, not -1.'],
     ['spread --fanout=1.5', '--fanout must be a whole number, not 1.5.'],
@@ -76,7 +77,8 @@ describe('a usage error exits with 2 and a message', () => {
   test.each([
     ['{\n', 'standard input: line 2, column 1: The text ends too early.'],
     ['[]', 'A scenario must be an object'],
-    ['{"nodes":1000000000}', 'nodes must be between 1 and 4096, not 1000000000.'],
+    ['{"nodes":1000000000}', 'nodes must be between 1 and 10000, not 1000000000.'],
+    ['{"nodes":5000,"protocol":"phi"}', 'This protocol runs with at most 4096 nodes.'],
     ['{"params":{"__proto__":3}}', 'There is no parameter called "__proto__".'],
   ])('the scenario %j', async (stdin, sentence) => {
     const result = await cli('run -', { stdin })

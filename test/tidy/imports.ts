@@ -71,6 +71,7 @@ export const table: Readonly<Record<string, readonly string[]>> = {
     'sim/trace',
     'sim/engine',
     'sim/script',
+    'session',
     'experiments',
     'sim/invariants',
     'formats',

@@ -9,9 +9,11 @@ import {
   runScenario,
 } from '../../experiments/run.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
-import { loadScenario } from '../input.ts'
+import { loadFile } from '../input.ts'
+import { RUN_REGISTRY, runLargeScenario } from '../large-run.ts'
 import { countOption } from '../options.ts'
 import { examples, printReport } from '../output.ts'
 import { withProgress } from '../progress-bar.ts'
@@ -33,14 +35,16 @@ export function runCommand(context: Context): Command {
     .action(async (path: string, options: Options) => {
       const { rounds, shards } = options
       const { workerFile } = context
-      const scenario = await loadScenario(path, context)
+      const { scenario } = await loadFile(path, ['scenario', 'run'], context, RUN_REGISTRY)
       if (shards > scenario.nodes)
         throw new CliError(`--shards must be at most the number of nodes, ${scenario.nodes}, not ${shards}.`)
-      const report = await withProgress(context, (onProgress) =>
-        shards > 1 && workerFile !== undefined
+      const report = await withProgress<object>(context, (onProgress) => {
+        if (scenario.nodes > LOCAL_REGISTRY.maximumNodes)
+          return runLargeScenario(scenario, rounds, onProgress)
+        return shards > 1 && workerFile !== undefined
           ? runInThreads(scenario, options, workerFile, onProgress)
-          : runScenario(scenario, rounds, { onProgress }),
-      )
+          : runScenario(scenario, rounds, { onProgress })
+      })
       printReport(context, report)
     })
 }

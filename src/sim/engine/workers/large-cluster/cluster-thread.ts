@@ -117,7 +117,7 @@ function buffersOf({ up, beliefs, has, calls, lost, list, listStamps, blocks }: 
 }
 
 /** Per round. 10,000 nodes with distinct lists, syncing as often as memberlist does, send seven million. */
-const MAX_SYNC_ENTRIES = 12_000_000
+export const MAX_SYNC_ENTRIES = 12_000_000
 
 /**
  * Returns a send listener that throws a RangeError when one round's SWIM push/pull messages exceed

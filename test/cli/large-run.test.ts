@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { RUN_REGISTRY, runLargeScenario } from '../../src/cli/large-run.ts'
+import { runScenario } from '../../src/experiments/run.ts'
+import { MAX_NODES, withLargeClusters } from '../../src/session/samples/limits.ts'
+import { readScenario } from '../../src/sim/core/scenario.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
+import { measured } from '../support/cases.ts'
+import { cli } from '../support/cli.ts'
+import { scenarioOf } from '../support/play.ts'
+
+test('run accepts every size of every protocol that the page accepts', () => {
+  const page = withLargeClusters(WORKER_REGISTRY, { cores: 4, isPhone: false })
+  const accepted = DECLARATIONS.flatMap(({ name }) =>
+    [256, 257, 4096, 4097, MAX_NODES].map((nodes) => ({ protocol: name, nodes })),
+  ).filter((raw) => readScenario(raw, page).ok)
+  expect(accepted).toContainEqual({ protocol: 'swim', nodes: MAX_NODES })
+  expect(accepted.filter((raw) => !readScenario(raw, RUN_REGISTRY).ok)).toEqual([])
+})
+
+test.each(['timestamps', 'swim', 'rumour'])('without a trace, %s gets the same report', (protocol) => {
+  const actions = [
+    { at: 200, kind: 'kill', node: 3 },
+    { at: 205, kind: 'freeze', node: 7, forTicks: 5000 },
+    { at: 210, kind: 'kill', node: 4 },
+    { at: 250, kind: 'restart', node: 4 },
+    { at: 300, kind: 'restart', node: 5 },
+    { at: 9000, kind: 'kill', node: 6 },
+  ]
+  const scenario = scenarioOf({ protocol, nodes: 12, actions })
+  const untraced = { digest: null, delivered: null, dropped: null, inFlight: null, falseAlarms: null }
+  expect(runLargeScenario(scenario, 100)).toEqual({ ...runScenario(scenario, 100), ...untraced })
+})
+
+measured('run runs 10,000 nodes', async () => {
+  const actions = [{ at: 0, kind: 'kill', node: 9999 }]
+  const stdin = JSON.stringify({ protocol: 'swim', nodes: MAX_NODES, params: { acquainted: true }, actions })
+  const report = JSON.parse((await cli('run - --rounds 8', { stdin })).stdout)
+  expect(report).toMatchObject({ nodes: MAX_NODES, killed: [{ firstSuspicionRound: expect.any(Number) }] })
+})
