@@ -3,7 +3,14 @@ import type { Playground } from '../app/api/types.ts'
 import { writeLink } from '../session/share/link.ts'
 import { type Connection, connect } from './connection.ts'
 
-export interface GossipPlaygroundElement extends HTMLElement, Playground {}
+export interface GossipPlaygroundElement extends HTMLElement, Playground {
+  /** The `scenario` attribute, parsed. It can be set to an object or to JSON. */
+  scenario: object | string | null
+  src: string | null
+  hide: string | null
+  locale: string | null
+  theme: string | null
+}
 
 declare global {
   interface HTMLElementTagNameMap {
@@ -15,6 +22,9 @@ const TAG = 'gossip-playground'
 
 /** The attributes that become the page's URL parameters. */
 const PARAMETERS = ['hide', 'locale', 'theme']
+
+/** Each is also a property, which is how React and Vue pass values. */
+const ATTRIBUTES = ['scenario', 'src', ...PARAMETERS]
 
 // A record, so that the compiler notices a method that is missing here.
 const METHODS: Record<keyof Playground, true> = {
@@ -53,9 +63,23 @@ const defaultPage = /\/element\.js([?#]|$)/.test(scriptUrl) ? new URL('.', scrip
 const BaseElement = globalThis.HTMLElement ?? Object
 
 class PlaygroundElement extends BaseElement {
-  static observedAttributes = ['scenario', 'src', ...PARAMETERS]
+  static observedAttributes = ATTRIBUTES
 
   static {
+    for (const name of ATTRIBUTES)
+      Object.defineProperty(PlaygroundElement.prototype, name, {
+        configurable: true,
+        get(this: PlaygroundElement) {
+          const value = this.getAttribute(name)
+          return name === 'scenario' && value !== null ? parseOrKeep(value) : value
+        },
+        set(this: PlaygroundElement, value: unknown) {
+          if (value === null || value === undefined) this.removeAttribute(name)
+          else if (name === 'scenario' && typeof value === 'object')
+            this.setAttribute(name, JSON.stringify(value))
+          else this.setAttribute(name, String(value))
+        },
+      })
     for (const name of Object.keys(METHODS))
       Object.defineProperty(PlaygroundElement.prototype, name, {
         configurable: true,
@@ -80,8 +104,18 @@ class PlaygroundElement extends BaseElement {
   }
 
   connectedCallback(): void {
+    // A property that was set before this script ran hides its accessor.
+    for (const [name, value] of Object.entries(this)) {
+      if (!ATTRIBUTES.includes(name)) continue
+      Reflect.deleteProperty(this, name)
+      Reflect.set(this, name, value)
+    }
     this.#isOpen = true
     this.#open()
+  }
+
+  connectedMoveCallback(): void {
+    // `moveBefore` keeps the frame running. Without this method, it would disconnect and connect the element.
   }
 
   disconnectedCallback(): void {
@@ -162,6 +196,14 @@ class PlaygroundElement extends BaseElement {
       throw new Error(`The <${TAG}> element must be in the document and know its page ("src").`)
     await this.#loaded
     return connection.call(command, args)
+  }
+}
+
+function parseOrKeep(json: string): unknown {
+  try {
+    return JSON.parse(json)
+  } catch {
+    return json
   }
 }
 

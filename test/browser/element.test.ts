@@ -129,3 +129,30 @@ test('a bundled copy asks for the src attribute, and works with it', async ({ pa
     .evaluate((element, src) => element.setAttribute('src', `${src}`), baseURL)
   expect((await onElement(page, (element) => element.state())).nodes).toHaveLength(3)
 })
+
+test('properties work before and after the script has run, and moveBefore keeps the run', async ({
+  page,
+  baseURL,
+}) => {
+  await openPost(
+    page,
+    `<gossip-playground></gossip-playground><aside></aside>
+     <script>Object.assign(document.body.firstChild, { scenario: { nodes: 3 }, locale: 'zh' })</script>
+     <script src="${baseURL}element.js"></script>`,
+  )
+  const seen = await onElement(page, async (element) => {
+    const sizes = [(await element.state()).nodes.length]
+    element.scenario = '{"nodes":4}'
+    sizes.push((await element.state()).nodes.length)
+    element.scenario = { nodes: 5 }
+    await element.step(3)
+    // A framework sets an equal object on every render.
+    element.scenario = { nodes: 5 }
+    document.querySelector('aside')?.moveBefore(element, null)
+    const { nodes, round } = await element.state()
+    const { scenario, locale, parentElement } = element
+    return { sizes: [...sizes, nodes.length], round, scenario, locale, parent: parentElement?.localName }
+  })
+  expect(seen).toEqual({ sizes: [3, 4, 5], round: 3, scenario: { nodes: 5 }, locale: 'zh', parent: 'aside' })
+  await expect(page.locator('iframe').contentFrame().locator('html')).toHaveAttribute('lang', /^zh/)
+})
