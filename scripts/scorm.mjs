@@ -1,4 +1,4 @@
-// `npm run build:scorm [LANGUAGE]`: the lessons as a package for a learning platform (SCORM 1.2).
+// `npm run build:scorm [LANGUAGE] [--one-entry]`: the lessons as a package for a learning platform (SCORM 1.2).
 import './node.mjs'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
@@ -11,16 +11,18 @@ install()
 const { LANGUAGES, coursePackage } = await import(
   pathToFileURL(await bundle('scorm', 'scripts/scorm/package.ts')).href
 )
-const [language = 'en'] = process.argv.slice(2)
+const args = process.argv.slice(2)
+const isOneEntry = args.includes('--one-entry')
+const [language = 'en'] = args.filter((arg) => arg !== '--one-entry')
 if (!LANGUAGES.includes(language))
   giveUp(`The lessons are available in these languages: ${LANGUAGES.join(', ')}.`)
 if (!buildFileIfNeeded()) giveUp('The page could not be built. See the messages above.')
 
-const product = `dist-file/gossip-playground-${language}.zip`
+const product = `dist-file/gossip-playground-${language}${isOneEntry ? '-course' : ''}.zip`
 const files = {
   'gossip-playground.html': readFileSync(inProject(oneFile)),
   'lesson.html': readFileSync(inProject('scripts/scorm/lesson.html')),
   'lesson.js': readFileSync(inProject('scripts/scorm/lesson.js')),
 }
-writeFileSync(inProject(product), await coursePackage(language, files))
+writeFileSync(inProject(product), await coursePackage(language, files, isOneEntry))
 console.log(product)

@@ -12,8 +12,16 @@ const MADE_AT = new Date(2000, 0, 1)
 const SIGNS: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
 const plain = (text: string): string => text.replace(/[&<>"]/g, (sign) => SIGNS[sign] ?? sign)
 
-/** Returns the SCORM manifest: one entry per lesson, and the list of files. */
-const manifest = (language: Language, titles: readonly string[], files: readonly string[]): string => `\
+/** An item in the platform's menu, which has its own status in the gradebook. */
+interface Entry {
+  /** Platforms keep their records by it. Never rename one. */
+  readonly id: string
+  readonly query: string
+  readonly title: string
+}
+
+/** Returns the SCORM manifest: the entries, and the list of files. */
+const manifest = (entries: readonly Entry[], files: readonly string[]): string => `\
 <?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="gossip-playground" version="1.0"
           xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
@@ -25,12 +33,14 @@ const manifest = (language: Language, titles: readonly string[], files: readonly
   <organizations default="lessons">
     <organization identifier="lessons">
       <title>Gossip Playground</title>
-${LESSONS.map(
-  ({ name }, at) => `\
-      <item identifier="lesson-${name}" identifierref="lesson" parameters="?lesson=${name}&amp;locale=${language}">
-        <title>${plain(titles[at] ?? name)}</title>
+${entries
+  .map(
+    ({ id, query, title }) => `\
+      <item identifier="${id}" identifierref="lesson" parameters="${plain(query)}">
+        <title>${plain(title)}</title>
       </item>`,
-).join('\n')}
+  )
+  .join('\n')}
     </organization>
   </organizations>
   <resources>
@@ -41,10 +51,26 @@ ${files.map((name) => `      <file href="${name}" />`).join('\n')}
 </manifest>
 `
 
-/** Returns the package as a ZIP file. `files` is keyed by name and includes lesson.html. */
-export async function coursePackage(language: Language, files: Zippable): Promise<Uint8Array> {
-  const { lessonTitles } = await loadAllMessages(language)
-  const titles = LESSONS.map(({ name }) => lessonTitles[name]?.title ?? name)
-  const contents = strToU8(manifest(language, titles, Object.keys(files)))
-  return zipSync({ 'imsmanifest.xml': contents, ...files }, { mtime: MADE_AT })
+/**
+ * Returns the package as a ZIP file, with an entry for each lesson or one for the whole course. `files` is keyed by
+ * name and includes lesson.html.
+ */
+export async function coursePackage(
+  language: Language,
+  files: Zippable,
+  isOneEntry = false,
+): Promise<Uint8Array> {
+  const { course, lessonTitles } = await loadAllMessages(language)
+  const titleOf = (name: string): string => lessonTitles[name]?.title ?? name
+  const entries: readonly Entry[] = isOneEntry
+    ? [{ id: 'course', query: `?page=lessons&locale=${language}`, title: 'Gossip Playground' }]
+    : LESSONS.map(({ name }) => ({
+        id: `lesson-${name}`,
+        query: `?lesson=${name}&locale=${language}`,
+        title: titleOf(name),
+      }))
+  const notices = Object.fromEntries(LESSONS.map(({ name }) => [name, course.openEntry(titleOf(name))]))
+  const all = { ...files, 'course.js': strToU8(`window.course = ${JSON.stringify({ notices })}\n`) }
+  const contents = strToU8(manifest(entries, Object.keys(all)))
+  return zipSync({ 'imsmanifest.xml': contents, ...all }, { mtime: MADE_AT })
 }

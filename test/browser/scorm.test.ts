@@ -1,65 +1,82 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
+import type { FrameLocator } from '@playwright/test'
 import { strFromU8, unzipSync } from 'fflate'
 import { inProject, root } from '../../scripts/project.mjs'
-import { LESSONS } from '../../src/lessons/registry.ts'
 import { expect, test } from './fixture.ts'
 
 const PLATFORM = 'http://platform.test'
 
-test('on a learning platform the lessons are listed, and a completed one is reported', async ({ page }) => {
-  test.setTimeout(180_000)
+/** A platform's player, on an independent runtime. `launch` takes what an earlier session left. */
+const PLAYER = `<link rel="icon" href="data:,"><script src="runtime.js"></script><body><script>
+  function launch(query, record) {
+    window.API = new Scorm12API({ logLevel: 4 })
+    API.loadFromJSON({ cmi: { ...record, core: { ...record?.core, student_id: 'ada' } } })
+    document.body.innerHTML = '<iframe src="lesson.html' + query + '" width="1200" height="700"></iframe>'
+  }
+</script>`
+
+async function stepUntil(playground: FrameLocator, text: string): Promise<void> {
+  const step = playground.locator('.lesson-foot :is(.prime:enabled, .quiet)').first()
+  await expect(async () => {
+    if (!(await playground.getByText(text).first().isVisible())) await step.click({ timeout: 1000 })
+    await expect(playground.getByText(text).first()).toBeVisible({ timeout: 200 })
+  }).toPass({ timeout: 90_000, intervals: [100] })
+}
+
+test('a student stops, resumes in an empty browser, and is credited with two lessons', async ({ page }) => {
+  test.setTimeout(300_000)
   const made = spawnSync(process.execPath, ['scripts/scorm.mjs'], { cwd: root, encoding: 'utf8' })
   const files = unzipSync(readFileSync(inProject(made.stdout.trim().split('\n').at(-1) ?? '')))
-  const contents = strFromU8(files['imsmanifest.xml'] ?? new Uint8Array())
-  const [, query = ''] = /parameters="(\?lesson=pause[^"]*)"/.exec(contents) ?? []
-  expect(contents.match(/<item /g)).toHaveLength(LESSONS.length)
-
+  files['runtime.js'] = readFileSync(inProject('node_modules/scorm-again/dist/scorm12.js'))
   await page.route(`${PLATFORM}/**`, (route) => {
     const name = new URL(route.request().url()).pathname.slice(1)
     const file = files[name]
     if (name !== '' && file === undefined) return route.fulfill({ status: 404 })
     const contentType = name.endsWith('.js') ? 'text/javascript' : 'text/html; charset=utf-8'
-    const frame = `<link rel="icon" href="data:,"><iframe src="lesson.html${query}" width="1200" height="700"></iframe>`
-    return route.fulfill({ contentType, body: file ? Buffer.from(file) : frame })
+    return route.fulfill({ contentType, body: file ? Buffer.from(file) : PLAYER })
   })
-  // A platform sees only the SCORM 1.2 calls and their order.
-  await page.addInitScript(() => {
-    if (window !== top) return
-    const calls: string[] = []
-    const say =
-      (name: string, answer: string) =>
-      (...args: readonly string[]) => {
-        calls.push([name, ...args].join(' ').trim())
-        return answer
-      }
-    Object.assign(window, {
-      calls,
-      API: {
-        LMSInitialize: say('begin', 'true'),
-        LMSGetValue: say('get', 'not attempted'),
-        LMSSetValue: say('set', 'true'),
-        LMSCommit: say('save', 'true'),
-        LMSFinish: say('end', 'true'),
-      },
-    })
-  })
-  const calls = () => page.evaluate(() => (window as unknown as { readonly calls: string[] }).calls)
-
   await page.goto(PLATFORM)
+  const manifest = strFromU8(files['imsmanifest.xml'] ?? new Uint8Array())
+  const launch = (lesson: string, record?: object) => {
+    const [, query] = new RegExp(`"lesson-${lesson}".*parameters="(.*)"`).exec(manifest) ?? []
+    return page.evaluate(`launch('${query}', ${JSON.stringify(record)})`)
+  }
+  const record = () => page.evaluate<{ core: object }>('API.renderCMIToJSONObject().cmi')
+  const stop = async () => {
+    await page.evaluate(() => document.querySelector('iframe')?.remove())
+    await expect.poll(() => page.evaluate('API.isTerminated()')).toBe(true)
+    return record()
+  }
   const playground = page.frameLocator('iframe').frameLocator('iframe')
-  await expect(playground.locator('.lesson h2')).toBeVisible({ timeout: 30_000 })
-  const started = ['begin', 'get cmi.core.lesson_status', 'set cmi.core.lesson_status incomplete']
-  expect(await calls()).toEqual(started)
 
-  // Taking every offered step completes the lesson.
-  const step = playground.locator('.lesson-foot :is(.prime:enabled, .quiet)').first()
-  const isTold = async () => (await calls()).length > started.length
-  await expect(async () => {
-    if (!(await isTold())) await step.click({ timeout: 1000 })
-    expect(await isTold()).toBe(true)
-  }).toPass({ timeout: 90_000 })
-  expect(await calls()).toEqual([...started, 'set cmi.core.lesson_status completed', 'save'])
-  await page.evaluate(() => document.querySelector('iframe')?.remove())
-  await expect.poll(async () => (await calls()).slice(-2).join('; ')).toMatch(/_time 0000:0\d:\d\d; end$/)
+  await launch('watchman')
+  await playground.getByRole('slider', { name: 'Your prediction' }).fill('3000', { timeout: 60_000 })
+  await stepUntil(playground, 'Which failures will the others detect')
+  const stopped = await stop()
+  expect(stopped.core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend' })
+
+  await page.evaluate(() => {
+    localStorage.clear()
+    sessionStorage.clear()
+  })
+  await launch('watchman', stopped)
+  await expect(playground.locator('.lesson h2')).toContainText('Which failures', { timeout: 60_000 })
+  const answers = await page.evaluate(() => localStorage.getItem('gossip-playground-answered-watchman'))
+  expect(answers).toContain('"guess":[3000]')
+  await stepUntil(playground, 'Next lesson')
+  await playground.getByRole('button', { name: /^Next lesson/ }).click()
+  await expect(playground.getByText('Next lesson')).toBeHidden()
+  await stepUntil(playground, 'Next lesson')
+  await expect(page.frameLocator('iframe').getByRole('status')).toContainText('Completeness and accuracy')
+  expect(await stop()).toMatchObject({
+    core: { lesson_status: 'completed' },
+    objectives: {
+      0: { id: 'watchman', status: 'completed' },
+      1: { id: 'completeness', status: 'completed' },
+    },
+  })
+
+  await launch('completeness')
+  await expect.poll(async () => (await record()).core).toMatchObject({ lesson_status: 'completed' })
 })

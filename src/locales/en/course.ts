@@ -99,6 +99,9 @@ export const enCourse = ({ number, plural }: Format) => ({
   answered: (count: number, questions: number): string => `${number(count)} of ${number(questions)} answered`,
   count: (done: number, lessons: number): string => `${number(done)} of ${number(lessons)}`,
   terms: 'Terms',
+  /** On a learning platform, when a lesson was finished inside another lesson's entry. */
+  openEntry: (title: string): string =>
+    `To have “${title}” marked as completed, open its own entry in the course menu. You need not do it again.`,
   practice: {
     exercise: (count: number): string => plural(count, 'Exercise', 'Exercises'),
     challenge: (count: number): string => plural(count, 'Challenge', 'Challenges'),

@@ -1,0 +1,129 @@
+/** The package's launch script against an independent SCORM 1.2 runtime. The page is played by the test. */
+import { readFileSync } from 'node:fs'
+import { runInNewContext } from 'node:vm'
+import { strFromU8, unzipSync } from 'fflate'
+import { Scorm12API } from 'scorm-again/scorm12'
+import { expect, test } from 'vitest'
+import { inProject } from '../../scripts/project.mjs'
+import { coursePackage } from '../../scripts/scorm/package.ts'
+import { LESSONS } from '../../src/lessons/registry.ts'
+
+const DONE = 'gossip-playground-lessons'
+const ANSWERS = 'gossip-playground-answered-'
+const NAMES = LESSONS.map(({ name }) => name)
+
+const unpack = async (...args: Parameters<typeof coursePackage>) =>
+  Object.fromEntries(
+    Object.entries(unzipSync(await coursePackage(...args))).map(([name, file]) => [name, strFromU8(file)]),
+  )
+const files = await unpack('en', {})
+const script = files['course.js'] + readFileSync(inProject('scripts/scorm/lesson.js'), 'utf8')
+
+/** `storage` is null where the browser blocks it. */
+function launch(search: string, storage: Map<string, string> | null, record = { core: {} }, student = 'ada') {
+  const api = new Scorm12API({ logLevel: 5 })
+  api.loadFromJSON({ cmi: { ...record, core: { ...record.core, student_id: student } } })
+  const errors: string[] = []
+  const setValue = api.LMSSetValue
+  api.LMSSetValue = (element: string, value: string) => {
+    const result = setValue.call(api, element, value)
+    if (result !== 'true') errors.push(element)
+    return result
+  }
+  const frame = { src: '', contentWindow: { location: { search: '' } } }
+  const notice = { textContent: '' }
+  const listeners = new Map()
+  runInNewContext(script, {
+    window: { API: api },
+    location: { search },
+    document: { querySelector: (tag: string) => (tag === 'iframe' ? frame : notice) },
+    localStorage: storage && {
+      getItem: (key: string) => storage.get(key) ?? null,
+      setItem: (key: string, value: string) => storage.set(key, value),
+      removeItem: (key: string) => storage.delete(key),
+    },
+    URLSearchParams,
+    addEventListener: (type: string, listener: unknown) => listeners.set(type, listener),
+    removeEventListener() {},
+    setInterval() {},
+    clearInterval() {},
+  })
+  const port = { onmessage(_: object) {} }
+  listeners.get('message')({ source: frame.contentWindow, data: 'PONG', ports: [port] })
+  return {
+    frame,
+    notice,
+    finish: (lesson: string) => port.onmessage({ data: { event: 'lesson', lesson } }),
+    stop() {
+      listeners.get('pagehide')()
+      expect([errors, api.isTerminated()]).toEqual([[], true])
+      return JSON.parse(api.renderCMIToJSONString()).cmi
+    },
+  }
+}
+
+test('each lesson has an entry, unless the course is one', async () => {
+  const entriesOf = (manifest = '') => [...manifest.matchAll(/<item identifier="(.*?)"/g)].map(([, id]) => id)
+  expect(entriesOf(files['imsmanifest.xml'])).toEqual(NAMES.map((name) => `lesson-${name}`))
+  expect(entriesOf((await unpack('zh', {}, true))['imsmanifest.xml'])).toEqual(['course'])
+})
+
+test('the place and the answers come back in another browser', () => {
+  const answers = JSON.stringify({ savedAt: 5, answers: [{ guess: [2], figures: {} }, null] })
+  const [here, there] = [new Map(), new Map()]
+  const first = launch('?lesson=clock&locale=zh', here)
+  first.frame.contentWindow.location.search = '?lesson=clock&locale=zh&at=2-ask'
+  here.set(`${ANSWERS}clock`, answers)
+  const record = first.stop()
+  expect(record.core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend' })
+  const second = launch('?lesson=clock&locale=zh', there, record)
+  expect(second.frame.src).toBe('gossip-playground.html?lesson=clock&locale=zh&at=2-ask')
+  expect(there.get(`${ANSWERS}clock`)).toBe(answers)
+  expect(second.stop().core.lesson_location).toBe('lesson=clock&at=2-ask')
+})
+
+test.each([new Map(), null])('everything finished is an objective, once (storage: %o)', (storage) => {
+  const first = launch('?lesson=watchman', storage)
+  first.finish('watchman')
+  expect(first.notice.textContent).toBe('')
+  first.finish('completeness')
+  expect(first.notice.textContent).toContain('Completeness and accuracy')
+  const second = launch('?lesson=watchman', null, first.stop())
+  second.finish('challenge-text-mute')
+  const { core, objectives } = second.stop()
+  expect(core.lesson_status).toBe('completed')
+  expect(Object.values(objectives)).toMatchObject(
+    ['watchman', 'completeness', 'challenge-text-mute'].map((id) => ({ id, status: 'completed' })),
+  )
+})
+
+test('a lesson finished in another entry or package is credited, but not to another student', () => {
+  const storage = new Map([
+    [DONE, '["clock"]'],
+    [`${ANSWERS}clock`, '{"savedAt":1,"answers":[]}'],
+  ])
+  expect(launch('?lesson=clock', storage).stop().core.lesson_status).toBe('completed')
+  expect(launch('?lesson=clock', storage, undefined, 'bob').stop().core.lesson_status).toBe('incomplete')
+  expect([storage.get(DONE), storage.has(`${ANSWERS}clock`)]).toEqual(['[]', false])
+})
+
+test('the course as one entry scores its lessons, and keeps the newest answers that fit', () => {
+  const storage = new Map()
+  const first = launch('?page=lessons', storage)
+  for (const name of NAMES.slice(1)) first.finish(name)
+  for (const [savedAt, name] of NAMES.entries())
+    storage.set(ANSWERS + name, JSON.stringify({ savedAt, answers: [{ guess: Array(200).fill(1) }] }))
+  const record = first.stop()
+  const score = { raw: String(Math.floor(100 - 100 / NAMES.length)) }
+  expect(record.core).toMatchObject({ lesson_status: 'incomplete', score })
+  expect(record.suspend_data.length).toBeLessThanOrEqual(4096)
+  expect(Object.keys(JSON.parse(record.suspend_data).answers)[0]).toBe(NAMES.at(-1))
+  const second = launch('?page=lessons', new Map(), record)
+  second.finish('rumour')
+  expect(second.stop().core).toMatchObject({ lesson_status: 'completed', score: { raw: '100' } })
+})
+
+test.each(['', 'null', '{', '{"done":7,"answers":{"clock":null}}'])('damaged data is ignored: %s', (data) => {
+  const record = { core: { lesson_status: 'passed' }, suspend_data: data }
+  expect(launch('?lesson=clock', new Map([[DONE, data]]), record).stop().core.lesson_status).toBe('passed')
+})
