@@ -32,6 +32,12 @@ test.each(['timestamps', 'swim', 'rumour'])('without a trace, %s gets the same r
   expect(runLargeScenario(scenario, 100)).toEqual({ ...runScenario(scenario, 100), ...untraced })
 })
 
+test('a cluster that fits in a trace keeps its digest, unless --no-trace is given', async () => {
+  const digestOf = async (line: string) => JSON.parse((await cli(line, { stdin: '{}' })).stdout).digest
+  expect(await digestOf('run - --rounds 2')).toMatch(/^[\da-f]{16}$/)
+  expect(await digestOf('run - --rounds 2 --no-trace')).toBe(null)
+})
+
 measured('run runs 10,000 nodes', async () => {
   const actions = [{ at: 0, kind: 'kill', node: 9999 }]
   const stdin = JSON.stringify({ protocol: 'swim', nodes: MAX_NODES, params: { acquainted: true }, actions })

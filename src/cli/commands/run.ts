@@ -22,7 +22,11 @@ import { openThreads } from '../threads.ts'
 interface Options {
   readonly rounds: number
   readonly shards: number
+  readonly trace: boolean
 }
+
+/** Beyond this, a traced round takes many seconds. */
+const SLOW_TRACE_NODES = 1024
 
 export function runCommand(context: Context): Command {
   return new Command('run')
@@ -31,6 +35,7 @@ export function runCommand(context: Context): Command {
     .argument('<scenario>', 'a scenario or a saved run, or - for standard input')
     .addOption(countOption('rounds', 'rounds to run', { default: DEFAULT_ROUNDS, maximum: MAX_ROUNDS }))
     .addOption(countOption('shards', 'threads to spread the nodes over', { default: 1, maximum: 64 }))
+    .option('--no-trace', 'run a large cluster much faster, and leave the digest and some counts out')
     .addHelpText('after', examples('run scenario.json --rounds 100'))
     .action(async (path: string, options: Options) => {
       const { rounds, shards } = options
@@ -38,9 +43,13 @@ export function runCommand(context: Context): Command {
       const { scenario } = await loadFile(path, ['scenario', 'run'], context, RUN_REGISTRY)
       if (shards > scenario.nodes)
         throw new CliError(`--shards must be at most the number of nodes, ${scenario.nodes}, not ${shards}.`)
+      const isTraced = options.trace && scenario.nodes <= LOCAL_REGISTRY.maximumNodes
+      if (isTraced && scenario.nodes > SLOW_TRACE_NODES)
+        context.stderr(
+          `note: Tracing ${scenario.nodes} nodes is slow. Without the digest, --no-trace is much faster.\n`,
+        )
       const report = await withProgress<object>(context, (onProgress) => {
-        if (scenario.nodes > LOCAL_REGISTRY.maximumNodes)
-          return runLargeScenario(scenario, rounds, onProgress)
+        if (!isTraced) return runLargeScenario(scenario, rounds, onProgress)
         return shards > 1 && workerFile !== undefined
           ? runInThreads(scenario, options, workerFile, onProgress)
           : runScenario(scenario, rounds, { onProgress })
