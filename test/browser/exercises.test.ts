@@ -104,3 +104,22 @@ test('a demo that the student leaves at once does not play their own run', async
   await expect.poll(() => call(page, 'digest')).toBe(digest)
   expect(await call(page, 'state')).toMatchObject({ tick, playing: false })
 })
+
+test('on the printed worksheet, Yes and No share a line at every width', async ({ page }) => {
+  await page.goto('/?page=worksheet')
+  await page.emulateMedia({ media: 'print' })
+  const pairs = page.locator('.worksheet li').filter({ hasText: '☐ Yes☐ No' })
+  await expect(pairs.first()).toBeVisible(WAIT)
+  const split = await pairs.evaluateAll((items) =>
+    (items as HTMLElement[]).flatMap((item) =>
+      Array.from({ length: 100 }, (_, step) => 300 + 5 * step).filter((width) => {
+        item.style.width = `${width}px`
+        const tops = [...item.querySelectorAll('.worksheet-option')].map(
+          (one) => one.getBoundingClientRect().top,
+        )
+        return tops[0] !== tops[1]
+      }),
+    ),
+  )
+  expect(split).toEqual([])
+})

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { writeLink } from '../../src/session/share/link.ts'
 import { violations } from './axe.ts'
 import { startComparing } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
@@ -189,4 +190,21 @@ test('a stop shows a comparison, and the next one ends it', async ({ page }) => 
   await expect(nodes).toHaveCount(0)
   await button(page, 'Leave the lesson').click()
   await expect(nodes).toHaveCount(3)
+})
+
+test('the answer to a custom lesson survives a reload, and belongs to that lesson', async ({ page }) => {
+  const form = { kind: 'number', minimum: 0, maximum: 9, right: 4 }
+  const questions = [{ scenario: { nodes: 4 }, asked: 0, question: 'How many?', form }]
+  const linkTo = (title: string) =>
+    `/?lesson=own&at=1-reveal${writeLink('ask', JSON.stringify({ title, questions }))}`
+  await page.goto(linkTo('One').replace('reveal', 'ask'))
+  await page.getByRole('slider', { name: 'Your prediction' }).fill('7')
+  await page.locator('.lesson-foot .prime').click()
+  await expect(page.getByText('You said 7')).toBeVisible()
+  await page.reload()
+  await expect(page.getByText('You said 7')).toBeVisible()
+  await page.goto('about:blank')
+  await page.goto(linkTo('Another'))
+  await expect(page.locator('.number-scale')).toBeVisible()
+  await expect(page.getByText('You said')).toBeHidden()
 })
