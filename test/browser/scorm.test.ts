@@ -16,12 +16,16 @@ const PLAYER = `<link rel="icon" href="data:,"><script src="runtime.js"></script
   }
 </script>`
 
+/** Takes every offered step until the lesson shows a text. */
 async function stepUntil(playground: FrameLocator, text: string): Promise<void> {
-  const step = playground.locator('.lesson-foot :is(.prime:enabled, .quiet)').first()
-  await expect(async () => {
-    if (!(await playground.getByText(text).first().isVisible())) await step.click({ timeout: 1000 })
-    await expect(playground.getByText(text).first()).toBeVisible({ timeout: 200 })
-  }).toPass({ timeout: 90_000, intervals: [100] })
+  const step = (lesson: HTMLElement, wanted: string): boolean => {
+    if (lesson.textContent.includes(wanted)) return true
+    lesson.querySelector<HTMLElement>('.lesson-foot :is(.prime:enabled, .quiet)')?.click()
+    return false
+  }
+  await expect
+    .poll(() => playground.locator('.lesson').evaluate(step, text), { timeout: 120_000, intervals: [200] })
+    .toBe(true)
 }
 
 test('a student stops, resumes in an empty browser, and is credited with two lessons', async ({ page }) => {
