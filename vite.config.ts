@@ -7,6 +7,22 @@ import { schemas } from './scripts/schemas.ts'
 import { securityHeaders } from './scripts/security-headers.ts'
 import { workers } from './scripts/workers.ts'
 
+const isPlayground = (id: string): boolean =>
+  /src\/(views|ui|session|app\/(?!lessons|experiments))/.test(id) && !id.includes('views/code/editor/')
+
+/**
+ * One chunk for the first paint and one for each page. A module goes to the first chunk that needs it. The code
+ * editor, the script compiler and the languages are left out, and so load when they are first used.
+ */
+const CHUNKS = [
+  { name: 'page', tags: ['$initial' as const] },
+  // What the languages import. In a later chunk it would make the first words wait for all of that chunk.
+  { name: 'format', test: /src\/locales\/(format|label|fault-labels)\.ts/ },
+  { name: 'playground', test: isPlayground },
+  { name: 'lessons', test: /src\/(app\/)?lessons\// },
+  { name: 'experiments', test: /src\/app\/experiments\// },
+]
+
 export default defineConfig({
   // Relative addresses let the built page live in any folder of any host.
   base: './',
@@ -15,19 +31,15 @@ export default defineConfig({
   plugins: [react(), securityHeaders(), element(), schemas(), offline(), plainExports()],
   build: {
     target: 'es2022',
-    modulePreload: {
-      polyfill: false,
-      // Later parts are fetched before anybody asks for them, so that only their styles are announced: the page would
-      // carry a list of all scripts. What the first words need is the exception, since the first picture waits for it.
-      resolveDependencies: (_file, parts) =>
-        parts.filter((part) => /\.css$|(^|\/)format-[\w-]+\.js$/.test(part)),
-    },
+    modulePreload: { polyfill: false },
     // An asset folded into the page as data: would be a script or style that the policy refuses.
     assetsInlineLimit: 0,
-    // What opening the page loads is one file: cut in pieces where its later parts branch off it would pack worse.
+    // In minified kB. `npm run bench -- --only size` holds the opening page to its gzipped budget.
+    chunkSizeWarningLimit: 750,
     rolldownOptions: {
-      checks: { pluginTimings: false },
-      output: { codeSplitting: { groups: [{ name: 'page', tags: ['$initial'] }] } },
+      // `CHUNKS` decides where a module goes, so a component may be lazy in one chunk and imported in another.
+      checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+      output: { codeSplitting: { groups: CHUNKS } },
       // No property here does anything when it is read, so that what nobody uses can be left out.
       treeshake: { propertyReadSideEffects: false },
     },

@@ -3,29 +3,22 @@
 import { useEffect } from 'react'
 import type { Run } from '../session/session.ts'
 import { showView } from '../session/view-state.ts'
-import { Dialog, DialogLoading } from '../ui/dialog.tsx'
-import { lazy } from '../ui/lazy.tsx'
+import { Dialog } from '../ui/dialog.tsx'
 import { useMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import { experimentRequest } from '../views/experiment-request.ts'
+import { HelpText } from './keyboard/help-text.tsx'
 import { LiveRegion } from './notices/live-region.tsx'
 import { Notices } from './notices/notices.tsx'
 import { Toast } from './notices/toast.tsx'
 import { FaultDialog, type FaultDialogTarget } from './playground/faults/fault-dialog.tsx'
 import { asksForLogs, closeLogsDialog, logRequest } from './playground/logs/log-request.ts'
+import { LogsForm } from './playground/logs/logs-dialog.tsx'
+import { SettingsForm } from './playground/settings/settings-form.tsx'
 import { FileDrop } from './playground/share/file-drop.tsx'
+import { SharePanel } from './playground/share/share-panel.tsx'
 import { shareRequest } from './playground/share/share-request.ts'
 import { route } from './route.ts'
-
-const Settings = lazy(
-  async () => (await import('./playground/settings/settings-form.tsx')).SettingsForm,
-  DialogLoading,
-)
-const Share = lazy(async () => (await import('./playground/share/share-panel.tsx')).SharePanel, DialogLoading)
-const Logs = lazy(async () => (await import('./playground/logs/logs-dialog.tsx')).LogsForm, DialogLoading, {
-  prefetch: false,
-})
-const Help = lazy(async () => (await import('./keyboard/help-text.tsx')).HelpText, DialogLoading)
 
 /** The open dialog: a named one, or the fault dialog with its target. */
 export type OpenDialog = 'settings' | 'help' | { readonly breaking: FaultDialogTarget }
@@ -68,7 +61,7 @@ export function Overlays({ run, open, cut, close }: Props) {
       <LiveRegion run={run} />
       <FileDrop run={run} />
       <Dialog heading={dialogs.settings} open={open === 'settings'} className="tall" close={close}>
-        <Settings run={run} close={close} />
+        <SettingsForm run={run} close={close} />
       </Dialog>
       <Dialog
         heading={shareHeading}
@@ -76,13 +69,13 @@ export function Overlays({ run, open, cut, close }: Props) {
         className={isIncident ? undefined : 'tall'}
         close={closeShare}
       >
-        {shared !== null && <Share run={run} subject={shared} close={closeShare} />}
+        {shared !== null && <SharePanel run={run} subject={shared} close={closeShare} />}
       </Dialog>
       <Dialog heading={dialogs.help} open={open === 'help'} className="tall" close={close}>
-        <Help />
+        <HelpText />
       </Dialog>
       <Dialog heading={logs.heading} open={hasLogs || isAsked} close={closeLogsDialog}>
-        <Logs run={run} />
+        <LogsForm run={run} />
       </Dialog>
       <FaultDialog
         run={run}

@@ -13,7 +13,7 @@ import { prefetchLazyComponents } from '../ui/lazy.tsx'
 import { paintAll } from '../ui/painters.ts'
 import { NARROW, REDUCED_MOTION } from '../ui/use-media.ts'
 import { DEFAULT_VIEW } from '../views/registry.ts'
-import { createLazyApi } from './api/lazy-api.ts'
+import { createApi } from './api/api.ts'
 import { repairPageUrl } from './browser/forwarded-url.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
 import { surviveTranslation } from './browser/translation.ts'
@@ -54,7 +54,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const preferences = openPreferences(theme)
   const pageLanguage = await openPageLanguage(preferences, run.viewState)
   const fetchMessages = () => loadAllMessages(pageLanguage.get().t.language)
-  window.playground = createLazyApi(run, fetchMessages)
+  window.playground = createApi(run, fetchMessages)
   startDrawing(run)
   surviveTranslation(root)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
@@ -62,7 +62,6 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const { setUpBrowser } = await import('./browser/setup.ts')
   setUpBrowser(run, { trusted, fetchMessages, snapshot })
   // Prefetch the lazy chunks so that nobody waits for them on first use.
-  await import('../session/lazy-commands.ts')
   await prefetchLazyComponents()
 }
 

@@ -1,4 +1,5 @@
 /** Switches which branch is on the page. A branch that is left remembers its position. */
+
 import { NEVER } from '../sim/core/clock.ts'
 import { ok, type Result } from '../sim/core/result.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
@@ -12,6 +13,7 @@ import {
   type ScheduleChange,
   updateBranch,
 } from './branches.ts'
+import { divergence } from './divergence.ts'
 import type { Recorder } from './recorder.ts'
 import { recordingKindOf } from './recording.ts'
 import { closingIncident, type RunState } from './state.ts'
@@ -88,7 +90,6 @@ export function createBranchSwitcher({
     savedBranches,
     pushUndo,
     async switchTo(id) {
-      const { divergence } = await import('./divergence.ts')
       const branches = savedBranches()
       const selected = branches[id]
       if (selected === undefined) return
@@ -113,7 +114,6 @@ export function createBranchSwitcher({
       return ok(scenario)
     },
     async continueWith(scenario) {
-      const { divergence } = await import('./divergence.ts')
       const fork = divergence(store.get().scenario, scenario, registry.faults)
       if (fork === -1) return switcher.openScenario(scenario)
       const kept = savedBranches()

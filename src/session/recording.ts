@@ -3,11 +3,13 @@
  * replays evicted ones, and is rewritten when the scenario changes. This file has the interface and the full
  * trace; `samples/sample-recording.ts` has the round samples.
  */
+
 import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import { scheduleOf } from '../sim/core/schedule.ts'
 import type { Engine, EngineListener } from '../sim/engine/engine.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
+import { createRunEventReader } from '../sim/trace/queries/run-events.ts'
 import { createTrace, type RoundSpan, type Trace, type TraceChunk } from '../sim/trace/trace.ts'
 import { createDetails, type Details } from './details.ts'
 import type { RoundSamples } from './samples/round-samples.ts'
@@ -91,17 +93,9 @@ export function createTraceRecording(options: RecordingOptions): Recording {
     absent: schedule.absent,
     budgetBytes: options.budgetBytes,
   })
-  /** Read the events from the first round on, before a small budget can evict any. */
-  let readEvents: () => readonly ClusterEvent[] = () => []
-  const eventsLoaded = import('../sim/trace/queries/run-events.ts').then(
-    ({ createRunEventReader }) => {
-      const read = createRunEventReader(trace, protocol)
-      readEvents = () => read(schedule)
-      readEvents()
-    },
-    // The cluster still runs if the event log fails to load.
-    () => undefined,
-  )
+  const readRunEvents = createRunEventReader(trace, protocol)
+  // Read the events from the first round on, before a small budget can evict any.
+  readRunEvents(schedule)
   let disposed = false
   const engine = options.startEngine(scenario, {
     crashed(crash) {
@@ -126,7 +120,6 @@ export function createTraceRecording(options: RecordingOptions): Recording {
   ): Promise<void> => {
     while (!disposed && trace.rounds < round && wanted()) {
       const chunks = await engine.advance(Math.min(round, trace.rounds + BATCH_ROUNDS), inBackground)
-      await eventsLoaded
       if (disposed) return
       append(chunks)
     }
@@ -152,7 +145,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
     trace,
     details,
     get events() {
-      return readEvents()
+      return readRunEvents(schedule)
     },
     start: () => settle(1),
     settle: (round, wanted) => settle(round, wanted),

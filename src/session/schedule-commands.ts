@@ -3,7 +3,7 @@ import { ok, type Result } from '../sim/core/result.ts'
 import type { Action, Scenario } from '../sim/core/scenario.ts'
 import type { CommandContext } from './command-queue.ts'
 import type { ActionEdit } from './edit-actions.ts'
-import type { ScheduleEditor } from './schedule-editor.ts'
+import { createScheduleEditor } from './schedule-editor.ts'
 
 export interface ScheduleCommands {
   /** Schedules an action, at the current tick unless it has its own. */
@@ -33,14 +33,13 @@ export const NO_ACTION: Action = { at: -1, kind: '' }
 export function createScheduleCommands(parts: CommandContext): ScheduleCommands {
   const { store, recorder, enqueue } = parts
   const { cursor } = recorder
-  const loadEditor = async (): Promise<ScheduleEditor> =>
-    (await import('./lazy-commands.ts')).createScheduleEditor(parts)
+  const editor = createScheduleEditor(parts)
   const act = async (raw: unknown): Promise<Result<Action>> => {
-    const done = await (await loadEditor()).perform([{ old: null, next: raw }])
+    const done = await editor.perform([{ old: null, next: raw }])
     return done.ok ? ok(done.value[0] as Action) : done
   }
   const revise = async (edits: readonly ActionEdit[]): Promise<Result<Scenario>> => {
-    const done = await (await loadEditor()).perform(edits)
+    const done = await editor.perform(edits)
     return done.ok ? ok(store.get().scenario) : done
   }
   return {
@@ -59,14 +58,14 @@ export function createScheduleCommands(parts: CommandContext): ScheduleCommands 
     },
     revise: (edits) => enqueue(() => revise(edits)),
     reviseBy: (editsOf) => enqueue(() => revise(editsOf(store.get().scenario))),
-    compare: (twin) => enqueue(async () => (await loadEditor()).compare(twin)),
+    compare: (twin) => enqueue(async () => editor.compare(twin)),
     undo() {
       cursor.cancelSeek()
-      return enqueue(async () => (await loadEditor()).undo())
+      return enqueue(editor.undo)
     },
     redo() {
       cursor.cancelSeek()
-      return enqueue(async () => (await loadEditor()).redo())
+      return enqueue(editor.redo)
     },
   }
 }

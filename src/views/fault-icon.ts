@@ -1,8 +1,8 @@
 /** Maps faults to icons. */
 import type { Fault } from '../sim/core/fault.ts'
-import type { LazyIconName } from '../ui/lazy-icon.tsx'
+import type { IconName } from '../ui/icon.tsx'
 
-const BY_KIND: Readonly<Record<string, LazyIconName>> = {
+const BY_KIND: Readonly<Record<string, IconName>> = {
   kill: 'cross',
   restart: 'reset',
   crash: 'bolt',
@@ -26,7 +26,7 @@ const BY_KIND: Readonly<Record<string, LazyIconName>> = {
 }
 
 /** Fallback icons by fault category. */
-const BY_QUESTION: Readonly<Record<Fault['question'], LazyIconName>> = {
+const BY_QUESTION: Readonly<Record<Fault['question'], IconName>> = {
   life: 'bolt',
   pace: 'slow',
   clock: 'clock',
@@ -38,6 +38,6 @@ const BY_QUESTION: Readonly<Record<Fault['question'], LazyIconName>> = {
   none: 'check',
 }
 
-export function faultIcon({ kind, question }: Pick<Fault, 'kind' | 'question'>): LazyIconName {
+export function faultIcon({ kind, question }: Pick<Fault, 'kind' | 'question'>): IconName {
   return (Object.hasOwn(BY_KIND, kind) ? BY_KIND[kind] : undefined) ?? BY_QUESTION[question]
 }

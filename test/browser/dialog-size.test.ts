@@ -23,26 +23,6 @@ for (const viewport of [
   test.describe(`${viewport.width} pixels wide`, () => {
     test.use({ viewport })
 
-    test('a dialog has the same size before and after its content has loaded', async ({ page }) => {
-      const release = await holdBack(page, /\/(settings-form|share-panel|fault-menu)-[^/]*\.js$/)
-      await openPage(page)
-      const sizes = async (isLoaded: boolean): Promise<unknown[]> => {
-        const boxes: unknown[] = []
-        for (const button of ['.chip', '.share', '.break-button']) {
-          await page.locator(button).click()
-          const dialog = page.getByRole('dialog')
-          await expect(dialog).toBeVisible()
-          await expect(dialog.locator('input').first()).toBeAttached({ attached: isLoaded })
-          boxes.push(await dialog.boundingBox())
-          await dialog.getByRole('button', { name: 'Close' }).click()
-        }
-        return boxes
-      }
-      const before = await sizes(false)
-      release()
-      expect(await sizes(true)).toEqual(before)
-    })
-
     test('the controls of an experiment stay in place while its results arrive', async ({ page }) => {
       const release = await holdBack(page, /sweep\.worker/)
       await openPage(page, '/?page=experiments')

@@ -174,22 +174,26 @@ test('a bar can be dragged while the previous one still has the focus', async ({
 })
 
 test.describe('a bar that was released before the run has updated', () => {
-  /**
-   * Moves the kill to round 8, and performs another action while the code that edits a run is still loading.
-   */
+  /** Moves the kill to round 8, and performs another action while the cluster's thread is busy. */
   async function hurry(page: Page, more: () => Promise<void>): Promise<void> {
-    let arrive = (): void => undefined
-    const arrived = new Promise<void>((resolve) => (arrive = resolve))
-    await page.route(/assets\/lazy-commands-.*\.js/, async (route) => {
-      const response = await route.fetch()
-      if ((await response.text()).includes('createScheduleEditor')) await arrived
-      await route.fulfill({ response })
-    })
     await openPlan(page)
+    const release = await page.evaluateHandle(() => {
+      const { postMessage } = Worker.prototype
+      const held = []
+      Worker.prototype.postMessage = function (...args) {
+        held.push(() => postMessage.apply(this, args))
+      }
+      // This waits for the cluster, and the edits wait behind it.
+      void window.playground.step(40)
+      return () => {
+        Worker.prototype.postMessage = postMessage
+        for (const post of held) post()
+      }
+    })
     await drag(page, kill(page), 2 * (await roundPx(page)))
     await more()
     await expect(branches(page), 'the run has not updated yet').toContainText('Branch 2 of 2')
-    arrive()
+    await release.evaluate((letGo) => letGo())
   }
 
   test('opens with its new values', async ({ page }) => {

@@ -315,7 +315,7 @@ test('in a presentation a clicker drives the lesson, and the answer stays hidden
 
 test('a lesson loads from a file and leads to a challenge, which is graded by the run', async ({ page }) => {
   // By now the previous run's URL would have been written, had the lesson not taken over.
-  await page.route('**/lesson-panel-*.js', async (route) => {
+  await page.route('**/assets/lessons-*.js', async (route) => {
     await page.clock.runFor(2 * URL_DEBOUNCE_MS)
     await route.continue()
   })

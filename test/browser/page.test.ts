@@ -31,7 +31,7 @@ test('component styles take precedence over element defaults @smoke', async ({ p
 test('a click made before the lazy chunks have loaded takes effect afterwards', async ({ page }) => {
   let isHeld = true
   const held: (() => void)[] = []
-  await page.route(/assets\/(overlays|lazy-commands|run-panel|fault-menu)-.*\.js/, async (route) => {
+  await page.route(/assets\/playground-.*\.js/, async (route) => {
     if (isHeld) await new Promise<void>((letGo) => held.push(letGo))
     await route.continue()
   })
@@ -49,7 +49,7 @@ test('a click made before the lazy chunks have loaded takes effect afterwards', 
 
 test('a key pressed before the handlers are attached is not lost', async ({ page }) => {
   const held: (() => void)[] = []
-  await page.route(/assets\/shortcuts-.*\.js/, async (route) => {
+  await page.route(/assets\/playground-.*\.js/, async (route) => {
     await new Promise<void>((letGo) => held.push(letGo))
     await route.continue()
   })

@@ -1,18 +1,18 @@
 import { test as unwatched } from '@playwright/test'
 import { URL_DEBOUNCE_MS } from '../../src/app/browser/url-sync.ts'
-import { showView } from './controls.ts'
+import { showPage } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const branches = (page: Page) =>
   page.evaluate(() => JSON.parse(sessionStorage.getItem('gossip-playground-left') ?? '{}').file ?? '')
 
 /** Holds back a chunk that the page prefetches. Calling the returned function makes the request fail. */
-const holdSpread = async (page: Page): Promise<() => void> => {
+const holdLessons = async (page: Page): Promise<() => void> => {
   let remove = () => {}
   const isGone = new Promise<void>((resolve) => {
     remove = resolve
   })
-  await page.route('**/assets/spread-view-*.js', async (route) => {
+  await page.route('**/assets/lessons-*.js', async (route) => {
     await isGone
     await route.fulfill({ status: 404 })
   })
@@ -85,9 +85,11 @@ test('a link stays in the URL until its moment is reached, and leads there after
   const [link, digest] = [await call(page, 'link'), await call(page, 'digest')]
   await page.goto('about:blank')
   areWorkersSlow = true
-  const commands = page.waitForEvent('requestfinished', (request) => /lazy-commands/.test(request.url()))
+  const prefetched = page.waitForEvent('requestfinished', (request) =>
+    /assets\/lessons-.*js/.test(request.url()),
+  )
   await page.goto(link)
-  await commands
+  await prefetched
   await page.getByRole('tab', { name: 'Matrix' }).click()
   // By now the URL would have been updated.
   await page.clock.runFor(2 * URL_DEBOUNCE_MS)
@@ -134,27 +136,27 @@ test('a link pasted again after a reload opens at its own moment, not at the res
 unwatched(
   'a part that is gone since another version came brings the page back once, as it was',
   async ({ page }) => {
-    const remove = await holdSpread(page)
+    const remove = await holdLessons(page)
     await openPage(page)
     await call(page, 'step', 7)
     const digest = await call(page, 'digest')
     const again = page.waitForEvent('load')
     // The page prefetches the chunk, and would reload before the click if that request failed first.
-    await showView(page, 'spread')
+    await showPage(page, 'lessons')
     remove()
     await again
-    await expect(page.locator('.position b'), 'the cluster has started again').toBeVisible()
+    await page.waitForFunction(() => 'playground' in window)
     await expect.poll(() => call(page, 'digest')).toBe(digest)
     // The chunk is still missing, so this version cannot recover. The user decides what happens next.
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
-    await page.route('**/assets/spread-view-*.js', (route) => route.continue())
+    await page.route('**/assets/lessons-*.js', (route) => route.continue())
     await page.getByRole('button', { name: 'Try again' }).click()
     await expect(page.getByRole('alert')).toHaveCount(0)
   },
 )
 
 unwatched('whoever goes elsewhere is not brought back by a part that came too late', async ({ page }) => {
-  const remove = await holdSpread(page)
+  const remove = await holdLessons(page)
   await page.route('**/elsewhere', async (route) => {
     // The page requests its icon to check for a new version.
     const probe = page.waitForEvent('requestfinished', (request) =>
@@ -165,7 +167,7 @@ unwatched('whoever goes elsewhere is not brought back by a part that came too la
     await route.fulfill({ contentType: 'text/html', body: '<p>Elsewhere</p>' })
   })
   await openPage(page)
-  await showView(page, 'spread')
+  await showPage(page, 'lessons')
   await page.evaluate(() => location.assign('/elsewhere'))
   await expect(page.getByText('Elsewhere')).toBeVisible()
 })

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
-import { createLazyApi } from '../../src/app/api/lazy-api.ts'
+import { createApi } from '../../src/app/api/api.ts'
 import { readTabSnapshot } from '../../src/app/browser/session-snapshot.ts'
 import { readStoredResults } from '../../src/app/experiments/stored-results.ts'
 import {
@@ -256,7 +256,7 @@ describe('commands', () => {
 })
 
 test('window.playground has its methods', () => {
-  const methods = Object.keys(createLazyApi(null as never, null as never))
+  const methods = Object.keys(createApi(null as never, null as never))
   expect(methods).toEqual(expect.arrayContaining(release.playgroundMethods))
 })
 

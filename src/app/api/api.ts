@@ -2,12 +2,14 @@
 
 import { readActionInput, readScenarioFile } from '../../formats/reader.ts'
 import type { Messages } from '../../locales/index.ts'
+import type { Replay } from '../../session/incident/replay.ts'
 import type { Run } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
 import { readInteger } from '../../sim/core/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { pageUrl } from '../page-url.ts'
 import { playgroundStateOf, readFollowedStamp, readFrame } from './state.ts'
+import { setTwin } from './twin.ts'
 import type { Playground } from './types.ts'
 
 declare global {
@@ -18,7 +20,7 @@ declare global {
 
 export type { Playground }
 
-/** Creates the API for one call. `fetchMessages` loads the messages in the page's current language. */
+/** Creates the API. `fetchMessages` loads the messages in the page's current language. */
 export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Playground {
   const unwrap = async <T>(result: Result<T>): Promise<T> => {
     if (result.ok) return result.value
@@ -79,18 +81,25 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
       run.viewState.set({ selected: node === null ? null : await readNode('node', node) }),
     state: async () => playgroundStateOf(run),
     frame: (async (part?: unknown) => unwrap(await readFrame(run, part))) as Playground['frame'],
-    twin: async (scenario) => unwrap(await (await import('./twin.ts')).setTwin(run, scenario)),
+    twin: async (scenario) => unwrap(await setTwin(run, scenario)),
     digest: async () => run.digest() ?? unwrap<string>(err('needs-trace')),
     link: async () => unwrap(runLink(run)),
   }
-  const { replay } = run
-  if (replay === null) return api
-  // The other calls would read or change the run that waits unseen behind the incident.
-  const refuse = (): Promise<never> => unwrap<never>(err('incident-open'))
-  const refusals = Object.fromEntries(Object.keys(api).map((name) => [name, refuse]))
-  // The replay plays even if the waiting run has failed.
-  const [play, pause] = [async () => replay.play(), async () => replay.pause()]
-  return { ...api, ...refusals, load: api.load, undo: api.undo, play, pause }
+  /** While an incident is open, most calls would read or change the run that waits unseen behind it. */
+  const forIncident = (replay: Replay): Partial<Playground> => ({
+    load: api.load,
+    undo: api.undo,
+    // The replay plays even if the waiting run has failed.
+    play: async () => replay.play(),
+    pause: async () => replay.pause(),
+  })
+  const dispatch = (name: keyof Playground, args: unknown[]): Promise<unknown> => {
+    const method = run.replay ? forIncident(run.replay)[name] : api[name]
+    return method ? Reflect.apply(method, undefined, args) : unwrap(err('incident-open'))
+  }
+  const names = Object.keys(api) as (keyof Playground)[]
+  const methods = names.map((name) => [name, (...args: unknown[]) => dispatch(name, args)])
+  return Object.fromEntries(methods)
 }
 
 /**

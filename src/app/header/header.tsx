@@ -14,6 +14,7 @@ import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useRun } from '../../views/use-run.ts'
+import { resize } from '../playground/commands.ts'
 import { Slot } from '../playground/replay/slot.tsx'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { THEMES, usePreferences } from '../preferences.ts'
@@ -176,8 +177,6 @@ function SizePresets({ run }: { readonly run: Run }) {
   const t = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const sizes = useMedia(NARROW) ? PHONE_SIZES : SIZES
-  const resize = async (size: number): Promise<unknown> =>
-    (await import('../playground/lazy-commands.ts')).resize(run, size)
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
     <div className="sizes" role="group" aria-label={t.header.sizesLabel}>
@@ -190,7 +189,7 @@ function SizePresets({ run }: { readonly run: Run }) {
           translate="no"
           aria-label={t.nodes(size)}
           aria-pressed={size === nodes}
-          onClick={() => size !== nodes && void resize(size)}
+          onClick={() => size !== nodes && void resize(run, size)}
         >
           {t.format.number(size)}
         </button>

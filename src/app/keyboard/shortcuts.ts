@@ -2,7 +2,7 @@
 import type { Run } from '../../session/session.ts'
 import { err } from '../../sim/core/result.ts'
 import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
-import { togglePlay, togglePresenting, toggleSplitView } from '../playground/commands.ts'
+import { addMoment } from '../lessons/custom/playlist.ts'
 import {
   changeSpeed,
   killOrRestart,
@@ -10,7 +10,10 @@ import {
   showNextView,
   toggleFollow,
   toggleObserver,
-} from '../playground/lazy-commands.ts'
+  togglePlay,
+  togglePresenting,
+  toggleSplitView,
+} from '../playground/commands.ts'
 import { route } from '../route.ts'
 import { addKeyListener, isForPage, isLeftToPage } from './key-listener.ts'
 
@@ -57,7 +60,7 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
     else if (replay) replay.select(null)
     else viewState.set({ selected: null })
   },
-  a: (run) => void import('../lessons/custom/playlist.ts').then(({ addMoment }) => addMoment(run)),
+  a: (run) => void addMoment(run),
   x: (_run, listener) => listener.openBreaking(),
   '?': (_run, listener) => listener.openHelp(),
 }

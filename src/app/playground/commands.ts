@@ -1,10 +1,15 @@
-/** The commands behind the opening page's buttons. The scripting API acts on the same run. */
+/** The commands that buttons and keyboard shortcuts share. The scripting API acts on the same run. */
 
+import { sameScenario } from '../../session/equality.ts'
+import { scaleUp } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
-import { showSecondaryView } from '../../session/view-state.ts'
+import { showSecondaryView, showView } from '../../session/view-state.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { nextUpdateOf } from '../../views/follow/followed.ts'
 import {
   DEFAULT_VIEW,
   secondaryViewOf,
+  shownView,
   supportedViews,
   viewAfter,
   viewByName,
@@ -30,4 +35,67 @@ export function toggleSplitView(run: Run): void {
       ? viewAfter(viewState.view, viewKindOf(run))
       : DEFAULT_VIEW.name
   showSecondaryView(run.viewState, secondaryViewOf(viewState) === null ? partner : null)
+}
+
+/** Kills a node that is up, or restarts one that is down. */
+export function killOrRestart(run: Run, node: number): void {
+  void run.inject({ kind: run.frame.up[node] === 1 ? 'kill' : 'restart', node })
+}
+
+/** The last scenario that `resize` started in a run, and its settings before they were scaled up. */
+const lastResize = new WeakMap<Run, { readonly started: Scenario; readonly params: Scenario['params'] }>()
+
+/**
+ * Restarts the scenario with a new node count and no faults. A large cluster gets settings that suit it. The
+ * next size starts from the earlier settings again, unless the user has changed them since.
+ */
+export function resize(run: Run, nodes: number): Promise<unknown> {
+  const { scenario } = run.store.get()
+  const last = lastResize.get(run)
+  const isUnchanged = last && sameScenario(last.started, { ...scenario, actions: [] })
+  const resized = { ...scenario, nodes, params: (isUnchanged ? last : scenario).params, actions: [] }
+  const started = nodes > run.registry.maximumNodes ? scaleUp(resized) : resized
+  lastResize.set(run, { started, params: resized.params })
+  return run.load(started)
+}
+
+/** Follows a member's next stamp, or stops following that member. */
+export function toggleFollow(run: Run, member: number): void {
+  if (run.protocol.table) return
+  const followed = run.viewState.get().followed?.member === member
+  run.viewState.set({ followed: followed ? null : nextUpdateOf(run, run.frame, member) })
+}
+
+/** Removes all scheduled actions as one undo step. */
+export function clearSchedule(run: Run): void {
+  void run.revise(run.store.get().scenario.actions.map((old) => ({ old, next: null })))
+}
+
+/** Selects the next faster or slower speed. */
+export function changeSpeed({ controls }: Run, by: 1 | -1): void {
+  const { speeds, speed } = controls
+  const next = speeds[Math.max(speeds.indexOf(speed) + by, 0)]
+  if (next !== undefined) controls.setSpeed(next)
+}
+
+/** Plays in a direction, or speeds up if already playing that way. */
+export function playFaster(run: Run, backward: boolean): void {
+  const { playing, backward: now } = run.controls.store.get()
+  if (playing && now === backward) changeSpeed(run, 1)
+  else run.controls.play(backward)
+}
+
+/** Switches to the next view. */
+export function showNextView(run: Run): void {
+  showView(
+    run.viewState,
+    viewAfter(shownView(supportedViews(run.viewState.get(), viewKindOf(run))).name, viewKindOf(run)),
+  )
+}
+
+/** Toggles between the selected node's view of the cluster and the actual state. */
+export function toggleObserver(run: Run): void {
+  if (run.protocol.table) return
+  const { observer, selected } = run.viewState.get()
+  run.viewState.set({ observer: observer === selected ? null : selected })
 }

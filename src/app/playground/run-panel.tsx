@@ -16,9 +16,9 @@ import { PLAYLIST, route } from '../route.ts'
 import { Guide } from './guide/guide.tsx'
 import { Intro, LessonOffer } from './guide/intro.tsx'
 import { NodeList, NodePanel } from './node/node-panel.tsx'
+import { ScriptPanel } from './script/script-panel.tsx'
 import { HistoryTools } from './stage/run-tools.tsx'
 
-const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
 const PlaylistEditor = lazy(
   async () => (await import('../lessons/custom/playlist-editor.tsx')).PlaylistEditor,
 )

@@ -1,4 +1,5 @@
 /** The player moves the cursor: by steps, to a position, to the next event, or continuously. */
+
 import { NEVER } from '../../sim/core/clock.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
@@ -8,6 +9,7 @@ import type { Controls } from './controls.ts'
 import type { Cursor } from './cursor.ts'
 import { createPlaybackLoop } from './playback-loop.ts'
 import { type EventFilter, type PlayerState, SPEEDS } from './player-state.ts'
+import { goToNextEvent, goToPreviousEvent, nextMessage } from './search.ts'
 
 /** A simulated run's positions are ticks, and its steps are rounds. */
 export interface Player extends Controls {
@@ -108,7 +110,6 @@ export function createPlayer(cursor: Cursor, enqueue: Enqueue, onError: (error: 
       if (!requireTrace()) return
       await startSeek(async (isWanted) => {
         cursor.stopSlowRound()
-        const { nextMessage } = await import('../lazy-commands.ts')
         for (let left = Math.abs(messages); left > 0 && isWanted(); left--)
           await cursor.moveTo(await nextMessage(cursor, Math.sign(messages)), isWanted, 'message')
       })
@@ -122,14 +123,11 @@ export function createPlayer(cursor: Cursor, enqueue: Enqueue, onError: (error: 
       const before = plays
       return request(async (isLast) => {
         if (!requireTrace()) return null
-        const { goToNextEvent } = await import('../lazy-commands.ts')
         return goToNextEvent(cursor, () => isWanted() && isLast() && before === plays, onError)
       })
     },
     backToEvent: () =>
-      startSeek(async (isWanted) =>
-        requireTrace() ? (await import('../lazy-commands.ts')).goToPreviousEvent(cursor, isWanted) : null,
-      ),
+      startSeek(async (isWanted) => (requireTrace() ? goToPreviousEvent(cursor, isWanted) : null)),
     play: (backward = false) => start(backward),
     async playAfter(work) {
       const mine = ++requests

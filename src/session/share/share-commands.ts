@@ -7,6 +7,7 @@ import { scheduleOf } from '../../sim/core/schedule.ts'
 import { rootBranch } from '../branches.ts'
 import type { CommandContext } from '../command-queue.ts'
 import type { ExportFormat } from '../exports/export.ts'
+import { writeExport } from '../exports/export.ts'
 import { type Device, megabytesToConfirm } from '../samples/limits.ts'
 import type { SavedRun } from './file.ts'
 import { checkSharedDigest, MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
@@ -104,7 +105,6 @@ export function createShareCommands(
           reportError(err('needs-trace'))
           return []
         }
-        const { writeExport } = await import('../lazy-commands.ts')
         const { scenario } = store.get()
         const protocol = scenarioDeclaration(scenario, registry)
         const { faults } = registry

@@ -2,7 +2,7 @@
 
 import { type EventGroup, groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { faultAffects } from '../../sim/trace/queries/fault-events.ts'
-import type { LazyIconName } from '../../ui/lazy-icon.tsx'
+import type { IconName } from '../../ui/icon.tsx'
 import { faultIcon } from '../fault-icon.ts'
 
 /** The categories that the log can be filtered by. */
@@ -10,7 +10,7 @@ export const EVENT_CATEGORIES = ['deaths', 'noticed', 'alarms', 'agreed', 'fault
 
 export type EventCategory = (typeof EVENT_CATEGORIES)[number]
 
-const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, LazyIconName>> = {
+const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, IconName>> = {
   down: 'cross',
   up: 'reset',
   'first-noticed': 'eye',
@@ -25,7 +25,7 @@ const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, LazyIconN
   'fault-over': 'check',
 }
 
-export function eventIcon(item: LogEvent): LazyIconName {
+export function eventIcon(item: LogEvent): IconName {
   if (item.kind === 'fault-begun') return faultIcon(item.activeFault.fault)
   return 'wrongly' in item && item.wrongly ? 'alarm' : ICONS[item.kind]
 }

@@ -5,7 +5,6 @@ import type { Run, RunProps } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import type { EventGroup, LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { LazyIcon } from '../../ui/lazy-icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { runTimeBase } from '../actual-state.ts'
@@ -166,7 +165,7 @@ function EventRow({ run, line, describe, goTo }: EventRowProps) {
         aria-expanded={several ? open : undefined}
         onClick={() => (several ? setOpen(!open) : goTo(item))}
       >
-        <LazyIcon name={several && open ? 'up' : eventIcon(item)} />
+        <Icon name={several && open ? 'up' : eventIcon(item)} />
         <span className="what">
           <Names>{describe(line)}</Names>
         </span>

@@ -4,7 +4,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import type { RunProps } from '../../session/session.ts'
 import { registerPictureSource } from '../../ui/draw/picture-source.ts'
 import { useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
-import { LazyIcon } from '../../ui/lazy-icon.tsx'
+import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { usePainter } from '../../ui/painters.ts'
 import { runTimeBase } from '../actual-state.ts'
@@ -129,14 +129,14 @@ function SpaceTimeToolbar({ stepChoices, asTable, setAsTable }: ToolbarProps) {
           title={name}
           onClick={press}
         >
-          <LazyIcon name={icon} />
+          <Icon name={icon} />
         </button>
       ))}
       {switches
         .filter(({ icon, on }) => icon !== 'rows' || on || bounds().maxScroll > 0)
         .map(({ name, icon, on, press }) => (
           <button key={name} type="button" className="quiet" aria-pressed={on} title={name} onClick={press}>
-            <LazyIcon name={icon} /> <span className="word">{name}</span>
+            <Icon name={icon} /> <span className="word">{name}</span>
           </button>
         ))}
     </div>

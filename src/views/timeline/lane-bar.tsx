@@ -3,7 +3,7 @@ import type { KeyboardEvent, MouseEvent } from 'react'
 import { actionLabel } from '../../locales/label.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../sim/core/clock.ts'
-import { LazyIcon } from '../../ui/lazy-icon.tsx'
+import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { elementCentre } from '../context-menu.ts'
 import { faultIcon } from '../fault-icon.ts'
@@ -104,7 +104,7 @@ export function LaneBar(props: Props) {
         onPointerUp={reschedule.release}
         onPointerCancel={reschedule.cancel}
       >
-        <LazyIcon name={faultIcon(activeFault.fault)} />
+        <Icon name={faultIcon(activeFault.fault)} />
         {bar.labelWidth >= MIN_LABEL_PX && (
           <span className="label" style={{ maxWidth: `${bar.labelWidth}px` }}>
             {actionLabel(t.faultMessages, activeFault.action, timeBase)}

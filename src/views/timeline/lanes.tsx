@@ -6,7 +6,6 @@ import { type ActiveFault, activeFaultsOf } from '../../sim/core/active-fault.ts
 import type { TimeBase } from '../../sim/core/clock.ts'
 import { labelWidth } from '../../ui/draw/label-width.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { LazyIcon } from '../../ui/lazy-icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { NARROW, SHORT, useMedia } from '../../ui/use-media.ts'
 import { runTimeBase } from '../actual-state.ts'
@@ -143,7 +142,7 @@ function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
       title={name}
       onClick={open}
     >
-      {labelWidth(label) < group.width ? <span className="label">{label}</span> : <LazyIcon name="list" />}
+      {labelWidth(label) < group.width ? <span className="label">{label}</span> : <Icon name="list" />}
     </button>
   )
 }

@@ -6,7 +6,7 @@ import { DEAD, STALE, SUSPECT } from '../../sim/core/belief.ts'
 import { LEFT } from '../../sim/core/event.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
-import type { LazyIconName } from '../../ui/lazy-icon.tsx'
+import type { IconName } from '../../ui/icon.tsx'
 import { exitReasonKey } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'
 
@@ -14,7 +14,7 @@ export interface TimelineMark {
   readonly key: string
   readonly tick: number
   readonly look: 'alarm' | 'stale' | 'ok' | 'plain'
-  readonly icon: LazyIconName
+  readonly icon: IconName
   readonly text: string
   /** Extra text for the tooltip. */
   readonly more?: readonly string[]

@@ -5,7 +5,7 @@ import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import type { Action } from '../../sim/core/fault.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { labelWidth } from '../../ui/draw/label-width.ts'
-import { LazyIcon } from '../../ui/lazy-icon.tsx'
+import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { NARROW, NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -110,7 +110,7 @@ const PlacedMarks = memo(function PlacedMarks({ run, marks }: PlacedProps) {
             aria-label={[text, ...others].join(', ')}
             onClick={() => void run.player.seek(tick + 1)}
           >
-            <LazyIcon name={icon} />
+            <Icon name={icon} />
             {label !== '' && <span>{label}</span>}
           </button>
         )

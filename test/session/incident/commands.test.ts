@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createLazyApi } from '../../../src/app/api/lazy-api.ts'
+import { createApi } from '../../../src/app/api/api.ts'
 import { openScenarioBranch, saveStudentRun } from '../../../src/app/lessons/student-run.ts'
 import { openHypothesis, returnToLogs } from '../../../src/app/notices/simulated-finding.ts'
 import { loadAllMessages } from '../../../src/locales/index.ts'
@@ -137,13 +137,13 @@ test('the API plays an incident in front of a run that has failed', async () => 
   await run.player.step(1)
   engines[0]?.listener.failed('boom')
   await run.openIncident(OUTAGE)
-  await createLazyApi(run, () => loadAllMessages('en')).play()
+  await createApi(run, () => loadAllMessages('en')).play()
   expect([run.replay?.store.get().playing, stateOf(run).status]).toEqual([true, 'failed'])
 })
 
 test('the API plays the incident, and refuses every call that would answer for the run behind it', async () => {
   const run = await startedRun()
-  const { load, undo, play, pause, ...others } = createLazyApi(run, () => loadAllMessages('en'))
+  const { load, undo, play, pause, ...others } = createApi(run, () => loadAllMessages('en'))
   await run.openIncident(OUTAGE)
   for (const [name, call] of Object.entries(others))
     await expect((call as () => Promise<unknown>)(), name).rejects.toThrow('Close the logs')

@@ -3,7 +3,7 @@ import './playlist-editor.css'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../formats/lesson.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useStore } from '../../../ui/use-store.ts'
@@ -39,7 +39,7 @@ export function PlaylistEditor({ run }: RunProps) {
       aria-disabled={steps === 0}
       onClick={store[name]}
     >
-      <LazyIcon name={name} />
+      <Icon name={name} />
     </button>
   )
   /** Removes something together with the button that was pressed. */
@@ -178,9 +178,9 @@ function StopRow({ run, stop, place, isExpanded, toggle, remove }: RowProps) {
           onClick={toggle}
         >
           <span className="unseen">{t.edit(place)}</span>
-          {stop.question?.trim() && <LazyIcon name="help" />}
+          {stop.question?.trim() && <Icon name="help" />}
           {t.rounds(roundOf(stop.asked), roundOf(endOf(stop)))}
-          <LazyIcon name={isExpanded ? 'up' : 'down'} />
+          <Icon name={isExpanded ? 'up' : 'down'} />
         </button>
       </div>
       <span className="unseen" role="status">

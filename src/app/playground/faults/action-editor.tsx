@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { compareWith } from '../../../views/compare/commands.ts'
 import { faultContextOf } from './fault-choices.ts'
@@ -46,7 +46,7 @@ export function ActionEditor({ run, action, close }: Props) {
           void run.edit(indexNow(), null)
         }}
       >
-        <LazyIcon name="trash" /> {acting.menu.remove}
+        <Icon name="trash" /> {acting.menu.remove}
       </button>
       <button
         type="button"

@@ -4,14 +4,12 @@ import { useState } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
-import { Dialog, DialogLoading } from '../../../ui/dialog.tsx'
-import { lazy } from '../../../ui/lazy.tsx'
+import { Dialog } from '../../../ui/dialog.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import type { MenuRequest } from '../../../views/context-menu.ts'
+import { ActionEditor } from './action-editor.tsx'
 import type { InjectionTarget } from './fault-choices.ts'
-
-const FaultMenu = lazy(async () => (await import('./fault-menu.tsx')).FaultMenu, DialogLoading)
-const ActionEditor = lazy(async () => (await import('./action-editor.tsx')).ActionEditor)
+import { FaultMenu } from './fault-menu.tsx'
 
 /** The dialog's target, or 'anything' to pick one in the dialog. */
 export type FaultDialogTarget = MenuRequest | 'anything'

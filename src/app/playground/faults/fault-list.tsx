@@ -3,7 +3,7 @@ import './expected-effect.css'
 import './fault-list.css'
 import { type KeyboardEvent, useState } from 'react'
 import { actionLabel } from '../../../locales/label.ts'
-import { LazyIcon, type LazyIconName } from '../../../ui/lazy-icon.tsx'
+import { Icon, type IconName } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { faultIcon } from '../../../views/fault-icon.ts'
@@ -12,7 +12,7 @@ import { defaultFaultDraft, needsInput, parseFaultDraft } from './fault-draft.ts
 
 /** A list entry that opens another page of the menu. */
 export interface FaultListExtra {
-  readonly icon: LazyIconName
+  readonly icon: IconName
   readonly name: string
   readonly does: string
   open(): void
@@ -51,7 +51,7 @@ export function FaultList({ choices, context, extras, inject, adjust }: Props) {
         {extras.map(({ icon, name, does, open }) => (
           <li key={icon} onPointerEnter={() => setHovered(null)} onFocus={() => setHovered(null)}>
             <button type="button" className="bare fault" aria-haspopup="dialog" onClick={open}>
-              <LazyIcon name={icon} />
+              <Icon name={icon} />
               <span className="name">{t.acting.menu.more(name)}</span>
               <span className="does">{does}</span>
             </button>
@@ -68,7 +68,7 @@ export function FaultList({ choices, context, extras, inject, adjust }: Props) {
                 className="bare fault"
                 onClick={() => (needsInput(choice) ? adjust(choice) : inject(choice))}
               >
-                <LazyIcon name={faultIcon(choice.fault)} />
+                <Icon name={faultIcon(choice.fault)} />
                 <span className="name">
                   {needsInput(choice) ? t.acting.menu.more(name) : describeChoice(choice, context, t)}
                 </span>
@@ -85,7 +85,7 @@ export function FaultList({ choices, context, extras, inject, adjust }: Props) {
         })}
       </ul>
       <p className="expect" aria-hidden="true">
-        {shown && <LazyIcon name="eye" />}
+        {shown && <Icon name="eye" />}
         {shown ? t.faultMessages[shown.fault.kind]?.expect : t.acting.menu.how}
       </p>
     </>

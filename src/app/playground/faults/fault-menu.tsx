@@ -3,7 +3,6 @@ import { type RefObject, useEffect, useRef, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { faultIcon } from '../../../views/fault-icon.ts'
 import { messagesInFlight } from '../../../views/messages-in-flight.ts'
@@ -199,7 +198,7 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
             // biome-ignore lint/suspicious/noArrayIndexKey: an action is identified by its index.
             <li key={i}>
               <button type="button" className="bare fault" onClick={() => edit(activeFault.action)}>
-                <LazyIcon name={faultIcon(activeFault.fault)} />
+                <Icon name={faultIcon(activeFault.fault)} />
                 <span>{name}</span>
               </button>
               <button
@@ -209,7 +208,7 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
                 title={menu.remove}
                 onClick={() => void removeActions(run, [activeFault.action])}
               >
-                <LazyIcon name="trash" />
+                <Icon name="trash" />
               </button>
             </li>
           )
@@ -217,7 +216,7 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
       </ul>
       <div className="dialog-foot">
         <button type="button" className="quiet" onClick={back}>
-          <LazyIcon name="back" /> {menu.back}
+          <Icon name="back" /> {menu.back}
         </button>
         {randomFaults.length > 0 && randomFaults.length < activeFaults.length && (
           <button type="button" onClick={() => void removeActions(run, randomFaults)}>
@@ -226,7 +225,7 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
         )}
         {activeFaults.length > 0 && (
           <button type="button" onClick={() => void removeActions(run, scenario.actions)}>
-            <LazyIcon name="trash" /> {menu.removeAll(activeFaults.length)}
+            <Icon name="trash" /> {menu.removeAll(activeFaults.length)}
           </button>
         )}
       </div>

@@ -9,7 +9,6 @@ import type { Result } from '../../../sim/core/result.ts'
 import type { Action, Scenario } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { runTimeBase } from '../../../views/actual-state.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
@@ -86,7 +85,7 @@ export function RandomFaultsForm({ run, back, close }: Props) {
               void removeActions(run, old)
             }}
           >
-            <LazyIcon name="trash" /> {storm.remove(old.length)}
+            <Icon name="trash" /> {storm.remove(old.length)}
           </button>
         )}
         <button type="submit" className="prime" disabled={error !== null}>

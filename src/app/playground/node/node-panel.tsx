@@ -8,7 +8,6 @@ import { workerName } from '../../../sim/core/shards.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
@@ -22,9 +21,9 @@ import { PairDetails } from '../../../views/panel/pair-details.tsx'
 import { protocolPanel } from '../../../views/panel/registry.ts'
 import { useRefresh } from '../../../views/use-refresh.ts'
 import { useRun, useViewState } from '../../../views/use-run.ts'
+import { toggleFollow } from '../commands.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
 import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
-import { toggleFollow } from '../lazy-commands.ts'
 import './node-panel.css'
 import '../../../views/panel/panel-head.css'
 
@@ -180,7 +179,7 @@ function FollowNext({ run, node, up }: FollowNextProps) {
       disabled={!up && !followed}
       onClick={() => toggleFollow(run, node)}
     >
-      <LazyIcon name="follow" />{' '}
+      <Icon name="follow" />{' '}
       {followed ? t.followed.stop : t.followed.followNext(t.stamps[run.protocol.stamp].name)}
     </button>
   )

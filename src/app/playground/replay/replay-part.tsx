@@ -2,7 +2,7 @@
 import './replay.css'
 import type { ComponentType } from 'react'
 import type { RunProps } from '../../../session/session.ts'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { describeEvent } from '../../../views/incident/describe.ts'
@@ -37,7 +37,7 @@ function ReplayHeader({ run, replay }: PartProps) {
   return (
     <div className="replay-header">
       <span title={t.readOnly}>
-        <LazyIcon name="list" /> {t.heading(replay.frame.observers.length)}
+        <Icon name="list" /> {t.heading(replay.frame.observers.length)}
       </span>
       {!isLesson && (
         <button type="button" title={t.closeTitle} onClick={() => void run.closeIncident()}>

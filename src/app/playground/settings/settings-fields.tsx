@@ -14,7 +14,6 @@ import { LOSS } from '../../../sim/core/steady-loss.ts'
 import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
 import { Explained } from '../../../ui/explained.tsx'
 import { Icon } from '../../../ui/icon.tsx'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { savedOrBlankScript } from '../../../views/code/editor/custom-script.ts'
 import { isTickDuration } from '../../../views/rounds-input.ts'
@@ -175,7 +174,7 @@ function SeedField({ seed, change }: SeedFieldProps) {
         title={settings.anotherSeed}
         onClick={() => change(String(Math.floor(Math.random() * SEEDS)))}
       >
-        <LazyIcon name="dice" />
+        <Icon name="dice" />
       </button>
     </div>
   )

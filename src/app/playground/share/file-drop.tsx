@@ -2,18 +2,9 @@
 import './file-drop.css'
 import { useEffect, useState } from 'react'
 import type { RunProps } from '../../../session/session.ts'
-import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { isLogText, pastedFile } from '../logs/log-request.ts'
-
-/** A component, so that a failure to load the reader shows with a button to retry. */
-const FileOpener = lazy(async () => {
-  const { openAnyFiles } = await import('./file-opener.ts')
-  return function Opener({ run, files }: RunProps & { readonly files: readonly File[] }) {
-    useEffect(() => void openAnyFiles(run, files), [run, files])
-    return null
-  }
-})
+import { openAnyFiles } from './file-opener.ts'
 
 declare global {
   interface Window {
@@ -27,6 +18,9 @@ export function FileDrop({ run }: RunProps) {
   const { dropHere } = useMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<readonly File[] | null>(window.droppedEarly ?? null)
+  useEffect(() => {
+    if (dropped) void openAnyFiles(run, dropped)
+  }, [run, dropped])
   useEffect(() => {
     const hover = (event: DragEvent): void => {
       if (!event.dataTransfer?.types.includes('Files')) return
@@ -66,10 +60,5 @@ export function FileDrop({ run }: RunProps) {
       window.removeEventListener('drop', drop)
     }
   }, [])
-  return (
-    <>
-      {over && <div className="drop-hint">{dropHere}</div>}
-      {dropped && <FileOpener run={run} files={dropped} />}
-    </>
-  )
+  return over && <div className="drop-hint">{dropHere}</div>
 }

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import type { RunProps } from '../../../session/session.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { BranchTree } from '../../../views/panel/branch-tree.tsx'
 import { useRun } from '../../../views/use-run.ts'
@@ -21,7 +21,7 @@ export function BranchesButton({ run }: RunProps) {
         title={branches.heading}
         onClick={() => setOpen(true)}
       >
-        <LazyIcon name="branch" />
+        <Icon name="branch" />
         <span className="unseen">{branches.open(branch + 1, count)}</span>
       </button>
       <Dialog heading={branches.heading} open={open} close={() => setOpen(false)}>

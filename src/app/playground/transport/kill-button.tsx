@@ -3,7 +3,7 @@ import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { focusMember } from '../../../views/lists/focus.ts'
 import { useRefresh } from '../../../views/use-refresh.ts'
-import { killOrRestart } from '../lazy-commands.ts'
+import { killOrRestart } from '../commands.ts'
 
 /** Kills or restarts the focus member. */
 export function KillButton({ run }: RunProps) {

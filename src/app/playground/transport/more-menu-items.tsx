@@ -11,8 +11,7 @@ import { useStore } from '../../../ui/use-store.ts'
 import { usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
 import { addMoment } from '../../lessons/custom/playlist.ts'
 import { route } from '../../route.ts'
-import { togglePresenting } from '../commands.ts'
-import { clearSchedule } from '../lazy-commands.ts'
+import { clearSchedule, togglePresenting } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 
 interface Props {

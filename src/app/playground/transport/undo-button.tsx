@@ -4,7 +4,7 @@ import { actionLabel } from '../../../locales/label.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
-import { LazyIcon } from '../../../ui/lazy-icon.tsx'
+import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { runTimeBase } from '../../../views/actual-state.ts'
 import { useRun } from '../../../views/use-run.ts'
@@ -24,7 +24,7 @@ export function UndoButtons({ run }: RunProps) {
       disabled={disabled}
       onClick={() => void run[command]()}
     >
-      <LazyIcon name={command} />
+      <Icon name={command} />
     </button>
   )
   const redone =

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { resize } from '../../../src/app/playground/lazy-commands.ts'
+import { resize } from '../../../src/app/playground/commands.ts'
 import { openLocalCluster } from '../../support/crowd.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
