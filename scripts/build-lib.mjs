@@ -9,7 +9,7 @@ const DECLARATIONS = '.cache/declarations'
 export const buildLib = async () => {
   await compile({ index: 'src/index.ts', cli: 'src/cli/main.ts' }, 'lib', '[name].js')
   rmSync(inProject(DECLARATIONS), { recursive: true, force: true })
-  if (!runTool('node_modules/typescript/bin/tsc', ['-p', 'tsconfig.lib.json'], { stdout: 2 }))
+  if (!runTool('node_modules/typescript/bin/tsc', ['-p', 'src/tsconfig.lib.json'], { stdout: 2 }))
     giveUp('The type declarations could not be built. See the messages above.')
   for (const entry of ['index.ts', 'element/index.ts']) copyDeclarations(entry)
 }
