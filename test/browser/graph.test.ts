@@ -115,7 +115,13 @@ test('the opening screen has one prompt, at most 27 controls, and a legend of fi
     .filter({ visible: true })
   expect(await controls.count()).toBeLessThanOrEqual(27)
   await expect(page.locator('.first-lesson, .event-filter')).toHaveCount(0)
-  await expect(page.locator('.stage-foot .legend li')).toHaveText([/ring/, /link/, /overdue/, /bar/, /news/])
+  await expect(page.locator('.stage-foot .legend li:visible')).toHaveText([
+    /ring/,
+    /link/,
+    /overdue/,
+    /bar/,
+    /news/,
+  ])
   await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none')
   await button(page, '5 nodes').click()
   await expect(page.locator('.graph-node')).toHaveCount(5)

@@ -52,14 +52,6 @@ export const enNode = ({ number, plural }: Format) => ({
       runOn: 'Run to the next event',
     },
   },
-  /** One-line tooltips for the hovered or focused element. */
-  tips: {
-    body: (name: string, state: string): string => `${name}: ${state}`,
-    ring: (name: string, opinions: readonly string[]): string =>
-      opinions.length === 0 ? `No other node is running` : `${name}’s ring: ${opinions.join(', ')}`,
-    message: (kind: string, from: string, to: string): string =>
-      `${from} → ${to}: ${kind}. Click to open it.`,
-  },
   faultOn: (fault: string, node: number): string => `${fault} ${nodeName(node)}`,
   message: {
     sent: (kind: string, ago: string, bytes: number): string =>

@@ -41,12 +41,6 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
       runOn: '运行到下一个事件',
     },
   },
-  tips: {
-    body: (name, state) => `${name}：${state}`,
-    ring: (name, opinions) =>
-      opinions.length === 0 ? '没有其他运行中的节点' : `${name} 的圆环：${opinions.join('，')}`,
-    message: (kind, from, to) => `${from} → ${to}：${kind}。点击查看内容。`,
-  },
   faultOn: (fault, node) => `${fault} ${nodeName(node)}`,
   message: {
     sent: (kind, ago, bytes) => `${kind}，${ago}前发出，${number(bytes)} 字节`,

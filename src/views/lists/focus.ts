@@ -1,6 +1,7 @@
 /** Chooses the focus member, whose entry is shown at every node. */
 import type { Run } from '../../session/session.ts'
 import { NOT_YET } from '../../sim/core/event.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 
 /**
@@ -11,10 +12,12 @@ export function focusMember({
   viewState,
   frame,
   samples,
-}: Pick<Run, 'viewState' | 'frame' | 'samples'>): number {
+  schedule,
+}: Pick<Run, 'viewState' | 'frame' | 'samples' | 'schedule'>): number {
   if (samples) return samples.member
   const { focus, selected, followed } = viewState.get()
-  const node = focus ?? selected ?? followed?.member ?? lastFailed(frame) ?? 0
+  const node =
+    focus ?? selected ?? followed?.member ?? lastFailed(frame) ?? lastRecovered(schedule, frame) ?? 0
   return node < frame.nodes ? node : 0
 }
 
@@ -27,4 +30,12 @@ function lastFailed(frame: Frame): number | null {
     if (last === null || failedAt(node) > failedAt(last)) last = node
   }
   return last
+}
+
+const STOPS = new Set(['kill', 'freeze', 'leave'])
+
+/** A node that runs again keeps the focus, because how the others take it back is the rest of its story. */
+function lastRecovered({ scenario }: FaultSchedule, { tick }: Frame): number | null {
+  const node = scenario.actions.filter(({ at, kind }) => at < tick && STOPS.has(kind)).at(-1)?.node
+  return typeof node === 'number' ? node : null
 }

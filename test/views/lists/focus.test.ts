@@ -30,6 +30,16 @@ test('without a choice, the focus is the node that failed last', async () => {
   expect(focusMember(run)).toBe(1)
 })
 
+test('a node keeps the focus after its pause has ended', async () => {
+  const run = openLocalRun(
+    scenarioOf({ nodes: 6, actions: [{ at: 10, kind: 'freeze', node: 4, forTicks: 10 }] }),
+  )
+  await drawAt(run, 5)
+  expect(focusMember(run)).toBe(0)
+  await drawAt(run, 40)
+  expect(focusMember(run)).toBe(4)
+})
+
 test.each([
   ['a newer stamp', 1, 6, UNKNOWN, true],
   ['the same stamp', 1, 5, UNKNOWN, false],

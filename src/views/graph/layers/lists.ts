@@ -1,7 +1,7 @@
 /** Draws what stands beside a node: its member list at the level of detail that has room, and its badges. */
 import { LIVE } from '../../../sim/core/belief.ts'
 import { isFalsePositive } from '../../../sim/trace/queries/detection.ts'
-import { type Box, clamp, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import { type Box, clamp, clampBox, contains, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import type { Badge } from '../../cluster/cluster.ts'
@@ -128,7 +128,7 @@ const ICONS = { clock: addClockSymbol, slow: addSlowSymbol }
 
 /** Badges stand opposite the list. Beside a dot they have room only for their icons. */
 function addBadges(shapes: Shape[], input: SceneInput, node: number): void {
-  const { cluster, compared, facings, level } = input
+  const { cluster, compared, facings, level, viewport } = input
   const radius = radiusOf(input, node)
   const badges: Badge[] = [...cluster.badges(node)]
   const difference = compared?.badgeOf(node)
@@ -143,7 +143,10 @@ function addBadges(shapes: Shape[], input: SceneInput, node: number): void {
   const size = { width: Math.max(...shown.map(widthOf)), height: shown.length * BADGE_HEIGHT }
   const scale = Math.min(input.scale, Math.max(0.7, radius / 10))
   const facing = facings[node] ?? { x: 0, y: 1 }
-  const box = listBox(placeOf(input, node), { x: -facing.x, y: -facing.y }, scaled(size, scale), radius)
+  const place = placeOf(input, node)
+  const beside = listBox(place, { x: -facing.x, y: -facing.y }, scaled(size, scale), radius)
+  const isInSight = contains({ x: 0, y: 0, ...viewport.size }, place)
+  const box = isInSight ? clampBox(beside, viewport.size) : beside
   const pen = createPen(shapes, box, scale)
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', opacity: 0.88, radius: 4 })
   for (const [line, badge] of shown.entries()) {
