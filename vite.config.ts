@@ -19,7 +19,9 @@ const CHUNKS = [
   // What the languages import. In a later chunk it would make the first words wait for all of that chunk.
   { name: 'format', test: /src\/locales\/(format|label|fault-labels)\.ts/ },
   { name: 'playground', test: isPlayground },
-  { name: 'lessons', test: /src\/(app\/)?lessons\// },
+  { name: 'lessons', test: /src\/app\/lessons\/(?!exercises)/ },
+  // Lessons and exercises come with their texts in every language, so they load only when one is opened.
+  { name: 'course', test: /src\/(app\/)?lessons\// },
   { name: 'experiments', test: /src\/app\/experiments\// },
 ]
 

@@ -375,7 +375,7 @@ export const noDeadFiles: Rule = {
     const reached = reach(sources)
     return sources
       .filter(within('src'))
-      .filter(({ path }) => !path.endsWith('.d.ts') && !reached.has(path))
+      .filter(({ path }) => !/\.d\.ts$|\/tsconfig\.\w+\.json$/.test(path) && !reached.has(path))
       .map(({ path }) => `${path} is never imported`)
   },
   guilty: [

@@ -9,7 +9,6 @@ import { readInteger } from '../../sim/core/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { pageUrl } from '../page-url.ts'
 import { playgroundStateOf, readFollowedStamp, readFrame } from './state.ts'
-import { setTwin } from './twin.ts'
 import type { Playground } from './types.ts'
 
 declare global {
@@ -81,7 +80,7 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
       run.viewState.set({ selected: node === null ? null : await readNode('node', node) }),
     state: async () => playgroundStateOf(run),
     frame: (async (part?: unknown) => unwrap(await readFrame(run, part))) as Playground['frame'],
-    twin: async (scenario) => unwrap(await setTwin(run, scenario)),
+    twin: async (scenario) => unwrap(await (await import('./twin.ts')).setTwin(run, scenario)),
     digest: async () => run.digest() ?? unwrap<string>(err('needs-trace')),
     link: async () => unwrap(runLink(run)),
   }

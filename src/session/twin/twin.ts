@@ -83,7 +83,7 @@ export function openTwin(first: Run, scenario: Scenario, startEngine?: StartEngi
       if (run.store.get().status === 'failed') return
       const scale = scaleNow()
       const tick = first.shownTick * scale
-      if (!playTo(tick)) goTo(tick)
+      if (!playTo(tick)) goTo(scale === 1 ? tick : besideMessages(tick))
       // The main run waits for the comparison run, so that both always show the same time.
       const { trace } = run
       const readyTick = trace.heldTo(Math.floor(run.shownTick / trace.ticksPerRound)) * trace.ticksPerRound
@@ -95,6 +95,14 @@ export function openTwin(first: Run, scenario: Scenario, startEngine?: StartEngi
       dispose()
     },
   }
+}
+
+/** Less than the distance between any two messages of a tick. */
+const NUDGE = 1e-9
+
+/** A position that is exactly a message's shows its merge, which a scaled one must not do by coincidence. */
+function besideMessages(position: number): number {
+  return Number.isInteger(position) ? position : position + NUDGE
 }
 
 /** Returns a watcher that copies the selection from one run to the other, where the node exists. */

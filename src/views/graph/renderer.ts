@@ -37,6 +37,8 @@ export interface GraphRenderer {
   /** Paints the run's drawn moment, if anything has changed. */
   paint(context: PageContext, glides: boolean): void
   resize(size: Size, density: number): void
+  /** Measures the room again, after a banner has taken some or given it back. */
+  remeasure(): void
   /** Reads the theme's colours and text size again. */
   repaintTheme(): void
   zoomTo(zoom: Zoom): void
@@ -83,6 +85,9 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
       height: room.offsetHeight || 1,
     }
     viewport = { size, room: box, textScale: palette.textScale, zoom: viewport?.zoom ?? NO_ZOOM }
+  }
+  const remeasure = (): void => {
+    if (viewport) measure(viewport.size)
   }
   const repaint = (target: HTMLCanvasElement, scene: Scene): void => {
     const context = target.getContext('2d') as CanvasRenderingContext2D
@@ -162,9 +167,10 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
       // On paper, the text is scaled with the canvas.
       texts.setAttribute('viewBox', `0 0 ${size.width} ${size.height}`)
     },
+    remeasure,
     repaintTheme() {
       palette = readPalette(canvas)
-      if (viewport) measure(viewport.size)
+      remeasure()
     },
     zoomTo(zoom) {
       viewport &&= { ...viewport, zoom }

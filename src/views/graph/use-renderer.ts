@@ -41,7 +41,10 @@ export function useRenderer(
       created.paint(context.current, false)
     }
     addEventListener('beforeprint', settle)
+    const roomObserver = new ResizeObserver(created.remeasure)
+    roomObserver.observe(room)
     return () => {
+      roomObserver.disconnect()
       removeEventListener('beforeprint', settle)
       renderer.current = null
     }

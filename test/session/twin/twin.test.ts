@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { en } from '../../../src/locales/en.ts'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
 import type { Run } from '../../../src/session/session.ts'
 import {
   comparisonOf,
@@ -14,6 +16,7 @@ import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
+import { mergeOf } from '../../../src/views/lists/merge.ts'
 import { CASES } from '../../support/cases.ts'
 import { drawScenario } from '../../support/numbered-scenarios.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -41,6 +44,25 @@ function twinNow(run: Run): Scenario {
   if (!twin?.ok) throw new Error('there is no twin')
   return twin.value
 }
+
+test('a twin with longer rounds does not stand at a message by coincidence', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 12 }))
+  const twin = twinOn(run, scenarioOf({ nodes: 12, protocol: 'swim' }))
+  for (let tick = 1; tick <= 80; tick++) {
+    await drawAt(run, tick)
+    await expect
+      .poll(
+        () => {
+          twin.follow()
+          return twin.run.shownTick
+        },
+        { interval: 1 },
+      )
+      .toBeCloseTo(tick / 2)
+    expect(mergeOf(twin.run, { ...en, ...enLazy })).toBeNull()
+  }
+  twin.end()
+})
 
 test('a run and its twin each match a standalone run at any cursor position', async () => {
   for (let number = 0; number < CASES.costly; number++) {

@@ -98,7 +98,9 @@ export function createLinkLayout(first: Cluster): Layout {
     outward(node) {
       const { x, y } = bodies[node] as Body
       if (!isMesh) return awayFromNeighbours(node, links, bodies)
-      const { centre } = seating.groupOf[node] as Group
+      const { centre, members } = seating.groupOf[node] as Group
+      // The groups stand in a row, so below a lone node its last links do not run through its list.
+      if (members.length === 1) return { x: 0, y: 1 }
       // A list that would face another group turns aside, and leaves the gap to the links.
       const facesOthers = (x - centre.x) * centre.x < 0
       return {
