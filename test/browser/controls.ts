@@ -32,6 +32,9 @@ const PAGES = ['playground', 'lessons', 'experiments'] as const
 
 /** Follows a link of the navigation. */
 export async function showPage(page: Page | Frame, name: (typeof PAGES)[number]) {
+  // On a phone the playground has the links in its menu.
+  if (await page.locator('.page-menu:not(:popover-open) .navigation').count())
+    await page.locator('.page-menu-button').click()
   await page.locator('.navigation > *').nth(PAGES.indexOf(name)).click()
 }
 

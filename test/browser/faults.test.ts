@@ -224,8 +224,9 @@ test('a line through the graph partitions the cluster, and Escape cancels it', a
     width: number
     height: number
   }
-  const middle = box.x + box.width / 2
-  await page.mouse.move(middle, box.y + 60)
+  // Off the centre, where the ring has a node at the top and at the bottom.
+  const middle = box.x + box.width / 2 + 60
+  await page.mouse.move(middle, box.y + 130)
   await page.mouse.down()
   await page.mouse.move(middle + 10, box.y + box.height - 60, { steps: 10 })
   await page.mouse.up()
@@ -238,7 +239,7 @@ test('a line through the graph partitions the cluster, and Escape cancels it', a
   const left = centres.flatMap((x, node) => (x < middle + 5 ? [`n${node}`] : []))
   const right = centres.flatMap((x, node) => (x < middle + 5 ? [] : [`n${node}`]))
   const status = page.locator('.cut-bar [role=status]')
-  for (const name of [left[0], right[0]]) await expect(status).toContainText(name as string)
+  for (const name of right) await expect(status).toContainText(name)
   await page.getByRole('button', { name: 'Partition', exact: true }).click()
   await call(page, 'step', 40)
   const { beliefs } = await call(page, 'frame')

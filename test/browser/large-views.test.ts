@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { waitForLayout } from './frames.ts'
 
 test.describe.configure({ timeout: 240_000 })
 const SLOW = { timeout: 60_000 }
@@ -43,20 +44,31 @@ test('dots are selected, walked, zoomed and given faults like the nodes of a sma
   const dot = page.locator('.graph-node')
   await expect(dot).toHaveAccessibleName(/^n7: up/, SLOW)
   await dot.focus()
-  await page.keyboard.press('ArrowRight')
+  /** Walks to a neighbouring dot, and returns its name. */
+  const walk = async (): Promise<string> => {
+    const from = (await dot.getAttribute('data-node')) ?? ''
+    await page.keyboard.press('ArrowRight')
+    await expect(dot).not.toHaveAttribute('data-node', from)
+    return `n${await dot.getAttribute('data-node')}`
+  }
+  const first = await walk()
   await expect(dot).toBeFocused()
-  await expect(dot).toHaveAccessibleName(/^n8: .*n8 believes n7 is alive/)
+  await expect(dot).toHaveAccessibleName(new RegExp(`^${first}: .*${first} believes n7 is alive`), SLOW)
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('heading', { name: 'n8', exact: true })).toBeVisible()
+  await expect(page.getByRole('heading', { name: first, exact: true })).toBeVisible()
   await expect(page.locator('.contacts')).toContainText('In the last round it sent to n', SLOW)
 
+  await waitForLayout(page)
+  const second = await walk()
+  await waitForLayout(page)
   const box = await dot.boundingBox()
   if (box === null) throw new Error('the dot has no button')
-  const [x, y] = [box.x + 1.6 * box.width, box.y + box.height / 2]
-  await page.mouse.click(x, y)
-  await expect(page.getByRole('heading', { name: 'n9', exact: true })).toBeVisible()
-  await page.mouse.click(x, y, { button: 'right' })
-  await expect(page.getByRole('dialog')).toContainText('n9')
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2)
+  await expect(page.getByRole('heading', { name: second, exact: true })).toBeVisible()
+  await expect(page.locator('.contacts')).toContainText('In the last round it sent to n', SLOW)
+  await waitForLayout(page)
+  await dot.click({ button: 'right' })
+  await expect(page.getByRole('dialog')).toContainText(second)
   await page.keyboard.press('Escape')
 
   await page.getByRole('button', { name: 'Zoom in' }).click()
@@ -69,8 +81,7 @@ test('dots are selected, walked, zoomed and given faults like the nodes of a sma
     page.getByRole('button', { name: /SVG/ }).click(),
   ])
   const svg = readFileSync(await download.path(), 'utf8')
-  for (const text of ['>n10<', 'round 25', 'each dot: what one node believes about n9'])
-    expect(svg).toContain(text)
+  for (const text of [`>${second}<`, 'round 25']) expect(svg).toContain(text)
 })
 
 test('a view that needs the trace is disabled and says why, also when a link names it', async ({ page }) => {

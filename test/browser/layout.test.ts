@@ -42,7 +42,6 @@ for (const [width, height, share] of [
     await page.getByRole('button', { name: '5 nodes', exact: true }).click()
     await expect(page.locator('.toast')).toBeVisible()
     await expectStill('Press Next round')
-    if (width < 700) await page.locator('.page-menu-button').click()
     await showPage(page, 'lessons')
     await expect(page.locator('.toast')).toHaveCount(0)
   })

@@ -157,14 +157,21 @@ test('one dialog shares an experiment and a custom question', async ({ page }) =
 })
 
 for (const locale of ['en', 'zh'])
-  test(`the header shows the whole navigation at every width (${locale})`, async ({ page }) => {
+  test(`the whole navigation is in the header, or in a phone’s menu (${locale})`, async ({ page }) => {
     await openPage(page, `/?locale=${locale}`)
     for (const width of [320, 390, 704, 705, 800, 992, 993, 1100, 1920]) {
       await page.setViewportSize({ width, height: 800 })
       const links = page.locator('.navigation > *')
+      const isInMenu = width <= 704
+      await expect(page.locator('.page-menu .navigation')).toHaveCount(Number(isInMenu))
+      if (isInMenu) await page.locator('.page-menu-button').click()
       await expect(links).toHaveCount(3)
       for (const control of [...(await links.all()), page.locator('.page-menu-button')])
         await expect(control, `at ${width} px`).toBeInViewport({ ratio: 1 })
+      if (isInMenu) {
+        await page.keyboard.press('Escape')
+        continue
+      }
       const [last, share] = [await links.last().boundingBox(), await page.locator('.share').boundingBox()]
       const isClear = last && share && (last.x + last.width <= share.x || last.y + last.height <= share.y)
       expect(isClear, `at ${width} px`).toBe(true)

@@ -127,7 +127,7 @@ test('the spread view draws the theoretical band where one is known, and gives t
   await expect(row.locator('td').first()).toHaveText(String(have))
   await call(page, 'act', { kind: 'kill', node: 5 })
   await call(page, 'step', 30)
-  await expect(spread).toContainText('n5: 11 of 11 have detected it')
+  await expect(spread).toContainText('n5: 11 of 11 stopped believing it alive')
   await call(page, 'load', { nodes: 12, params: { stagger: true } })
   await call(page, 'step', 14)
   await call(page, 'follow', 0, 3000)

@@ -23,11 +23,12 @@ test('each view prints as a picture with its run, round and legend, and keeps it
   expect(Buffer.from(data, 'base64').length, 'it can be printed').toBeGreaterThan(10_000)
   await page.emulateMedia({ media: 'print' })
   for (const shown of ['h1', '.chip', '.position', '.stage-foot .legend', '#view-graph canvas'])
-    await expect(page.locator(shown)).toBeVisible()
+    await expect(page.locator(shown).last()).toBeVisible()
   for (const hidden of ['.tabs', '.buttons', 'aside', '.timeline'])
     await expect(page.locator(hidden)).toBeHidden()
   // The canvas painted for the screen is scaled to fit, not stretched.
-  await expect(page.locator('#view-graph canvas')).toHaveCSS('object-fit', 'contain')
+  for (const canvas of await page.locator('#view-graph canvas').all())
+    await expect(canvas).toHaveCSS('object-fit', 'contain')
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0)
 })
 

@@ -69,13 +69,14 @@ test('a hidden graph paints nothing, and keeps its layout when shown again', asy
   })
   const paints = () => page.evaluate(() => (window as unknown as { paints: number }).paints)
   const node = page.locator('.graph-node').nth(3)
-  await expect.poll(() => node.boundingBox()).not.toBeNull()
+  // A cluster that has joined is at rest.
+  await call(page, 'step', 16)
   await waitForLayout(page)
   const stood = await node.boundingBox()
   await showView(page, 'table')
   const before = await paints()
   await call(page, 'play')
-  await expect.poll(async () => (await call(page, 'state')).round, { timeout: 30_000 }).toBeGreaterThan(3)
+  await expect.poll(async () => (await call(page, 'state')).round, { timeout: 30_000 }).toBeGreaterThan(18)
   await call(page, 'pause')
   expect(await paints()).toBe(before)
   await page.locator('body').press('v')
@@ -160,7 +161,7 @@ test('the legend hides its entries in the graph and in the matrix', async ({ pag
   const paintedIn = (view: string, colour: readonly number[]) =>
     page
       .locator(`#view-${view} canvas`)
-      .first()
+      .nth(view === 'graph' ? 1 : 0)
       .evaluate((canvas: HTMLCanvasElement, [r, g, b]) => {
         const { width, height } = canvas
         const context = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true })

@@ -1,7 +1,7 @@
 /** Keeps choices and feedback from going unnoticed under the sticky buttons and playback controls. */
 import { useEffect, useRef, useState } from 'react'
+import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { RoundButton } from '../../ui/round-button.tsx'
 
 /** Clears the fade above the sticky buttons. */
 const GAP_PX = 32
@@ -45,13 +45,16 @@ export function MoreBelow() {
     bringIntoView(covered)
   }
   return (
-    <RoundButton
+    <button
       ref={button}
-      icon="down"
-      label={lessons.moreBelow}
-      className="lesson-more"
+      type="button"
+      className="round lesson-more"
+      aria-label={lessons.moreBelow}
+      title={lessons.moreBelow}
       inert={covered === null}
       onClick={show}
-    />
+    >
+      <Icon name="down" />
+    </button>
   )
 }
