@@ -245,6 +245,8 @@ test('the event log shows and announces the start, end and nodes of a link fault
   await call(page, 'step', 2)
   await call(page, 'act', { kind: 'partition', members: '0-2', forTicks: 20 })
   await call(page, 'act', { kind: 'slow', node: 5, every: 10 })
+  // A log of a few lines has no filters.
+  await call(page, 'act', { kind: 'kill', node: 8 })
   const news = page.locator('.event-log')
   const items = news.locator('ol .fault-begun, ol .fault-over')
   await expect(items, 'nothing has begun at the cursor').toHaveCount(0)
