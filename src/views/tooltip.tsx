@@ -26,7 +26,8 @@ export function ViewTooltip({ x, top, bottom, children: text }: Props) {
     const box = tip.current
     const container = box?.offsetParent
     if (!box || !container) return
-    const left = Math.max(0, Math.min(x - box.offsetWidth / 2, container.clientWidth - box.offsetWidth))
+    // Both widths are rounded, so a pixel is kept free.
+    const left = Math.max(0, Math.min(x - box.offsetWidth / 2, container.clientWidth - box.offsetWidth - 1))
     const above = top - box.offsetHeight - GAP_PX
     box.style.transform = `translate(${left}px, ${above < 0 ? bottom + GAP_PX : above}px)`
   }, [x, top, bottom, text])
