@@ -29,7 +29,7 @@ export function ViewTooltip({ x, top, bottom, children: text }: Props) {
     // Both widths are rounded, so a pixel is kept free.
     const left = Math.max(0, Math.min(x - box.offsetWidth / 2, container.clientWidth - box.offsetWidth - 1))
     const above = top - box.offsetHeight - GAP_PX
-    box.style.transform = `translate(${left}px, ${above < 0 ? bottom + GAP_PX : above}px)`
+    box.style.transform = `translate(${Math.round(left)}px, ${Math.round(above < 0 ? bottom + GAP_PX : above)}px)`
   }, [x, top, bottom, text])
   return (
     <div className="tip" ref={tip} aria-hidden="true">

@@ -26,8 +26,12 @@ test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', a
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('/?lesson=clock')
   await expect(page.getByText('Select a node to read its whole table here.')).toBeVisible()
-  await page.locator('.graph-node[data-node="1"]').click()
-  await expect(page.getByRole('table', { name: /^what n1 believes/ })).toBeVisible()
+  await expect(page.locator('.graph-node'), 'the lesson’s run is loading').not.toHaveCount(12)
+  // The selection is cleared once that run has started.
+  await expect(async () => {
+    await page.locator('.graph-node[data-node="1"]').click()
+    await expect(page.getByRole('table', { name: /^what n1 believes/ })).toBeVisible({ timeout: 2000 })
+  }).toPass()
   await expect(page.locator('.graph-caption'), 'it could give the answer away').toBeHidden()
   await expect(page.locator('.break-button')).toBeHidden()
   await page.getByRole('button', { name: 'Run without a prediction' }).click()
