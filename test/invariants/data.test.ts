@@ -36,7 +36,7 @@ test.each(['anti-entropy', 'push-sum'])(
 )
 
 const BUGS = [
-  ['newest', 'anti-entropy', 'body[KEYS + key] > versions[key]', 'body[KEYS + key] > ABSENT'],
+  ['newest', 'anti-entropy', 'theirVersion > versions[key]', 'theirVersion > ABSENT'],
   ['newest', 'anti-entropy', 'now() - tombstoneMs', 'now()'],
   ['written', 'anti-entropy', 'values[key] = body[key]', 'values[key] = body[key] + 1'],
   ['conserved', 'push-sum', 'weight += share[1]', ''],

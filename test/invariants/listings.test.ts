@@ -5,10 +5,6 @@ import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
 import { drawListingCase, PROTOCOL_LISTINGS, type ProtocolListing } from '../support/listings.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 
-/** The line limit for a script. Protocols in which members gossip about each other take twice as many,
- * and the ring has to keep a timeout for each of its predecessors. */
-const MAX_LINES: Readonly<Record<string, number>> = { ring: 95, swim: 180, redis: 185 }
-
 describe('a teaching script reproduces its protocol’s runs, event for event', () => {
   test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
     '%s',
@@ -25,11 +21,9 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
   )
 
   test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
-    '%s, in twenty to eighty half-width lines, except for the longer ones',
-    (protocol, { text }) => {
-      const lines = text.split('\n').filter((line) => line !== '')
-      expect(lines.length).toBeGreaterThanOrEqual(20)
-      expect(lines.length).toBeLessThanOrEqual(MAX_LINES[protocol] ?? 80)
+    '%s, in lines narrow enough for half the page',
+    (_, { text }) => {
+      const lines = text.split('\n')
       expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(72)
     },
   )

@@ -13,14 +13,14 @@ function start() {
 function onRound() {
   memberList[self] += 1
   heard[self] = elapsed()
-  tellEveryone('beat')
+  broadcast('beat')
 }
 
 function onLeave() {
-  tellEveryone('farewell')
+  broadcast('farewell')
 }
 
-function tellEveryone(kind) {
+function broadcast(kind) {
   const list = perMember(ABSENT)
   list[self] = memberList[self]
   for (const id of range(nodes)) if (id !== self) send(id, kind, list)

@@ -31,35 +31,58 @@ function onRound() {
 }
 
 function onMessage(from, kind, body) {
-  if (kind !== 'digest') merge(body)
+  if (kind === 'digest') {
+    replyToDigest(from, body)
+    return
+  }
+  merge(body)
   const isPushPull = kind === 'entries' && exchange === 'push-pull'
-  if (kind === 'request' || isPushPull)
+  if (kind === 'request' || isPushPull) {
     post(from, 'reply', values, versions)
-  else if (kind !== 'entries') answer(from, kind === 'digest', body)
+  } else if (kind === 'reply') {
+    sendWanted(from, body)
+  }
 }
 
 function merge(body) {
   for (const key of range(KEYS)) {
-    if (body[KEYS + key] > versions[key]) {
+    const theirVersion = body[KEYS + key]
+    if (theirVersion > versions[key]) {
       values[key] = body[key]
-      versions[key] = body[KEYS + key]
+      versions[key] = theirVersion
     }
   }
 }
 
-function answer(id, isDigest, body) {
+function replyToDigest(id, body) {
   const someValues = copy(NONE)
   const someVersions = copy(NONE)
   for (const key of range(KEYS)) {
-    const theirs = body[KEYS + key]
-    if (isDigest && theirs > versions[key]) someValues[key] = WANTED
-    if (isDigest ? theirs < versions[key] : body[key] === WANTED) {
+    const theirVersion = body[KEYS + key]
+    if (theirVersion > versions[key]) {
+      someValues[key] = WANTED
+    } else if (theirVersion < versions[key]) {
       someValues[key] = values[key]
       someVersions[key] = versions[key]
     }
   }
-  if (having(someValues, ABSENT).length < KEYS)
-    post(id, isDigest ? 'reply' : 'entries', someValues, someVersions)
+  if (!isEmpty(someValues)) post(id, 'reply', someValues, someVersions)
+}
+
+function sendWanted(id, body) {
+  const someValues = copy(NONE)
+  const someVersions = copy(NONE)
+  for (const key of range(KEYS)) {
+    if (body[key] !== WANTED) continue
+    someValues[key] = values[key]
+    someVersions[key] = versions[key]
+  }
+  if (isEmpty(someValues)) return
+  post(id, 'entries', someValues, someVersions)
+}
+
+function isEmpty(list) {
+  return having(list, ABSENT).length === list.length
 }
 
 function post(id, kind, someValues, someVersions) {

@@ -14,28 +14,28 @@ function start() {
 function onRound() {
   memberList[self] += 1
   heard[self] = elapsed()
-  if (self !== MONITOR) call('request')
+  if (self !== MONITOR) sendToMonitor('request')
 }
 
 function onLeave() {
-  if (self !== MONITOR) call('farewell')
+  if (self !== MONITOR) sendToMonitor('farewell')
 }
 
-function call(kind) {
+function sendToMonitor(kind) {
   const list = perMember(ABSENT)
   list[self] = memberList[self]
   send(MONITOR, kind, list)
 }
 
 function onMessage(from, kind, list) {
-  if (kind === 'reply') obey(list)
-  else hear(from, list[from])
+  if (kind === 'reply') adoptList(list)
+  else recordHeartbeat(from, list[from])
   const isNew = list[from] >= memberList[from]
-  if (kind === 'farewell' && isNew) bury(from)
-  if (kind === 'request') answer(from)
+  if (kind === 'farewell' && isNew) markDead(from)
+  if (kind === 'request') sendList(from)
 }
 
-function hear(id, count) {
+function recordHeartbeat(id, count) {
   if (count <= memberList[id]) return
   memberList[id] = count
   heard[id] = elapsed()
@@ -43,18 +43,18 @@ function hear(id, count) {
   timer = min(timer, elapsed() + tFailMs)
 }
 
-function bury(id) {
+function markDead(id) {
   heard[id] = elapsed() - tFailMs - 1
   beliefs[id] = DEAD
 }
 
-function answer(id) {
+function sendList(id) {
   let known = 0
   for (const count of memberList) if (count !== ABSENT) known += 1
   send(id, 'reply', join(memberList, beliefs), known * 9)
 }
 
-function obey(list) {
+function adoptList(list) {
   if (list[MONITOR] < memberList[MONITOR]) return
   for (const id of range(nodes)) {
     const isOld = list[id] === ABSENT || list[id] < memberList[id]

@@ -58,13 +58,15 @@ function choosePartners() {
   if (topology !== 'full') return pick(neighbours(), fanout, 'target')
   const found = []
   for (const id of range(nodes)) {
-    const isKnown = memberList[id] !== ABSENT
-    const isLive = beliefs[id] === LIVE
-    if (id === self) continue
-    if (isKnown ? isLive : seeds.includes(id)) found.push(id)
+    if (id !== self && isCandidate(id)) found.push(id)
   }
   if (found.length === 0) return pick(seeds, 1, 'seed')
   return pick(found, fanout, 'target')
+}
+
+function isCandidate(id) {
+  if (memberList[id] === ABSENT) return seeds.includes(id)
+  return beliefs[id] === LIVE
 }
 
 function resume() {

@@ -1,92 +1,153 @@
 /** Listing of φ accrual (Hayashibara et al. 2004), in Apache Pekko's form. */
-export const PHI = `let memberList = perMember(ABSENT), beliefs = perMember(UNKNOWN)
-let meanUs = perMember(0), sdUs = perMember(0)
-let heard = [], looked = 0, stopped = ABSENT
+export const PHI = `const MAX_PAUSE_ROUNDS = 5
+const MAX_INT32 = 2147483647
+let memberList = perMember(ABSENT)
+let beliefs = perMember(UNKNOWN)
+let histories = []
+let meanUs = perMember(0)
+let sdUs = perMember(0)
+let lastCheck = 0
+let lastPause = ABSENT
 
 function start() {
   memberList[self] = newGeneration()
   beliefs[self] = LIVE
-  looked = elapsed()
-  for (const id of range(nodes)) heard.push({ last: ABSENT, gaps: [] })
+  lastCheck = elapsed()
+  for (const id of range(nodes)) {
+    histories.push({ lastArrival: ABSENT, intervals: [] })
+  }
 }
 
 function onRound() {
   memberList[self] += 1
-  if (elapsed() - looked > 5 * roundMs) stopped = elapsed()
-  looked = elapsed()
-  const calm = elapsed() - stopped >= 5 * roundMs
-  for (const id of having(beliefs, LIVE))
-    if (calm && id !== self && phi(id) >= threshold) beliefs[id] = STALE
-  const kind = exchange === 'push' ? 'push' : 'request'
-  for (const id of choosePartners()) send(id, kind, memberList)
-  if (carrier === 'direct') tellEveryone('beat')
+  detectOwnPause()
+  if (!wasJustPaused()) checkMembers()
+  gossip()
+  if (carrier === 'direct') broadcast('beat')
+}
+
+function checkMembers() {
+  for (const id of having(beliefs, LIVE)) {
+    if (id !== self && phi(id) >= threshold) beliefs[id] = STALE
+  }
 }
 
 function phi(id) {
-  const past = heard[id], expected = past.mean + pauseMs
-  const y = (elapsed() - past.last - expected) / max(past.sd, minSdMs)
-  const e = exp(-y * (1.5976 + 0.070566 * y * y))
-  return y > 0 ? -log10(e / (1 + e)) : -log10(1 - 1 / (1 + e))
+  const history = histories[id]
+  const silenceMs = elapsed() - history.lastArrival
+  const expectedMs = history.mean + pauseMs
+  const sdMs = max(history.sd, minSdMs)
+  const zScore = (silenceMs - expectedMs) / sdMs
+  const chanceOfLaterArrival = normalTail(zScore)
+  return -log10(chanceOfLaterArrival)
+}
+
+function normalTail(z) {
+  const odds = exp(-z * (1.5976 + 0.070566 * z * z))
+  if (z > 0) return odds / (1 + odds)
+  return 1 - 1 / (1 + odds)
 }
 
 function onMessage(from, kind, list) {
-  const isOwn = kind === 'beat' || kind === 'farewell'
   for (const id of range(nodes)) {
     if (id === self || list[id] <= memberList[id]) continue
-    const isFirst = memberList[id] === ABSENT
-    if (isOwn || isFirst || carrier === 'gossip') hear(id, list[id])
+    if (countsAsHeartbeat(id, kind)) recordHeartbeat(id, list[id])
   }
-  const isLast = list[from] === memberList[from]
-  if (kind === 'farewell' && isLast) beliefs[from] = STALE
+  const isCurrent = list[from] === memberList[from]
+  if (kind === 'farewell' && isCurrent) beliefs[from] = STALE
   if (kind === 'request') send(from, 'reply', memberList)
 }
 
-function hear(id, count) {
-  const last = heard[id].last, guess = floor(estimateMs / 4)
-  if (last === ABSENT) learn(id, estimateMs - guess)
-  if (last === ABSENT) learn(id, estimateMs + guess)
-  else if (phi(id) < threshold) learn(id, max(0, elapsed() - last))
-  heard[id].last = elapsed()
-  memberList[id] = count
+function countsAsHeartbeat(id, kind) {
+  const isDirect = kind === 'beat' || kind === 'farewell'
+  const isNewMember = memberList[id] === ABSENT
+  return isDirect || isNewMember || carrier === 'gossip'
+}
+
+function recordHeartbeat(id, counter) {
+  const history = histories[id]
+  if (history.lastArrival === ABSENT) {
+    addEstimates(history)
+  } else if (phi(id) < threshold) {
+    addInterval(history, max(0, elapsed() - history.lastArrival))
+  }
+  history.lastArrival = elapsed()
+  meanUs[id] = toMicroseconds(history.mean)
+  sdUs[id] = toMicroseconds(history.sd)
+  memberList[id] = counter
   beliefs[id] = LIVE
 }
 
-function learn(id, gap) {
-  const past = heard[id]
-  past.gaps.push(gap)
-  if (past.gaps.length > window) past.gaps.shift()
-  past.mean = max(0.001, mean(past.gaps))
-  past.sd = deviation(past.gaps)
-  meanUs[id] = min(2147483647, floor(past.mean * 1000 + 0.5))
-  sdUs[id] = min(2147483647, floor(past.sd * 1000 + 0.5))
+function addEstimates(history) {
+  const sdMs = floor(estimateMs / 4)
+  addInterval(history, estimateMs - sdMs)
+  addInterval(history, estimateMs + sdMs)
+}
+
+function addInterval(history, intervalMs) {
+  history.intervals.push(intervalMs)
+  if (history.intervals.length > window) history.intervals.shift()
+  history.mean = max(0.001, mean(history.intervals))
+  history.sd = deviation(history.intervals)
+}
+
+function toMicroseconds(ms) {
+  const rounded = floor(ms * 1000 + 0.5)
+  return min(rounded, MAX_INT32)
+}
+
+function detectOwnPause() {
+  const sinceCheckMs = elapsed() - lastCheck
+  if (sinceCheckMs > MAX_PAUSE_ROUNDS * roundMs) lastPause = elapsed()
+  lastCheck = elapsed()
+}
+
+function wasJustPaused() {
+  return elapsed() - lastPause < MAX_PAUSE_ROUNDS * roundMs
+}
+
+function gossip() {
+  const kind = exchange === 'push' ? 'push' : 'request'
+  for (const id of choosePartners()) send(id, kind, memberList)
+  for (const id of maybeChooseStale()) send(id, kind, memberList)
 }
 
 function choosePartners() {
-  const found = [], gone = having(beliefs, STALE)
+  const candidates = []
   for (const id of range(nodes)) {
-    const isSeed = beliefs[id] === UNKNOWN && seeds.includes(id)
-    if (isSeed || (id !== self && beliefs[id] === LIVE)) found.push(id)
+    const isLivePeer = id !== self && beliefs[id] === LIVE
+    const isUnknownSeed = beliefs[id] === UNKNOWN && seeds.includes(id)
+    if (isLivePeer || isUnknownSeed) candidates.push(id)
   }
-  const live = having(beliefs, LIVE).length
-  const some = random(live + 1, 'gone') < gone.length ? 1 : 0
-  const others = pick(gone, some, 'which')
-  if (found.length === 0) return pick(seeds, 1, 'seed').concat(others)
-  return pick(found, fanout, 'target').concat(others)
+  if (candidates.length === 0) return pick(seeds, 1, 'seed')
+  return pick(candidates, fanout, 'target')
 }
 
-function tellEveryone(kind) {
+function maybeChooseStale() {
+  const live = having(beliefs, LIVE)
+  const stale = having(beliefs, STALE)
+  const shouldTry = random(live.length + 1, 'gone') < stale.length
+  if (!shouldTry) return []
+  return pick(stale, 1, 'which')
+}
+
+function broadcast(kind) {
   const list = perMember(ABSENT)
   list[self] = memberList[self]
-  for (const id of range(nodes))
+  for (const id of range(nodes)) {
     if (id !== self && memberList[id] !== ABSENT) send(id, kind, list)
+  }
 }
 
-function onLeave() { tellEveryone('farewell') }
+function onLeave() {
+  broadcast('farewell')
+}
 
 function resume() {
-  for (const past of heard) past.last += elapsed() - looked
-  looked = elapsed()
-  stopped = ABSENT
+  const downtimeMs = elapsed() - lastCheck
+  for (const history of histories) history.lastArrival += downtimeMs
+  lastCheck = elapsed()
+  lastPause = ABSENT
   memberList[self] = max(newGeneration(), memberList[self])
 }
 `

@@ -1,23 +1,307 @@
 /** Listing of Redis Cluster's failure detector, with the function names of cluster_legacy.c. */
-export const REDIS = `let memberList = perMember(ABSENT), beliefs = perMember(UNKNOWN)
-let confirmations = perMember(0), banEnds = perMember(ABSENT)
-let peers = [], cronAt = 0, isBehind = false, wake = 0
-
-function createClusterNode(call) {
-  return { call, link: ABSENT, pinged: ABSENT, pong: ABSENT,
-    heard: ABSENT, failed: ABSENT, reports: perMember(ABSENT) }
-}
+export const REDIS = `const BAN_MS = 60000
+let memberList = perMember(ABSENT)
+let beliefs = perMember(UNKNOWN)
+let peers = []
+let confirmations = perMember(0)
+let banEnds = perMember(ABSENT)
+let lastCron = 0
+let isCronDelayed = false
+let wake = 0
 
 function start() {
   memberList[self] = self + 1
   beliefs[self] = LIVE
-  cronAt = now()
+  lastCron = now()
   wake = tick() + 1
-  for (const id of range(nodes))
-    peers.push(createClusterNode(seeds.includes(id) ? 'meet' : null))
+  for (const id of range(nodes)) {
+    peers.push(createClusterNode())
+    if (seeds.includes(id)) peers[id].pingKind = 'meet'
+  }
 }
 
-function isListed(it) { return it !== UNKNOWN && it !== REMOVED }
+function createClusterNode() {
+  return {
+    pingKind: null,
+    linkCreated: ABSENT,
+    pingSent: ABSENT,
+    pongReceived: ABSENT,
+    dataReceived: ABSENT,
+    failTime: ABSENT,
+    failReports: perMember(ABSENT),
+  }
+}
+
+function onRound() {
+  wake = tick()
+  if (shouldDelayCron()) beginRound()
+  else pingLeastRecent()
+}
+
+function pingLeastRecent() {
+  let oldest = null
+  let oldestPong = Infinity
+  for (const id of pick(knownPeers(), 5, 'ping')) {
+    const peer = peers[id]
+    if (peer.pingSent === ABSENT && peer.pongReceived < oldestPong) {
+      oldest = id
+      oldestPong = peer.pongReceived
+    }
+  }
+  if (oldest !== null) ping(oldest)
+}
+
+function onWake() {
+  isCronDelayed = shouldDelayCron()
+  if (isCronDelayed) {
+    wake = tick() + 1
+    return
+  }
+  wake = tick() + cronTicks()
+  lastCron = now()
+  for (const id of range(nodes)) {
+    if (peers[id].pingKind !== null) clusterCron(id)
+  }
+}
+
+function cronTicks() {
+  return max(1, floor(ticksPerRound / 10))
+}
+
+function shouldDelayCron() {
+  const cronMs = (cronTicks() * roundMs) / ticksPerRound
+  const wasPaused = now() - lastCron > 2 * cronMs
+  return wasPaused && !isCronDelayed
+}
+
+function clusterCron(id) {
+  const peer = peers[id]
+  if (peer.linkCreated === ABSENT) {
+    peer.linkCreated = now()
+    ping(id)
+  } else if (peer.pingSent === ABSENT) {
+    if (now() - peer.pongReceived > nodeTimeoutMs / 2) ping(id)
+  } else if (isListed(beliefs[id])) {
+    checkNodeTimeout(id)
+  } else {
+    checkHandshakeTimeout(id)
+  }
+}
+
+function checkNodeTimeout(id) {
+  const peer = peers[id]
+  const silentMs = silenceOf(peer)
+  const hasTimedOut = silentMs > nodeTimeoutMs
+  if (hasTimedOut && beliefs[id] === LIVE) beliefs[id] = SUSPECT
+  const isLinkOld = now() - peer.linkCreated > nodeTimeoutMs
+  if (isLinkOld && silentMs > nodeTimeoutMs / 2) freeClusterLink(peer)
+}
+
+function checkHandshakeTimeout(id) {
+  const waitedMs = now() - peers[id].pingSent
+  const timeoutMs = max(nodeTimeoutMs, 1000)
+  if (waitedMs > timeoutMs) peers[id] = createClusterNode()
+}
+
+function silenceOf(peer) {
+  return now() - max(peer.pingSent, peer.dataReceived)
+}
+
+function freeClusterLink(peer) {
+  peer.linkCreated = ABSENT
+}
+
+function ping(id) {
+  const peer = peers[id]
+  if (peer.pingSent === ABSENT) peer.pingSent = now()
+  clusterSendPing(id, peer.pingKind)
+  peer.pingKind = 'ping'
+}
+
+function clusterSendPing(to, kind) {
+  const entries = []
+  for (const id of chooseGossip(to)) entries.push(gossipEntry(id))
+  const bans = []
+  for (const member of having(beliefs, REMOVED)) {
+    const ttlMs = banEnds[member] - now()
+    if (ttlMs > 0) bans.push({ member, belief: REMOVED, ttlMs })
+  }
+  const bytes = 104 * entries.length + 56 * bans.length + 48
+  clusterSendMessage(to, kind, entries.concat(bans), bytes)
+}
+
+function chooseGossip(to) {
+  const known = knownPeers()
+  const candidates = []
+  for (const id of known) {
+    if (id !== to && beliefs[id] !== SUSPECT) candidates.push(id)
+  }
+  const clusterSize = known.length + 1
+  const wanted = max(3, floor(clusterSize / 10))
+  const available = max(0, clusterSize - 2)
+  const count = min(wanted, available)
+  const sample = pick(candidates, count, 'news for ' + to)
+  return sample.concat(having(beliefs, SUSPECT))
+}
+
+function gossipEntry(id) {
+  const seconds = floor(peers[id].pongReceived / 1000)
+  return { member: id, belief: beliefs[id], answeredMs: seconds * 1000 }
+}
+
+function clusterSendMessage(to, kind, entries, bytes) {
+  const headerBytes = 2256
+  const body = { sender: self, epoch: memberList[self], entries }
+  send(to, kind, body, headerBytes + bytes, 'stream')
+}
+
+function onMessage(from, kind, body) {
+  if (kind === 'meet' || kind === 'ping') clusterSendPing(from, 'ack')
+  if (!isListed(beliefs[from])) {
+    continueHandshake(from, kind)
+    return
+  }
+  if (kind === 'ack') receivePong(from)
+  recordData(peers[from])
+  memberList[from] = max(body.epoch, memberList[from])
+  for (const entry of body.entries) {
+    if (entry.member !== self) receiveEntry(entry, from, kind)
+  }
+}
+
+function continueHandshake(id, kind) {
+  const hasStarted = peers[id].pingKind !== null
+  if (kind === 'meet' && !hasStarted) peers[id].pingKind = 'ping'
+  if (kind === 'ack' && hasStarted) {
+    clusterAddNode(id, LIVE)
+    receivePong(id)
+  }
+}
+
+function clusterAddNode(id, belief) {
+  beliefs[id] = belief
+  peers[id].pingKind = 'ping'
+}
+
+function receivePong(id) {
+  const peer = peers[id]
+  peer.pongReceived = now()
+  peer.pingSent = ABSENT
+  const isFailedMaster = beliefs[id] === DEAD && isMaster(id)
+  const staysFailed = isFailedMaster && isRecent(peer.failTime)
+  if (!staysFailed) beliefs[id] = LIVE
+}
+
+function recordData(peer) {
+  const isWaiting = peer.pingSent !== ABSENT
+  const wasSilent = silenceOf(peer) > nodeTimeoutMs / 2
+  if (isWaiting && wasSilent) freeClusterLink(peer)
+  peer.dataReceived = now()
+}
+
+function receiveEntry(entry, from, kind) {
+  const id = entry.member
+  if (entry.belief === REMOVED) {
+    forget(id, entry.ttlMs)
+  } else if (!isListed(beliefs[id])) {
+    const isBanned = banEnds[id] > now()
+    if (kind !== 'fail' && !isBanned) clusterAddNode(id, entry.belief)
+  } else if (kind === 'fail') {
+    if (beliefs[id] !== DEAD) markAsFailing(id)
+  } else if (entry.belief === LIVE) {
+    adoptPongTime(id, entry.answeredMs)
+    setFailureReport(id, from, ABSENT)
+  } else {
+    setFailureReport(id, from, now())
+    markNodeAsFailingIfNeeded(id)
+  }
+}
+
+function adoptPongTime(id, pongTime) {
+  const peer = peers[id]
+  if (peer.pingSent !== ABSENT || confirmations[id] > 0) return
+  const isInFuture = pongTime > now() + 500
+  if (!isInFuture) peer.pongReceived = max(pongTime, peer.pongReceived)
+}
+
+function setFailureReport(id, reporter, time) {
+  const reports = peers[id].failReports
+  for (const other of range(nodes)) {
+    if (!isRecent(reports[other])) reports[other] = ABSENT
+  }
+  reports[reporter] = time
+  countReports(id)
+}
+
+function countReports(id) {
+  const withoutReport = having(peers[id].failReports, ABSENT)
+  confirmations[id] = nodes - withoutReport.length
+}
+
+function markNodeAsFailingIfNeeded(id) {
+  if (beliefs[id] !== SUSPECT) return
+  const votesWithOwn = confirmations[id] + 1
+  if (votesWithOwn < quorum()) return
+  markAsFailing(id)
+  for (const to of knownPeers()) {
+    clusterSendMessage(to, 'fail', [gossipEntry(id)], 40)
+  }
+}
+
+function markAsFailing(id) {
+  beliefs[id] = DEAD
+  peers[id].failTime = now()
+}
+
+function quorum() {
+  let masters = 1
+  for (const id of knownPeers()) {
+    if (isMaster(id)) masters += 1
+  }
+  return floor(masters / 2) + 1
+}
+
+function knownPeers() {
+  const found = []
+  for (const id of range(nodes)) {
+    if (id !== self && isListed(beliefs[id])) found.push(id)
+  }
+  return found
+}
+
+function isListed(belief) {
+  return belief !== UNKNOWN && belief !== REMOVED
+}
+
+function isMaster(id) {
+  return memberList[id] !== ABSENT
+}
+
+function isRecent(time) {
+  return now() - time <= 2 * nodeTimeoutMs
+}
+
+function onJoin(id) {
+  wake = tick()
+  if (!isListed(beliefs[id])) peers[id].pingKind = 'meet'
+}
+
+function onRemove(id) {
+  wake = tick()
+  forget(id, BAN_MS)
+}
+
+function forget(id, ttlMs) {
+  if (id === self || !isListed(beliefs[id])) return
+  peers[id] = createClusterNode()
+  memberList[id] = ABSENT
+  beliefs[id] = REMOVED
+  banEnds[id] = now() + ttlMs
+  for (const other of range(nodes)) {
+    peers[other].failReports[id] = ABSENT
+    countReports(other)
+  }
+}
 
 function resume(last) {
   start()
@@ -25,187 +309,9 @@ function resume(last) {
     if (id === self || !isListed(last.beliefs[id])) continue
     memberList[id] = last.memberList[id]
     beliefs[id] = last.beliefs[id] === DEAD ? DEAD : LIVE
-    peers[id].call = 'ping'
-    peers[id].pong = now()
-    peers[id].failed = now()
+    peers[id].pingKind = 'ping'
+    peers[id].pongReceived = now()
+    peers[id].failTime = now()
   }
-}
-
-function isLate() {
-  const cronMs = (cronTicks() * roundMs) / ticksPerRound
-  return !isBehind && now() - cronAt > 2 * cronMs
-}
-
-function cronTicks() { return max(1, floor(ticksPerRound / 10)) }
-
-function onRound() {
-  wake = tick()
-  if (isLate()) return beginRound()
-  let best = null
-  for (const id of pick(known(), 5, 'ping')) {
-    if (peers[id].pinged !== ABSENT) continue
-    if (best === null || peers[id].pong < peers[best].pong) best = id
-  }
-  if (best !== null) ping(best)
-}
-
-function onWake() {
-  isBehind = isLate()
-  wake = tick() + (isBehind ? 1 : cronTicks())
-  if (isBehind) return
-  cronAt = now()
-  for (const id of range(nodes))
-    if (peers[id].call !== null) clusterCron(id)
-}
-
-function clusterCron(id) {
-  const peer = peers[id], unanswered = now() - peer.pinged
-  const silent = min(unanswered, now() - peer.heard)
-  if (peer.link === ABSENT) {
-    peer.link = now()
-    ping(id)
-  } else if (peer.pinged === ABSENT) {
-    if (now() - peer.pong > nodeTimeoutMs / 2) ping(id)
-  } else if (!isListed(beliefs[id])) {
-    const isLost = unanswered > max(nodeTimeoutMs, 1000)
-    if (isLost) peers[id] = createClusterNode(null)
-  } else {
-    const isGone = silent > nodeTimeoutMs
-    if (isGone && beliefs[id] === LIVE) beliefs[id] = SUSPECT
-    const isOld = now() - peer.link > nodeTimeoutMs
-    if (silent > nodeTimeoutMs / 2 && isOld) peer.link = ABSENT
-  }
-}
-
-function ping(id) {
-  if (peers[id].pinged === ABSENT) peers[id].pinged = now()
-  clusterSendPing(id, peers[id].call)
-  peers[id].call = 'ping'
-}
-
-function clusterSendPing(to, kind) {
-  const others = known(), calm = [], bans = []
-  for (const id of others)
-    if (beliefs[id] !== SUSPECT && id !== to) calm.push(id)
-  const tenth = floor((others.length + 1) / 10)
-  const count = max(0, min(max(3, tenth), others.length - 1))
-  const some = pick(calm, count, 'news for ' + to), news = []
-  for (const id of some.concat(having(beliefs, SUSPECT)))
-    news.push(newsOf(id))
-  for (const member of having(beliefs, REMOVED)) {
-    const ttlMs = banEnds[member] - now()
-    if (ttlMs > 0) bans.push({ member, belief: REMOVED, ttlMs })
-  }
-  const bytes = 104 * news.length + 56 * bans.length + 48
-  tell(to, kind, news.concat(bans), bytes)
-}
-
-function newsOf(id) {
-  const answeredMs = floor(peers[id].pong / 1000) * 1000
-  return { member: id, belief: beliefs[id], answeredMs }
-}
-
-function tell(to, kind, news, bytes) {
-  const body = { sender: self, epoch: memberList[self], entries: news }
-  send(to, kind, body, 2256 + bytes, 'stream')
-}
-
-function known() {
-  const found = []
-  for (const id of range(nodes))
-    if (id !== self && isListed(beliefs[id])) found.push(id)
-  return found
-}
-
-function onMessage(from, kind, said) {
-  const peer = peers[from], isMember = isListed(beliefs[from])
-  if (kind === 'meet' || kind === 'ping') clusterSendPing(from, 'ack')
-  const isCalled = peer.call !== null
-  if (!isMember && kind === 'meet' && !isCalled) peer.call = 'ping'
-  if (!isMember && (kind !== 'ack' || !isCalled)) return
-  if (!isMember) enlist(from, LIVE)
-  if (kind === 'ack') hearPong(from, peer)
-  if (!isMember) return
-  const silent = now() - max(peer.pinged, peer.heard)
-  const isWaiting = peer.pinged !== ABSENT
-  if (isWaiting && silent > nodeTimeoutMs / 2) peer.link = ABSENT
-  peer.heard = now()
-  memberList[from] = max(said.epoch, memberList[from])
-  for (const news of said.entries)
-    if (news.member !== self) hear(news, from, kind)
-}
-
-function enlist(id, belief) {
-  beliefs[id] = belief
-  peers[id].call = 'ping'
-}
-
-function hearPong(id, peer) {
-  peer.pong = now()
-  peer.pinged = ABSENT
-  const isVerdict = beliefs[id] === DEAD && memberList[id] !== ABSENT
-  if (!isVerdict || !isFresh(peer.failed)) beliefs[id] = LIVE
-}
-
-function hear(news, from, kind) {
-  const id = news.member, peer = peers[id]
-  if (news.belief === REMOVED) return forget(id, news.ttlMs)
-  if (!isListed(beliefs[id])) {
-    if (kind !== 'fail' && banEnds[id] <= now()) enlist(id, news.belief)
-    return
-  }
-  if (kind === 'fail') {
-    if (beliefs[id] !== DEAD) markAsFailing(id)
-    return
-  }
-  const fails = news.belief !== LIVE
-  const isCalm = peer.pinged === ABSENT && confirmations[id] === 0
-  if (!fails && isCalm && news.answeredMs <= now() + 500)
-    peer.pong = max(news.answeredMs, peer.pong)
-  for (const by of range(nodes))
-    if (!isFresh(peer.reports[by])) peer.reports[by] = ABSENT
-  peer.reports[from] = fails ? now() : ABSENT
-  recount(id)
-  if (fails) markNodeAsFailingIfNeeded(id)
-}
-
-function markNodeAsFailingIfNeeded(id) {
-  if (beliefs[id] !== SUSPECT) return
-  let masters = 1
-  for (const other of known())
-    if (memberList[other] !== ABSENT) masters += 1
-  if (confirmations[id] + 1 < floor(masters / 2) + 1) return
-  markAsFailing(id)
-  for (const to of known()) tell(to, 'fail', [newsOf(id)], 40)
-}
-
-function markAsFailing(id) {
-  beliefs[id] = DEAD
-  peers[id].failed = now()
-}
-
-function recount(id) {
-  confirmations[id] = nodes - having(peers[id].reports, ABSENT).length
-}
-
-function isFresh(since) { return now() - since <= 2 * nodeTimeoutMs }
-
-function onRemove(id) { wake = tick(); forget(id, 60000) }
-
-function forget(id, ttlMs) {
-  if (id === self || !isListed(beliefs[id])) return
-  peers[id] = createClusterNode(null)
-  memberList[id] = ABSENT
-  beliefs[id] = REMOVED
-  banEnds[id] = now() + ttlMs
-  for (const other of range(nodes)) {
-    peers[other].reports[id] = ABSENT
-    recount(other)
-  }
-}
-
-function onJoin(id) {
-  wake = tick()
-  if (!isListed(beliefs[id])) peers[id].call = 'meet'
 }
 `

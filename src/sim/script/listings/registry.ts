@@ -1,5 +1,5 @@
 /**
- * The protocol listings. Each is a short script in the teaching language that produces the same trace as the
+ * The protocol listings. Each is a script in the teaching language that produces the same trace as the
  * built-in protocol.
  */
 import type { Params } from '../../core/parameter.ts'
@@ -44,14 +44,19 @@ export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
       freshAddress: false,
       acquainted: false,
     },
-    rule: ['pingSomebody', 'lookAtTimes', 'onMessage'],
+    rule: ['checkTimeouts', 'probeIndirectly', 'failProbe', 'onMessage'],
   },
-  { protocol: 'phi', text: PHI, without: { form: 'pekko', monitors: 0, maxFutureMs: 0 } },
+  {
+    protocol: 'phi',
+    text: PHI,
+    without: { form: 'pekko', monitors: 0, maxFutureMs: 0 },
+    rule: ['onRound', 'checkMembers', 'phi', 'onMessage', 'recordHeartbeat', 'addInterval'],
+  },
   {
     protocol: 'redis',
     text: REDIS,
     without: { redisVersion: 'v8' },
-    rule: ['clusterCron', 'onMessage', 'markNodeAsFailingIfNeeded', 'markAsFailing'],
+    rule: ['clusterCron', 'checkNodeTimeout', 'markNodeAsFailingIfNeeded', 'markAsFailing'],
   },
   { protocol: 'rumour', text: RUMOUR, without: {} },
   { protocol: 'all-to-all', text: ALL_TO_ALL, without: { maxFutureMs: 0 } },
@@ -59,10 +64,15 @@ export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
     protocol: 'ring',
     text: RING,
     without: { maxFutureMs: 0 },
-    rule: ['watch', 'onRound', 'onTimer', 'onMessage', 'hear'],
+    rule: ['onRound', 'watchPredecessors', 'onTimer', 'onMessage', 'receiveHeartbeat'],
   },
   { protocol: 'central', text: CENTRAL, without: { maxFutureMs: 0 } },
-  { protocol: 'anti-entropy', text: ANTI_ENTROPY, without: {} },
+  {
+    protocol: 'anti-entropy',
+    text: ANTI_ENTROPY,
+    without: {},
+    rule: ['onWrite', 'onRound', 'onMessage', 'merge'],
+  },
   { protocol: 'push-sum', text: PUSH_SUM, without: {} },
 ]
 

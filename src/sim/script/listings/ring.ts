@@ -1,105 +1,143 @@
 /** Listing of ring heartbeating, in which each node monitors its nearest predecessors. */
-export const RING = `let memberList = perMember(ABSENT)
+export const RING = `const FORWARD = 1
+const BACKWARD = -1
+const INCLUDED = 1
+let memberList = perMember(ABSENT)
 let beliefs = perMember(LIVE)
-let watched = [], due = perMember(0), greets = true
-let beatAt = 0, timer = Infinity
+let watched = []
+let deadlines = perMember(0)
+let mustSayHello = true
+let lastBeat = 0
+let timer = Infinity
 
 function start() {
   memberList[self] = max(newGeneration(), memberList[self])
-  beatAt = elapsed()
-  greets = true
-  watch()
-}
-
-function resume() {
-  for (const id of watched) due[id] += elapsed() - beatAt
-  start()
-}
-
-function onJoin() {
-  beliefs = perMember(LIVE)
-  greets = true
-  beginRound()
-  watch()
-}
-
-function watch() {
-  const before = watched
-  watched = []
-  timer = Infinity
-  for (const id of nearest(self, -1, watchers, repair)) {
-    if (beliefs[id] === DEAD) continue
-    if (!before.includes(id)) due[id] = elapsed() + tFailMs
-    watched.push(id)
-    timer = min(timer, due[id])
-  }
-}
-
-function nearest(id, step, count, skipsDead) {
-  const found = []
-  for (let i = 1; i < nodes && found.length < count; i += 1) {
-    const next = (id + i * step + nodes) % nodes
-    if (!skipsDead || beliefs[next] === LIVE) found.push(next)
-  }
-  return found
+  lastBeat = elapsed()
+  mustSayHello = true
+  watchPredecessors()
 }
 
 function onRound() {
   memberList[self] += 1
-  beatAt = elapsed()
-  const successors = nearest(self, 1, watchers, repair)
-  if (greets) tellEveryone('hello', self)
-  else for (const id of successors) tell(id, 'beat', [self])
-  greets = false
+  lastBeat = elapsed()
+  if (mustSayHello) {
+    broadcast('hello', self)
+    mustSayHello = false
+  } else {
+    const successors = nearest(self, FORWARD, watchers, repair)
+    for (const id of successors) sendEntries(id, 'beat', [self])
+  }
+}
+
+function watchPredecessors() {
+  const previous = watched
+  watched = []
+  timer = Infinity
+  for (const id of nearest(self, BACKWARD, watchers, repair)) {
+    if (beliefs[id] === DEAD) continue
+    if (!previous.includes(id)) deadlines[id] = elapsed() + tFailMs
+    watched.push(id)
+    timer = min(timer, deadlines[id])
+  }
+}
+
+function nearest(id, direction, count, skipDead) {
+  const found = []
+  for (let distance = 1; distance < nodes; distance += 1) {
+    if (found.length >= count) break
+    const next = (id + direction * distance + nodes) % nodes
+    if (!skipDead || beliefs[next] === LIVE) found.push(next)
+  }
+  return found
 }
 
 function onTimer() {
   for (const id of watched) {
-    if (elapsed() <= due[id]) continue
+    if (elapsed() <= deadlines[id]) continue
     beliefs[id] = DEAD
-    tellEveryone('gone', id)
+    broadcast('gone', id)
   }
-  watch()
-}
-
-function onLeave() { tellEveryone('gone', self) }
-
-function tellEveryone(kind, id) {
-  for (const to of range(nodes)) tell(to, kind, [id])
-}
-
-function tell(to, kind, about) {
-  if (to === self || about.length === 0) return
-  const list = join(perMember(ABSENT), perMember(ABSENT))
-  for (const id of about) list[id] = memberList[id]
-  for (const id of about) list[nodes + id] = 1
-  send(to, kind, list, 8 * about.length)
+  watchPredecessors()
 }
 
 function onMessage(from, kind, list) {
-  if (kind === 'gone' || kind === 'back') readNews(kind, list)
-  else if (list[from] > memberList[from]) hear(from, kind, list)
-  watch()
-}
-
-function hear(from, kind, list) {
-  const wasDead = beliefs[from] === DEAD
-  memberList[from] = list[from]
-  beliefs[from] = LIVE
-  due[from] = elapsed() + tFailMs
-  if (!nearest(from, 1, 1, true).includes(self)) return
-  if (kind === 'hello') tell(from, 'gone', having(beliefs, DEAD))
-  else if (wasDead) tellEveryone('back', from)
-}
-
-function readNews(kind, list) {
-  for (const id of range(nodes)) {
-    if (list[nodes + id] !== 1) continue
-    if (id === self) greets = greets || kind === 'gone'
-    else if (list[id] >= memberList[id] + (kind === 'gone' ? 0 : 1)) {
-      memberList[id] = list[id]
-      beliefs[id] = kind === 'gone' ? DEAD : LIVE
-    }
+  if (kind === 'gone') {
+    for (const id of membersIn(list)) receiveGone(id, list[id])
+  } else if (kind === 'back') {
+    for (const id of membersIn(list)) receiveBack(id, list[id])
+  } else if (list[from] > memberList[from]) {
+    receiveHeartbeat(from, kind, list[from])
   }
+  watchPredecessors()
+}
+
+function receiveHeartbeat(from, kind, counter) {
+  const wasDead = beliefs[from] === DEAD
+  memberList[from] = counter
+  beliefs[from] = LIVE
+  deadlines[from] = elapsed() + tFailMs
+  if (!isNextLiveAfter(from)) return
+  if (kind === 'hello') sendEntries(from, 'gone', having(beliefs, DEAD))
+  else if (wasDead) broadcast('back', from)
+}
+
+function isNextLiveAfter(id) {
+  return nearest(id, FORWARD, 1, true).includes(self)
+}
+
+function receiveGone(id, counter) {
+  if (id === self) {
+    mustSayHello = true
+  } else if (counter >= memberList[id]) {
+    memberList[id] = counter
+    beliefs[id] = DEAD
+  }
+}
+
+function receiveBack(id, counter) {
+  if (id === self || counter <= memberList[id]) return
+  memberList[id] = counter
+  beliefs[id] = LIVE
+}
+
+function broadcast(kind, id) {
+  for (const to of range(nodes)) sendEntries(to, kind, [id])
+}
+
+function sendEntries(to, kind, ids) {
+  if (to === self || ids.length === 0) return
+  const counters = perMember(ABSENT)
+  const flags = perMember(ABSENT)
+  for (const id of ids) {
+    counters[id] = memberList[id]
+    flags[id] = INCLUDED
+  }
+  send(to, kind, join(counters, flags), 8 * ids.length)
+}
+
+function membersIn(list) {
+  const ids = []
+  for (const id of range(nodes)) {
+    const flag = list[nodes + id]
+    if (flag === INCLUDED) ids.push(id)
+  }
+  return ids
+}
+
+function onJoin() {
+  beliefs = perMember(LIVE)
+  mustSayHello = true
+  beginRound()
+  watchPredecessors()
+}
+
+function onLeave() {
+  broadcast('gone', self)
+}
+
+function resume() {
+  const downtimeMs = elapsed() - lastBeat
+  for (const id of watched) deadlines[id] += downtimeMs
+  start()
 }
 `

@@ -17,10 +17,10 @@ let wasUseless = false
 let awake = exchange === 'pull'
 
 function start() {
-  if (self === ORIGIN) hear(1)
+  if (self === ORIGIN) infect(1)
 }
 
-function hear(rumour) {
+function infect(rumour) {
   memberList[ORIGIN] = rumour
   phase = INFECTIVE
   heardIn = round()
@@ -29,27 +29,31 @@ function hear(rumour) {
 }
 
 function onRound() {
-  if (phase === INFECTIVE && (wasUseful || wasUseless)) judge()
+  if (phase === INFECTIVE && (wasUseful || wasUseless)) updateInterest()
   wasUseful = false
   wasUseless = false
   for (const partner of pick(neighbours(), 1, 'partner')) {
     if (exchange === 'pull') send(partner, 'request', null, 8)
-    else tell(partner)
+    else sendRumour(partner)
   }
   awake = exchange === 'pull' || phase === INFECTIVE
 }
 
-function judge() {
-  misses = wasUseful ? 0 : misses + 1
-  const isBored = interest === 'counter' ? misses >= k : toss()
-  if (isBored) phase = REMOVED
+function updateInterest() {
+  if (wasUseful) {
+    misses = 0
+  } else {
+    misses += 1
+    if (losesInterest()) phase = REMOVED
+  }
 }
 
-function toss() {
-  return !wasUseful && random(k, 'coin') === 0
+function losesInterest() {
+  if (interest === 'counter') return misses >= k
+  return random(k, 'coin') === 0
 }
 
-function tell(id) {
+function sendRumour(id) {
   if (phase !== INFECTIVE || heardIn === round()) return
   told += 1
   if (!feedback) wasUseless = true
@@ -57,13 +61,13 @@ function tell(id) {
 }
 
 function onMessage(from, kind, list) {
-  if (kind === 'request') tell(from)
+  if (kind === 'request') sendRumour(from)
   if (kind === 'news') wasUseful = true
   if (kind === 'known') wasUseless = true
   if (kind !== 'rumour') return
   const isKnown = self === ORIGIN || memberList[ORIGIN] >= list[0]
   const wasKnown = isKnown && heardIn < round()
-  if (!isKnown) hear(list[0])
+  if (!isKnown) infect(list[0])
   if (feedback) send(from, wasKnown ? 'known' : 'news', null, 8)
 }
 `

@@ -1,199 +1,279 @@
 /**
  * Listing of SWIM (Das, Gupta and Motivala 2002), with the paper's ping, ping-req, ack, alive, suspect and
- * confirm.
+ * confirm. The built-in protocol reads the same messages, which fixes the fields of a body and an update.
  */
-export const SWIM = `let memberList = perMember(ABSENT), beliefs = perMember(UNKNOWN)
-let members = [self], queue = [], suspects = [], helped = []
-let probe = null, isDue = false, pings = 0
-let patience = perMember(Infinity), wake = Infinity
+export const SWIM = `let memberList = perMember(ABSENT)
+let beliefs = perMember(UNKNOWN)
+let members = [self]
+let probe = null
+let isProbeDue = false
+let pingCount = 0
+let relays = []
+let suspects = []
+let suspicionEnds = perMember(Infinity)
+let updateQueue = []
+let wake = Infinity
 
-function start() { alive(0) }
+function start() {
+  setBelief(self, LIVE, 0)
+}
 
 function onRound() {
-  lookAtTimes()
-  isDue = true
-  joinSomebody()
-  pingSomebody()
+  checkTimeouts()
+  isProbeDue = true
+  joinThroughSeed()
+  probeIfDue()
+  scheduleWake()
 }
 
 function onWake() {
-  lookAtTimes()
-  pingSomebody()
+  checkTimeouts()
+  probeIfDue()
+  scheduleWake()
 }
 
-function pingSomebody() {
-  const isNext = isDue && probe === null
-  for (const id of pick(others(self), isNext ? 1 : 0, 'target')) {
-    pings += 1
-    probe = { target: id, ping: pings, incarnation: memberList[id],
-      askAt: after(probeTimeoutMs), endAt: after(roundMs) }
-    say(id, 'ping', pings, id)
+function probeIfDue() {
+  if (!isProbeDue || probe !== null) return
+  isProbeDue = false
+  for (const id of pick(peersExcept(self), 1, 'target')) startProbe(id)
+}
+
+function startProbe(target) {
+  pingCount += 1
+  probe = {
+    target,
+    ping: pingCount,
+    incarnation: memberList[target],
+    indirectAt: after(probeTimeoutMs),
+    endAt: after(roundMs),
   }
-  if (isNext) isDue = false
-  plan()
+  sendWithUpdates(target, 'ping', probe.ping, target)
 }
 
-function lookAtTimes() {
-  for (const id of copy(suspects))
-    if (tick() >= patience[id]) hear(news(id, DEAD, memberList[id]))
-  while (helped.length > 0 && tick() >= helped[0].endAt) helped.shift()
+function checkTimeouts() {
+  for (const id of copy(suspects)) {
+    if (tick() < suspicionEnds[id]) continue
+    applyUpdate(id, DEAD, memberList[id])
+  }
+  while (relays.length > 0 && tick() >= relays[0].endAt) relays.shift()
   if (probe === null) return
-  const id = probe.target, incarnation = probe.incarnation
-  if (tick() >= probe.endAt) {
-    probe = null
-    const word = suspicion ? SUSPECT : DEAD
-    if (memberList[id] >= incarnation) hear(news(id, word, incarnation))
-  } else if (tick() >= probe.askAt) {
-    probe.askAt = Infinity
-    for (const helper of pick(others(id), indirectChecks, 'helpers'))
-      say(helper, 'ping-req', probe.ping, id)
+  if (tick() >= probe.endAt) failProbe()
+  else if (tick() >= probe.indirectAt) probeIndirectly()
+}
+
+function probeIndirectly() {
+  probe.indirectAt = Infinity
+  const candidates = peersExcept(probe.target)
+  for (const helper of pick(candidates, indirectChecks, 'helpers')) {
+    sendWithUpdates(helper, 'ping-req', probe.ping, probe.target)
   }
 }
 
-function plan() {
-  wake = isDue && probe === null ? tick() : Infinity
-  if (probe !== null) wake = min(probe.askAt, probe.endAt)
-  for (const id of suspects) wake = min(wake, patience[id])
+function failProbe() {
+  const belief = suspicion ? SUSPECT : DEAD
+  if (memberList[probe.target] >= probe.incarnation) {
+    applyUpdate(probe.target, belief, probe.incarnation)
+  }
+  probe = null
 }
 
-function onMessage(from, kind, said) {
-  if (kind === 'ping') {
-    const isStranger = !members.includes(from)
-    if (isStranger) hear(news(from, LIVE, said.incarnation))
-    say(from, 'ack', said.ping, from)
-  }
-  if (kind === 'ping-req') {
-    pings += 1
-    const endAt = after(roundMs)
-    helped.push({ ping: pings, from, asked: said.ping, endAt })
-    say(said.target, 'ping', pings, said.target)
-  }
-  if (kind === 'ack') hearAck(said.ping)
-  if (kind === 'push-pull') tellAll(from, 'push-pull-reply')
-  for (const one of said.updates) hear(one)
-  plan()
+function scheduleWake() {
+  if (probe !== null) wake = min(probe.indirectAt, probe.endAt)
+  else if (isProbeDue) wake = tick()
+  else wake = Infinity
+  for (const id of suspects) wake = min(wake, suspicionEnds[id])
 }
 
-function hearAck(ping) {
+function onMessage(from, kind, body) {
+  if (kind === 'ping') receivePing(from, body)
+  if (kind === 'ping-req') receivePingReq(from, body)
+  if (kind === 'ack') receiveAck(body.ping)
+  if (kind === 'push-pull') sendAllMembers(from, 'push-pull-reply')
+  for (const update of body.updates) {
+    applyUpdate(update.member, beliefIn(update), update.incarnation)
+  }
+  scheduleWake()
+}
+
+function receivePing(from, body) {
+  if (!members.includes(from)) applyUpdate(from, LIVE, body.incarnation)
+  sendWithUpdates(from, 'ack', body.ping, from)
+}
+
+function receivePingReq(from, body) {
+  pingCount += 1
+  relays.push({
+    ping: pingCount,
+    origin: from,
+    originPing: body.ping,
+    endAt: after(roundMs),
+  })
+  sendWithUpdates(body.target, 'ping', pingCount, body.target)
+}
+
+function receiveAck(ping) {
   if (probe !== null && probe.ping === ping) probe = null
-  for (const one of helped) {
-    if (one.ping !== ping || tick() > one.endAt) continue
-    one.endAt = 0
-    say(one.from, 'ack', one.asked, one.from)
+  for (const relay of relays) {
+    if (relay.ping !== ping || tick() > relay.endAt) continue
+    relay.endAt = 0
+    sendWithUpdates(relay.origin, 'ack', relay.originPing, relay.origin)
   }
 }
 
-function news(member, belief, incarnation) {
-  const isItsOwn = belief === LIVE || belief === REMOVED
-  const word = belief === LIVE ? 'alive'
-    : belief === SUSPECT ? 'suspect' : 'dead'
-  return { word, member, incarnation, from: isItsOwn ? member : self,
-    address: 0, meta: 0, place: member, told: 0 }
-}
-
-function beliefIn(said) {
-  if (said.word === 'alive') return LIVE
-  if (said.word === 'suspect') return SUSPECT
-  return said.from === said.member ? REMOVED : DEAD
-}
-
-function hear(said) {
-  const id = said.member, belief = beliefIn(said)
-  const isListed = members.includes(id)
-  const newer = said.incarnation - memberList[id]
+function applyUpdate(id, belief, incarnation) {
   if (id === self) {
-    if (belief !== LIVE && newer >= 0) alive(said.incarnation + 1)
+    if (belief !== LIVE) refute(incarnation)
     return
   }
-  if (belief === LIVE ? isListed && newer <= 0 : !isListed) return
-  const isOld = newer < 0 || (newer === 0 && beliefs[id] === SUSPECT)
-  if (belief === SUSPECT && isOld) return
-  const known = isListed ? memberList[id] : ABSENT
-  if (!isListed) enter(id)
-  drop(suspects, id)
-  if (belief === SUSPECT) {
-    suspects.push(id)
-    patience[id] = after(suspicionMult * digits() * roundMs)
+  if (!overrides(id, belief, incarnation)) return
+  if (members.includes(id)) {
+    setBelief(id, belief, max(incarnation, memberList[id]))
+  } else {
+    addMember(id)
+    setBelief(id, belief, incarnation)
   }
-  if (belief === DEAD || belief === REMOVED) drop(members, id)
-  note(id, belief, max(said.incarnation, known))
+  removeFrom(suspects, id)
+  if (belief === SUSPECT) startSuspicion(id)
+  if (belief === DEAD || belief === REMOVED) removeFrom(members, id)
 }
 
-function enter(id) {
-  members.splice(random(members.length + 1, 'place of ' + id), 0, id)
+function overrides(id, belief, incarnation) {
+  if (!members.includes(id)) return belief === LIVE
+  if (belief === DEAD || belief === REMOVED) return true
+  if (incarnation > memberList[id]) return true
+  const isNewSuspicion = belief === SUSPECT && beliefs[id] !== SUSPECT
+  return isNewSuspicion && incarnation === memberList[id]
 }
 
-function drop(list, id) {
+function refute(incarnation) {
+  if (incarnation < memberList[self]) return
+  setBelief(self, LIVE, incarnation + 1)
+}
+
+function startSuspicion(id) {
+  suspects.push(id)
+  suspicionEnds[id] = after(suspicionMult * logClusterSize() * roundMs)
+}
+
+function setBelief(id, belief, incarnation) {
+  beliefs[id] = belief
+  memberList[id] = belief === REMOVED ? ABSENT : incarnation
+  enqueue(createUpdate(id, belief, incarnation))
+}
+
+function createUpdate(member, belief, incarnation) {
+  let word = 'dead'
+  if (belief === LIVE) word = 'alive'
+  if (belief === SUSPECT) word = 'suspect'
+  const isFromMember = belief === LIVE || belief === REMOVED
+  return {
+    word,
+    member,
+    incarnation,
+    from: isFromMember ? member : self,
+    address: 0,
+    meta: 0,
+    place: member,
+    told: 0,
+  }
+}
+
+function beliefIn(update) {
+  if (update.word === 'alive') return LIVE
+  if (update.word === 'suspect') return SUSPECT
+  const hasLeft = update.from === update.member
+  return hasLeft ? REMOVED : DEAD
+}
+
+function enqueue(latest) {
+  const updates = [latest]
+  for (const update of updateQueue) {
+    if (update.member !== latest.member) updates.push(update)
+  }
+  updateQueue = updates
+}
+
+function sendWithUpdates(to, kind, ping, target) {
+  const limit = updatesPerMessage === 0 ? 70 : updatesPerMessage
+  const updates = []
+  for (const update of sorted(updateQueue, 'told')) {
+    if (updates.length === limit) break
+    update.told += 1
+    updates.push(update)
+  }
+  const remaining = []
+  const maxSends = retransmitMult * logClusterSize()
+  for (const update of updateQueue) {
+    if (update.told < maxSends) remaining.push(update)
+  }
+  updateQueue = remaining
+  const bytes = 15 + 20 * updates.length
+  send(to, kind, createBody(ping, target, updates), bytes)
+}
+
+function sendAllMembers(to, kind) {
+  const updates = []
+  for (const id of members) {
+    updates.push(createUpdate(id, beliefs[id], memberList[id]))
+  }
+  const bytes = 30 + 65 * updates.length
+  send(to, kind, createBody(0, to, updates), bytes)
+}
+
+function createBody(ping, target, updates) {
+  return {
+    address: 0,
+    sender: 0,
+    nack: false,
+    ping,
+    target,
+    incarnation: memberList[self],
+    updates,
+  }
+}
+
+function addMember(id) {
+  const position = random(members.length + 1, 'place of ' + id)
+  members.splice(position, 0, id)
+}
+
+function removeFrom(list, id) {
   if (list.includes(id)) list.splice(list.indexOf(id), 1)
 }
 
-function alive(incarnation) { note(self, LIVE, incarnation) }
-
-function digits() { return ceil(log(members.length + 1)) }
-
-function note(id, belief, incarnation) {
-  beliefs[id] = belief
-  memberList[id] = belief === REMOVED ? ABSENT : incarnation
-  passOn(news(id, belief, incarnation))
-}
-
-function passOn(latest) {
-  const rest = [latest]
-  for (const one of queue)
-    if (one.member !== latest.member) rest.push(one)
-  queue = rest
-}
-
-function say(to, kind, ping, target) {
-  const most = updatesPerMessage === 0 ? 70 : updatesPerMessage
-  const updates = [], rest = []
-  for (const one of sorted(queue, 'told')) {
-    if (updates.length === most) break
-    one.told += 1
-    updates.push(one)
+function peersExcept(excluded) {
+  const peers = []
+  for (const id of members) {
+    if (id !== self && id !== excluded) peers.push(id)
   }
-  for (const one of queue)
-    if (one.told < retransmitMult * digits()) rest.push(one)
-  queue = rest
-  post(to, kind, ping, target, updates, 15 + 20 * updates.length)
+  return peers
 }
 
-function others(but) {
-  const found = []
-  for (const id of members)
-    if (id !== self && id !== but) found.push(id)
-  return found
+function logClusterSize() {
+  return ceil(log(members.length + 1))
 }
 
-function joinSomebody() {
-  const strangers = []
-  for (const id of seeds)
-    if (beliefs[id] === UNKNOWN) strangers.push(id)
-  const isAlone = strangers.length === 0 && members.length === 1
-  const some = pick(isAlone ? seeds : strangers, 1, 'seed')
-  for (const id of some) onJoin(id)
+function joinThroughSeed() {
+  let candidates = []
+  for (const id of seeds) {
+    if (beliefs[id] === UNKNOWN) candidates.push(id)
+  }
+  const isAlone = members.length === 1
+  if (candidates.length === 0 && isAlone) candidates = seeds
+  for (const id of pick(candidates, 1, 'seed')) onJoin(id)
 }
 
-function onJoin(id) { tellAll(id, 'push-pull') }
-
-function tellAll(to, kind) {
-  const updates = []
-  for (const id of members)
-    updates.push(news(id, beliefs[id], memberList[id]))
-  post(to, kind, 0, to, updates, 30 + 65 * updates.length)
-}
-
-function post(to, kind, ping, target, updates, bytes) {
-  const incarnation = memberList[self]
-  send(to, kind, { address: 0, sender: 0, nack: false,
-    ping, target, incarnation, updates }, bytes)
+function onJoin(id) {
+  sendAllMembers(id, 'push-pull')
 }
 
 function onLeave() {
-  drop(members, self)
-  passOn(news(self, REMOVED, memberList[self]))
-  for (const id of pick(members, retransmitMult * digits(), 'gossip'))
-    if (queue.length > 0) say(id, 'gossip', 0, id)
+  removeFrom(members, self)
+  enqueue(createUpdate(self, REMOVED, memberList[self]))
+  const count = retransmitMult * logClusterSize()
+  for (const id of pick(members, count, 'gossip')) {
+    if (updateQueue.length > 0) sendWithUpdates(id, 'gossip', 0, id)
+  }
 }
 
 function resume(last) {
@@ -203,6 +283,6 @@ function resume(last) {
     beliefs[id] = LIVE
     memberList[id] = last.memberList[id]
   }
-  alive(last.memberList[self] + 1)
+  setBelief(self, LIVE, last.memberList[self] + 1)
 }
 `
