@@ -2,14 +2,14 @@
  * `npm run bench`: prints tables, then one line of JSON. A missed target is reported but does not fail the
  * command. A measurement that could not run does.
  *
- *     npm run bench -- --only advisor,crowd,fleet,frames,graph,lab,limits,logs,recording,size,sweep,texts,twins   some parts; all when left out
- *     npm run bench -- --only fleet --nodes 12,64 --repeats 9
- *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief     a quarter of the rounds, in a minute
- *     npm run bench -- --only fleet --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
- *     npm run bench -- --only crowd-page                                the page from 5 nodes to 10,000
- *     npm run bench -- --only crowd-shards --cases 4096 its rounds and its memory in one, two and four workers
- *     npm run bench -- --only crowd-merge --repeats 15  a round of timestamps against the bare SIMD merge loop
- *     npm run bench -- --only crowd-halves --size 2000 --repeats 30     memberlist, partitioned into halves
+ *     npm run bench -- --only advisor,engine,frames,graph,lab,large,limits,logs,recording,size,sweep,texts,twins   some parts; all when left out
+ *     npm run bench -- --only engine --nodes 12,64 --repeats 9
+ *     npm run bench -- --only engine --nodes 256 --repeats 1 --brief    a quarter of the rounds, in a minute
+ *     npm run bench -- --only engine --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
+ *     npm run bench -- --only large-page                                the page from 5 nodes to 10,000
+ *     npm run bench -- --only large-shards --cases 4096 its rounds and its memory in one, two and four workers
+ *     npm run bench -- --only large-merge --repeats 15  a round of timestamps against the bare SIMD merge loop
+ *     npm run bench -- --only large-halves --size 2000 --repeats 30     memberlist, partitioned into halves
  *     npm run bench -- --only texts --repeats 0         time to open a link with a script, without frame rates
  *     npm run bench -- --only frames --views matrix --repeats 3
  *     npm run bench -- --only graph --cases 64,256      the graph's frame rate against a bare canvas
@@ -23,7 +23,7 @@ import { benchLab } from './experiments/trials.ts'
 import { benchFrames } from './frames.ts'
 import { benchGraph } from './graph.ts'
 import { benchHalves, benchMergeLoop } from './large-cluster/lower-bounds.ts'
-import { benchCrowdPage } from './large-cluster/page.ts'
+import { benchLargePage } from './large-cluster/page.ts'
 import { benchRounds, NODES } from './large-cluster/rounds.ts'
 import { benchShards } from './large-cluster/shards.ts'
 import { measureSwim } from './large-cluster/swim.ts'
@@ -40,7 +40,7 @@ const { values } = parseArgs({
   options: {
     only: {
       type: 'string',
-      default: 'size,limits,lab,sweep,advisor,crowd,fleet,frames,graph,recording,texts,twins,logs',
+      default: 'size,limits,lab,sweep,advisor,large,engine,frames,graph,recording,texts,twins,logs',
     },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },
@@ -56,20 +56,20 @@ const url = process.env.GOSSIP_URL ?? 'http://127.0.0.1:4173/'
 
 const parts: Readonly<Record<string, () => unknown>> = {
   size: () => benchSize(`${project}dist`),
-  fleet: () =>
+  engine: () =>
     benchEngine(Number(values.repeats), values.nodes.split(',').map(Number), values.brief, values.engine),
-  crowd: async () => ({
+  large: async () => ({
     ...(await benchRounds(Number(values.repeats))),
     merge: benchMergeLoop(NODES, Number(values.repeats)),
-    page: await benchCrowdPage(url),
+    page: await benchLargePage(url),
     shards: await benchShards(url, values.cases),
   }),
-  'crowd-merge': () => benchMergeLoop(Number(values.size), Number(values.repeats)),
-  'crowd-halves': () => benchHalves(Number(values.size), Number(values.repeats)),
-  'crowd-page': () => benchCrowdPage(url),
-  'crowd-shards': () => benchShards(url, values.cases),
-  'crowd-paper': () => measureSwim(NODES, 'paper', Number(values.repeats)),
-  'crowd-memberlist': () => measureSwim(NODES, 'memberlist', Number(values.repeats)),
+  'large-merge': () => benchMergeLoop(Number(values.size), Number(values.repeats)),
+  'large-halves': () => benchHalves(Number(values.size), Number(values.repeats)),
+  'large-page': () => benchLargePage(url),
+  'large-shards': () => benchShards(url, values.cases),
+  'large-paper': () => measureSwim(NODES, 'paper', Number(values.repeats)),
+  'large-memberlist': () => measureSwim(NODES, 'memberlist', Number(values.repeats)),
   frames: () => benchFrames(url, Number(values.repeats), values.views),
   graph: () =>
     benchGraph(url, (values.cases || '12,64,256,4096,10000').split(',').map(Number), Number(values.repeats)),
@@ -84,13 +84,24 @@ const parts: Readonly<Record<string, () => unknown>> = {
   soak: () => soak(url, Number(values.rounds)),
 }
 
+/** The names that earlier releases documented. */
+const ALIASES: Readonly<Record<string, string>> = {
+  fleet: 'engine',
+  crowd: 'large',
+  'crowd-merge': 'large-merge',
+  'crowd-halves': 'large-halves',
+  'crowd-page': 'large-page',
+  'crowd-shards': 'large-shards',
+}
+const partOf = (name: string): string => ALIASES[name] ?? name
+
 const names = values.only.split(',')
-const unknown = names.find((name) => !Object.hasOwn(parts, name))
+const unknown = names.find((name) => !Object.hasOwn(parts, partOf(name)))
 if (unknown !== undefined) {
   console.error(`Unknown benchmark ${unknown}. Choose from: ${Object.keys(parts).join(', ')}.`)
   process.exit(1)
 }
 
 const figures: Record<string, unknown> = {}
-for (const name of names) figures[name] = await parts[name]?.()
+for (const name of names) figures[name] = await parts[partOf(name)]?.()
 console.log(`\n${JSON.stringify(figures)}`)

@@ -64,7 +64,7 @@ export function megabytesToConfirm(scenario: Scenario, traced: Registry, device:
   return megabytes > CONFIRM_ABOVE_MEGABYTES ? megabytes : null
 }
 
-// The memory figures are fitted to Chromium: `npm run bench -- --only crowd-shards`.
+// The memory figures are fitted to Chromium: `npm run bench -- --only large-shards`.
 
 const MEGABYTE = 1_000_000
 /**

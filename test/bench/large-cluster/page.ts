@@ -23,7 +23,7 @@ const SCRUB_TARGET_MS = 16
 
 type SizeFigures = Readonly<Record<keyof typeof TARGETS | 'nodes', number>>
 
-export interface CrowdPageFigures extends SizeFigures {
+export interface LargePageFigures extends SizeFigures {
   readonly scrubMs: number
   readonly leapMs: number
   /** The other figures are those of the largest size. */
@@ -31,7 +31,7 @@ export interface CrowdPageFigures extends SizeFigures {
 }
 
 /** Benchmarks the built page at `url`, prints the figures with their targets and returns them. */
-export async function benchCrowdPage(url: string): Promise<CrowdPageFigures> {
+export async function benchLargePage(url: string): Promise<LargePageFigures> {
   const sizes: SizeFigures[] = []
   for (const nodes of SIZES) sizes.push(await inNewBrowser(url, (page) => measureSize(page, nodes)))
   const figures = { ...(sizes.at(-1) as SizeFigures), ...(await inNewBrowser(url, timeScrubbing)), sizes }
@@ -117,7 +117,7 @@ async function timeControls(page: Page): Promise<number> {
  * Measures main-thread work for each step back over a thousand rounds, and for each end-to-end jump, which
  * changes every node.
  */
-async function timeScrubbing(page: Page): Promise<Pick<CrowdPageFigures, 'scrubMs' | 'leapMs'>> {
+async function timeScrubbing(page: Page): Promise<Pick<LargePageFigures, 'scrubMs' | 'leapMs'>> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.evaluate(async (rounds) => {
     await window.playground.load({ protocol: 'rumour', nodes: 10_000 })
@@ -136,7 +136,7 @@ async function timeScrubbing(page: Page): Promise<Pick<CrowdPageFigures, 'scrubM
   return { scrubMs: await timed(['ArrowLeft']), leapMs: await timed(['Home', 'End']) }
 }
 
-function print({ sizes, scrubMs, leapMs }: CrowdPageFigures): void {
+function print({ sizes, scrubMs, leapMs }: LargePageFigures): void {
   const names = {
     startMs: 'start, ms',
     frameP95Ms: 'frame p95, ms',

@@ -25,11 +25,11 @@ export interface SwimFigures {
 }
 
 /**
- * Measures one dialect in a separate process, using this program's `crowd-DIALECT` part, because this process
+ * Measures one dialect in a separate process, using this program's `large-DIALECT` part, because this process
  * is still releasing memory from earlier measurements.
  */
 export function measureSwimAlone(dialect: string, repeats: number): SwimFigures {
-  const part = `crowd-${dialect}`
+  const part = `large-${dialect}`
   const options = ['--only', part, '--repeats', String(repeats)]
   const output = execFileSync(process.execPath, [process.argv[1] ?? '', ...options], { encoding: 'utf8' })
   return JSON.parse(output.trim().split('\n').at(-1) ?? '')[part]
