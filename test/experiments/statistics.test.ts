@@ -34,13 +34,13 @@ nightly(
     // With two nodes and T_fail = 20, the survivor marks the other stale 21 ticks after the start of that
     // node's last round. The node dies 1 to 9 ticks after that start, or 10 if it dies just before beginning
     // another.
-    const noticing = {
+    const detection = {
       measure: 'noticing',
       trials: 30,
       across: { name: 'nodes', values: [2] },
       scenario: { params: { tFailMs: 500 } },
     }
-    const noticedTicks = 21 - (1 + 10) / 2
+    const detectionTicks = 21 - (1 + 10) / 2
     // With three nodes, the origin infects one; then both miss the third with probability 1/4 in each round.
     const spreading = {
       measure: 'spreading',
@@ -50,7 +50,7 @@ nightly(
     }
     const spreadRounds = 1 + 1 / (1 - 1 / 4)
     const shares = [
-      shareOf(noticing, 'allSuspicion', noticedTicks * 25),
+      shareOf(detection, 'allSuspicion', detectionTicks * 25),
       shareOf(spreading, 'allKnow', spreadRounds),
     ]
     const both = shares.reduce((sum, share) => sum + share, 0) / shares.length

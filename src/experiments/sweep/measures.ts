@@ -58,7 +58,7 @@ const spreading: Measure = {
 }
 
 /** Detection time in ticks, after a random member is killed at a random moment. */
-const noticing: Measure = {
+const detection: Measure = {
   name: 'noticing',
   outcomes: { firstSuspicion: 'ticks', allSuspicion: 'ticks', firstDead: 'ticks', allDead: 'ticks' },
   prepare(scenario, rng) {
@@ -94,4 +94,4 @@ const calm: Measure = {
 }
 
 /** All measures. `run-trial.ts` has their implementations. */
-export const MEASURES: readonly Measure[] = [noticing, spreading, telling, calm, weighing, growing]
+export const MEASURES: readonly Measure[] = [detection, spreading, telling, calm, weighing, growing]

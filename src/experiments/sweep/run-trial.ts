@@ -72,7 +72,7 @@ function stampOf({ hosts }: FastEngine, observer: number, subject: number): numb
   return hosts[observer]?.members().stamps[subject] ?? Number.NEGATIVE_INFINITY
 }
 
-const noticing: TrialRunner = ({ scenario, tick, node }) => {
+const detection: TrialRunner = ({ scenario, tick, node }) => {
   if (node === null) throw new Error('the trial has no victim')
   const engine = createUntracedEngine({ scenario })
   const found = runUntilDetected(engine, scenario, tick, node, MAX_TRIAL_ROUNDS)
@@ -130,7 +130,7 @@ const calm: TrialRunner = ({ scenario }) => {
 
 /** The function that runs a trial of each measure, by name. */
 export const TRIAL_RUNNERS: Readonly<Record<string, TrialRunner>> = {
-  noticing,
+  noticing: detection,
   spreading,
   telling,
   calm,

@@ -13,8 +13,8 @@ const planOf = (trials: number) => {
   return plan.value
 }
 
-const trialsOf = (turns: ReturnType<typeof pendingBatches>) =>
-  turns.flatMap(({ cell, first, trials }) =>
+const trialsOf = (batches: ReturnType<typeof pendingBatches>) =>
+  batches.flatMap(({ cell, first, trials }) =>
     Array.from({ length: trials }, (_, at) => ({ cell, trial: first + at })),
   )
 
@@ -22,9 +22,9 @@ const nothing = () => false
 
 test('every cell gets a trial before any gets a second, and each trial runs once', () => {
   const plan = planOf(23)
-  const turns = pendingBatches(plan, nothing)
-  expect(turns.slice(0, 3)).toEqual([0, 1, 2].map((cell) => ({ cell, first: 0, trials: 1 })))
-  const names = trialsOf(turns).map(({ cell, trial }) => `${cell} ${trial}`)
+  const batches = pendingBatches(plan, nothing)
+  expect(batches.slice(0, 3)).toEqual([0, 1, 2].map((cell) => ({ cell, first: 0, trials: 1 })))
+  const names = trialsOf(batches).map(({ cell, trial }) => `${cell} ${trial}`)
   expect(names).toHaveLength(69)
   expect(new Set(names).size).toBe(69)
   expect(trialsOf(pendingBatches(planOf(2), nothing))).toHaveLength(6)

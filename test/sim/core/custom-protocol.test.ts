@@ -15,7 +15,7 @@ function start() {
 function onRound() {
   for (const id of pick(seeds, friends)) send(id, 'hello', [self])
 }
-function onMessage(from, kind, said) {
+function onMessage(from, kind, body) {
   memberList[from] = now()
   beliefs[from] = LIVE
 }

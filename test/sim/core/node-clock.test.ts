@@ -14,8 +14,8 @@ test('a clock changes at each start and end of its faults, in order, even if the
     ],
   })
   const clock = createNodeClock(activeFaultsOf(actions, FAULTS), 1, params)
-  const turns = [clock.nextChange(0)]
-  for (let turn = turns[0] as number; turn < NEVER; turn = clock.nextChange(turn))
-    turns.push(clock.nextChange(turn))
-  expect(turns).toEqual([50, 100, 200, 300, NEVER])
+  const changes = [clock.nextChange(0)]
+  for (let change = changes[0] as number; change < NEVER; change = clock.nextChange(change))
+    changes.push(clock.nextChange(change))
+  expect(changes).toEqual([50, 100, 200, 300, NEVER])
 })

@@ -152,10 +152,10 @@ describe('the tick after a reading', () => {
           })),
         )
         const tick = clock.tickAfter(ms, now)
-        const turn = Math.min(clock.nextChange(now), now + 2000)
+        const nextChange = Math.min(clock.nextChange(now), now + 2000)
         let first = NEVER
-        for (let at = now; at < turn && first === NEVER; at++) if (clock.at(at) > ms) first = at
-        if (first === NEVER) expect(tick).toBeGreaterThanOrEqual(turn)
+        for (let at = now; at < nextChange && first === NEVER; at++) if (clock.at(at) > ms) first = at
+        if (first === NEVER) expect(tick).toBeGreaterThanOrEqual(nextChange)
         else if (first === now) expect(tick).toBeLessThanOrEqual(now)
         else expect(tick).toBe(first)
       }),

@@ -57,8 +57,8 @@ export function createScheduledEvents(
     applyDue(now) {
       pauses.endDue(now)
       roster.quitDue(now)
-      for (let turn = clockChanges.take(now); turn !== null; turn = clockChanges.take(now))
-        roster.wake(turn.node, now)
+      for (let due = clockChanges.take(now); due !== null; due = clockChanges.take(now))
+        roster.wake(due.node, now)
       for (let event = events.take(now); event !== null; event = events.take(now)) {
         const { change, touch, kind } = event
         if (touch) injectMessageFault(touch, faultReasonCode(kind), now)

@@ -5,28 +5,28 @@
 
   ;; Where `theirs` is newer, and not older than `oldest`, `mine` takes it over.
   (func (export "merge") (param $mine i32) (param $theirs i32) (param $oldest i32) (param $length i32)
-    (local $at i32) (local $said v128)
+    (local $at i32) (local $stamps v128)
     (loop $next
-      (local.set $said (v128.load (i32.add (local.get $theirs) (local.get $at))))
+      (local.set $stamps (v128.load (i32.add (local.get $theirs) (local.get $at))))
       (v128.store
         (i32.add (local.get $mine) (local.get $at))
         (i16x8.max_u
           (v128.load (i32.add (local.get $mine) (local.get $at)))
           (v128.and
-            (local.get $said)
-            (i16x8.ge_u (local.get $said) (v128.load (i32.add (local.get $oldest) (local.get $at)))))))
+            (local.get $stamps)
+            (i16x8.ge_u (local.get $stamps) (v128.load (i32.add (local.get $oldest) (local.get $at)))))))
       (local.set $at (i32.add (local.get $at) (i32.const 16)))
       (br_if $next (i32.lt_u (local.get $at) (local.get $length)))))
 
   ;; Copies a list without what is older than `oldest`, and answers how many stamps are left in it.
   (func (export "copy") (param $from i32) (param $to i32) (param $oldest i32) (param $length i32) (result i32)
-    (local $at i32) (local $said v128) (local $kept v128) (local $counts v128)
+    (local $at i32) (local $stamps v128) (local $kept v128) (local $counts v128)
     (loop $next
-      (local.set $said (v128.load (i32.add (local.get $from) (local.get $at))))
+      (local.set $stamps (v128.load (i32.add (local.get $from) (local.get $at))))
       (local.set $kept
-        (i16x8.ge_u (local.get $said) (v128.load (i32.add (local.get $oldest) (local.get $at)))))
+        (i16x8.ge_u (local.get $stamps) (v128.load (i32.add (local.get $oldest) (local.get $at)))))
       (local.set $counts (i16x8.sub (local.get $counts) (local.get $kept)))
-      (v128.store (i32.add (local.get $to) (local.get $at)) (v128.and (local.get $said) (local.get $kept)))
+      (v128.store (i32.add (local.get $to) (local.get $at)) (v128.and (local.get $stamps) (local.get $kept)))
       (local.set $at (i32.add (local.get $at) (i32.const 16)))
       (br_if $next (i32.lt_u (local.get $at) (local.get $length))))
     (local.set $counts (i32x4.extadd_pairwise_i16x8_u (local.get $counts)))

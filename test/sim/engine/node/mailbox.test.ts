@@ -9,7 +9,7 @@ const message = (dueTick: number, from: number, seq: number): Message => ({
   to: 0,
   seq,
   kind: 0,
-  body: 'said',
+  body: 'body',
   bytes: 8,
   sentTick: 0,
   dueTick,
@@ -51,7 +51,7 @@ describe('the inbox of a node', () => {
     expect(inbox.edit({ from: 2, seq: 4, does: 'drop' }, upper)).toBe(true)
     expect(inbox.edit({ from: 1, seq: 0, does: 'flip', subject: 0, bit: 0 }, upper)).toBe(true)
     expect(inbox.edit({ from: 1, seq: 4, does: 'drop' }, upper), 'there is none of that name').toBe(false)
-    expect(inbox.all().map(({ body }) => body)).toEqual(expect.arrayContaining(['SAID', 'said', 'said']))
+    expect(inbox.all().map(({ body }) => body)).toEqual(expect.arrayContaining(['BODY', 'body', 'body']))
     expect(read(99)).toEqual(['9 1/0', '10 1/5', `12 1/${5 + MANUAL_COPY}`])
   })
 })

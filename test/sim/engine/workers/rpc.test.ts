@@ -8,8 +8,8 @@ function open() {
   worker.postMessage = (message) => scope.says(message)
   scope.postMessage = (message) => worker.says(message)
   const calls = {
-    async double(value: number, turns: number): Promise<number> {
-      for (let i = 0; i < turns; i++) await turn()
+    async double(value: number, delays: number): Promise<number> {
+      for (let i = 0; i < delays; i++) await turn()
       emitEvent(scope, value)
       return 2 * value
     },

@@ -33,12 +33,12 @@ test.each([13, 1, 2, 3, 8, 21, 34])(
 test.each(upTo(8))('the orders of adjacent nodes behave like independent arrays (seed %i)', (seed) => {
   const nodes = 7
   const { below } = createRng(seed, 0, 0, 'orders')
-  const turn = { row: 0 }
-  const order = createOrders(nodes, turn)
+  const current = { row: 0 }
+  const order = createOrders(nodes, current)
   const arrays = upTo(nodes).map((): number[] => [])
   for (let step = 0; step < 200; step++) {
-    turn.row = below(nodes)
-    const array = arrays[turn.row] as number[]
+    current.row = below(nodes)
+    const array = arrays[current.row] as number[]
     const missing = upTo(nodes).filter((member) => !array.includes(member))
     const what = below(6)
     if (what === 0) {

@@ -53,20 +53,20 @@ describe('dissemination', () => {
 /** Returns each change in the others' beliefs about one node, and its last incarnation. */
 function opinions(raw: object, rounds: number, subject: number) {
   const scenario = scenarioOf({ protocol: 'swim', nodes: 8, seed: 3, ...raw })
-  const said = new Set<number>()
+  const beliefs = new Set<number>()
   const last = new Map<number, number>()
   let incarnation = 0
   hear(play(scenario, rounds), {
     judge(tick, observer, about, _from, to) {
       if (about !== subject || observer === subject || tick < endTick(scenario, 20)) return
-      said.add(to)
+      beliefs.add(to)
       last.set(observer, to)
     },
     learn(_tick, observer, about, stamp) {
       if (observer === subject && about === subject) incarnation = stamp
     },
   })
-  return { said: [...said].sort(), last: [...new Set(last.values())], incarnation }
+  return { beliefs: [...beliefs].sort(), last: [...new Set(last.values())], incarnation }
 }
 
 for (const dialect of ['memberlist', 'paper'])
@@ -75,15 +75,15 @@ for (const dialect of ['memberlist', 'paper'])
       const actions = [{ at: 400, kind: 'kill', node: 3 }]
       // Short enough that dead members are not yet reaped.
       expect(opinions({ params: { dialect }, actions }, 45, 3)).toMatchObject({
-        said: [SUSPECT, DEAD],
+        beliefs: [SUSPECT, DEAD],
         last: [DEAD],
       })
     })
 
     test('a paused member is suspected, and refutes with a newer incarnation on resuming', () => {
       const actions = [{ at: 400, kind: 'freeze', node: 3, forTicks: 70 }]
-      const { said, last, incarnation } = opinions({ params: { dialect }, actions }, 60, 3)
-      expect(said).toEqual([LIVE, SUSPECT])
+      const { beliefs, last, incarnation } = opinions({ params: { dialect }, actions }, 60, 3)
+      expect(beliefs).toEqual([LIVE, SUSPECT])
       expect(last).toEqual([LIVE])
       expect(incarnation).toBeGreaterThan(dialect === 'paper' ? 0 : 1)
     })
@@ -91,7 +91,7 @@ for (const dialect of ['memberlist', 'paper'])
     test('a leaving member is removed by all and never suspected', () => {
       const actions = [{ at: 400, kind: 'leave', node: 3 }]
       expect(opinions({ params: { dialect }, actions }, 60, 3)).toMatchObject({
-        said: [REMOVED],
+        beliefs: [REMOVED],
         last: [REMOVED],
       })
     })

@@ -104,15 +104,15 @@ describe('a probe', () => {
 
   test('still targets suspects, and notifies them with the buddy system', () => {
     for (const dialect of ['paper', 'memberlist']) {
-      const said = (buddy: boolean): string[] => {
+      const piggybacked = (buddy: boolean): string[] => {
         const one = member(3, { dialect, buddy })
         knows(one, 1, 4, SUSPECTED)
         return bodyOf(one.beginPeriod()[0] as Outgoing).updates.map(
           ({ word, incarnation }) => `${word}@${incarnation}`,
         )
       }
-      expect(said(true)).toEqual(['suspect@4'])
-      expect(said(false)).toEqual([])
+      expect(piggybacked(true)).toEqual(['suspect@4'])
+      expect(piggybacked(false)).toEqual([])
     }
   })
 })

@@ -22,7 +22,7 @@ function member(dialect: 'memberlist' | 'serf' = 'serf'): Member {
   return one
 }
 const dismiss = (one: Member, other: number) => swim.onRemove?.(one.state, other, one.env)
-const said = ({ state }: Member) =>
+const queuedUpdates = ({ state }: Member) =>
   state.queue.updates.map(({ word, member, incarnation }) => [word, member, incarnation])
 const isDismissed = ({ state }: Member, other: number) => state.leaveIntents[other] === 1
 
@@ -33,7 +33,7 @@ describe('a node that receives a leave intent', () => {
     dismiss(one, 1)
     dismiss(one, 1)
     expect([one.state.beliefs[1], one.state.stamps[1]]).toEqual([REMOVED, ABSENT])
-    expect(said(one)).toEqual([['left', 1, 4]])
+    expect(queuedUpdates(one)).toEqual([['left', 1, 4]])
   })
 
   test('remembers it for an alive member, in case that fails', () => {
@@ -70,7 +70,7 @@ describe('a node that receives a leave intent', () => {
     applyLeaveIntent(state, leaveIntentUpdate(0, before - 1), settings, env)
     expect(state.incarnations[0], 'of an earlier one').toBe(before)
     applyLeaveIntent(state, leaveIntentUpdate(0, before), settings, env)
-    expect(said(one)).toEqual([['alive', 0, before + 1]])
+    expect(queuedUpdates(one)).toEqual([['alive', 0, before + 1]])
     state.isLeaving = true
     applyLeaveIntent(state, leaveIntentUpdate(0, before + 1), settings, env)
     expect(state.incarnations[0]).toBe(before + 1)
@@ -89,5 +89,5 @@ test('a member that returns after a force-leave can fail like any other', () => 
 test('memberlist has no force-leave', () => {
   const one = member('memberlist')
   dismiss(one, 1)
-  expect([one.state.beliefs[1], said(one)]).toEqual([DEAD, []])
+  expect([one.state.beliefs[1], queuedUpdates(one)]).toEqual([DEAD, []])
 })
