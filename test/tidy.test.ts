@@ -37,13 +37,12 @@ describe('architecture rules', () => {
 })
 
 describe('each rule detects a violation', () => {
-  for (const { sentence, violations, guilty, innocent } of rules)
+  for (const { sentence, violations, invalid, valid } of rules)
     test(sentence, () => {
-      expect(guilty.length).toBeGreaterThan(0)
-      for (const planted of guilty)
+      expect(invalid.length).toBeGreaterThan(0)
+      for (const planted of invalid)
         expect(violations(sourcesOf(planted)), JSON.stringify(planted)).not.toEqual([])
-      for (const planted of innocent)
-        expect(violations(sourcesOf(planted)), JSON.stringify(planted)).toEqual([])
+      for (const planted of valid) expect(violations(sourcesOf(planted)), JSON.stringify(planted)).toEqual([])
     })
 })
 

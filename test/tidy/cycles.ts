@@ -43,7 +43,7 @@ export const noCircles: Rule = {
       return circle ? [circle.join(' → ')] : []
     })
   },
-  guilty: [
+  invalid: [
     { 'src/sim/core/a.ts': "import { b } from './b.ts'", 'src/sim/core/b.ts': "import { a } from './a.ts'" },
     {
       'src/sim/core/a.ts': "import type { B } from './b.ts'",
@@ -57,7 +57,7 @@ export const noCircles: Rule = {
     },
     { 'src/sim/core/a.ts': "import { a } from './a.ts'" },
   ],
-  innocent: [
+  valid: [
     {
       'src/sim/core/a.ts': "import './b.ts'; import './c.ts' // import './a.ts'",
       'src/sim/core/b.ts': "import './c.ts'",

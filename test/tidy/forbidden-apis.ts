@@ -91,7 +91,7 @@ export const virtualTime: Rule = {
           .filter(({ name }) => !isExcepted(source.path, name))
           .map(({ name, node }) => at(source, node.start, `uses ${name}`)),
       ),
-  guilty: [
+  invalid: [
     { 'src/sim/core/a.ts': 'const now = Date.now()' },
     { 'src/sim/core/a.ts': 'const now = new Date()' },
     { 'src/sim/trace/a.ts': 'const now = performance.now()' },
@@ -107,7 +107,7 @@ export const virtualTime: Rule = {
     { 'src/sim/protocols/a.ts': 'requestAnimationFrame(draw)' },
     { 'src/sim/faults/a.ts': 'crypto.getRandomValues(bytes)' },
   ],
-  innocent: [
+  valid: [
     { 'src/sim/core/a.ts': '// Not even setTimeout or Date.now may be used here.\nconst word = "Date"' },
     { 'src/sim/core/a.ts': 'const metric = { performance: 1 }; const p = metric.performance' },
     { 'src/sim/engine/workers/watchdog.ts': 'setTimeout(stop, 5)' },
@@ -152,7 +152,7 @@ export const sameBits: Rule = {
           .filter(([{ operator }]) => operator === '**' || operator === '**=')
           .map(([node]) => at(source, node.start, 'raises to a power')),
       ]),
-  guilty: [
+  invalid: [
     ...['random()', 'log(2)', 'exp(1)', 'pow(2, 3)', 'sin(1)', 'hypot(3, 4)', 'cbrt(8)', 'PI'].map(
       (call) => ({
         'src/sim/core/a.ts': `const x = Math.${call}`,
@@ -165,7 +165,7 @@ export const sameBits: Rule = {
     { 'src/sim/core/a.ts': 'const x = 2 ** 0.5' },
     { 'src/sim/core/a.ts': 'x **= 2' },
   ],
-  innocent: [
+  valid: [
     { 'src/sim/core/a.ts': 'const x = Math.floor(Math.sqrt(2)) + Math.imul(3, 5)' },
     { 'src/sim/core/a.ts': '/** 2 ** 3 and Math.log are banned. */\nconst word = "2 ** 3"' },
     { 'src/sim/core/a.ts': 'const x = globalThis.Math.abs(-2)' },
@@ -184,13 +184,13 @@ export const noLanguage: Rule = {
           at(source, node.start, `uses ${name}`),
         ),
       ]),
-  guilty: [
+  invalid: [
     { 'src/sim/core/a.ts': 'names.sort((a, b) => a.localeCompare(b))' },
     { 'src/sim/core/a.ts': 'const text = (1234.5).toLocaleString()' },
     { 'src/sim/core/a.ts': "const text = name['toLocaleUpperCase']()" },
     { 'src/sim/trace/a.ts': 'const order = new Intl.Collator().compare' },
   ],
-  innocent: [
+  valid: [
     {
       'src/sim/core/a.ts':
         '// localeCompare and Intl differ from place to place.\nconst text = String(1234.5)',
@@ -232,7 +232,7 @@ export const noNetwork: Rule = {
           .filter(({ specifier }) => !(source.path === 'src/cli/server.ts' && isServerModule(specifier)))
           .map(({ specifier, start }) => at(source, start, `imports ${specifier}`)),
       ]),
-  guilty: [
+  invalid: [
     { 'src/app/a.ts': "fetch('data.json')" },
     { 'src/app/a.ts': "await window.fetch('data.json')" },
     { 'src/session/a.ts': 'const request = new XMLHttpRequest()' },
@@ -243,7 +243,7 @@ export const noNetwork: Rule = {
     { 'src/interop/a.ts': "fetch('data.json')" },
     { 'src/cli/a.ts': "import { request } from 'node:http'" },
   ],
-  innocent: [
+  valid: [
     { 'src/app/a.ts': '// The page must never fetch(anything).\nconst chunk = trace.fetch(3)' },
     { 'src/interop/a.ts': "import { connect } from 'node:net'" },
     { 'test/browser/a.test.ts': "const answer = await fetch('/')" },

@@ -234,7 +234,7 @@ export const importTable: Rule = {
         .filter(({ name }) => name !== folder && !allowed.includes(name))
         .map(({ name, start }) => at(source, start, `${folder} may not import ${name}`))
     }),
-  guilty: [
+  invalid: [
     { 'src/sim/core/a.ts': "import { b } from '../trace/b.ts'" },
     { 'src/sim/core/a.ts': "import type { B } from '../engine/b.ts'" },
     { 'src/sim/core/a.ts': "type B = import('../engine/b.ts').B" },
@@ -264,7 +264,7 @@ export const importTable: Rule = {
     { 'src/sim/invariants/a.ts': "import { sweep } from '../../experiments/sweep.ts'" },
     { 'src/ui/draw/a.ts': "import { Icon } from '../icon.tsx'" },
   ],
-  innocent: [
+  valid: [
     { 'src/sim/core/a.ts': "import { b } from './b.ts' // import { c } from '../../app/c.ts'" },
     { 'src/sim/core/a.ts': `const sentence = "import { b } from '../../app/b.ts'"` },
     { 'src/sim/engine/a.ts': "import url from './node.worker.ts?worker&url'" },
@@ -310,12 +310,12 @@ export const tableIsThere: Rule = {
       ...allowed.filter((name) => !isThere(row, name)).map((name) => `${row} finds no ${name} to import`),
     ])
   },
-  guilty: [
+  invalid: [
     { 'src/main.tsx': '' },
     { ...wholeHouse, 'src/views/a.ts': "import '../sim/core/a.ts'" },
     Object.fromEntries(Object.entries(wholeHouse).filter(([path]) => path !== 'src/sim/core/a.ts')),
   ],
-  innocent: [wholeHouse, { 'src/sim/core/a.ts': '' }],
+  valid: [wholeHouse, { 'src/sim/core/a.ts': '' }],
 }
 
 export const importsResolve: Rule = {
@@ -338,13 +338,13 @@ export const importsResolve: Rule = {
         .map(({ specifier, start }) => at(source, start, `imports ${specifier}, which is not there`))
     return inSrc(sources).flatMap((source) => [...unread(source), ...globs(source), ...missing(source)])
   },
-  guilty: [
+  invalid: [
     { 'src/sim/core/a.ts': "import { b } from './b'", 'src/sim/core/b.ts': '' },
     { 'src/sim/core/a.ts': "import { b } from './c.ts'", 'src/sim/core/b.ts': '' },
     { 'src/experiments/a.ts': 'const b = await import(name)' },
     { 'src/views/a.ts': "const all = import.meta.glob('./*.ts')" },
   ],
-  innocent: [
+  valid: [
     { 'src/sim/core/a.ts': "import { b } from './b.ts'", 'src/sim/core/b.ts': '' },
     { 'src/sim/engine/a.ts': "import b from './b.worker.ts?worker&url'", 'src/sim/engine/b.worker.ts': '' },
     { 'src/app/a.tsx': "import { useState } from 'react'" },
@@ -378,14 +378,14 @@ export const noDeadFiles: Rule = {
       .filter(({ path }) => !/\.d\.ts$|\/tsconfig\.\w+\.json$/.test(path) && !reached.has(path))
       .map(({ path }) => `${path} is never imported`)
   },
-  guilty: [
+  invalid: [
     { 'src/main.tsx': '', 'src/sim/core/a.ts': '' },
     { 'src/main.tsx': '', 'src/sim/core/a.ts': '', 'test/a.test.ts': "import '../src/sim/core/a.ts'" },
     { 'src/main.tsx': '', 'src/sim/core/a.ts': "import './b.ts'", 'src/sim/core/b.ts': "import './a.ts'" },
     { 'src/main.tsx': '', 'src/sim/engine/a.worker.ts': '' },
     { 'src/main.tsx': '', 'src/app/page.css': '' },
   ],
-  innocent: [
+  valid: [
     {
       'src/main.tsx': "import './app/a.tsx'",
       'src/app/a.tsx': "import './a.css'; import b from '../sim/engine/b.worker.ts?worker&url'",

@@ -91,7 +91,7 @@ export const openingReadsLoadedMessages: Rule = {
         .map((key) => at(source, key.start, `reads the lazy message "${nameOf(key)}" on the opening page`)),
     )
   },
-  guilty: [
+  invalid: [
     opening(`const { title, help } = ${HOOK}()`),
     opening(`const a = ${HOOK}().help`),
     opening(`const t = ${HOOK}(); const u = t; const a = u['help']`),
@@ -102,7 +102,7 @@ export const openingReadsLoadedMessages: Rule = {
     opening('interface B { all: Messages }; const a = ({ all: { help } }: B) => help'),
     { 'src/main.tsx': "export { a } from './views/a.tsx'", 'src/views/a.tsx': `const a = ${HOOK}().help` },
   ],
-  innocent: [
+  valid: [
     opening(`const { title, header } = ${HOOK}(); const a = header.help`),
     { 'src/main.tsx': "const a = await import('./app/a.tsx')", 'src/app/a.tsx': `const a = ${HOOK}().help` },
     { 'src/main.tsx': "import type { A } from './app/a.tsx'", 'src/app/a.tsx': `const a = ${HOOK}().help` },

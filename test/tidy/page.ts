@@ -53,7 +53,7 @@ export const wordsComeFromLocales: Rule = {
         .filter(({ type }) => type === 'JSXText' || type === 'JSXExpressionContainer')
       return wordsIn(source, children, 'shows')
     }),
-  guilty: [
+  invalid: [
     { 'src/app/a.tsx': 'const a = <b>Kill a node</b>' },
     { 'src/app/a.tsx': 'const a = <>Kill</>' },
     { 'src/views/a.tsx': 'const a = <b>{count} nodes</b>' },
@@ -64,7 +64,7 @@ export const wordsComeFromLocales: Rule = {
     { 'src/views/a.tsx': "const a = <b>{'node ' + id}</b>" },
     { 'src/app/a.tsx': 'const a = <b>停</b>' },
   ],
-  innocent: [
+  valid: [
     { 'src/app/a.tsx': 'const a = (n: Array<number>) => n.length < 3 && m > 2 ? <b>{t.kill}</b> : null' },
     { 'src/app/a.tsx': "const a = <b>{t('kill')} × {words['kill']} {kind === 'kill' ? t.a : t.b}</b>" },
     { 'src/app/a.tsx': 'const a = <b>\n  n{id} · {/* a comment with words */}\n</b>' },
@@ -97,13 +97,13 @@ export const namesComeFromLocales: Rule = {
         .map(({ value }) => value as Node)
       return wordsIn(source, values, 'says')
     }),
-  guilty: [
+  invalid: [
     ...[...spoken].map((name) => ({ 'src/app/a.tsx': `const a = <b ${name}="Kill" />` })),
     { 'src/app/a.tsx': "const a = <b title={'Kill'} />" },
     { 'src/app/a.tsx': "const a = <b aria-label={playing ? 'Pause' : 'Play'} />" },
     { 'src/app/a.tsx': 'const a = <b aria-label={`node ${id}`} />' },
   ],
-  innocent: [
+  valid: [
     { 'src/app/a.tsx': 'const a = <b className="kill" aria-label={t.kill} title={`${t.kill} n${id}`} />' },
     { 'src/app/a.tsx': 'const a = <b aria-label={t(\'kill\')} aria-hidden="true" placeholder="7" />' },
   ],
@@ -127,13 +127,13 @@ export const chineseOnlyInLocales: Rule = {
           )
           .map(([{ start }]) => at(source, start, 'has Chinese text')),
       ),
-  guilty: [
+  invalid: [
     { 'src/session/a.ts': "const a = '停'" },
     { 'src/session/a.ts': 'const a = `停 ${id}`' },
     { 'src/lessons/a.ts': "const a = { title: '停' }" },
     { 'src/lessons/a/en.ts': "const a = '停'" },
   ],
-  innocent: [
+  valid: [
     { 'src/lessons/a/zh.ts': "const a = '停'" },
     { 'src/locales/zh.ts': "const a = '停'" },
     { 'src/session/a.ts': "// 停\nconst a = 'stop'" },

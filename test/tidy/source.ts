@@ -11,13 +11,13 @@ export type Project = Readonly<Record<string, string>>
 
 /**
  * An architecture rule. It returns one message for each violation, and comes with examples
- * that it must reject (`guilty`) and accept (`innocent`), which proves that it can fail.
+ * that it must reject (`invalid`) and accept (`valid`), which proves that it can fail.
  */
 export type Rule = {
   readonly sentence: string
   readonly violations: (sources: readonly Source[]) => readonly string[]
-  readonly guilty: readonly Project[]
-  readonly innocent: readonly Project[]
+  readonly invalid: readonly Project[]
+  readonly valid: readonly Project[]
 }
 
 /** A generic ESTree node. */

@@ -22,11 +22,11 @@ export const sheetsAreLayered: Rule = {
           return isOutside ? [at(source, start, `${piece.trim()} is in no layer`)] : []
         })
       }),
-  guilty: [
+  invalid: [
     { 'src/app/a.css': 'a { top: 0 }' },
     { 'src/app/a.css': '@layer ui { a { top: 0 } }\n@media print { a { top: 0 } }' },
   ],
-  innocent: [
+  valid: [
     { 'src/app/a.css': '@layer theme, ui;\n@layer ui { @media print { a { top: 0 } } }' },
     { 'src/app/a.css': '/* a { } */\n@layer parts { a:hover { content: "{" } }' },
   ],
@@ -47,9 +47,9 @@ export const hasNamesItsSubject: Rule = {
           at(source, index, 'styles any element below a :has()'),
         ),
       ),
-  guilty: [
+  invalid: [
     { 'src/app/a.css': '.a:has(.b) .c > * { top: 0 }' },
     { 'src/app/a.css': '.a:has(.b) > :not(.c) { top: 0 }' },
   ],
-  innocent: [{ 'src/app/a.css': '.a:has(.b) > button:not(.c) { top: 0 }' }],
+  valid: [{ 'src/app/a.css': '.a:has(.b) > button:not(.c) { top: 0 }' }],
 }
