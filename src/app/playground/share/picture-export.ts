@@ -3,6 +3,7 @@
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
+import { showControls } from '../../../sim/core/control-characters.ts'
 import { paintScene } from '../../../ui/draw/canvas.ts'
 import { createPen, textWidth, wrapText } from '../../../ui/draw/pen.ts'
 import type { PaintedScene, PictureSource } from '../../../ui/draw/picture-source.ts'
@@ -95,7 +96,8 @@ export function stillOf(source: PictureSource | null): PaintedScene | null {
 export function pictureSvg(run: Run, t: Messages, painted: PaintedScene): string {
   const { height, shapes } = footerOf(run, t, painted)
   const { scene, palette, size } = painted
-  return sceneSvg([...scene, ...shapes], palette, { width: size.width, height: size.height + height })
+  const svg = sceneSvg([...scene, ...shapes], palette, { width: size.width, height: size.height + height })
+  return showControls(svg, '\n')
 }
 
 /**
