@@ -7,6 +7,9 @@ const SAVE_EVERY_MS = 1000
 const MAX_SUSPEND_DATA = 4096
 const MAX_LOCATION = 255
 
+/** The name that all custom lessons share. */
+const CUSTOM_LESSON = 'own'
+
 const DONE_KEY = 'gossip-playground-lessons'
 const ANSWERS_PREFIX = 'gossip-playground-answered-'
 /** Whose progress the browser's storage holds. */
@@ -86,8 +89,11 @@ const resume = () => {
     if (answers[name]) writeStored(ANSWERS_PREFIX + name, answers[name])
     else attempt(() => localStorage.removeItem(ANSWERS_PREFIX + name))
   }
-  place = platform.LMSGetValue('cmi.core.lesson_location')
-  for (const [name, value] of new URLSearchParams(place)) query.set(name, value)
+  const left = new URLSearchParams(platform.LMSGetValue('cmi.core.lesson_location'))
+  // An entry opens its own lesson, unless the student left it in the middle of another.
+  if (left.get('lesson') !== entry && done.has(left.get('lesson'))) return
+  place = String(left)
+  for (const [name, value] of left) query.set(name, value)
 }
 
 const isCredited = () => /completed|passed/.test(platform.LMSGetValue(STATUS))
@@ -97,7 +103,7 @@ const readPlace = () => {
   const shown = new URLSearchParams(attempt(() => frame.contentWindow.location.search))
   const [lesson, at] = [shown.get('lesson'), shown.get('at')]
   const next = String(new URLSearchParams({ lesson, ...(at && { at }) }))
-  if (lesson !== null && lesson !== 'own' && next.length <= MAX_LOCATION) place = next
+  if (lesson !== null && lesson !== CUSTOM_LESSON && next.length <= MAX_LOCATION) place = next
 }
 
 /** Returns everything finished, and the answers of as many lessons as fit, the most recent first. */
@@ -131,7 +137,7 @@ const save = () => {
   if (!isCredited()) send(STATUS, finished === required.length ? 'completed' : 'incomplete')
   if (entry === null) send('cmi.core.score.raw', String(Math.floor((100 * finished) / required.length)))
   for (const name of done) {
-    if (objectives === null) break
+    if (objectives === null || name === CUSTOM_LESSON) continue
     if (!objectives.includes(name)) send(`cmi.objectives.${objectives.push(name) - 1}.id`, name)
     send(`cmi.objectives.${objectives.indexOf(name)}.status`, 'completed')
   }
@@ -144,7 +150,7 @@ const save = () => {
 
 const onEvent = ({ data: { event, lesson } }) => {
   if (event !== 'lesson' || !platform) return
-  if (lesson !== 'own') done.add(lesson)
+  done.add(lesson)
   save()
   // SCORM gives an entry no way to complete another.
   const isOther = entry !== null && lesson !== entry && lessons.includes(lesson)

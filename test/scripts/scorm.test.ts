@@ -82,6 +82,23 @@ test('the place and the answers come back in another browser', () => {
   expect(second.stop().core.lesson_location).toBe('lesson=clock&at=2-ask')
 })
 
+test.each([
+  ['?lesson=watchman', false, '?lesson=completeness&at=3-why'],
+  ['?lesson=watchman', true, '?lesson=watchman'],
+  ['?page=lessons', true, '?page=lessons'],
+  ['?lesson=completeness', true, '?lesson=completeness&at=3-why'],
+])('%s, left in a lesson (finished: %s), reopens as %s', (search, isFinished, reopened) => {
+  const first = launch(search, new Map())
+  first.frame.contentWindow.location.search = '?lesson=completeness&at=3-why'
+  if (isFinished) first.finish('completeness')
+  expect(launch(search, new Map(), first.stop()).frame.src).toBe(`gossip-playground.html${reopened}`)
+})
+
+test('a custom lesson is no objective', () => {
+  const { objectives } = launch('?lesson=clock', new Map([[DONE, '["own","clock"]']])).stop()
+  expect(Object.values(objectives)).toMatchObject([{ id: 'clock' }])
+})
+
 test.each([new Map(), null])('everything finished is an objective, once (storage: %o)', (storage) => {
   const first = launch('?lesson=watchman', storage)
   first.finish('watchman')
