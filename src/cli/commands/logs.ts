@@ -3,6 +3,7 @@ import { createReadStream, statSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { stripVTControlCharacters } from 'node:util'
 import { Command, Option } from 'commander'
+import { accusationsOf, evidenceIn, isAccusation, memberOf } from '../../interop/logs/accusations.ts'
 import { hostIdOf } from '../../interop/logs/attribute.ts'
 import { describeFinding, describeInversion, describeRefusal } from '../../interop/logs/describe.ts'
 import { COMMAND_LIMITS } from '../../interop/logs/errors.ts'
@@ -202,6 +203,8 @@ function reportOf(
       members: names(finding.members),
       others: names(finding.others),
       hearsay: finding.hearsay && names(finding.hearsay),
+      lostWith: finding.lostWith && names(finding.lostWith),
+      logsNeeded: finding.logsNeeded && names(finding.logsNeeded),
       ...describeFinding(finding, incident, messages),
       evidence: finding.evidence.map((index) => {
         const { timeMs, line } = incident.events[index] as LoggedEvent
@@ -284,25 +287,31 @@ function textOf(
     )
     return [`${index + 1}. ${title}`, `   ${hypothesis}`, ...listed([...quoted], MAX_EVIDENCE_LINES, '     ')]
   })
-  return [header, failuresOf(incident), ...(explained.length > 0 ? explained : [['No findings.']])]
+  return [header, failuresOf(incident, pools), ...(explained.length > 0 ? explained : [['No findings.']])]
     .map((lines) => lines.join('\n'))
     .join('\n\n')
 }
 
-/** When each member was first suspected, first declared dead, and first seen live after either. */
-function failuresOf({ members, events }: Incident): string[] {
-  const steps = new Map<number, Map<string, number>>()
-  for (const { kind, subject, timeMs } of events) {
-    if (subject === null) continue
-    if ((kind === 'suspect' || kind === 'dead') && !steps.has(subject)) steps.set(subject, new Map())
-    const own = steps.get(subject)
-    if (isLoggedBelief(kind) && own?.has(kind) === false) own.set(kind, timeMs)
+/** When each member was first accused or went on purpose, and was first logged in each state after that. */
+function failuresOf(incident: Incident, pools: readonly LoggedSystem[]): string[] {
+  const { system, members, events } = incident
+  const unplanned = new Set(evidenceIn(accusationsOf(incident)))
+  const steps = new Map<number, Map<string, string>>()
+  for (const [index, event] of events.entries()) {
+    const { kind, observer, subject, accuser, timeMs } = event
+    const isOwnAccusation = kind === 'accused' && (accuser !== undefined || subject === observer)
+    if (!isLoggedBelief(kind) && kind !== 'stopped' && !isOwnAccusation) continue
+    if (isAccusation(kind) && !unplanned.has(index)) continue
+    const member = memberOf(event)
+    if (kind !== 'live' && !steps.has(member)) steps.set(member, new Map())
+    const own = steps.get(member)
+    // A later refutation adds nothing to the accusation's own line.
+    if (own === undefined || own.has(kind) || (kind === 'accused' && subject === observer && own.size > 0))
+      continue
+    const by = kind === 'accused' && accuser !== undefined ? ` by ${members[accuser]?.name}` : ''
+    own.set(kind, `${kind === 'stopped' ? 'shut down' : kind}${by} ${iso(timeMs)}`)
   }
-  const lines = [...steps].map(
-    ([member, own]) =>
-      `${members[member]?.name}: ${[...own].map(([kind, timeMs]) => `${kind} ${iso(timeMs)}`).join(', ')}`,
-  )
-  return lines.length > 0
-    ? ['First logged as:', ...listed(lines, MAX_LISTED, '  ')]
-    : ['No member was logged as suspect or dead.']
+  const lines = [...steps].map(([member, own]) => `${members[member]?.name}: ${[...own.values()].join(', ')}`)
+  if (lines.length > 0) return ['First logged as:', ...listed(lines, MAX_LISTED, '  ')]
+  return [`No member${pools.length > 1 ? ` of the pool ${system}` : ''} was logged as suspect or dead.`]
 }

@@ -1,6 +1,7 @@
 /** Works out, from all the lines together, who wrote each and which cluster it is about. */
 import {
   isLoggedBelief,
+  type LoggedBelief,
   type LoggedEvent,
   type LoggedSystem,
   type LogLine,
@@ -108,6 +109,11 @@ interface Writer {
   readonly aliases: Set<string>
   /** It has just started, so the next member to join is itself. */
   starting: boolean
+  /** The process ids that have had several stable names. Lines without an id count as one process. */
+  readonly shared: Set<string | undefined>
+  lastMs: number
+  /** Its times step back, as they do where one host's log follows another's. */
+  isConcatenated: boolean
 }
 
 interface Attribution {
@@ -117,55 +123,79 @@ interface Attribution {
 
 function writersOf(records: readonly LogRecord[], pools: readonly LoggedSystem[]): Attribution[] {
   const writers = new Map<string, Writer>()
-  const named = records.map(({ label = '', kind, self, own, subject, table, pid }, index) => {
+  const named = records.map(({ label = '', kind, self, own, subject, table, pid, time }, index) => {
     const pool = pools[index] as LoggedSystem
     const key = `${pool.replace('-wan', '')} ${label}`
-    const writer: Writer = writers.get(key) ?? { byPid: new Map(), aliases: new Set(), starting: false }
+    const writer: Writer = writers.get(key) ?? {
+      byPid: new Map(),
+      aliases: new Set(),
+      starting: false,
+      shared: new Set(),
+      lastMs: -Infinity,
+      isConcatenated: false,
+    }
     writers.set(key, writer)
     const isOwnJoin = writer.starting && kind === 'live'
     const alias = isOwnJoin && table === 'alertmanager' ? subject : own
     if (alias !== undefined && writer.aliases.size < MAX_ALIASES) writer.aliases.add(alias)
     // A Consul server joins the WAN pool first, as NAME.DATACENTER.
     const ownName = pool === 'consul-wan' ? (name: string) => name.replace(/\.[^.]*$/, '') : String
-    const given = self ?? (isOwnJoin && table === 'serf' ? subject : undefined)
+    const written = self ?? (isOwnJoin && table === 'serf' ? subject : undefined)
+    const given = written && ownName(written)
     if (given !== undefined) {
-      if (writer.name === undefined && kind !== 'new-name') writer.firstName = ownName(given)
-      writer.name = ownName(given)
-      if (pid !== undefined) writer.byPid.set(pid, writer.name)
+      if (writer.name === undefined && kind !== 'new-name') writer.firstName = given
+      if (kind !== 'new-name' && given !== (writer.byPid.get(pid) ?? given)) writer.shared.add(pid)
+      writer.name = given
+      writer.byPid.set(pid, given)
     }
     writer.starting = kind === 'banner' || (writer.starting && given === undefined && !isLoggedBelief(kind))
+    writer.isConcatenated ||= time !== null && time.ms < writer.lastMs - 1000
+    writer.lastMs = time?.ms ?? writer.lastMs
     // A process that has not named itself, after another one has, is another node.
     const isOther = pid !== undefined && writer.byPid.size > 0 && !writer.byPid.has(pid)
-    return isOther ? {} : { writer, name: writer.byPid.get(pid) ?? writer.name }
+    return isOther ? {} : { writer, given, name: writer.byPid.get(pid) ?? writer.name }
   })
-  // In the merged log of several Akka nodes, a line that names none is known only between two of the same node.
-  const nextNames = new Map<Writer | undefined, string>()
-  for (let index = records.length - 1; index >= 0; index--) {
-    const [{ self, table }, one] = [records[index] as LogRecord, named[index] as (typeof named)[number]]
-    if (table !== 'akka') continue
-    if (self !== undefined) nextNames.set(one.writer, self)
-    else if (one.name && one.name !== (nextNames.get(one.writer) ?? one.name)) named[index] = {}
-  }
-  return named.map(({ writer, name }) => ({ name: name ?? writer?.firstName, aliases: writer?.aliases }))
+  return named.map(({ writer, given, name }, index) => {
+    const { table, label, pid } = records[index] as LogRecord
+    // In a log that merges several nodes by time, the previous line says nothing about this one's writer.
+    const isMerged = writer?.shared.has(pid) && (table === 'akka' || (!label && !writer.isConcatenated))
+    return isMerged ? { name: given } : { name: name ?? writer?.firstName, aliases: writer?.aliases }
+  })
 }
+
+type Beliefs = Map<LoggedSystem, { readonly kind: LoggedBelief; readonly timeMs: number }>
+
+/** One host cannot reach the same verdict twice within this time. */
+const MIN_REPEAT_MS = 10_000
+/** The tables that have one line for each verdict. */
+const LOGS_ONCE: readonly LoggedSystem[] = ['memberlist', 'serf', 'cassandra']
 
 function eventsOf(
   records: readonly LogRecord[],
   pools: readonly LoggedSystem[],
   writers: readonly Attribution[],
 ): LogEvent[] {
-  const failedInSerf = new Set<string>()
+  /** By pool, observer and subject, the last belief in each table. */
+  const beliefs = new Map<string, Beliefs>()
   return records.flatMap(
     ({ kind, table, time, label, subject, accuser, alias, writerIs, durationMs, line }, index) => {
       if (time === null || isFact(kind)) return []
       const { name, aliases } = writers[index] as Attribution
       const [pool, observer] = [pools[index] as LoggedSystem, name ?? label ?? null]
-      const key = `${pool} ${observer} ${subject}`
-      if (table === 'serf' && kind === 'dead') failedInSerf.add(key)
-      if (table === 'serf' && kind === 'live') failedInSerf.delete(key)
+      const { family } = LOG_SYSTEMS[pool]
+      const key = `${pool} ${observer} ${family === 'cassandra' ? subject?.replace(/^.*\//, '') : subject}`
+      const held: Beliefs = (kind !== 'live' && kind !== 'started' && beliefs.get(key)) || new Map()
+      beliefs.set(key, held)
+      const gone = [...held.values()].find((one) => one.kind === 'left' || one.kind === 'removed')
+      let actual = kind
       // A probe that was still under way when the member failed changes no belief.
-      const actual = kind === 'suspect' && failedInSerf.has(key) ? 'probe-failed' : kind
-      return {
+      if (kind === 'suspect' && held.get('serf')?.kind === 'dead') actual = 'probe-failed'
+      // Cassandra and ScyllaDB mark a member as down in the course of removing it.
+      if (kind === 'dead' && family === 'cassandra' && gone) actual = gone.kind
+      const before = held.get(table)
+      const isRepeat = actual === 'dead' && before?.kind === 'dead' && time.ms - before.timeMs < MIN_REPEAT_MS
+      if (isLoggedBelief(actual) && actual !== 'suspect') held.set(table, { kind: actual, timeMs: time.ms })
+      const event = {
         kind: actual,
         timeMs: time.ms,
         missing: time.missing,
@@ -180,6 +210,9 @@ function eventsOf(
         durationMs,
         line,
       }
+      // The file merges several hosts, so another member agrees.
+      const isConfirmed = isRepeat && observer === null && LOGS_ONCE.includes(table)
+      return isConfirmed ? [event, { ...event, kind: 'accused' }] : event
     },
   )
 }

@@ -4,13 +4,13 @@ import type { Incident, LoggedEvent } from '../../sim/trace/incident.ts'
 import type { LogRefusal } from './errors.ts'
 import type { Finding } from './findings.ts'
 import type { Inversion } from './inversions.ts'
-import { LOG_SYSTEMS, usesUdp } from './systems.ts'
+import { LOG_SYSTEMS } from './systems.ts'
 
 type Messages = ReturnType<typeof enLogFindings>
 
 export function describeFinding(
   finding: Finding,
-  { system, members }: Incident,
+  { members }: Incident,
   { logFindings }: Messages,
   nameOf = (member: number): string => members[member]?.name ?? '',
 ): { readonly title: string; readonly hypothesis: string } {
@@ -22,10 +22,19 @@ export function describeFinding(
     who: names(finding.members),
     others: names(others),
     hearsay: hearsay.size > 0 ? names([...hearsay]) : '',
-    usesUdp: usesUdp(system),
+    lostWith: names(finding.lostWith ?? []),
     otherCount: others.length,
+    allOthers: names(finding.others),
   })
-  return { title, hypothesis }
+  const unnamed = finding.members.filter((member) => members[member]?.unnamed)
+  const { kind, causes, logsNeeded = [] } = finding
+  const isOpen = logsNeeded.length === 0 && causes.length > 1 && causes.includes('pause')
+  const advice = [
+    logsNeeded.length > 0 && logFindings.logsNeeded(names(logsNeeded), kind),
+    isOpen && logFindings.systemLog(names(finding.members)),
+    unnamed.length > 0 && kind.startsWith('accuse') && logFindings.mayBeMerged(names(unnamed)),
+  ]
+  return { title, hypothesis: logFindings.sentences([hypothesis, ...advice]) }
 }
 
 export function describeInversion(

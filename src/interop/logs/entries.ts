@@ -20,6 +20,8 @@ export interface Entry {
 interface Line {
   readonly text: string
   readonly number: number
+  /** From a table's host column. It counts as the line's heading. */
+  readonly host?: string
 }
 
 /** A wrapped message is complete after this many lines, unless a bracket is open. */
@@ -36,7 +38,7 @@ const BARE_TIME = /^[\d\s:.,/TZ+-]{8,40}$/
 const SEPARATOR = /^(?:```\w*|\.{3,4}|…|--)?$/
 
 export function createEntryReader(onEntry: (entry: Entry) => void): {
-  push(text: string): void
+  push(text: string, host?: string): void
   end(): void
 } {
   let number = 0
@@ -63,7 +65,8 @@ export function createEntryReader(onEntry: (entry: Entry) => void): {
       if (statements === undefined) continue
       usesHeadings &&= heading !== undefined
       const first = Math.min((own[0] as Line).number, (own.at(-1) as Line).number)
-      onEntry({ statements, heading, number: first, lineCount: own.length, text: join(own, '\n') })
+      const { host = heading } = own[0] as Line
+      onEntry({ statements, heading: host, number: first, lineCount: own.length, text: join(own, '\n') })
       return own.length
     }
     return 1
@@ -86,8 +89,8 @@ export function createEntryReader(onEntry: (entry: Entry) => void): {
   }
 
   return {
-    push(raw) {
-      const line = { text: unquote(raw.slice(0, MAX_ENTRY_LENGTH)), number: ++number }
+    push(raw, host) {
+      const line = { text: unquote(raw.slice(0, MAX_ENTRY_LENGTH)), number: ++number, host }
       if (TIMED.test(line.text) || BARE_EPOCH.test(line.text)) return flush(line)
       held.push(line)
       heldLength += line.text.length

@@ -28,6 +28,8 @@ const PREFIXES = Object.values({
   rfc5424: String.raw`<\d{1,3}>1 ${ISO_TIME} ${NAME}(?: \S{1,128}){3} -`,
   containerRuntime: `${ISO_TIME} std(?:out|err) [FP]`,
   timestamps: `${ISO_TIME}(?=\\s+(?:${SYSLOG_TIME}|${ISO_TIME}|\\[pod/|[\\w.-]{1,128} {1,64}\\|))`,
+  // sbt, in front of the label of each JVM in a multi-node test.
+  sbt: String.raw`\[${LEVEL}\](?= \[JVM-)`,
   // `docker service logs` adds the task's id, and Compose pads the name.
   compose: String.raw`${NAME} {0,64}\|`,
   // The folder stays, since every host's file may have the same name.

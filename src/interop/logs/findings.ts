@@ -3,66 +3,47 @@ import type { Incident, LoggedEvent, LoggedSignal } from '../../sim/trace/incide
 import {
   type Accusation,
   accusationsOf,
+  accusersIn,
+  departuresOf,
+  distinct,
   EPISODE_GAP_MS,
-  episodesOf,
+  eventsWhere,
+  evidenceIn,
   firstBetween,
   groupBy,
+  type Indexed,
+  indexFrom,
+  largest,
+  memberOf,
 } from './accusations.ts'
+import { type Cause, FINDING_KINDS, type Finding, type FindingKind } from './finding.ts'
+import { outageFindings } from './outages.ts'
 import { findSplit } from './split.ts'
 import { LOG_SYSTEMS, usesUdp } from './systems.ts'
 
-/** Causes before symptoms, which is the order in which they are reported. */
-export const FINDING_KINDS = [
-  'split',
-  'paused',
-  'conflict',
-  'udp-blocked',
-  'tcp-blocked',
-  'cannot-send',
-  'rejected',
-  'overloaded',
-  'accuses-many',
-  'accused-by-many',
-  'flapping',
-] as const
-export type FindingKind = (typeof FINDING_KINDS)[number]
-
-export interface Finding {
-  readonly kind: FindingKind
-  /** The member that it is about, or one side of a split. */
-  readonly members: readonly number[]
-  /** Its accusers, the members that it accuses or cannot reach, or the other side. */
-  readonly others: readonly number[]
-  /** The accusers whose lines may only repeat another member's verdict, as Serf's events do. */
-  readonly hearsay?: readonly number[]
-  /** A line says that further members, which it does not name, agreed. */
-  readonly isConfirmed?: boolean
-  /** Indexes into the incident's events, in order. */
-  readonly evidence: readonly number[]
-  /** How long the pause or the outage lasted; absent if the logs show no end. */
-  readonly durationMs?: number
-  /** For a flap: how often the member failed, and the time between failures if that is regular. */
-  readonly failures?: number
-  readonly periodMs?: number
-}
+export type { Finding } from './finding.ts'
 
 /** Of each kind, only those with the most evidence are reported. */
 const MAX_PER_KIND = 5
 
 export function findingsOf(incident: Incident): Finding[] {
   const accusations = accusationsOf(incident)
-  const split = findSplit(incident, accusations)
-  // A split explains the accusations that cross it.
-  const explained = new Set(split?.evidence)
+  const { split, unexplained } = findSplit(incident, accusations)
+  const outages = outageFindings(incident, unexplained)
+  const accusers = new Set(outages.flatMap(({ kind, members }) => (kind === 'accuses-many' ? members : [])))
+  // What a member that accuses many sees says more about itself than about the others.
+  const flapping = flaps(incident, accusations).filter(
+    ({ others }) => !others.some((one) => accusers.has(one)),
+  )
+  const flappers = new Set(flapping.flatMap(({ members }) => members))
   const all = [
-    ...(split ? [{ kind: 'split' as const, ...split }] : []),
-    ...accusationFindings(
-      incident,
-      accusations.filter(({ event }) => !explained.has(event)),
-    ),
+    ...(split ? [split] : []),
     ...warningFindings(incident, accusations),
-    ...flaps(incident),
+    ...outages.filter(({ kind, members }) => kind !== 'accused' || !members.some((one) => flappers.has(one))),
+    ...flapping,
+    ...plannedDepartures(incident, accusations),
   ]
+  if (all.length === 0) return clusterDown(incident)
   return FINDING_KINDS.flatMap((kind) =>
     all
       .filter((finding) => finding.kind === kind)
@@ -72,114 +53,54 @@ export function findingsOf(incident: Incident): Finding[] {
   )
 }
 
-const distinct = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b)
-const accusersIn = (list: readonly Accusation[]): number[] => distinct(list.map(({ accuser }) => accuser))
-const subjectsIn = (list: readonly Accusation[]): number[] => distinct(list.map(({ subject }) => subject))
-const evidenceIn = (list: readonly { readonly event: number }[]): number[] =>
-  distinct(list.map(({ event }) => event))
-
-function largest<T>(items: readonly T[], size: (item: T) => number): T | undefined {
-  const sizes = items.map(size)
-  return items[sizes.indexOf(sizes.reduce((a, b) => Math.max(a, b), 0))]
+/** One finding for all members that went on purpose. Removing a member that has failed is only the cleanup. */
+function plannedDepartures(incident: Incident, accusations: readonly Accusation[]): Finding[] {
+  const against = groupBy(accusations, ({ subject }) => subject)
+  const returns = groupBy(
+    eventsWhere(incident, ({ kind }) => kind === 'live'),
+    memberOf,
+  )
+  const planned = departuresOf(incident).filter((departure) => {
+    const own = against.get(memberOf(departure)) ?? []
+    const last = own[indexFrom(own, departure.timeMs) - 1]
+    return !last || firstBetween(returns.get(memberOf(departure)), last.timeMs, departure.timeMs)
+  })
+  if (planned.length === 0) return []
+  const members = distinct(planned.map(memberOf))
+  return [{ kind: 'planned', members, others: [], causes: ['shutdown'], evidence: evidenceIn(planned) }]
 }
 
-/** Tells a member that many cannot reach from a member that cannot reach many, and misleads the rest. */
-function accusationFindings({ events }: Incident, accusations: readonly Accusation[]): Finding[] {
-  const [recoveries, restarts] = ['live', 'started'].map((wanted) =>
-    groupBy(
-      events.filter(({ kind }) => kind === wanted),
-      ({ subject }) => subject,
-    ),
-  )
-  const outages = [...groupBy(accusations, ({ subject }) => subject)].flatMap(([member, own]) =>
-    episodesOf(own).map((episode) => {
-      const startMs = (episode[0] as Accusation).timeMs
-      const backMs = firstBetween(recoveries?.get(member), startMs + 1)?.timeMs
-      const hasRestarted =
-        firstBetween(restarts?.get(member), startMs, backMs ?? startMs + EPISODE_GAP_MS) !== undefined
-      const witnesses = accusersIn(episode.filter(({ firstHand }) => firstHand))
-      const hasSupport = episode.some(({ isConfirmed }) => isConfirmed)
-      const believers = accusersIn(episode)
-      // If the others agree and it stays away, the one witness was simply the first to find out.
-      const isOneVoice =
-        witnesses.length === 1 &&
-        !hasSupport &&
-        !hasRestarted &&
-        (backMs !== undefined || believers.length === 1)
-      return {
-        member,
-        episode,
-        believers,
-        hasSupport,
-        durationMs: backMs && backMs - startMs,
-        loneWitness: isOneVoice ? witnesses[0] : undefined,
-      }
-    }),
-  )
-
-  const lone = outages.flatMap(({ episode, loneWitness }) =>
-    episode.filter(({ accuser }) => accuser === loneWitness),
-  )
-  const accusers = [
-    ...groupBy(
-      lone.sort((a, b) => a.event - b.event),
-      ({ accuser }) => accuser,
-    ),
-  ].flatMap(([member, own]): Finding[] => {
-    const episode = largest(episodesOf(own), (one) => subjectsIn(one).length) ?? []
-    const others = subjectsIn(episode)
-    return others.length < 2
-      ? []
-      : [{ kind: 'accuses-many', members: [member], others, evidence: evidenceIn(episode) }]
-  })
-
-  const explained = new Set(accusers.flatMap(({ evidence }) => evidence))
-  const shared = outages.filter(
-    ({ believers, hasSupport, episode }) =>
-      (believers.length > 1 || hasSupport) && !episode.some(({ event }) => explained.has(event)),
-  )
-  const accused = [...groupBy(shared, ({ member }) => member)].flatMap(([member, own]): Finding[] => {
-    const worst = largest(own, ({ believers }) => believers.length)
-    if (worst === undefined) return []
-    const { believers, episode, hasSupport, durationMs } = worst
-    // A Redis node that counts a quorum reaches its own verdict, unlike one that receives a FAIL.
-    const judges = new Set(
-      accusersIn(
-        episode.filter(
-          (one) => one.firstHand || (one.isConfirmed && events[one.event]?.accuser === undefined),
-        ),
-      ),
-    )
-    return [
-      {
-        kind: 'accused-by-many',
-        members: [member],
-        others: believers,
-        hearsay: believers.filter((believer) => !judges.has(believer)),
-        isConfirmed: hasSupport,
-        evidence: evidenceIn(episode),
-        durationMs,
-      },
-    ]
-  })
-  return [...accusers, ...accused]
+/** A Redis node in a minority can flag nobody as failed, so this is all that it logs. */
+function clusterDown(incident: Incident): Finding[] {
+  const reports = eventsWhere(incident, ({ kind }) => kind === 'cluster-down')
+  if (reports.length === 0) return []
+  const members = distinct(reports.map(({ observer }) => observer))
+  return [
+    {
+      kind: 'cluster-down',
+      members,
+      others: [],
+      causes: ['cut-off', 'others'],
+      evidence: evidenceIn(reports),
+    },
+  ]
 }
-
-type Warning = LoggedEvent & { readonly event: number }
 
 /** The findings that need no change of belief. */
-function warningFindings({ system, events }: Incident, accusations: readonly Accusation[]): Finding[] {
-  const ofKind = (wanted: LoggedSignal): Warning[] =>
-    events.flatMap((one, event) => (one.kind === wanted ? { ...one, event } : []))
+function warningFindings(incident: Incident, accusations: readonly Accusation[]): Finding[] {
+  const { system, events } = incident
+  const ofKind = (wanted: LoggedSignal): Indexed[] => eventsWhere(incident, ({ kind }) => kind === wanted)
   const perMember = (
     kind: FindingKind,
-    warnings: readonly Warning[],
-    memberOf = (one: Warning) => one.observer,
+    cause: Cause,
+    warnings: readonly Indexed[],
+    keyOf = (one: Indexed) => one.observer,
   ): Finding[] =>
-    [...groupBy(warnings, memberOf)].map(([member, own]) => ({
+    [...groupBy(warnings, keyOf)].map(([member, own]) => ({
       kind,
       members: [member],
       others: [],
+      causes: [cause],
       evidence: evidenceIn(own),
       durationMs: own.reduce((longest, { durationMs = 0 }) => Math.max(longest, durationMs), 0) || undefined,
     }))
@@ -200,37 +121,53 @@ function warningFindings({ system, events }: Incident, accusations: readonly Acc
     const start = firstBetween(starts.get(observer), timeMs - EPISODE_GAP_MS, timeMs)
     return evidence.length === 1 && subject === observer && start !== undefined
   }
-  const against = groupBy(accusations, ({ subject }) => subject)
-  const seemsUp = ({ subject, timeMs }: Warning): boolean =>
+  const against = groupBy(
+    [...accusations, ...departuresOf(incident)].sort((a, b) => a.event - b.event),
+    ({ subject }) => subject,
+  )
+  const seemsUp = ({ subject, timeMs }: Indexed): boolean =>
     subject !== null && !firstBetween(against.get(subject), timeMs - EPISODE_GAP_MS, timeMs + EPISODE_GAP_MS)
   return [
-    ...perMember('paused', ofKind('paused')),
-    ...perMember('overloaded', ofKind('overloaded')),
-    ...perMember('rejected', ofKind('rejected')),
-    ...perMember('conflict', ofKind('conflict'), ({ subject, observer }) => subject ?? observer).filter(
+    ...perMember('paused', 'pause', ofKind('paused')),
+    ...perMember('overloaded', 'pause', ofKind('overloaded')),
+    ...perMember('rejected', 'rejected', ofKind('rejected')),
+    ...perMember('conflict', 'conflict', ofKind('conflict'), memberOf).filter(
       (finding) => !isAfterRestart(finding),
     ),
     ...(usesUdp(system)
       ? [
           ...perMember(
             'cannot-send',
+            'cut-off',
             ofKind('send-failed').filter(({ observer }) => inTrouble.has(observer)),
           ),
-          ...blockedLinks('udp-blocked', ofKind('tcp-only')),
+          ...blockedLinks('udp-blocked', withoutHealing(ofKind('tcp-only'), accusations)),
           ...blockedLinks('tcp-blocked', ofKind('tcp-failed').filter(seemsUp)),
         ]
       : []),
   ]
 }
 
+/** When a link heals during a probe, TCP's retransmission gets through first. That is logged once. */
+function withoutHealing(warnings: readonly Indexed[], accusations: readonly Accusation[]): Indexed[] {
+  const earlier = groupBy(accusations, ({ accuser }) => accuser)
+  const links = groupBy(warnings, ({ observer, subject }) => `${observer} ${subject}`)
+  return warnings.filter(
+    ({ observer, subject, timeMs }) =>
+      links.get(`${observer} ${subject}`)?.length !== 1 ||
+      !firstBetween(earlier.get(observer), timeMs - EPISODE_GAP_MS, timeMs),
+  )
+}
+
 /** Blames the members that the most failing links have in common. One failure alone may be a lost packet. */
-function blockedLinks(kind: FindingKind, warnings: readonly Warning[]): Finding[] {
+function blockedLinks(kind: 'udp-blocked' | 'tcp-blocked', warnings: readonly Indexed[]): Finding[] {
   const findings: Finding[] = []
   let rest = warnings.filter(({ subject }) => subject !== null)
   while (rest.length > 1 && findings.length < MAX_PER_KIND) {
     const ends = [
-      ...rest.map(({ observer, subject, event }) => ({ member: observer, other: subject as number, event })),
+      // Of a single link's ends the subject is the likelier, since the observer reaches its other peers.
       ...rest.map(({ observer, subject, event }) => ({ member: subject as number, other: observer, event })),
+      ...rest.map(({ observer, subject, event }) => ({ member: observer, other: subject as number, event })),
     ]
     const candidates = [...groupBy(ends, ({ member }) => member)]
       .filter(([, own]) => own.length > 1)
@@ -242,7 +179,8 @@ function blockedLinks(kind: FindingKind, warnings: readonly Warning[]): Finding[
       }))
     const best = largest(candidates, ({ others }) => others.length)
     if (best === undefined) break
-    findings.push(best)
+    const causes = best.others.length > 1 ? ([kind] as const) : ([kind, 'others'] as const)
+    findings.push({ ...best, causes, logsNeeded: best.others.length > 1 ? [] : best.members })
     rest = rest.filter(({ observer, subject }) => observer !== best.members[0] && subject !== best.members[0])
   }
   return findings
@@ -257,12 +195,15 @@ const PERIOD_TOLERANCE = 0.25
 const MIN_FLAP_GAP_MS = 10_000
 
 /** Members that one observer sees fail, recover and fail again without a restart. */
-function flaps({ system, members, events }: Incident): Finding[] {
+function flaps(incident: Incident, accusations: readonly Accusation[]): Finding[] {
+  const { system, members } = incident
   // Akka's unreachable members recover, whereas its downed ones never do.
   const failed = LOG_SYSTEMS[system].family === 'akka' ? 'suspect' : 'dead'
-  const changes = events.flatMap((one, event) =>
-    one.subject !== null && [failed, 'live', 'started'].includes(one.kind) ? { ...one, event } : [],
-  )
+  const unplanned = new Set(evidenceIn(accusations))
+  const changes = eventsWhere(
+    incident,
+    ({ kind, subject }) => subject !== null && [failed, 'live', 'started'].includes(kind),
+  ).filter(({ kind, event }) => kind !== failed || unplanned.has(event))
   const pairs = groupBy(changes, ({ observer, subject }) => observer * members.length + (subject as number))
   const found = [...pairs.values()].flatMap((own): Finding[] => {
     // Loki logs no recovery, and people filter logs, so a new verdict implies one. Akka repeats its suspicions.
@@ -273,21 +214,23 @@ function flaps({ system, members, events }: Incident): Finding[] {
     const failures = turns.filter(
       ({ kind }, index) => kind === failed && turns[index + 1]?.kind !== 'started',
     )
-    const gaps = failures.slice(1).map(({ timeMs }, index) => timeMs - (failures[index] as Warning).timeMs)
+    const gaps = failures.slice(1).map(({ timeMs }, index) => timeMs - (failures[index] as Indexed).timeMs)
     const medianMs = gaps.toSorted((a, b) => a - b)[gaps.length >> 1]
     // Without a recovery, the second line may be that of a new Consul leader that is catching up.
-    const isRepeat = failures.length === 2 && turns[turns.indexOf(failures[0] as Warning) + 1] === failures[1]
+    const isRepeat = failures.length === 2 && turns[turns.indexOf(failures[0] as Indexed) + 1] === failures[1]
     if (medianMs === undefined || isRepeat) return []
     const regular = gaps.filter((gap) => Math.abs(gap - medianMs) <= PERIOD_TOLERANCE * medianMs)
     const isPeriodic = regular.length >= Math.max(2, 0.75 * gaps.length)
     if (!isPeriodic && medianMs > MAX_FLAP_GAP_MS) return []
-    const { subject, observer } = own[0] as Warning
-    const evidence = evidenceIn(turns.slice(turns.indexOf(failures[0] as Warning)))
+    const { subject, observer } = own[0] as Indexed
+    const evidence = evidenceIn(turns.slice(turns.indexOf(failures[0] as Indexed)))
     return [
       {
         kind: 'flapping',
         members: [subject as number],
         others: [observer],
+        causes: ['cut-off', 'pause', 'restart', 'others'],
+        logsNeeded: [subject as number],
         evidence,
         failures: failures.length,
         periodMs: isPeriodic ? medianMs : undefined,

@@ -1,6 +1,6 @@
 /** Builds the incident of one pool from the logs and the user's corrections, with a summary of the import. */
 import type { Incident, LoggedEvent, LoggedMember, LoggedSystem } from '../../sim/trace/incident.ts'
-import { groupBy } from './accusations.ts'
+import { groupBy, isAccusation } from './accusations.ts'
 import { hostIdOf, type LogEvent } from './attribute.ts'
 import { canonicalNames, inferWriters, memberNamed } from './identify.ts'
 import { type Inversion, inversionsOf } from './inversions.ts'
@@ -215,13 +215,17 @@ function byName(a: string, b: string): number {
   return one < other ? -1 : Number(one > other)
 }
 
-/** The busiest first, but Consul's LAN pool before its WAN pool. */
+/** Pools with accusations come first, and then those with warnings. Among equals the busiest, but Consul's WAN last. */
 function poolsOf({ events }: Logs): LoggedSystem[] {
-  const counts = new Map<LoggedSystem, number>()
-  for (const { pool } of events) counts.set(pool, (counts.get(pool) ?? 0) + 1)
-  const rank = (pool: LoggedSystem): number => (pool === 'consul-wan' ? 0 : (counts.get(pool) as number))
-  return [...counts.keys()].sort((a, b) => rank(b) - rank(a))
+  const ranked = [...groupBy(events, ({ pool }) => pool)].map(([pool, own]) => {
+    const kinds = [...new Set(own.map(({ kind }) => kind))]
+    const trouble = kinds.some(isAccusation) ? 2 : Number(kinds.some((kind) => !ROUTINE.includes(kind)))
+    return { pool, trouble, size: pool === 'consul-wan' ? 0 : own.length }
+  })
+  return ranked.sort((a, b) => b.trouble - a.trouble || b.size - a.size).map(({ pool }) => pool)
 }
+
+const ROUTINE: readonly LoggedEvent['kind'][] = ['live', 'left', 'removed', 'started', 'stopped']
 
 /** Replaces names and addresses, and leaves out the lines. Times are kept. */
 export function anonymize({ system, members, events }: Incident): Incident {

@@ -99,7 +99,9 @@ async function* withHeader(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
       yield chunk
       continue
     }
-    const longer: Uint8Array = Uint8Array.from([...header, ...chunk])
+    const longer: Uint8Array = new Uint8Array(header.length + chunk.length)
+    longer.set(header)
+    longer.set(chunk, header.length)
     header = longer.length < SNIFFED_BYTES ? longer : null
     if (header === null) yield longer
   }

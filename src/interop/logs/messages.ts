@@ -129,6 +129,7 @@ const SWARM: readonly Row[] = [
 ]
 
 const REDIS: readonly Row[] = [
+  ["Node configuration loaded, I'm {self}(?<=[0-9a-f]{40}){end}", 'name', { ...ON_WRITER, also: 'started' }],
   ["I'm {self}(?<=[0-9a-f]{40}){end}", 'name', { keyword: " I'm " }],
   ['NODE {subject}{(alias)} possibly failing', 'suspect', { keyword: 'possibly failing' }],
   [
@@ -140,10 +141,14 @@ const REDIS: readonly Row[] = [
   ['FAIL message received from {accuser}{(name)} about {subject}{end}{(alias)}', 'dead'],
   ['Clear FAIL state for node {subject}{(alias)}:', 'live'],
   ['Connection with Node {subject}{(alias)} at {…} failed', 'tcp-failed'],
+  ['Cluster state changed: fail', 'cluster-down'],
+  ['User requested shutdown', 'stopped', ON_WRITER],
 ]
 
 const CASSANDRA: readonly Row[] = [
   ['InetAddress {subject} is now DOWN, status = shutdown', 'dead', { also: 'stopped' }],
+  ['InetAddress {subject} is now DOWN, status = LEFT', 'left'],
+  ['InetAddress {subject} is now DOWN, status = remov', 'removed'],
   ['InetAddress {subject} is now (?:DOWN|dead)', 'dead'],
   ['InetAddress {subject} is now UP', 'live'],
   ['Node {subject} has restarted, now UP', 'started', { keyword: ' has restarted, ' }],
@@ -154,6 +159,8 @@ const CASSANDRA: readonly Row[] = [
   ['Not marking nodes down due to local pause of {ns}', 'paused'],
   ['Gossip stage has \\d{1,12} pending tasks', 'overloaded'],
   ['Announcing shutdown', 'stopped', ON_WRITER],
+  ['Announcing that I have left the ring', 'stopped', ON_WRITER],
+  ['Removing tokens \\[[-\\d, ]{0,9000}\\] for {subject}{end}', 'left'],
   // Before 4.0, members are named without their port.
   ['Starting Messaging Service on (?!/0\\.0\\.0\\.0){self}:\\d{1,5}\\b', 'name'],
   ['Listening on address: \\((?!/0\\.0\\.0\\.0){self}\\), nic', 'name'],
@@ -166,6 +173,7 @@ const SCYLLA: readonly Row[] = [
 ]
 
 const MARKING = { keyword: 'Marking ' }
+const DOWNED = { ...ON_WRITER, also: 'accused' } as const
 const AKKA: readonly Row[] = [
   ['Marking node(?:\\(s\\))? as UNREACHABLE {members}', 'suspect', MARKING],
   ['Marking node(?:\\(s\\))? as REACHABLE {members}', 'live', MARKING],
@@ -179,8 +187,8 @@ const AKKA: readonly Row[] = [
   ['Node \\[{subject}\\] is JOINING', 'started', { keyword: ' is JOINING' }],
   ['Cluster Node {…}Welcome from \\[', 'started', { ...ON_WRITER, keyword: 'Welcome from ' }],
   ['New incarnation of existing member {members}', 'started'],
-  ['Received gossip where this member has been downed', 'stopped', ON_WRITER],
-  ['Node has been marked as DOWN', 'stopped', ON_WRITER],
+  ['Received gossip where this member has been downed', 'stopped', DOWNED],
+  ['Node has been marked as DOWN', 'stopped', DOWNED],
   ['Scheduled sending of heartbeat was delayed\\. Previous heartbeat was sent \\[{ms}\\]', 'paused'],
   ['heartbeat interval is growing too large for address {subject}: \\d', 'late-reply'],
   ['SBR (?:took decision \\w{1,40} and )?is downing {members}', 'accused', { writerIs: 'accuser' }],

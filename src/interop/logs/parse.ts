@@ -34,13 +34,16 @@ export const MAX_NAME_LENGTH = 300
 /** Besides a space: the end of a quoted value or of Markdown's code, or an escaped line break. */
 const AFTER_NAME = '\\s"`\\\\'
 
+/** A quote belongs to a name if a word follows it, or if it closes such a quote. */
+const IN_NAME = String.raw`(?:[^${AFTER_NAME}]|"(?=\w)|(?<=[\w-]"[\w-]{1,40})"(?!\w))`
+
 /** Every repetition is bounded or cannot overlap the next, so that no line makes a pattern backtrack far. */
-const WORD = `[^${AFTER_NAME}]{1,${MAX_NAME_LENGTH}}?`
+const WORD = `${IN_NAME}{1,${MAX_NAME_LENGTH}}?`
 /** A name's second or later word. It has no `=` and at most one dot, so it is not a field or an address. */
 const LATER_WORD = String.raw`\w[\w'-]{0,47}?(?:\.[\w-]{1,15}?)?`
 /** memberlist allows spaces in a name. Up to four words are tried, but only if one word does not fit. */
 const WORDS = `${WORD}|[^${AFTER_NAME}]{1,100}(?: ${LATER_WORD}){1,3}?`
-const END = `(?![^${AFTER_NAME}])`
+const END = `(?!${IN_NAME})`
 /** A field's value, which is in quotes if it has spaces. */
 const value = (group: string): string =>
   `"?(?<${group}>(?<=")[^"]{1,${MAX_NAME_LENGTH}}(?=")|${WORD})${END}"?`

@@ -6,6 +6,7 @@ import { LogError, type LogLimits, type LogRefusal, PAGE_LIMITS } from './errors
 import { type LogFile, readLines } from './lines.ts'
 import { isFact } from './messages.ts'
 import { mostSpecific, systemOf } from './systems.ts'
+import { createTableReader } from './table.ts'
 
 export type { LogFile } from './lines.ts'
 
@@ -96,10 +97,11 @@ export async function readLogs(
     }
 
     const entries = createEntryReader(addEntry)
+    const table = createTableReader(entries.push)
     await readLines(file, limits, {
       onLine(text) {
         if (++lines <= SNIFFED_LINES) sniffed.add(systemOf(text.slice(0, MAX_STORED_LINE_LENGTH)))
-        entries.push(text)
+        table.push(text)
       },
       onRead(bytes) {
         readBytes += bytes
@@ -112,6 +114,7 @@ export async function readLogs(
         check('too-large', unpackedBytes, limits.bytes)
       },
     })
+    table.end()
     entries.end()
     records.push(own)
     summaries.push({

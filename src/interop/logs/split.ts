@@ -1,43 +1,60 @@
 /** Finds a partition: two observers that each hold the other, and at least one more member, to be down at once. */
 import type { Incident } from '../../sim/trace/incident.ts'
-import { type Accusation, EPISODE_GAP_MS } from './accusations.ts'
+import { type Accusation, distinct, EPISODE_GAP_MS } from './accusations.ts'
+import type { Finding } from './finding.ts'
 import { LOG_SYSTEMS } from './systems.ts'
-
-interface Split {
-  readonly members: readonly number[]
-  readonly others: readonly number[]
-  readonly evidence: readonly number[]
-  readonly durationMs?: number
-}
 
 interface Sides {
   readonly sides: readonly [readonly number[], readonly number[]]
   readonly timeMs: number
 }
 
-/** Returns the split that takes in the most members. */
-export function findSplit(incident: Incident, accusations: readonly Accusation[]): Split | null {
+/** When a split heals, each side's verdicts reach the other for about this long. */
+const HEALING_MS = 15_000
+
+/** Returns the split that takes in the most members, and the accusations that it does not explain. */
+export function findSplit(
+  incident: Incident,
+  accusations: readonly Accusation[],
+): { readonly split?: Finding; readonly unexplained: readonly Accusation[] } {
   const split = largestSplit(incident)
-  if (split === null) return null
-  const [members, others] = split.sides
+  if (split === null) return { unexplained: accusations }
+  const around = accusations.filter(({ timeMs }) => Math.abs(timeMs - split.timeMs) <= EPISODE_GAP_MS)
+  const [members, others] = completeSides(split.sides, around)
   const [one, other] = [new Set(members), new Set(others)]
-  const crosses = (from: number, to: number | null): boolean =>
-    to !== null && ((one.has(from) && other.has(to)) || (other.has(from) && one.has(to)))
-  const crossing = accusations.filter(
-    ({ accuser, subject, timeMs }) =>
-      crosses(accuser, subject) && Math.abs(timeMs - split.timeMs) <= EPISODE_GAP_MS,
-  )
-  if (crossing[0] === undefined) return null
+  const crosses = (from: number | null, to: number | null): boolean =>
+    from !== null && to !== null && ((one.has(from) && other.has(to)) || (other.has(from) && one.has(to)))
+  const crossing = around.filter(({ accuser, subject }) => crosses(accuser, subject))
+  if (crossing[0] === undefined) return { unexplained: accusations }
   const healed = incident.events.find(
     ({ kind, observer, subject, timeMs }) =>
       kind === 'live' && timeMs > split.timeMs && crosses(observer, subject),
   )
+  const evidence = crossing.map(({ event }) => event)
+  const explained = new Set(evidence)
+  const isEcho = ({ subject, timeMs }: Accusation): boolean =>
+    (one.has(subject) || other.has(subject)) && Math.abs(timeMs - (healed?.timeMs ?? Infinity)) <= HEALING_MS
+  const durationMs = healed && healed.timeMs - crossing[0].timeMs
   return {
-    members,
-    others,
-    evidence: crossing.map(({ event }) => event),
-    durationMs: healed && healed.timeMs - crossing[0].timeMs,
+    split: { kind: 'split', members, others, causes: ['partition'], evidence, durationMs },
+    unexplained: accusations.filter((accusation) => !explained.has(accusation.event) && !isEcho(accusation)),
   }
+}
+
+/** Adds the members that have no verdict yet. One that exchanges accusations with only one side is on the other. */
+function completeSides(sides: Sides['sides'], accusations: readonly Accusation[]): Sides['sides'] {
+  const [near, far] = sides.map((side) => {
+    const own = new Set(side)
+    const opponents = accusations.flatMap(({ accuser, subject, firstHand }) => {
+      if (!firstHand || accuser === null) return []
+      return own.has(accuser) ? subject : own.has(subject) ? accuser : []
+    })
+    return new Set(opponents)
+  }) as [Set<number>, Set<number>]
+  const known = new Set(sides.flat())
+  const only = (a: Set<number>, b: Set<number>): number[] =>
+    [...a].filter((one) => !b.has(one) && !known.has(one))
+  return [distinct([...sides[0], ...only(far, near)]), distinct([...sides[1], ...only(near, far)])]
 }
 
 function largestSplit({ system, members, events }: Incident): Sides | null {

@@ -7,8 +7,12 @@ interface Found {
   readonly others: string
   readonly otherCount: number
   readonly hearsay: string
+  readonly allOthers: string
+  readonly lostWith: string
+  readonly causes: readonly string[]
+  readonly outcome?: 'silent' | 'running' | 'refuted' | 'back' | 'restarted'
   readonly isConfirmed?: boolean
-  readonly usesUdp: boolean
+  readonly isRepeated?: boolean
   readonly durationMs?: number
   readonly failures?: number
   readonly periodMs?: number
@@ -19,7 +23,48 @@ type Wording = (found: Found) => readonly [title: string, hypothesis: string]
 
 const MAX_NAMES = 4
 
+/** Each completes "It may have". */
+const CAUSES: Readonly<Record<string, string>> = {
+  crash: 'crashed or been stopped',
+  restart: 'restarted',
+  pause: 'been paused or slow',
+  'cut-off': 'been cut off in one or both directions',
+  'one-way': 'been able to send but not to receive',
+  'packet-loss': 'lost packets for a while',
+}
+
+const sentences = (all: readonly (string | false | undefined)[]): string => all.filter(Boolean).join(' ')
+
+function mayHave(causes: readonly string[], who = 'It'): string {
+  const phrases = causes.flatMap((cause) => CAUSES[cause] ?? [])
+  return `${who} may have ${[phrases.slice(0, -1).join(', '), phrases.at(-1)].filter(Boolean).join(', or ')}.`
+}
+
 export const enLogFindings = ({ number, roughly, longDuration, list, plural }: Format) => {
+  function outage(found: Found): string {
+    const { others, otherCount, hearsay, allOthers, lostWith, causes, durationMs, isRepeated } = found
+    const after = durationMs
+      ? ` ${roughly(durationMs)} after the ${isRepeated ? 'last outage began' : 'first accusation'}`
+      : ''
+    const outcomes = {
+      silent: `The logs show no recovery${isRepeated ? ' from its last outage' : ''}.`,
+      running: 'Its own log goes on, so it was still running.',
+      refuted: `It refutes the ${isRepeated ? 'last ' : ''}accusation${durationMs ? ` ${roughly(durationMs)} after it was first made` : ''}, and no line marks it as failed.`,
+      back: `It is back${after}.`,
+      restarted: 'It restarted at that time, and no line announces a shutdown.',
+    }
+    return sentences([
+      isRepeated && 'It recovers and is accused again.',
+      outcomes[found.outcome ?? 'silent'],
+      found.outcome === 'restarted' ? 'It may have crashed, or been restarted on purpose.' : mayHave(causes),
+      lostWith && `The same observers lost ${lostWith} then, so there may be a partition.`,
+      otherCount > 0 && `Accused by ${others}.`,
+      otherCount < 2 && found.isConfirmed && 'The logs say that other members agreed.',
+      hearsay && `${hearsay} may only have heard of the failure from another member.`,
+      causes.includes('others') &&
+        `The fault may also be on the side of ${others || allOthers || 'its accuser'}.`,
+    ])
+  }
   const kinds = {
     split: ({ who, others }) => [
       'The cluster splits into groups',
@@ -33,13 +78,13 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
       `The name or address of ${who} is in dispute`,
       'Two processes may share a name, or a restarted one may have taken over an address that the others still remember.',
     ],
-    'udp-blocked': ({ who, others }) => [
-      `TCP works but UDP does not at ${who}`,
-      `A firewall or a port mapping may drop UDP between it and ${others}. Check that the gossip port is open for both protocols.`,
+    'udp-blocked': ({ who, others, otherCount }) => [
+      `TCP works but UDP does not ${otherCount > 1 ? `at ${who}` : `between ${who} and ${others}`}`,
+      `A firewall or a port mapping may drop UDP between ${who} and ${others}. Check that the gossip port is open for both protocols.`,
     ],
-    'tcp-blocked': ({ who, others }) => [
-      `TCP fails at ${who}, but no member does`,
-      `A firewall may block TCP between it and ${others} while UDP probes get through. Check that the gossip port is open for both protocols.`,
+    'tcp-blocked': ({ who, others, otherCount }) => [
+      `TCP fails ${otherCount > 1 ? `at ${who}` : `between ${who} and ${others}`}, but no member does`,
+      `A firewall may block TCP between ${who} and ${others} while UDP probes get through. Check that the gossip port is open for both protocols.`,
     ],
     'cannot-send': ({ who }) => [
       `${who} cannot send packets`,
@@ -53,27 +98,46 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
       `${who} falls behind with its messages`,
       'It may be short of CPU, or be receiving a burst of gossip. Its late replies can get it suspected.',
     ],
-    'accuses-many': ({ who, others }) => [
+    'accuses-many': ({ who, others, causes, isConfirmed }) => [
       `${who} accuses several members`,
-      `No other log blames ${others} on its own evidence, so ${who} may be the one that is cut off or slow.`,
+      sentences([
+        `These logs have no other accuser of ${others}${isConfirmed ? `, and several members accuse ${who}` : ''}.`,
+        mayHave(causes, who),
+        causes.includes('others') && 'The fault may also be with the members that it accuses.',
+      ]),
     ],
-    'accused-by-many': ({ who, others, otherCount, hearsay, isConfirmed, durationMs }) => [
-      `${who} is ${otherCount > 1 || isConfirmed ? 'accused' : 'held to be down'} by several members`,
-      (durationMs === undefined
-        ? 'It may have crashed or been cut off: the logs show no recovery.'
-        : `It may have been paused, restarted or cut off: it is back ${roughly(durationMs)} after the first accusation.`) +
-        (otherCount > 0 ? ` Accused by ${others}.` : '') +
-        (otherCount < 2 && isConfirmed ? ' The logs say that other members agreed.' : '') +
-        (hearsay && ` ${hearsay} may only have heard of the failure from another member.`),
+    'accused-by-many': (found) => [
+      `${found.who} is ${found.otherCount > 1 || found.isConfirmed ? 'accused' : 'held to be down'} by several members`,
+      outage(found),
     ],
-    flapping: ({ who, others, failures = 0, periodMs, usesUdp }) => [
+    accused: (found) => [
+      found.hearsay ? `${found.who} is held to be down by ${found.hearsay}` : `${found.who} is accused`,
+      outage(found),
+    ],
+    flapping: ({ who, others, causes, failures = 0, periodMs }) => [
       periodMs ? `${who} fails about every ${roughly(periodMs)}` : `${who} fails and comes back`,
-      `${others} sees it fail ${number(failures)} times. ${usesUdp ? 'It may be reachable in one direction or over TCP only, so that each reconnect revives it' : 'Its connection may be unstable'}, or it may pause repeatedly.`,
+      `${others} sees it fail ${number(failures)} times. ${mayHave(causes)} The fault may also be with ${others}.`,
+    ],
+    'cluster-down': ({ who }) => [
+      `The cluster is down for ${who}`,
+      `No line names a failed member. ${who} may have been cut off from most masters, or masters may have failed. The log of another master would tell.`,
+    ],
+    planned: ({ who }) => [
+      `Planned departure of ${who}`,
+      'The logs show an announced shutdown, a leave or a removal. Lines that mark a member as down at that time are part of it.',
     ],
   } satisfies Record<string, Wording>
   return {
     logFindings: {
       kinds: kinds as Readonly<Record<keyof typeof kinds, Wording>>,
+      sentences,
+      logsNeeded: (members: string, kind: string) =>
+        kind.endsWith('-blocked')
+          ? `The full log of ${members}, or of a third member, would tell at which end.`
+          : `These lines cannot tell the causes apart. The full log of ${members} would: a member that is down or paused writes nothing, and one that is cut off reports losing the others.`,
+      systemLog: (member: string) =>
+        `These lines cannot tell a pause from a network fault. The system log of ${member} may.`,
+      mayBeMerged: (files: string) => `This holds only if ${files} is the log of a single host.`,
       names: (names: readonly string[]) =>
         list(
           names.length > MAX_NAMES + 1

@@ -40,6 +40,7 @@ const events = {
     (subject ?? observer) === observer
       ? `${observer} shuts down`
       : `${observer} learns that ${subject} shut down`,
+  'cluster-down': ({ observer }) => `${observer} reports that the cluster is down`,
 } satisfies Record<string, (parts: EventParts) => string>
 
 const beliefs = {

@@ -4,11 +4,49 @@ import type { Format } from '../format.ts'
 
 const MAX_NAMES = 4
 
-export const zhLogFindings = ({
-  number,
-  roughly,
-  longDuration,
-}: Format): ReturnType<typeof enLogFindings> => ({
+/** Each completes "它可能". */
+const CAUSES: Readonly<Record<string, string>> = {
+  crash: '已崩溃或被停止',
+  restart: '重启过',
+  pause: '曾暂停或变慢',
+  'cut-off': '被单向或双向隔离',
+  'one-way': '只能发送而无法接收',
+  'packet-loss': '一度丢包',
+}
+
+type Messages = ReturnType<typeof enLogFindings>
+type Found = Parameters<Messages['logFindings']['kinds']['accused']>[0]
+
+const sentences = (all: readonly (string | false | undefined)[]): string => all.filter(Boolean).join('')
+
+const mayHave = (causes: readonly string[]): string =>
+  `可能${causes.flatMap((cause) => CAUSES[cause] ?? []).join('，也可能')}。`
+
+function outage(found: Found, roughly: Format['roughly']): string {
+  const { others, otherCount, hearsay, allOthers, lostWith, causes, durationMs, isRepeated } = found
+  const after = durationMs
+    ? `在${isRepeated ? '最后一次中断开始' : '首次被怀疑'} ${roughly(durationMs)} 后`
+    : '随后'
+  const outcomes = {
+    silent: `日志中没有它${isRepeated ? '从最后一次中断中' : ''}恢复的记录。`,
+    running: '它自己的日志仍在继续，所以它还在运行。',
+    refuted: `它${after}反驳了怀疑，也没有日志把它标记为失效。`,
+    back: `它${after}恢复。`,
+    restarted: '它在那时重启过，但没有日志宣告关闭。',
+  }
+  return sentences([
+    isRepeated && '它恢复后再次被怀疑。',
+    outcomes[found.outcome ?? 'silent'],
+    found.outcome === 'restarted' ? '它可能崩溃过，也可能是被有意重启的。' : `它${mayHave(causes)}`,
+    lostWith && `同样的观察者在那时也失去了 ${lostWith}，所以可能发生了网络分区。`,
+    otherCount > 0 && `怀疑它的有 ${others}。`,
+    otherCount < 2 && found.isConfirmed && '日志表明其他成员也这样认为。',
+    hearsay && `${hearsay} 可能只是从其他成员那里得知它失效。`,
+    causes.includes('others') && `问题也可能出在${allOthers ? ` ${others || allOthers} ` : '怀疑者'}一侧。`,
+  ])
+}
+
+export const zhLogFindings = ({ number, roughly, longDuration }: Format): Messages => ({
   logFindings: {
     kinds: {
       split: ({ who, others }) => [
@@ -23,13 +61,13 @@ export const zhLogFindings = ({
         `${who} 的名称或地址有冲突`,
         '可能有两个进程同名，也可能是重启后的进程占用了其他成员仍记着的地址。',
       ],
-      'udp-blocked': ({ who, others }) => [
-        `${who} 的 TCP 正常，UDP 不通`,
-        `防火墙或端口映射可能丢弃了它与 ${others} 之间的 UDP 包。请确认 gossip 端口对两种协议都开放。`,
+      'udp-blocked': ({ who, others, otherCount }) => [
+        `${who} ${otherCount > 1 ? '的' : `与 ${others} 之间`} TCP 正常，UDP 不通`,
+        `防火墙或端口映射可能丢弃了 ${who} 与 ${others} 之间的 UDP 包。请确认 gossip 端口对两种协议都开放。`,
       ],
-      'tcp-blocked': ({ who, others }) => [
-        `${who} 的 TCP 连接失败，但没有成员失效`,
-        `防火墙可能拦截了它与 ${others} 之间的 TCP，而 UDP 探测仍能通过。请确认 gossip 端口对两种协议都开放。`,
+      'tcp-blocked': ({ who, others, otherCount }) => [
+        `${who} ${otherCount > 1 ? '的' : `与 ${others} 之间的`} TCP 连接失败，但没有成员失效`,
+        `防火墙可能拦截了 ${who} 与 ${others} 之间的 TCP，而 UDP 探测仍能通过。请确认 gossip 端口对两种协议都开放。`,
       ],
       'cannot-send': ({ who }) => [
         `${who} 无法发送数据包`,
@@ -43,24 +81,44 @@ export const zhLogFindings = ({
         `${who} 来不及处理消息`,
         '它可能 CPU 不足，或者突然收到了大量 gossip 消息。回复太迟会使它被怀疑。',
       ],
-      'accuses-many': ({ who, others }) => [
+      'accuses-many': ({ who, others, causes, isConfirmed }) => [
         `${who} 怀疑多个成员`,
-        `其他日志都没有凭自己的探测怀疑 ${others}，所以被隔离或变慢的可能是 ${who} 自己。`,
+        sentences([
+          `这些日志中没有其他成员怀疑 ${others}${isConfirmed ? `，而有多个成员怀疑 ${who}` : ''}。`,
+          `${who} ${mayHave(causes)}`,
+          causes.includes('others') && '问题也可能出在被它怀疑的成员。',
+        ]),
       ],
-      'accused-by-many': ({ who, others, otherCount, hearsay, isConfirmed, durationMs }) => [
-        otherCount > 1 || isConfirmed ? `${who} 被多个成员怀疑` : `多个成员认为 ${who} 已下线`,
-        (durationMs === undefined
-          ? '它可能已崩溃或被隔离：日志中没有它恢复的记录。'
-          : `它可能曾暂停、重启或被隔离：首次被怀疑 ${roughly(durationMs)} 后恢复。`) +
-          (otherCount > 0 ? `怀疑它的有 ${others}。` : '') +
-          (otherCount < 2 && isConfirmed ? '日志表明其他成员也这样认为。' : '') +
-          (hearsay && `${hearsay} 可能只是从其他成员那里得知它失效。`),
+      'accused-by-many': (found) => [
+        found.otherCount > 1 || found.isConfirmed
+          ? `${found.who} 被多个成员怀疑`
+          : `多个成员认为 ${found.who} 已下线`,
+        outage(found, roughly),
       ],
-      flapping: ({ who, others, failures = 0, periodMs, usesUdp }) => [
+      accused: (found) => [
+        found.hearsay ? `${found.hearsay} 认为 ${found.who} 已下线` : `${found.who} 被怀疑`,
+        outage(found, roughly),
+      ],
+      flapping: ({ who, others, causes, failures = 0, periodMs }) => [
         periodMs ? `${who} 大约每 ${roughly(periodMs)} 失效一次` : `${who} 反复失效又恢复`,
-        `${others} 看到它失效了 ${number(failures)} 次。${usesUdp ? '它可能只能单向连通或只通 TCP，每次重连都让它恢复' : '它的连接可能不稳定'}；也可能在反复暂停。`,
+        `${others} 看到它失效了 ${number(failures)} 次。它${mayHave(causes)}问题也可能出在 ${others}。`,
+      ],
+      'cluster-down': ({ who }) => [
+        `${who} 报告集群不可用`,
+        `没有日志指出哪个成员失效。${who} 可能与多数主节点隔离，也可能有主节点失效。另一个主节点的日志可以区分这两种情况。`,
+      ],
+      planned: ({ who }) => [
+        `${who} 按计划离开`,
+        '日志显示这是事先宣告的关闭、离开或移除。那时把成员标记为下线的日志属于这一操作。',
       ],
     },
+    sentences,
+    logsNeeded: (members, kind) =>
+      kind.endsWith('-blocked')
+        ? `${members} 或第三个成员的完整日志可以说明问题在哪一端。`
+        : `仅凭这些日志无法区分。请查看 ${members} 的完整日志：已停止或暂停的成员不写日志，被隔离的成员则会报告失去其他成员。`,
+    systemLog: (member) => `仅凭这些日志无法区分暂停和网络故障，${member} 的系统日志或许可以。`,
+    mayBeMerged: (files) => `只有当 ${files} 是单台主机的日志时，这一推断才成立。`,
     names: (names) =>
       names.length > MAX_NAMES + 1
         ? `${names.slice(0, MAX_NAMES).join('、')} 等 ${number(names.length)} 个成员`

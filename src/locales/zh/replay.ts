@@ -33,6 +33,7 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
       (subject ?? observer) === observer ? `${observer} 启动` : `${observer} 得知 ${subject} 启动`,
     stopped: ({ observer, subject }) =>
       (subject ?? observer) === observer ? `${observer} 关闭` : `${observer} 得知 ${subject} 已关闭`,
+    'cluster-down': ({ observer }) => `${observer} 报告集群不可用`,
   },
   beliefs: {
     live: '存活',

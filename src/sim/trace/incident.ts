@@ -47,6 +47,8 @@ export const LOGGED_SIGNALS = [
   'started',
   /** `subject`, or else the observer, shut down. */
   'stopped',
+  /** The observer's Redis Cluster stopped serving: a master has failed, or the observer is in a minority. */
+  'cluster-down',
 ] as const
 export type LoggedSignal = (typeof LOGGED_SIGNALS)[number]
 

@@ -28,7 +28,9 @@ test('prints the summary, and each finding with its lines', async () => {
 
 test('a flap is not blamed on UDP in a system that uses none', async () => {
   const stdin = [0, 1, 2].map((minute) => `INFO  14:1${minute}:00,000 InetAddress /a is now DOWN`).join('\n')
-  expect((await cli('logs -', { stdin })).stdout).toContain('3 times. Its connection may be unstable')
+  expect((await cli('logs -', { stdin })).stdout).toContain(
+    '3 times. It may have been cut off in one or both directions',
+  )
 })
 
 test('applies --pool, --writer and --offset', async () => {

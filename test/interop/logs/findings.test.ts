@@ -38,18 +38,27 @@ test.each([
     'akka-classic-wrapped',
     ['accuses-many akka.tcp://shop@birch:2552 / akka.tcp://shop@cedar:2552,akka.tcp://shop@elm:2552'],
   ],
-  ['cassandra-pause', ['paused a.log /']],
+  [
+    'cassandra-pause',
+    ['paused a.log /', 'accused 192.0.2.52:7000 / a.log', 'accused 192.0.2.53:7000 / a.log'],
+  ],
   ['consul-compose-half-cut', ['accuses-many agent_3 (686724df7084) / agent_1 (67f4af358a5f),fb3d80f252c7']],
   ['consul-json-kubectl', ['accused-by-many consul-server-2 / consul-server-0,consul-server-1']],
   ['consul-old-restart', ['flapping birch / a.log']],
-  ['consul-udp-blocked', ['udp-blocked a.log / alder,birch,cedar']],
-  ['pekko-logback-starved', ['paused pekko://shop@192.0.2.63:17355 /']],
+  ['consul-udp-blocked', ['udp-blocked a.log / alder,birch,cedar', 'accused a.log / fir']],
+  [
+    'pekko-logback-starved',
+    [
+      'paused pekko://shop@192.0.2.63:17355 /',
+      'accused pekko://shop@192.0.2.63:17355 / pekko://shop@192.0.2.61:17355',
+    ],
+  ],
   [
     'redis-merged-by-hand',
     [`accused-by-many ${REDIS_ID} / EAST (bd6d1cbf7d5571425684780c1eb12deacbd8728a),WEST`],
   ],
-  ['serf-interface-down', ['cannot-send a.log /']],
-  ['serf-tcp-blocked', ['tcp-blocked a.log / birch']],
+  ['serf-interface-down', ['cannot-send a.log /', 'accused alder / a.log']],
+  ['serf-tcp-blocked', ['tcp-blocked birch / a.log']],
 ])('%s suggests %s', async (name, expected) => {
   expect(await findingsIn(sample(name))).toEqual(expected)
 })
@@ -127,59 +136,142 @@ describe('findings', () => {
     expect(await findingsIn(text)).toEqual(['conflict x.y /'])
   })
 
-  test.each(
-    Object.entries({
-      'joins and a leave': serf(
+  const refutes = (from) => `memberlist: Refuting a suspect message${from ? ` (from: ${from})` : ''}`
+  const byAll = (second, message) => ['a', 'b', 'c'].map((host) => [second, host, message])
+
+  test.each([
+    [
+      'joins',
+      [],
+      [
         [0, 'a', joined('b')],
         [0, 'b', joined('a')],
-        [9, 'a', 'serf: EventMemberLeave: b 192.0.2.1'],
-      ),
-      'a rolling restart': serf(
-        ...['/x', '/y'].flatMap((name, index) => [
-          [30 * index, 'a', `InetAddress ${name} is now DOWN`],
-          [30 * index + 9, 'a', `Node ${name} has restarted, now UP`],
-          [30 * index + 10, 'a', `InetAddress ${name} is now UP`],
-        ]),
-      ),
-      "Cassandra's clean stop, seen by two": serf(
-        ...['a', 'b'].flatMap((host) => [
-          [0, host, 'InetAddress /x is now DOWN'],
-          [0.1, host, 'Node /x state jump to shutdown'],
-        ]),
-      ),
-      'a restarted member that refutes its old tags': serf(
+      ],
+    ],
+    [
+      'a restarted member that refutes its old tags',
+      [],
+      [
         [0, 'a', joined('a')],
         [1, 'a', 'memberlist: Refuting an alive message'],
-      ),
-      'a failure that a new leader logs again': serf(
+      ],
+    ],
+    [
+      'a leave',
+      ['planned b: shutdown'],
+      [
+        [0, 'a', joined('b')],
+        [9, 'a', 'serf: EventMemberLeave: b 192.0.2.1'],
+      ],
+    ],
+    [
+      'an announced shutdown',
+      ['planned x: shutdown'],
+      [[0, 'x', 'serf: Shutdown without a Leave'], ...byAll(5, failed('x'))],
+    ],
+    [
+      "Cassandra's clean stop",
+      ['planned x: shutdown'],
+      [...byAll(0, 'InetAddress /x is now DOWN'), ...byAll(0.1, 'Node /x state jump to shutdown')],
+    ],
+    [
+      'a decommission',
+      ['planned x: shutdown'],
+      [
+        [0, 'a', 'Removing tokens [-91, 7] for /x'],
+        [300, 'a', 'InetAddress /x is now DOWN'],
+      ],
+    ],
+    [
+      'a crash soon after a planned restart',
+      ['accused-by-many x: crash pause cut-off', 'planned x: shutdown'],
+      [[0, 'a', 'serf: EventMemberLeave: x 192.0.2.1'], [5, 'a', joined('x')], ...byAll(40, suspect('x'))],
+    ],
+    [
+      'the forced removal of a failed member',
+      ['accused-by-many x: crash pause cut-off'],
+      [...byAll(0, suspect('x')), [60, 'a', 'serf: EventMemberLeave (forced): x 192.0.2.1']],
+    ],
+    [
+      'an unannounced restart',
+      ['accused x: restart'],
+      [
+        [0, 'a', 'InetAddress /x is now DOWN'],
+        [9, 'a', 'Node /x has restarted, now UP'],
+      ],
+    ],
+    [
+      'a failure that a new leader logs again',
+      ['accused b: crash pause cut-off others'],
+      [
         [0, 'a', failed('b')],
         [40, 'a', "consul: member 'b' failed, marking health critical"],
-      ),
-      'one lost probe': serf(
+      ],
+    ],
+    [
+      'one lost probe',
+      ['accused b: pause packet-loss others'],
+      [
         [0, 'a', suspect('b')],
-        [1, 'b', 'memberlist: Refuting a suspect message (from: a)'],
-      ),
-      'suspicions hours apart': serf(
+        [1, 'b', refutes('a')],
+      ],
+    ],
+    ['a refutation alone', ['accused b: pause packet-loss restart others'], [[1, 'b', refutes()]]],
+    [
+      'a crash after a refuted suspicion',
+      ['accused-by-many x: crash pause cut-off'],
+      [[0, 'a', suspect('x')], [1, 'x', refutes('a')], ...byAll(30, suspect('x'))],
+    ],
+    [
+      'an accused member whose log goes on',
+      ['accused-by-many x: cut-off pause'],
+      [...byAll(0, suspect('x')), [3, 'x', suspect('a')]],
+    ],
+    [
+      'suspicions hours apart',
+      ['accused b: crash pause cut-off others', 'accused c: crash pause cut-off others'],
+      [
         [0, 'a', suspect('b')],
         [9000, 'a', suspect('c')],
-        [20_000, 'c', suspect('b')],
-      ),
-      'an announced shutdown': serf(
-        [0, 'x', 'serf: Shutdown without a Leave'],
-        [5, 'a', failed('x')],
-        [5, 'b', failed('x')],
-      ),
-      'TCP errors towards a dead member': serf(
+      ],
+    ],
+    [
+      'one log that accuses two',
+      ['accuses-many a: cut-off pause others'],
+      [
+        [0, 'a', suspect('b')],
+        [1, 'a', suspect('c')],
+      ],
+    ],
+    [
+      'TCP errors towards a dead member',
+      ['accused x: crash pause cut-off others'],
+      [
         [0, 'a', suspect('x')],
         ...[1, 31].map((second) => [
           second,
           'a',
           'memberlist: Push/Pull with x failed: dial tcp: i/o timeout',
         ]),
-      ),
-    }),
-  )('none for %s', async (_, text) => {
-    expect(await findingsIn(text)).toEqual([])
+      ],
+    ],
+    ["a Redis minority's log", ['cluster-down a: cut-off others'], [[0, 'a', 'Cluster state changed: fail']]],
+  ])('and their causes for %s', async (_, expected, rows) => {
+    const { incident } = await incidentOf(serf(...rows))
+    const found = findingsOf(incident).map(
+      ({ kind, members, causes }) => `${kind} ${incident.members[members[0]].name}: ${causes.join(' ')}`,
+    )
+    expect(found).toEqual(expected)
+  })
+
+  test('a file that repeats a verdict merges several hosts, and is not blamed', async () => {
+    const text = ['x', 'y', 'x', 'y'].map(
+      (name, second) => `INFO 12:00:0${second} InetAddress /${name} is now DOWN`,
+    )
+    expect(await findingsIn(text.join('\n'))).toEqual([
+      'accused-by-many x / a.log',
+      'accused-by-many y / a.log',
+    ])
   })
 })
 
@@ -341,7 +433,27 @@ describe('a scenario has the system, size and fault of its finding', () => {
     [
       'a pause',
       sample('cassandra-pause'),
-      { protocol: 'phi', params: { form: 'cassandra' }, actions: [{ kind: 'freeze', forTicks: 217 }] },
+      { protocol: 'phi', params: { form: 'cassandra' }, actions: [{ kind: 'freeze', forTicks: 2170 }] },
+    ],
+    ['a crash', serf([0, 'a', suspect('x')]), { actions: [{ kind: 'kill', node: 0 }] }],
+    [
+      'a leave',
+      serf([0, 'a', 'serf: EventMemberLeave: x 192.0.2.1']),
+      { actions: [{ kind: 'leave', node: 0 }] },
+    ],
+    [
+      'a restart',
+      serf([0, 'a', failed('x')], [9, 'x', joined('x')]),
+      { actions: [{ kind: 'kill' }, { kind: 'restart' }] },
+    ],
+    [
+      'a member that does not receive',
+      serf(
+        [0, 'x', suspect('a')],
+        [1, 'x', suspect('b')],
+        [2, 'b', 'memberlist: Refuting a suspect message (from: x)'],
+      ),
+      { actions: [{ kind: 'loss', to: '2', percent: 100 }] },
     ],
     ['an outage', sample('valkey-logfmt'), { protocol: 'redis', nodes: 4, actions: [{ kind: 'freeze' }] }],
     ['a conflict', sample('loki-logfmt'), { protocol: 'swim', actions: [{ kind: 'conflict' }] }],

@@ -330,14 +330,21 @@ describe('the writer', () => {
     expect(await observers(text)).toEqual([ID('a'), ID('b')])
   })
 
-  test("of an Akka line that names none is not guessed between two nodes' lines", async () => {
+  test('is not taken from the previous line where agents are merged by time', async () => {
+    const start = (name) =>
+      `2025/04/08 14:10:01 [INFO] agent: Serf agent starting\n2025/04/08 14:10:01 [INFO] serf: EventMemberJoin: ${name} 192.0.2.1\n`
+    expect(await observers(`${start('a')}${start('b')}${GO}`)).toEqual(['a', 'b', null])
+    expect(await observers(`${start('a')}${GO}\n${start('b')}${GO}`)).toEqual(['a', 'a', 'b', 'b'])
+  })
+
+  test('of an Akka line that names none is not guessed in a log of several nodes', async () => {
     const up = (node) =>
       `12:00:00 Cluster Node [akka://s@${node}:1] - Leader is moving node [akka://s@x:1] to [Up]\n`
     const sbr = (source) => `12:00:00 ${source} SBR is downing [akka://s@x:1]\n`
     const text = up('a') + sbr('') + up('a') + sbr('') + sbr('[akka://s@c:1/system/cluster]') + up('b')
     const { events } = await logsOf(text)
     expect(events.filter(({ kind }) => kind === 'accused').map(({ observer }) => observer)).toEqual([
-      'akka://s@a:1',
+      null,
       null,
       'akka://s@c:1',
     ])

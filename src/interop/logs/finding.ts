@@ -1,0 +1,70 @@
+/** A finding says what the logs show, and lists every cause that fits. */
+
+/** Causes before symptoms, which is the order in which they are reported. */
+export const FINDING_KINDS = [
+  'split',
+  'paused',
+  'conflict',
+  'udp-blocked',
+  'tcp-blocked',
+  'cannot-send',
+  'rejected',
+  'overloaded',
+  'accuses-many',
+  'accused-by-many',
+  'flapping',
+  'accused',
+  'cluster-down',
+  'planned',
+] as const
+export type FindingKind = (typeof FINDING_KINDS)[number]
+
+export type Cause =
+  /** The member's process ended, or was stopped without a word in these logs. */
+  | 'crash'
+  | 'restart'
+  /** It left, shut down or was removed on purpose. */
+  | 'shutdown'
+  /** It was paused or too slow. */
+  | 'pause'
+  /** In one direction or both. */
+  | 'cut-off'
+  /** It could send but not receive. */
+  | 'one-way'
+  | 'packet-loss'
+  | 'partition'
+  /** The fault is with `others`: its only accuser, or the members that only it accuses. */
+  | 'others'
+  | 'udp-blocked'
+  | 'tcp-blocked'
+  | 'conflict'
+  | 'rejected'
+
+export interface Finding {
+  readonly kind: FindingKind
+  /** The member that it is about, one side of a split, or all that left on purpose. */
+  readonly members: readonly number[]
+  /** Its accusers, the members that it accuses or cannot reach, or the other side. */
+  readonly others: readonly number[]
+  /** The causes that the evidence allows, the best fit first. */
+  readonly causes: readonly [Cause, ...Cause[]]
+  /** The members whose logs would tell the causes apart. */
+  readonly logsNeeded?: readonly number[]
+  /** The members that the same observers lost at the same time. */
+  readonly lostWith?: readonly number[]
+  /** The accusers whose lines may only repeat another member's verdict, as Serf's events do. */
+  readonly hearsay?: readonly number[]
+  /** A line says that further members, which it does not name, agreed. */
+  readonly isConfirmed?: boolean
+  /** What became of an accused member. `refuted` means before anyone declared it dead, and `running` that only its own log goes on. */
+  readonly outcome?: 'silent' | 'running' | 'refuted' | 'back' | 'restarted'
+  /** It had recovered before, and was accused again. */
+  readonly isRepeated?: boolean
+  /** Indexes into the incident's events, in order. */
+  readonly evidence: readonly number[]
+  /** How long the pause or the last outage lasted; absent if the logs show no end. */
+  readonly durationMs?: number
+  /** For a flap: how often the member failed, and the time between failures if that is regular. */
+  readonly failures?: number
+  readonly periodMs?: number
+}
