@@ -38,6 +38,8 @@ const CLOCK = new RegExp(
 /** How a date can be written. Each must end where the clock begins. */
 const DATES = [
   /(?<year>\d{4})[-/.](?<month>\d\d)[-/.](?<day>\d\d)[T _-]{1,3}$/,
+  // A spreadsheet may put the day first, which shows only from the 13th on.
+  /(?<day>1[3-9]|2\d|3[01])\/(?<month>\d\d?)\/(?<year>\d{4}) $/,
   // Akka's own logger puts the month first.
   /(?<month>\d\d?)\/(?<day>\d\d?)\/(?<year>\d{4}) $/,
   // With dots, the day comes first.

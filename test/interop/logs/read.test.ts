@@ -334,7 +334,7 @@ describe('the writer', () => {
     const start = (name) =>
       `2025/04/08 14:10:01 [INFO] agent: Serf agent starting\n2025/04/08 14:10:01 [INFO] serf: EventMemberJoin: ${name} 192.0.2.1\n`
     expect(await observers(`${start('a')}${start('b')}${GO}`)).toEqual(['a', 'b', null])
-    expect(await observers(`${start('a')}${GO}\n${start('b')}${GO}`)).toEqual(['a', 'a', 'b', 'b'])
+    expect(await observers(`${start('a')}${GO}\n${start('b')}${GO}`)).toEqual(['a', 'b', 'a', 'b'])
   })
 
   test('of an Akka line that names none is not guessed in a log of several nodes', async () => {

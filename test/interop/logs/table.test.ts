@@ -41,3 +41,8 @@ test.each(['web"1', 'web"a"', 'web"a"-1'])('the name %s is not cut at its quote'
   for (const text of [line, `message\n"${line.replaceAll('"', '""')}"`, JSON.stringify({ log: line })])
     expect(beliefsIn(await logsOf(text))[0].subject).toBe(name)
 })
+
+test('a date with slashes has its day first if it cannot be a month', async () => {
+  const [{ time }] = beliefsIn(await logsOf(`time;message\n16/05/2025 11:20:02;${SUSPECT}`))
+  expect(time).toBe('2025-05-16T11:20:02.000Z')
+})
