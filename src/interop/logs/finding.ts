@@ -56,8 +56,11 @@ export interface Finding {
   readonly hearsay?: readonly number[]
   /** A line says that further members, which it does not name, agreed. */
   readonly isConfirmed?: boolean
-  /** What became of an accused member. `refuted` means before anyone declared it dead, and `running` that only its own log goes on. */
-  readonly outcome?: 'silent' | 'running' | 'refuted' | 'back' | 'restarted'
+  /**
+   * What became of an accused member. `suspected` and `refuted` mean that nobody declared it dead, and `running` that
+   * only its own log goes on.
+   */
+  readonly outcome?: 'silent' | 'suspected' | 'running' | 'refuted' | 'back' | 'restarted'
   /** It had recovered before, and was accused again. */
   readonly isRepeated?: boolean
   /** Indexes into the incident's events, in order. */

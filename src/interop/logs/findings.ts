@@ -28,8 +28,8 @@ const MAX_PER_KIND = 5
 
 export function findingsOf(incident: Incident): Finding[] {
   const accusations = accusationsOf(incident)
-  const { split, unexplained } = findSplit(incident, accusations)
-  const outages = outageFindings(incident, unexplained)
+  const split = findSplit(incident, accusations)
+  const outages = outageFindings(incident, accusations, new Set(split?.evidence))
   const accusers = new Set(outages.flatMap(({ kind, members }) => (kind === 'accuses-many' ? members : [])))
   // What a member that accuses many sees says more about itself than about the others.
   const flapping = flaps(incident, accusations).filter(
@@ -63,7 +63,11 @@ function plannedDepartures(incident: Incident, accusations: readonly Accusation[
   const planned = departuresOf(incident).filter((departure) => {
     const own = against.get(memberOf(departure)) ?? []
     const last = own[indexFrom(own, departure.timeMs) - 1]
-    return !last || firstBetween(returns.get(memberOf(departure)), last.timeMs, departure.timeMs)
+    if (last === undefined) return true
+    // memberlist does not log the end of a suspicion.
+    const isOver =
+      incident.events[last.event]?.kind !== 'dead' && departure.timeMs - last.timeMs > EPISODE_GAP_MS
+    return isOver || firstBetween(returns.get(memberOf(departure)), last.timeMs, departure.timeMs)
   })
   if (planned.length === 0) return []
   const members = distinct(planned.map(memberOf))

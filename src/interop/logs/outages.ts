@@ -48,6 +48,7 @@ interface Outage {
   /** The first accusation after any earlier recovery. */
   readonly sinceMs: number
   readonly outcome: NonNullable<Finding['outcome']>
+  readonly isDeclared: boolean
   /** The event that ends it. */
   readonly end?: Indexed
 }
@@ -66,7 +67,12 @@ interface History {
 const isStart = ({ kind, observer, subject }: LoggedEvent): boolean =>
   kind === 'started' || (kind === 'live' && subject === observer)
 
-export function outageFindings(incident: Incident, accusations: readonly Accusation[]): Finding[] {
+/** `acrossSplit` has the events that a split explains. */
+export function outageFindings(
+  incident: Incident,
+  accusations: readonly Accusation[],
+  acrossSplit: ReadonlySet<number>,
+): Finding[] {
   const historyOf = histories(incident)
   const outages = [...groupBy(accusations, ({ subject }) => subject)]
     .flatMap(([member, own]) => episodesOf(own).map((one) => outageOf(one, historyOf(member))))
@@ -80,9 +86,20 @@ export function outageFindings(incident: Incident, accusations: readonly Accusat
           firstMs <= toMs + TOGETHER_MS && (end?.timeMs ?? Infinity) >= fromMs - TOGETHER_MS,
       )
 
-  const explained = new Set<Outage>()
+  const losses = outages.map(({ firstMs }) => ({ timeMs: firstMs }))
+  function outagesWith(one: Outage): Outage[] {
+    const from = indexFrom(losses, one.firstMs - TOGETHER_MS)
+    const to = Math.min(from + MAX_LOST_WITH, indexFrom(losses, one.firstMs + TOGETHER_MS))
+    return outages.slice(from, to).filter((other) => isLostWith(one, other))
+  }
+
+  // When a split heals, its verdicts echo on both sides. But a member that stays away may have failed since.
+  const isOfSplit = ({ accusations: own, outcome }: Outage): boolean =>
+    (outcome === 'silent' ? own.slice(-1) : own).some(({ event }) => acrossSplit.has(event))
+  const explained = new Set(outages.filter(isOfSplit))
   const findings: Finding[] = []
-  for (const [member, own] of groupBy(outages, ({ loneAccuser }) => loneAccuser)) {
+  const open = outages.filter((one) => !explained.has(one))
+  for (const [member, own] of groupBy(open, ({ loneAccuser }) => loneAccuser)) {
     if (member === undefined) continue
     const made = own.flatMap((one) => one.accusations.filter(({ accuser }) => accuser === member))
     const subjectsIn = (list: readonly Accusation[]): number[] => distinct(list.map(({ subject }) => subject))
@@ -99,34 +116,44 @@ export function outageFindings(incident: Incident, accusations: readonly Accusat
     if (others.length < 2) continue
     // If its log ends, it may have crashed afterwards, which is a finding of its own.
     if (against && against.outcome !== 'silent' && against.outcome !== 'restarted') explained.add(against)
-    findings.push(accuserFinding(member, episode, victims, against, historyOf(member)))
+    const finding = accuserFinding(member, episode, victims, against, historyOf(member))
+    const company = against
+      ? outagesWith(against).filter(({ witnesses }) => witnesses.length >= MIN_WITNESSES)
+      : []
+    const lostWith = membersOf(company)
+    findings.push(
+      lostWith.length > 0 ? { ...finding, lostWith, causes: ['partition', ...finding.causes] } : finding,
+    )
   }
 
   const rest = outages.filter((one) => !explained.has(one))
-  const isRedis = LOG_SYSTEMS[incident.system].family === 'redis'
-  const losses = outages.map((outage) => ({ outage, timeMs: outage.firstMs }))
+  const { family } = LOG_SYSTEMS[incident.system]
   for (const [member, own] of groupBy(rest, (one) => one.member)) {
     const last = own.at(-1) as Outage
     const weight = (one: Outage): number => one.believers.length + Number(one.isConfirmed)
     // That it is still away matters more than an earlier outage.
     const worst = last.end === undefined && isShared(last) ? last : (largest(own, weight) as Outage)
-    const from = indexFrom(losses, worst.firstMs - TOGETHER_MS)
-    const to = Math.min(from + MAX_LOST_WITH, indexFrom(losses, worst.firstMs + TOGETHER_MS))
-    const together = losses
-      .slice(from, to)
-      .filter(({ outage }) => isLostWith(worst, outage) && !explained.has(outage))
-    const lostWith = distinct(together.map(({ outage }) => outage.member))
+    const lostWith = membersOf(outagesWith(worst).filter((one) => !explained.has(one) || isOfSplit(one)))
     const trusted = worst.witnesses.filter((one) => {
       const own = outageDuring(one, worst.firstMs, worst.firstMs)
       return own === undefined || (own.end?.timeMs ?? Infinity) < worst.firstMs
     })
     // Redis's verdict takes a majority.
-    const isCertain = trusted.length >= MIN_WITNESSES || (isRedis && worst.isConfirmed)
-    findings.push(accusedFinding(worst, { lostWith, isCertain }, historyOf(member)))
+    const isCertain = trusted.length >= MIN_WITNESSES || (family === 'redis' && worst.isConfirmed)
+    // memberlist's accusers log nothing when a suspicion is refuted.
+    const isOpen = family === 'memberlist' && worst.outcome === 'silent' && !worst.isDeclared
+    findings.push(
+      accusedFinding(
+        isOpen ? { ...worst, outcome: 'suspected' } : worst,
+        { lostWith, isCertain },
+        historyOf(member),
+      ),
+    )
   }
   return findings
 }
 
+const membersOf = (outages: readonly Outage[]): number[] => distinct(outages.map(({ member }) => member))
 const isShared = ({ believers, isConfirmed }: Outage): boolean => believers.length > 1 || isConfirmed
 
 function isLostWith(one: Outage, other: Outage): boolean {
@@ -185,7 +212,10 @@ function outageOf(accusations: readonly Accusation[], history: History): Outage 
   // A new process is accused in the old one's place, and learns of older accusations as it joins.
   const lagMs = end?.event === since.event ? RESTART_LAG_MS : PROBE_LAG_MS
   const restart = firstBetween(starts, lastMs - lagMs, (end?.timeMs ?? lastMs) + PROBE_LAG_MS)
-  const isDeclared = firstBetween(verdicts, first.timeMs - EPISODE_GAP_MS, lastMs + EPISODE_GAP_MS)
+  const isDeclared =
+    firstBetween(verdicts, first.timeMs - EPISODE_GAP_MS, lastMs + EPISODE_GAP_MS) !== undefined
+  // No suspicion lasts that long, so a later refutation answers another one.
+  if (end && isRefutation(end) && !isDeclared && end.timeMs > lastMs + EPISODE_GAP_MS) end = undefined
   let outcome: Outage['outcome'] = 'silent'
   if (restart) outcome = 'restarted'
   else if (end) outcome = isRefutation(end) && !isDeclared ? 'refuted' : 'back'
@@ -206,6 +236,7 @@ function outageOf(accusations: readonly Accusation[], history: History): Outage 
     firstMs: first.timeMs,
     sinceMs: since.timeMs,
     outcome,
+    isDeclared,
     end: end ?? restart,
   }
 }
@@ -224,7 +255,7 @@ function accuserFinding(
 ): Finding {
   const probes = accusations.filter(({ firstHand }) => firstHand)
   const [fromMs, toMs] = [probes[0]?.timeMs ?? 0, probes.at(-1)?.timeMs ?? 0]
-  const others = distinct(victims.map((one) => one.member))
+  const others = membersOf(victims)
   // A refutation shows that the member's accusations get out, and one of its own that it receives too.
   const isHeard = victims.some(({ outcome }) => outcome === 'refuted')
   const hears = firstBetween(recoveries, fromMs, toMs - PROBE_LAG_MS)
@@ -271,7 +302,7 @@ function accusedFinding(outage: Outage, context: Context, history: History): Fin
   }
 }
 
-/** Starts from everything that silences a member, and drops what a line rules out. */
+/** Everything that silences a member, except what a line rules out. */
 function causesOf(
   outage: Outage,
   { lostWith, isCertain }: Context,
@@ -289,6 +320,7 @@ function causesOf(
   const isAwake =
     outcome !== 'refuted' && firstBetween(complaints, sinceMs - PROBE_LAG_MS, endMs - PROBE_LAG_MS)
   const process: Cause[] = outcome === 'silent' ? ['crash', 'pause'] : ['pause']
+  if (outcome === 'suspected') process.push('crash')
   const causes = isAwake ? [...network, ...process] : [...process, ...network]
   // Only its own log shows a restart, and a refutation that names no accuser may be the new process's.
   if (end && (believers.length === 0 || !firstBetween(written, firstMs))) causes.push('restart')

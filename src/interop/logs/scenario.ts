@@ -52,7 +52,8 @@ export function scenarioFor(
   const hasSuspicion = events[finding.evidence[0] ?? 0]?.kind === 'suspect'
   const silentMs = SILENT_MS[LOG_SYSTEMS[system].family](Number(roundMs), hasSuspicion)
   const loggedMs = finding.durationMs ?? DEFAULT_DURATION_MS
-  const outageMs = finding.outcome === 'refuted' ? REFUTED_ROUNDS * Number(roundMs) : loggedMs + silentMs
+  const isBrief = finding.outcome === 'refuted' || finding.outcome === 'suspected'
+  const outageMs = isBrief ? REFUTED_ROUNDS * Number(roundMs) : loggedMs + silentMs
   const forTicks = ticks(finding.kind === 'paused' ? loggedMs : outageMs)
   const isolate = { at, kind: 'partition', members: side.join(','), forTicks }
 

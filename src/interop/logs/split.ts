@@ -9,36 +9,24 @@ interface Sides {
   readonly timeMs: number
 }
 
-/** When a split heals, each side's verdicts reach the other for about this long. */
-const HEALING_MS = 15_000
-
-/** Returns the split that takes in the most members, and the accusations that it does not explain. */
-export function findSplit(
-  incident: Incident,
-  accusations: readonly Accusation[],
-): { readonly split?: Finding; readonly unexplained: readonly Accusation[] } {
+/** Returns the split that takes in the most members. */
+export function findSplit(incident: Incident, accusations: readonly Accusation[]): Finding | null {
   const split = largestSplit(incident)
-  if (split === null) return { unexplained: accusations }
+  if (split === null) return null
   const around = accusations.filter(({ timeMs }) => Math.abs(timeMs - split.timeMs) <= EPISODE_GAP_MS)
   const [members, others] = completeSides(split.sides, around)
   const [one, other] = [new Set(members), new Set(others)]
   const crosses = (from: number | null, to: number | null): boolean =>
     from !== null && to !== null && ((one.has(from) && other.has(to)) || (other.has(from) && one.has(to)))
   const crossing = around.filter(({ accuser, subject }) => crosses(accuser, subject))
-  if (crossing[0] === undefined) return { unexplained: accusations }
+  if (crossing[0] === undefined) return null
   const healed = incident.events.find(
     ({ kind, observer, subject, timeMs }) =>
       kind === 'live' && timeMs > split.timeMs && crosses(observer, subject),
   )
   const evidence = crossing.map(({ event }) => event)
-  const explained = new Set(evidence)
-  const isEcho = ({ subject, timeMs }: Accusation): boolean =>
-    (one.has(subject) || other.has(subject)) && Math.abs(timeMs - (healed?.timeMs ?? Infinity)) <= HEALING_MS
   const durationMs = healed && healed.timeMs - crossing[0].timeMs
-  return {
-    split: { kind: 'split', members, others, causes: ['partition'], evidence, durationMs },
-    unexplained: accusations.filter((accusation) => !explained.has(accusation.event) && !isEcho(accusation)),
-  }
+  return { kind: 'split', members, others, causes: ['partition'], evidence, durationMs }
 }
 
 /** Adds the members that have no verdict yet. One that exchanges accusations with only one side is on the other. */

@@ -10,7 +10,7 @@ interface Found {
   readonly allOthers: string
   readonly lostWith: string
   readonly causes: readonly string[]
-  readonly outcome?: 'silent' | 'running' | 'refuted' | 'back' | 'restarted'
+  readonly outcome?: 'silent' | 'suspected' | 'running' | 'refuted' | 'back' | 'restarted'
   readonly isConfirmed?: boolean
   readonly isRepeated?: boolean
   readonly durationMs?: number
@@ -48,6 +48,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
       : ''
     const outcomes = {
       silent: `The logs show no recovery${isRepeated ? ' from its last outage' : ''}.`,
+      suspected: 'No line marks it as failed. Only its own log would show a refutation, so it may be back.',
       running: 'Its own log goes on, so it was still running.',
       refuted: `It refutes the ${isRepeated ? 'last ' : ''}accusation${durationMs ? ` ${roughly(durationMs)} after it was first made` : ''}, and no line marks it as failed.`,
       back: `It is back${after}.`,
@@ -98,11 +99,12 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
       `${who} falls behind with its messages`,
       'It may be short of CPU, or be receiving a burst of gossip. Its late replies can get it suspected.',
     ],
-    'accuses-many': ({ who, others, causes, isConfirmed }) => [
+    'accuses-many': ({ who, others, lostWith, causes, isConfirmed }) => [
       `${who} accuses several members`,
       sentences([
         `These logs have no other accuser of ${others}${isConfirmed ? `, and several members accuse ${who}` : ''}.`,
         mayHave(causes, who),
+        lostWith && `They also lost ${lostWith} then, so there may be a partition.`,
         causes.includes('others') && 'The fault may also be with the members that it accuses.',
       ]),
     ],

@@ -29,6 +29,7 @@ function outage(found: Found, roughly: Format['roughly']): string {
     : '随后'
   const outcomes = {
     silent: `日志中没有它${isRepeated ? '从最后一次中断中' : ''}恢复的记录。`,
+    suspected: '没有日志把它标记为失效。反驳只会出现在它自己的日志里，所以它可能已经恢复。',
     running: '它自己的日志仍在继续，所以它还在运行。',
     refuted: `它${after}反驳了怀疑，也没有日志把它标记为失效。`,
     back: `它${after}恢复。`,
@@ -81,11 +82,12 @@ export const zhLogFindings = ({ number, roughly, longDuration }: Format): Messag
         `${who} 来不及处理消息`,
         '它可能 CPU 不足，或者突然收到了大量 gossip 消息。回复太迟会使它被怀疑。',
       ],
-      'accuses-many': ({ who, others, causes, isConfirmed }) => [
+      'accuses-many': ({ who, others, lostWith, causes, isConfirmed }) => [
         `${who} 怀疑多个成员`,
         sentences([
           `这些日志中没有其他成员怀疑 ${others}${isConfirmed ? `，而有多个成员怀疑 ${who}` : ''}。`,
           `${who} ${mayHave(causes)}`,
+          lostWith && `它们在那时也失去了 ${lostWith}，所以可能发生了网络分区。`,
           causes.includes('others') && '问题也可能出在被它怀疑的成员。',
         ]),
       ],

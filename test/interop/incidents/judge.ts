@@ -83,7 +83,9 @@ function isContradicted({ kind, members, others, causes, outcome }, lines, hasWr
   const verdicts = matching(`(Marking( node)?|Failed:|about) ${member}\\b`)
   const accusations = [...verdicts, ...matching(`Suspect ${member} `)]
   const lastMs = Math.max(...accusations.map(({ timeMs }) => timeMs))
-  const own = lines.filter(({ host }) => hasWriters && host === member)
+  const written = lines.filter(({ host }) => hasWriters && host === member)
+  // Only its "I'm" line ties a Redis log to the id that the others use.
+  const own = written.some(({ text }) => /I'm|\[[A-Z]+\]/.test(text)) ? written : []
   const departs = (host) =>
     matching(`MemberLeave: ${host} `).length > 0 ||
     matching('requested shutdown').some((line) => hasWriters && line.host === host)

@@ -13,6 +13,7 @@ import { scenarioOf } from '../../support/play.ts'
 import { CAUSES, type KnownIncident } from './incidents.ts'
 
 const TICKS_PER_SECOND = 20
+const FIRST_SEED = 1000
 const FAULT_S = 10
 /** How long the logs go on after the last fault begins or ends. */
 const AFTER_S = 25
@@ -126,7 +127,7 @@ const REDIS = {
 
 function simulate(system, cause, seed): KnownIncident {
   const { protocol } = system
-  const nodes = 5 + (seed % 4)
+  const nodes = 4 + (seed % 7)
   const logs = Object.fromEntries(everyone(nodes).map((member) => [hostOf(member), []]))
   const log = ({ self, tick }, lines) => {
     if (lines.length === 0) return
@@ -161,7 +162,7 @@ function simulate(system, cause, seed): KnownIncident {
   const scenario = scenarioOf({
     protocol: protocol.name,
     nodes,
-    seed,
+    seed: FIRST_SEED + seed,
     params,
     actions: actionsFor(cause, nodes, seed),
   })

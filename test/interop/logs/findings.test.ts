@@ -184,12 +184,12 @@ describe('findings', () => {
     ],
     [
       'a crash soon after a planned restart',
-      ['accused-by-many x: crash pause cut-off', 'planned x: shutdown'],
+      ['accused-by-many x: pause crash cut-off', 'planned x: shutdown'],
       [[0, 'a', 'serf: EventMemberLeave: x 192.0.2.1'], [5, 'a', joined('x')], ...byAll(40, suspect('x'))],
     ],
     [
       'the forced removal of a failed member',
-      ['accused-by-many x: crash pause cut-off'],
+      ['accused-by-many x: pause crash cut-off'],
       [...byAll(0, suspect('x')), [60, 'a', 'serf: EventMemberLeave (forced): x 192.0.2.1']],
     ],
     [
@@ -219,7 +219,7 @@ describe('findings', () => {
     ['a refutation alone', ['accused b: pause packet-loss restart others'], [[1, 'b', refutes()]]],
     [
       'a crash after a refuted suspicion',
-      ['accused-by-many x: crash pause cut-off'],
+      ['accused-by-many x: pause crash cut-off'],
       [[0, 'a', suspect('x')], [1, 'x', refutes('a')], ...byAll(30, suspect('x'))],
     ],
     [
@@ -229,7 +229,7 @@ describe('findings', () => {
     ],
     [
       'suspicions hours apart',
-      ['accused b: crash pause cut-off others', 'accused c: crash pause cut-off others'],
+      ['accused b: pause crash cut-off others', 'accused c: pause crash cut-off others'],
       [
         [0, 'a', suspect('b')],
         [9000, 'a', suspect('c')],
@@ -245,7 +245,7 @@ describe('findings', () => {
     ],
     [
       'TCP errors towards a dead member',
-      ['accused x: crash pause cut-off others'],
+      ['accused x: pause crash cut-off others'],
       [
         [0, 'a', suspect('x')],
         ...[1, 31].map((second) => [
@@ -435,7 +435,8 @@ describe('a scenario has the system, size and fault of its finding', () => {
       sample('cassandra-pause'),
       { protocol: 'phi', params: { form: 'cassandra' }, actions: [{ kind: 'freeze', forTicks: 2170 }] },
     ],
-    ['a crash', serf([0, 'a', suspect('x')]), { actions: [{ kind: 'kill', node: 0 }] }],
+    ['a crash', serf([0, 'a', failed('x')]), { actions: [{ kind: 'kill', node: 0 }] }],
+    ['a suspicion alone', serf([0, 'a', suspect('x')]), { actions: [{ kind: 'freeze', forTicks: 80 }] }],
     [
       'a leave',
       serf([0, 'a', 'serf: EventMemberLeave: x 192.0.2.1']),
