@@ -6,7 +6,7 @@ import type { Pair } from '../session/view-state.ts'
 import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../sim/core/belief.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import { describeActualState, runTimeBase } from './actual-state.ts'
-import { describeStamp, stampAges } from './stamp.ts'
+import { describeStamp, stampAges } from './presenters/stamps.ts'
 
 const shown = new WeakMap<object, readonly number[]>()
 

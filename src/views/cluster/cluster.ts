@@ -74,7 +74,11 @@ export interface Cluster {
   describe(node: number): string
   /** What is happening at the cursor, in a sentence. */
   caption(): string
+  /** While a round is stepped slowly: the part of it that the caption describes. */
+  phase?(): Phase | null
 }
+
+export type Phase = 'pick' | 'send' | 'merge' | 'reply'
 
 /**
  * Caches what follows from the beliefs alone, which the graph draws on many frames as its nodes glide. The key is

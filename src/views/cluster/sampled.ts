@@ -1,21 +1,22 @@
 /** Adapts a large cluster's round samples to the read model. They hold only the beliefs about the focus member. */
+
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RoundSample, RoundSamples } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import { ABSENT, UNKNOWN } from '../../sim/core/belief.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { describeNodeState } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { describeFocus } from '../samples/caption.ts'
-import { newestStamp, stampIndexIn } from '../samples/counts.ts'
+import { describeStamp } from '../presenters/stamps.ts'
+import { countHolders, newestStamp, sampleCounts, stampIndexIn } from '../samples/counts.ts'
 import { memberListsOf, stampIn } from '../samples/lists.ts'
-import { followedIn, followedStamp } from '../samples/spread.ts'
-import { describeStamp } from '../stamp.ts'
+import { countUpIn, followedIn, followedStamp } from '../samples/spread.ts'
 import { type Cluster, LOST_AT, type ShownMessage, type Spread } from './cluster.ts'
-import { followingGauge, simulatedParts } from './simulated.ts'
+import { describeTrouble, followingGauge, simulatedParts } from './simulated.ts'
 
 export function readSampledCluster(run: Run, t: Messages): Cluster | null {
   const { samples, frame, protocol } = run
@@ -59,8 +60,17 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
     },
     merge: null,
     describe: (node) => describeNode(run, sample, node, t),
-    caption: () => describeFocus(run, t),
+    caption: () => describeFocus(run, sample, t),
   }
+}
+
+/** Describes the sample on screen, also while the next round's messages are in flight. */
+function describeFocus({ frame, protocol }: Run, sample: RoundSample, t: Messages): string {
+  if (!detectsFailures(protocol))
+    return t.narration.informed(countHolders(sample, newestStamp(sample)), countUpIn(sample))
+  const counts = sampleCounts(sample)
+  const { node, believers, observers } = counts
+  return describeTrouble(counts, frame, null, t) ?? t.narration.listed(node, believers, observers)
 }
 
 const spreads = new WeakMap<RoundSample, { readonly key: string; readonly rounds: Int16Array }>()

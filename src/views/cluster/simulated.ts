@@ -1,4 +1,5 @@
 /** What a full trace and round samples have in common: the nodes' actual states, and the faults in force. */
+
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
@@ -6,6 +7,7 @@ import { LEFT, NOT_YET } from '../../sim/core/event.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
+import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import { createCuts, cutSides } from '../../sim/trace/queries/partitions.ts'
 import { describeActualState, nodeBadges, runTimeBase } from '../actual-state.ts'
 import { idsUpTo } from '../lists/member-lists.ts'
@@ -81,6 +83,25 @@ function networkAt(schedule: FaultSchedule, tick: number): Network {
   }
   networks.set(schedule, { tick, network })
   return network
+}
+
+/**
+ * Says that a member is down, paused or wrongly suspected, and who has detected it; null if all is well. `nextMs` is
+ * the time until the next node's timeout, if that is known.
+ */
+export function describeTrouble(
+  { node, truth, believers, detected, suspicious, observers }: DetectionCounts,
+  { reason, frozen }: Frame,
+  nextMs: number | null,
+  { narration }: Messages,
+): string | null {
+  const isDown = truth === 'down'
+  if (isDown && reason[node] === NOT_YET) return narration.notJoined(node)
+  if (isDown && reason[node] === LEFT) return narration.left(node, believers, observers)
+  const isFrozen = !isDown && frozen[node] === 1
+  if (isDown || isFrozen)
+    return narration.failed({ node, isFrozen, believers, noticed: detected, suspicious, observers, nextMs })
+  return detected > 0 ? narration.falsePositive(node, detected, observers) : null
 }
 
 /** The dial has room for at least this many rounds, and grows in these steps. */

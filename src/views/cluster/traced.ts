@@ -8,7 +8,6 @@ import { type Infection, withinRounds } from '../../sim/trace/queries/infection.
 import { describeNodeState } from '../actual-state.ts'
 import { beliefName, beliefsShown, describeCell } from '../beliefs.ts'
 import { type FollowedSpread, followedSpread } from '../follow/followed.ts'
-import { graphCaption } from '../graph/caption.tsx'
 import { changesInRound } from '../lists/changes.ts'
 import { focusMember } from '../lists/focus.ts'
 import { mergeOf } from '../lists/merge.ts'
@@ -17,6 +16,7 @@ import type { FocusEntries } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import type { Cluster, Spread } from './cluster.ts'
 import { followingGauge, simulatedParts } from './simulated.ts'
+import { graphCaption } from './traced-caption.ts'
 import { tracedMessages } from './traced-messages.ts'
 
 export function readTracedCluster(run: Run, t: Messages): Cluster {
@@ -25,7 +25,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const presenter = presenterFor(protocol)
   const lists = readMemberLists(run, t)
   // A node table has no stamps to follow, whatever a link or the protocol before it asked for.
-  const followed = presenter.follows ?? (lists.table ? null : run.viewState.get().followed)
+  const followed = lists.table ? null : (presenter.follows ?? run.viewState.get().followed)
   const following = followed && followedSpread(run, followed)
   const spread = followed && following && spreadOf(followed.member, following, trace.ticksPerRound)
   const focus = presenter.follows?.member ?? focusMember(run)
@@ -60,6 +60,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     merge,
     describe: (node) => lists.table?.describeNode(node) ?? describeNode(run, node, t),
     caption: () => graphCaption(run, t).text,
+    phase: () => graphCaption(run, t).phase,
   }
 }
 

@@ -1,4 +1,5 @@
 /** The one-click comparisons that apply to a scenario. */
+
 import { sameScenario } from '../../session/equality.ts'
 import { type Difference, NO_DIFFERENCE, twinOf } from '../../session/twin/comparison.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
@@ -6,6 +7,7 @@ import { type Parameter, type ParameterValue, valueIn } from '../../sim/core/par
 import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
+import { presenterFor } from '../presenters/registry.ts'
 
 export interface Suggestion {
   /** Selects the question that the comparison answers. */
@@ -46,7 +48,7 @@ export function suggestionsFor(scenario: Scenario, registry: Registry): readonly
     change('exchange', exchange.name, other)
   }
   if (detectsFailures(findProtocol(scenario, registry)))
-    change('protocol', 'protocol', protocol === 'swim' ? 'timestamps' : 'swim')
+    change('protocol', 'protocol', presenterFor({ name: protocol }).rival)
   if (timeout?.kind === 'number') change('timeout', timeout.name, Math.ceil(valueIn(params, timeout) / 2))
   change('loss', LOSS.name, LOSS_PERCENT)
   if (fanout?.kind === 'number') change('fanout', fanout.name, 2 * valueIn(params, fanout))

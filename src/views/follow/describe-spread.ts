@@ -1,4 +1,5 @@
 /** Describes the followed update and how far it has spread. */
+
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
@@ -6,7 +7,7 @@ import type { Followed } from '../../session/view-state.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { type Infection, type Spread, withinRounds } from '../../sim/trace/queries/infection.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { describeStamp } from '../stamp.ts'
+import { describeStamp, stampName } from '../presenters/stamps.ts'
 
 /** Names the followed stamp, or "the next one" if it has not been created yet. */
 export function describeFollowed(
@@ -17,7 +18,7 @@ export function describeFollowed(
 ): string {
   const made = next ? spread.first?.stamp : stamp
   return made === undefined
-    ? t.followed.next(nodeName(member), t.stamps[run.protocol.stamp].name)
+    ? t.followed.next(nodeName(member), stampName(run.protocol, t))
     : t.followed.heading(member, describeStamp(run.protocol, made, t))
 }
 

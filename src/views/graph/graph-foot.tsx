@@ -1,12 +1,12 @@
 /** The band at the foot of the graph: the choice of arrangement, the caption with the picture's key, and the zoom. */
-import type { MouseEvent, ReactNode } from 'react'
+import type { MouseEvent } from 'react'
 import type { Run } from '../../session/session.ts'
 import { ARRANGEMENTS } from '../../session/view-state.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import type { Cluster } from '../cluster/cluster.ts'
-import { useViewState } from '../use-run.ts'
+import { usePlayer, useViewState } from '../use-run.ts'
 import { pictureKey } from './picture-key.ts'
 import type { GraphZoom } from './use-zoom.ts'
 import { ZOOM_STEP } from './zoom-requests.ts'
@@ -15,14 +15,15 @@ interface Props {
   readonly run: Run
   readonly cluster: Cluster | null
   readonly zoom: GraphZoom
-  /** The caption. */
-  readonly children: ReactNode
 }
 
-export function GraphFoot({ run, cluster, zoom, children }: Props) {
+export function GraphFoot({ run, cluster, zoom }: Props) {
   const t = useMessages()
   const { arrange: words } = t.picture
   const arrange = useViewState(run, (viewState) => viewState.arrange)
+  // Only a step by message is announced.
+  const isAnnounced = usePlayer(run, (state) => state.lastMove === 'message')
+  const phase = cluster?.phase?.()
   const [main = '', more = ''] = cluster ? pictureKey(cluster, arrange, t) : []
   const zoomOut = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
     // This button is about to go away, so its neighbour takes the focus.
@@ -49,7 +50,11 @@ export function GraphFoot({ run, cluster, zoom, children }: Props) {
         </fieldset>
       )}
       <div className="graph-words">
-        {children}
+        <p className="graph-caption" aria-live={isAnnounced ? 'polite' : 'off'}>
+          {phase && <b>{t.narration.phases[phase]}</b>}
+          {phase && ' '}
+          <Names>{cluster?.caption() ?? t.later.loading}</Names>
+        </p>
         <p className="graph-key">
           <Names>{main}</Names>{' '}
           <span className="more">

@@ -5,7 +5,6 @@
 import './graph.css'
 import {
   type KeyboardEvent,
-  type ReactNode,
   useCallback,
   useContext,
   useEffect,
@@ -17,7 +16,6 @@ import {
 import type { Run } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { Names } from '../../ui/names.tsx'
 import { useVisible } from '../../ui/painters.ts'
 import type { ClusterReader } from '../cluster/cluster.ts'
 import { readTracedCluster } from '../cluster/traced.ts'
@@ -26,7 +24,6 @@ import { usePartitionDraft } from '../partition-draft.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
 import { nodeInDirection } from './arrow-navigation.ts'
-import { Caption } from './caption.tsx'
 import { GraphFoot } from './graph-foot.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
@@ -101,13 +98,6 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
   }
 
   const isBusy = cluster?.motion === 'playing' && size > MAX_DESCRIBED_NODES
-  const caption: ReactNode = cluster?.lists ? (
-    <Caption run={run} />
-  ) : (
-    <p className="graph-caption">
-      <Names>{cluster?.caption() ?? t.later.loading}</Names>
-    </p>
-  )
   return (
     <div className="graph-view">
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none. */}
@@ -141,9 +131,7 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
         {cutting && <PartitionLayer cutting={cutting} renderer={renderer} />}
       </div>
       {useVisible() && <div className="graph-slot" ref={offerSlot} />}
-      <GraphFoot run={run} cluster={cluster} zoom={zoom}>
-        {caption}
-      </GraphFoot>
+      <GraphFoot run={run} cluster={cluster} zoom={zoom} />
     </div>
   )
 }

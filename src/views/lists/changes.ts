@@ -6,6 +6,7 @@ import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/be
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import type { MessageRow } from './member-lists.ts'
 import { type MemberListRow, type MemberLists, readMemberLists } from './rows.ts'
 
@@ -44,8 +45,7 @@ export function changesInRound(run: Run, t: Messages, now: MemberLists): RowChan
   // A table gets its starting values in the first tick, which is no change worth showing.
   const start = Math.max(round * trace.ticksPerRound, now.table ? Math.min(1, now.frame.tick) : 0)
   const before = readMemberLists(run, t, roundStartFrame(trace, start))
-  // An incarnation only grows when its node refutes a suspicion, which is worth seeing.
-  return changesBetween(before, now, run.protocol.stamp === 'incarnation')
+  return changesBetween(before, now, presenterFor(run.protocol).marksOwnRow)
 }
 
 /** At the same stamp, a worse state overrides a better one. */

@@ -34,6 +34,8 @@ export interface MemberLists {
   readonly members: readonly number[]
   /** Whether every live entry counts down to a timeout. */
   readonly drains: boolean
+  /** Whether the rows include what a protocol records besides stamps and beliefs. A large cluster's do not. */
+  readonly hasNotes: boolean
   row(observer: number, member: number): MemberListRow
   /** `row(observer, member).left`, without the cost of the texts. */
   left(observer: number, member: number): number | null

@@ -1,4 +1,5 @@
 /** Reads a frame's member lists, in the columns of the protocol's presenter. */
+
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
@@ -7,12 +8,10 @@ import { beliefName } from '../beliefs.ts'
 import { tableLists } from '../node-tables/lists.ts'
 import { NO_TIMEOUT, type Timeout } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
+import { formatStamp } from '../presenters/stamps.ts'
 import { idsUpTo, type MemberLists, NOT_LISTED } from './member-lists.ts'
 
 export type { Headings, MemberListRow, MemberLists } from './member-lists.ts'
-
-/** A corrupted stamp can have fifteen digits. */
-const LONGEST_PLAIN = 1e7
 
 /** The member lists of a frame, by default the one that is drawn. */
 export function readMemberLists(run: Run, t: Messages, frame: Frame = run.frame): MemberLists {
@@ -22,13 +21,8 @@ export function readMemberLists(run: Run, t: Messages, frame: Frame = run.frame)
   const { nodes, stamps, beliefs } = frame
   const columns = presenter.columns(source)
   const stateText = (belief: number): string => columns.stateText?.(belief) ?? t.beliefs[beliefName(belief)]
-  const stampText = (stamp: number): string => {
-    if (stamp === ABSENT) return NOT_LISTED
-    const isTime = run.protocol.stamp === 'timestamp'
-    const number = isTime ? stamp / 1000 : stamp
-    if (Math.abs(number) >= LONGEST_PLAIN) return t.format.brief(number)
-    return isTime ? t.format.hundredths(number) : String(number)
-  }
+  const stampText = (stamp: number): string =>
+    stamp === ABSENT ? NOT_LISTED : formatStamp(run.protocol, stamp, t)
   const timeoutOf = (observer: number, member: number): Timeout =>
     (observer !== member && columns.timeout?.(observer, member)) || NO_TIMEOUT
   return {
@@ -38,6 +32,7 @@ export function readMemberLists(run: Run, t: Messages, frame: Frame = run.frame)
     headings: columns.headings,
     members: columns.members ?? idsUpTo(nodes),
     drains: columns.drains ?? false,
+    hasNotes: true,
     left: (observer, member) => timeoutOf(observer, member).left,
     row(observer, member) {
       const belief = beliefs[observer * nodes + member] as number

@@ -11,8 +11,8 @@ import type { Frame } from '../../sim/trace/frame.ts'
 import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { mutedOf } from '../legend/visibility.ts'
+import { hasMeaningfulAge, stampAges } from '../presenters/stamps.ts'
 import { sidesShown } from '../sides.ts'
-import { hasMeaningfulAge, stampAges } from '../stamp.ts'
 import type { CellPosition, MatrixGeometry } from './geometry.ts'
 
 export interface MatrixInput {

@@ -12,6 +12,7 @@ export function tableLists({ run, frame, t }: TableSource, presenter: TablePrese
     headings: { value: '', detail: null, state: '' },
     members: [...rowNames.keys()],
     drains: false,
+    hasNotes: false,
     left: () => null,
     stampText: String,
     stateText: () => '',

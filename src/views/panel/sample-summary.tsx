@@ -6,10 +6,10 @@ import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { nextUpdateOf } from '../follow/followed.ts'
 import { NumberField } from '../number-field.tsx'
+import { hasMeaningfulAge } from '../presenters/stamps.ts'
 import { sampleCounts } from '../samples/counts.ts'
 import { countUpIn } from '../samples/spread.ts'
 import { describeStatus } from '../samples/status.ts'
-import { hasMeaningfulAge } from '../stamp.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 export function SampleSummary({ run }: { readonly run: Run }) {

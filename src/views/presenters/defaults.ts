@@ -4,9 +4,9 @@ import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
 import { seedsOf } from '../../sim/core/node-schedule.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { neighboursOf, topologyOf } from '../../sim/core/topology.ts'
-import { stampAges } from '../stamp.ts'
 import { countdownGauge, stateGauge } from './gauges.ts'
 import { type Columns, NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
+import { isTimestamp, stampAges } from './stamps.ts'
 
 /** Returns T_fail if every node detects failures by it alone. */
 function timeoutMsOf({ run }: Source): number | null {
@@ -35,7 +35,7 @@ export const DEFAULT_PRESENTER: Presenter = {
       shadeKey: t.picture.shades.age(stamp, focus),
       distanceKey: t.picture.distances.age(stamp, focus),
     })
-    if (run.protocol.stamp !== 'timestamp') return gauge
+    if (!isTimestamp(run.protocol)) return gauge
     const withUnit = (node: number): string =>
       belief(node) === LIVE ? t.picture.seconds(gauge.text(node)) : gauge.text(node)
     return { ...gauge, text: withUnit }
@@ -59,6 +59,13 @@ export const DEFAULT_PRESENTER: Presenter = {
       knowsAddress: () => true,
     }
   },
+
+  rival: 'swim',
+
+  describeApart({ params, cutTick, round }, { largeCluster }) {
+    const removedRound = cutTick / params.ticksPerRound + Number(params.tCleanupMs) / params.roundMs
+    return round < removedRound ? largeCluster.apart(Math.ceil(removedRound)) : largeCluster.reconnecting
+  },
 }
 
 /** An entry goes stale after T_fail, counted from its timestamp or from when its counter last grew. */
@@ -66,7 +73,7 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
   const { nodes, stamps, beliefs, learnedTicks } = frame
   const { lists, format } = t
   const ageMs = stampAges(run, frame)
-  const isCounter = run.protocol.stamp !== 'timestamp'
+  const isCounter = !isTimestamp(run.protocol)
   return {
     headings: {
       value: lists.stamps[run.protocol.stamp],

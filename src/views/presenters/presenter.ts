@@ -1,5 +1,8 @@
 /** What a protocol tells the views about itself. `defaults.ts` has what it need not repeat. */
+
+import type { Messages } from '../../locales/index.ts'
 import type { Followed } from '../../session/view-state.ts'
+import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
 import type { Headings, MemberListRow, MemberLists } from '../lists/member-lists.ts'
 import type { TablePresenter, TableSource } from '../node-tables/presenter.ts'
 
@@ -13,6 +16,25 @@ export interface Presenter {
   wiring(source: Source): Wiring
   /** The update that is always followed, because it is all that the protocol spreads. */
   readonly follows?: Followed
+  /** Whether a change in a node's own row is marked. It is not where that row changes in every round. */
+  readonly marksOwnRow?: true
+  /** Whether an update can spread as in the epidemic model: every node calls random others in every round. */
+  readonly isEpidemic?: true
+  /** The protocol to suggest for a comparison. */
+  readonly rival: string
+  /** How a row differs from the plain one in a large cluster, whose samples hold no notes. */
+  sampledCells?(stamp: number, t: Messages): Partial<MemberListRow>
+  /** Says if and when the sides of a healed partition will meet again; null if they will do so at once. */
+  describeApart(apart: Apart, t: Messages): string | null
+}
+
+/** A partition that has healed, while its sides still hold each other for failed. */
+export interface Apart {
+  readonly params: ScenarioParams
+  /** The tick at which it began. */
+  readonly cutTick: number
+  /** The round at the cursor. */
+  readonly round: number
 }
 
 export type Timeout = Pick<MemberListRow, 'left' | 'leftMs'>

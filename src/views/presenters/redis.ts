@@ -5,6 +5,7 @@ import { noteOf } from '../panel/notes.ts'
 import type { Presenter } from './presenter.ts'
 
 export const redis: Partial<Presenter> = {
+  marksOwnRow: true,
   columns({ run, frame, t }) {
     const words: Readonly<Record<number, string>> = { [SUSPECT]: t.lists.pfail, [DEAD]: t.lists.fail }
     return {

@@ -16,6 +16,8 @@ function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
 }
 
 const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
+  timestamps: { isEpidemic: true },
+  heartbeats: { isEpidemic: true },
   swim,
   phi,
   redis,

@@ -1,5 +1,7 @@
 /** Rumour mongering. There is one rumour, which starts at node 0, so a list has one row: what the node does with it. */
-import { LIVE, REMOVED, UNKNOWN } from '../../sim/core/belief.ts'
+
+import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/belief.ts'
+import { NOT_LISTED } from '../lists/member-lists.ts'
 import { noteOf } from '../panel/notes.ts'
 import { stateGauge } from './gauges.ts'
 import type { Presenter } from './presenter.ts'
@@ -23,6 +25,11 @@ export const rumour: Partial<Presenter> = {
     },
   }),
 
+  sampledCells(stamp, { legend: { dots } }) {
+    if (stamp === ABSENT) return { belief: UNKNOWN, state: dots.uninformed, brief: NOT_LISTED }
+    return { belief: LIVE, state: dots.informed }
+  },
+
   gauge(source, entries) {
     const { lists } = entries
     const { shades } = source.t.picture
@@ -30,8 +37,7 @@ export const rumour: Partial<Presenter> = {
       ...stateGauge(source, entries),
       shade: (node) => SHADES[lists.row(node, ORIGIN).belief] ?? 0,
       text: (node) => lists.row(node, ORIGIN).state,
-      // A large cluster's samples do not record who has lost interest.
-      shadeKey: source.run.samples ? shades.informed : shades.rumour,
+      shadeKey: lists.hasNotes ? shades.rumour : shades.informed,
     }
   },
 }

@@ -5,6 +5,10 @@ import { stateGauge } from './gauges.ts'
 import { NO_TIMEOUT, type Presenter } from './presenter.ts'
 
 export const swim: Partial<Presenter> = {
+  // An incarnation grows only when its node refutes a suspicion, which is worth seeing.
+  marksOwnRow: true,
+  rival: 'timestamps',
+
   columns({ run, frame, t }) {
     const { params } = run.schedule.scenario
     return {
@@ -40,5 +44,11 @@ export const swim: Partial<Presenter> = {
           : gauge.text(node),
       shadeKey: picture.shades.incarnation(focus),
     }
+  },
+
+  describeApart({ params }, { largeCluster }) {
+    if (params.dialect === 'serf') return params.reconnectAll ? null : largeCluster.apartSeldom
+    if (params.dialect !== 'memberlist') return largeCluster.apartForGood
+    return params.rejoinMs === 0 ? largeCluster.apartAWhile(Number(params.gossipToDeadMs)) : null
   },
 }

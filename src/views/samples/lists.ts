@@ -1,10 +1,13 @@
 /** The entries that a round sample holds, as member list rows: everyone's for one member, and one whole list. */
+
 import type { Messages } from '../../locales/index.ts'
 import type { RoundSample } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
 import { beliefName } from '../beliefs.ts'
 import { type MemberLists, readMemberLists } from '../lists/rows.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { isTimestamp } from '../presenters/stamps.ts'
 import { countByBelief } from './counts.ts'
 
 /** Returns the member lists at the cursor, from whichever recording the run has. */
@@ -15,7 +18,7 @@ export function memberListsOf(run: Run, t: Messages): MemberLists {
   const { protocol, schedule } = run
   const { tFailMs, ticksPerRound } = schedule.scenario.params
   // Other stamps age from when they arrived, which a sample does not record.
-  const failMs = protocol.stamp === 'timestamp' && typeof tFailMs === 'number' ? tFailMs : null
+  const failMs = isTimestamp(protocol) && typeof tFailMs === 'number' ? tFailMs : null
   const leftMsOf = (observer: number, member: number): number | null => {
     if (failMs === null || observer === member || beliefIn(sample, observer, member) !== LIVE) return null
     const nowMs = schedule.clockOf(observer).at(sample.round * ticksPerRound)
@@ -25,29 +28,28 @@ export function memberListsOf(run: Run, t: Messages): MemberLists {
     const leftMs = leftMsOf(observer, member)
     return leftMs === null || failMs === null ? null : Math.min(1, leftMs / failMs)
   }
+  const { sampledCells } = presenterFor(protocol)
   const state = failMs === null ? t.lists.state : t.lists.timeLeft
   return {
     ...lists,
     left,
+    hasNotes: false,
     drains: failMs !== null,
     headings: { value: t.lists.stamps[protocol.stamp], detail: null, state },
     row(observer, member) {
       const stamp = stampIn(sample, observer, member)
       const value = lists.stampText(stamp)
-      const row = { member, value, brief: value, detail: '', left: left(observer, member) }
-      const leftMs = leftMsOf(observer, member)
-      if (protocol.stamp === 'rumour') {
-        const { informed, uninformed } = t.legend.dots
-        const belief = stamp === ABSENT ? UNKNOWN : LIVE
-        return { ...row, leftMs, belief, state: stamp === ABSENT ? uninformed : informed }
-      }
       const belief = beliefIn(sample, observer, member)
       return {
-        ...row,
-        brief: belief === LIVE ? value : lists.stateText(belief),
-        leftMs,
+        member,
         belief,
+        value,
+        detail: '',
+        brief: belief === LIVE ? value : lists.stateText(belief),
         state: observer === member ? t.beliefs.self : lists.stateText(belief),
+        left: left(observer, member),
+        leftMs: leftMsOf(observer, member),
+        ...sampledCells?.(stamp, t),
       }
     },
   }

@@ -1,4 +1,5 @@
 /** Explains a large cluster's state: how the focus member's failure was detected, and what divides the nodes. */
+
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import {
@@ -14,6 +15,8 @@ import { LEFT } from '../../sim/core/event.ts'
 import { affectsTransport } from '../../sim/core/fault.ts'
 import { inMemberSet } from '../../sim/core/member-set.ts'
 import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { isTimestamp } from '../presenters/stamps.ts'
 import { countHolders, newestStamp, sampleCounts } from './counts.ts'
 import { countUpIn, hasDiedOut } from './spread.ts'
 
@@ -114,7 +117,7 @@ type Source = Pick<Run, 'schedule' | 'protocol' | 'frame'> & { readonly samples:
 export function describeStatus(source: Source, now: RoundSample, t: Messages): readonly string[] {
   const { schedule, protocol, samples } = source
   const { largeCluster } = t
-  if (protocol.stamp === 'rumour')
+  if (presenterFor(protocol).follows)
     return hasDiedOut(samples, now, schedule)
       ? [largeCluster.diedOut(countUpIn(now) - countHolders(now, newestStamp(now)))]
       : []
@@ -135,7 +138,7 @@ function describeDetection(source: Source, now: RoundSample, { largeCluster, for
     return timeout === null ? lines : [...lines, largeCluster.willDetect(timeout, Math.ceil(round + timeout))]
   const { nodes } = first
   if (nodes.length === observers)
-    lines.push(largeCluster[protocol.stamp === 'timestamp' ? 'allByTimestamp' : 'allAtOnce'](first.round))
+    lines.push(largeCluster[isTimestamp(protocol) ? 'allByTimestamp' : 'allAtOnce'](first.round))
   else if (nodes.length > MAX_NAMED) lines.push(largeCluster.firstMany(nodes.length, first.round))
   else lines.push(largeCluster.first(format.list(nodes.map(nodeName)), first.round))
   if (!protocol.beliefs.includes(SUSPECT) || frame.reason[now.member] === LEFT) return lines
@@ -144,9 +147,9 @@ function describeDetection(source: Source, now: RoundSample, { largeCluster, for
   return lines
 }
 
-function describePartition({ schedule, frame }: Source, now: RoundSample, t: Messages): string[] {
+function describePartition({ schedule, protocol, frame }: Source, now: RoundSample, t: Messages): string[] {
   const { largeCluster } = t
-  const { params, protocol } = schedule.scenario
+  const { params } = schedule.scenario
   const status = partitionStatus(schedule, now)
   if (status === null) return []
   const { kind, partition } = status
@@ -156,12 +159,6 @@ function describePartition({ schedule, frame }: Source, now: RoundSample, t: Mes
     const wasDown = now.up[now.member] === 0 && (frame.sinceTick[now.member] as number) <= partition.until
     return wasDown ? [largeCluster.healedUnseen(now.member)] : []
   }
-  if (protocol === 'swim') {
-    if (params.dialect === 'memberlist' && params.rejoinMs !== 0) return []
-    if (params.dialect === 'serf' && params.reconnectAll) return []
-    if (params.dialect === 'memberlist') return [largeCluster.apartAWhile(Number(params.gossipToDeadMs))]
-    return [params.dialect === 'serf' ? largeCluster.apartSeldom : largeCluster.apartForGood]
-  }
-  const removed = partition.from / params.ticksPerRound + Number(params.tCleanupMs) / params.roundMs
-  return [now.round < removed ? largeCluster.apart(Math.ceil(removed)) : largeCluster.reconnecting]
+  const apart = presenterFor(protocol).describeApart({ params, cutTick: partition.from, round: now.round }, t)
+  return apart === null ? [] : [apart]
 }

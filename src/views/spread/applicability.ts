@@ -15,6 +15,7 @@ import { EXCHANGES, type GossipMode, type SpreadTheory, spreadTheory } from '../
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { convergedCountAt } from '../../sim/trace/queries/convergence.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
+import { presenterFor } from '../presenters/registry.ts'
 
 /** The reason why the model does not apply. */
 export type TheoryMismatch =
@@ -68,9 +69,10 @@ export function theoryForSamples(
   const madeTick = start.round * timeBase.ticksPerRound
   const tick = madeTick + rounds * timeBase.ticksPerRound
   const isFaulty = start.up.includes(0) || isDisturbed({ activeFaults, events: [], madeTick, tick })
-  const isJoining = start.live <= CONVERGED_FRACTION
-  const lack = gossipModeMismatch(scenario) ?? (isFaulty ? 'disturbed' : isJoining ? 'notConverged' : null)
-  return { theory: lack ? null : samples.theory(gossipModeOf(scenario, scenario.nodes)), lack }
+  const mismatch = gossipModeMismatch(scenario) ?? (isFaulty ? 'disturbed' : null)
+  if (mismatch !== null) return { theory: null, lack: mismatch }
+  if (start.live <= CONVERGED_FRACTION) return { theory: null, lack: 'notConverged' }
+  return { theory: samples.theory(gossipModeOf(scenario, scenario.nodes)), lack: null }
 }
 
 /** Returns the model for a converged, fault-free cluster, or the reason why none applies. */
@@ -89,7 +91,7 @@ function gossipModeOf({ params }: Scenario, nodes: number): GossipMode {
 
 /** Returns the assumption that the scenario's gossip settings violate, or null. */
 function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | null {
-  if (protocol !== 'timestamps' && protocol !== 'heartbeats') return 'protocol'
+  if (!presenterFor({ name: protocol }).isEpidemic) return 'protocol'
   if (params.topology !== 'full') return 'topology'
   if (params.stagger === true) return 'stagger'
   const { ticksPerRound: round, latencyMinTicks: minLatency, latencyMaxTicks: maxLatency } = params

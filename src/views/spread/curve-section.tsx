@@ -12,6 +12,7 @@ import { oneDecimal } from '../../ui/round-off.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { describeFollowed } from '../follow/describe-spread.ts'
 import { nextUpdateOf } from '../follow/followed.ts'
+import { stampName } from '../presenters/stamps.ts'
 import { useRun, useViewState } from '../use-run.ts'
 import { theoryForSpread } from './applicability.ts'
 import {
@@ -94,7 +95,7 @@ export function FollowOffer({ run, node }: { readonly run: Run; readonly node: n
   const t = useMessages()
   const { spread } = t
   const next = nextUpdateOf(run, run.frame, node)
-  const stamp = t.stamps[run.protocol.stamp].name
+  const stamp = stampName(run.protocol, t)
   return (
     <section className="spread-part">
       <h2>{spread.heading}</h2>

@@ -5,7 +5,7 @@ import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/c
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
-import { graphCaption } from '../../../src/views/graph/caption.tsx'
+import { graphCaption } from '../../../src/views/cluster/traced-caption.ts'
 import { messagesInFlight } from '../../../src/views/messages-in-flight.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
 import { drawAt } from '../../support/open-run.ts'

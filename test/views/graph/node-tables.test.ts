@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
-import { graphCaption } from '../../../src/views/graph/caption.tsx'
+import { graphCaption } from '../../../src/views/cluster/traced-caption.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
 import { isUnsupported, viewKindOf, viewsFor, whyUnsupported } from '../../../src/views/registry.ts'
 import { areasByLevel, drawGraph, labelsAt, textsOf } from '../../support/graph.ts'

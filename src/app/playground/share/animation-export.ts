@@ -7,7 +7,7 @@ import { startEncoder } from '../../../session/exports/animation/encoder.ts'
 import { openSecondRun } from '../../../session/second-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { readPalette } from '../../../ui/draw/palette.ts'
-import { graphCaption } from '../../../views/graph/caption.tsx'
+import { graphCaption } from '../../../views/cluster/traced-caption.ts'
 import { createOffscreenGraph } from '../../../views/graph/offscreen.ts'
 import {
   ANIMATION_FORMATS,

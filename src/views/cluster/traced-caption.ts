@@ -6,24 +6,19 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
-import { LEFT, NOT_YET } from '../../sim/core/event.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { countUp, isRunning } from '../../sim/trace/frame.ts'
 import { detectionCountsOf } from '../../sim/trace/queries/detection.ts'
 import { isInFlight } from '../../sim/trace/queries/in-flight-message.ts'
 import { informedIn } from '../../sim/trace/queries/metrics.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
-import { useMessages } from '../../ui/messages.ts'
-import { Names } from '../../ui/names.tsx'
-import { recentFlights } from '../cluster/traced-messages.ts'
 import { focusMember } from '../lists/focus.ts'
 import { type Merge, mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
-import { hasMeaningfulAge } from '../stamp.ts'
-import { useRefresh } from '../use-refresh.ts'
-import { usePlayer } from '../use-run.ts'
-
-export type Phase = 'pick' | 'send' | 'merge' | 'reply'
+import { describeStamp, hasMeaningfulAge } from '../presenters/stamps.ts'
+import type { Phase } from './cluster.ts'
+import { describeTrouble } from './simulated.ts'
+import { recentFlights } from './traced-messages.ts'
 
 export interface GraphCaption {
   readonly phase: Phase | null
@@ -106,52 +101,27 @@ function phaseOf(run: Run, { narration }: Messages): GraphCaption | null {
 function focusInWords(run: Run, t: Messages): string {
   const { frame, protocol } = run
   const { narration } = t
-  const running = [...frame.up.keys()].filter((node) => isRunning(frame, node))
   if (frame.tick === 0) return narration.start
-  if (protocol.table) return readMemberLists(run, t).table?.status() ?? ''
+  const lists = readMemberLists(run, t)
+  if (lists.table) return lists.table.status()
   if (!detectsFailures(protocol)) return narration.informed(informedIn(frame), countUp(frame))
   const focus = focusMember(run)
-  const lists = readMemberLists(run, t)
-  const others = running.filter((node) => node !== focus)
-  const { truth, believers, detected, suspicious, observers } = detectionCountsOf(frame, focus)
-  if (truth === 'down' && frame.reason[focus] === NOT_YET) return narration.notJoined(focus)
-  if (truth === 'down' && frame.reason[focus] === LEFT) return narration.left(focus, believers, observers)
-  if (truth !== 'up') {
-    const waits = others.flatMap((node) =>
-      frame.beliefs[node * frame.nodes + focus] === LIVE ? (lists.row(node, focus).leftMs ?? []) : [],
-    )
-    const nextMs = waits.length > 0 ? Math.min(...waits) : null
-    return narration.failed({
-      node: focus,
-      isFrozen: truth === 'frozen',
-      believers,
-      noticed: detected,
-      suspicious,
-      observers,
-      nextMs,
-    })
-  }
-  const own = frame.stamps[focus * frame.nodes + focus] as number
-  if (detected > 0) return narration.falsePositive(focus, detected, observers)
-  const held = others.map((node) => frame.stamps[node * frame.nodes + focus] as number)
+  const others = [...frame.up.keys()].filter((node) => node !== focus && isRunning(frame, node))
+  const counts = detectionCountsOf(frame, focus)
+  const waitsMs = others.flatMap((node) =>
+    frame.beliefs[node * frame.nodes + focus] === LIVE ? (lists.row(node, focus).leftMs ?? []) : [],
+  )
+  const trouble = describeTrouble(counts, frame, waitsMs.length > 0 ? Math.min(...waitsMs) : null, t)
+  if (trouble !== null) return trouble
+
+  const stampAt = (node: number): number => frame.stamps[node * frame.nodes + focus] as number
+  const own = stampAt(focus)
+  const held = others.map(stampAt)
   if (!hasMeaningfulAge(protocol) || held.length === 0 || [own, ...held].includes(ABSENT))
-    return narration.listed(focus, believers, observers)
-  const stamp = t.stamps[protocol.stamp].of(own)
+    return narration.listed(focus, counts.believers, counts.observers)
+  const stamp = describeStamp(protocol, own, t)
   // After a restart, a clock jump or a flipped bit.
   const higher = held.filter((value) => value > own).length
-  if (higher > 0) return narration.outdone(focus, stamp, higher, observers)
+  if (higher > 0) return narration.outdone(focus, stamp, higher, counts.observers)
   return narration.held(focus, stamp, lists.stampText(Math.min(...held)), lists.stampText(Math.max(...held)))
-}
-
-/** One line under the graph that says what is happening in it. Only a step by message is announced. */
-export function Caption({ run }: { readonly run: Run }) {
-  useRefresh(run)
-  const t = useMessages()
-  const isAnnounced = usePlayer(run, (state) => state.lastMove === 'message')
-  const { phase, text } = graphCaption(run, t)
-  return (
-    <p className="graph-caption" aria-live={isAnnounced ? 'polite' : 'off'}>
-      {phase && <b>{t.narration.phases[phase]}</b>} <Names>{text}</Names>
-    </p>
-  )
 }
