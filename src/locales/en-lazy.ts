@@ -7,7 +7,7 @@ import { enScriptTests, enTasks } from './en/code-tasks.ts'
 import { enCodeView } from './en/code-view.ts'
 import { enCompare } from './en/compare.ts'
 import { enCourse } from './en/course.ts'
-import { enHeartbeats, enMatrix, enNode, enSwim } from './en/details.ts'
+import { enHeartbeats, enMatrix } from './en/details.ts'
 import { enErrors } from './en/errors.ts'
 import { enEvents } from './en/events.ts'
 import { enExercises, enExerciseTitles } from './en/exercises.ts'
@@ -17,7 +17,6 @@ import { enFaultFields, enFaults } from './en/faults.ts'
 import { enGlossary } from './en/glossary.ts'
 import { enGuide, enHelp } from './en/help.ts'
 import { enIntro } from './en/intro.ts'
-import { enLargeCluster } from './en/large-cluster.ts'
 import { enLessons, enLessonTitles } from './en/lessons.ts'
 import { enLogFindings } from './en/log-findings.ts'
 import { enLogs } from './en/logs.ts'
@@ -25,7 +24,6 @@ import { enMeasure } from './en/measure.ts'
 import { enNumbers } from './en/numbers.ts'
 import { enPlaylist } from './en/playlist.ts'
 import { enProtocols } from './en/protocols.ts'
-import { enReplay } from './en/replay.ts'
 import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enSpread } from './en/spread.ts'
@@ -38,7 +36,6 @@ const faultMessages = enFaults(format)
 
 export const enLazy = {
   ...en,
-  ...enNode(format),
   ...enEvents(format),
   ...enMatrix(format),
   ...enSpread(format),
@@ -74,11 +71,8 @@ export const enLazy = {
   numbers: enNumbers,
   errors: enErrors(format, { ...enFaultFields, ...enParameters }),
   protocols: enProtocols,
-  swim: enSwim(format),
   code: enCodeErrors(format),
   codeView: enCodeView(format),
-  replay: enReplay(format),
-  largeCluster: enLargeCluster(format),
   codeNames: enBuiltins,
   codeMessages: enKeywords,
   ownText: enScriptTests(format),

@@ -1,7 +1,11 @@
 /** The English messages that the opening page needs. */
+
+import { enNode, enSwim } from './en/details.ts'
 import { enGraph } from './en/graph.ts'
+import { enLargeCluster } from './en/large-cluster.ts'
 import { enPicture } from './en/picture.ts'
 import { enChoices, enMessageKinds, enProtocolNames, enStamps } from './en/protocol-names.ts'
+import { enReplay } from './en/replay.ts'
 import { enShell, enTime } from './en/shell.ts'
 import { enTables } from './en/tables.ts'
 import { enViewNames, enViews } from './en/views.ts'
@@ -23,6 +27,10 @@ export const en = {
   stamps: enStamps(format),
   time: enTime(format),
   views: { ...enViews(format), names: enViewNames },
+  ...enNode(format),
+  swim: enSwim(format),
+  replay: enReplay(format),
+  largeCluster: enLargeCluster(format),
 }
 
 export type OpeningMessages = typeof en

@@ -9,7 +9,7 @@ import { zhScriptTests, zhTasks } from './zh/code-tasks.ts'
 import { zhCodeView } from './zh/code-view.ts'
 import { zhCompare } from './zh/compare.ts'
 import { zhCourse } from './zh/course.ts'
-import { zhHeartbeats, zhMatrix, zhNode, zhSwim } from './zh/details.ts'
+import { zhHeartbeats, zhMatrix } from './zh/details.ts'
 import { zhErrors } from './zh/errors.ts'
 import { zhEvents } from './zh/events.ts'
 import { zhExercises, zhExerciseTitles } from './zh/exercises.ts'
@@ -19,7 +19,6 @@ import { zhFaultFields, zhFaults } from './zh/faults.ts'
 import { zhGlossary } from './zh/glossary.ts'
 import { zhGuide, zhHelp } from './zh/help.ts'
 import { zhIntro } from './zh/intro.ts'
-import { zhLargeCluster } from './zh/large-cluster.ts'
 import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
 import { zhLogFindings } from './zh/log-findings.ts'
 import { zhLogs } from './zh/logs.ts'
@@ -27,7 +26,6 @@ import { zhMeasure } from './zh/measure.ts'
 import { zhNumbers } from './zh/numbers.ts'
 import { zhPlaylist } from './zh/playlist.ts'
 import { zhProtocols } from './zh/protocols.ts'
-import { zhReplay } from './zh/replay.ts'
 import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhSpread } from './zh/spread.ts'
@@ -39,7 +37,6 @@ const faultMessages = zhFaults(format)
 
 export const zhLazy: Messages = {
   ...zh,
-  ...zhNode(format),
   ...zhEvents(format),
   ...zhMatrix(format),
   ...zhSpread(format),
@@ -74,11 +71,8 @@ export const zhLazy: Messages = {
   numbers: zhNumbers,
   errors: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
   protocols: zhProtocols,
-  swim: zhSwim(format),
   code: zhCodeErrors(format),
   codeView: zhCodeView(format),
-  replay: zhReplay(format),
-  largeCluster: zhLargeCluster(format),
   codeNames: zhBuiltins,
   codeMessages: zhKeywords,
   ownText: zhScriptTests(format),

@@ -2,9 +2,12 @@
 
 import type { OpeningMessages } from './en.ts'
 import { createFormat } from './format.ts'
+import { zhNode, zhSwim } from './zh/details.ts'
 import { zhGraph } from './zh/graph.ts'
+import { zhLargeCluster } from './zh/large-cluster.ts'
 import { zhPicture } from './zh/picture.ts'
 import { zhChoices, zhMessageKinds, zhProtocolNames, zhStamps } from './zh/protocol-names.ts'
+import { zhReplay } from './zh/replay.ts'
 import { zhShell, zhTime } from './zh/shell.ts'
 import { zhTables } from './zh/tables.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
@@ -24,4 +27,8 @@ export const zh: OpeningMessages = {
   stamps: zhStamps(format),
   time: zhTime(format),
   views: { ...zhViews(format), names: zhViewNames },
+  ...zhNode(format),
+  swim: zhSwim(format),
+  replay: zhReplay(format),
+  largeCluster: zhLargeCluster(format),
 }

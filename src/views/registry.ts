@@ -1,93 +1,64 @@
 /** The registry of views. */
+
 import type { ComponentType } from 'react'
 import type { Messages } from '../locales/index.ts'
-import type { RecordingKind } from '../session/recording.ts'
-import type { Run } from '../session/session.ts'
+import type { Run, RunProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
 import { lazy } from '../ui/lazy.tsx'
+import { type Capabilities, capabilitiesOf, useCapabilities } from './cluster/capabilities.ts'
 import { GraphView } from './graph/graph-view.tsx'
-import { useRun, useViewState } from './use-run.ts'
+import { useViewState } from './use-run.ts'
 
-/** Which symbols the legend explains. Null if there are none or the view explains its own. */
-type LegendKind = 'all' | 'beliefs' | null
+/** Which symbols the legend explains, unless there are none or the view explains its own. */
+type LegendKind = 'all' | 'beliefs'
+
+/** The capabilities that a view can need, and the message that explains the lack of each. */
+const REASONS = {
+  hasRounds: 'needsSimulation',
+  hasAllPairs: 'needsTrace',
+  hasTrace: 'needsTrace',
+  hasMemberLists: 'needsMembers',
+} as const
+
+type Need = keyof typeof REASONS
+
+/** Both runs of a comparison are simulated in full. */
+export const COMPARE_NEEDS: readonly Need[] = ['hasRounds', 'hasTrace']
 
 /** A view renders a run at its cursor. */
 export interface View {
   readonly name: string
-  /** Renders a full trace. */
-  readonly Component: ComponentType<{ readonly run: Run }>
-  /** Renders a large cluster's round samples. Without it, the view is disabled there. */
-  readonly Sampled?: ComponentType<{ readonly run: Run }>
-  /** Renders a real cluster's logs, from `run.replay`. Without it, the view is disabled there. */
-  readonly Logged?: ComponentType<{ readonly run: Run }>
-  /** Renders a full trace of a protocol that has node tables instead of member lists, likewise. */
-  readonly Tabled?: ComponentType<{ readonly run: Run }>
-  readonly legend: LegendKind
+  readonly Component: ComponentType<RunProps>
+  /** What the recording must be able to tell. Otherwise the view is disabled, and says why. */
+  readonly needs: readonly Need[]
+  readonly legend?: LegendKind
   /** Whether the view scrolls. Otherwise it fills its container. */
-  readonly scrolls: boolean
+  readonly scrolls?: true
   /** Whether the view stays mounted while hidden, to keep positions that the user has set. */
-  readonly keepMounted: boolean
+  readonly keepMounted?: true
 }
 
 const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)
 const SpaceTime = lazy(async () => (await import('./space-time/space-time-view.tsx')).SpaceTimeView)
 const Spread = lazy(async () => (await import('./spread/spread-view.tsx')).SpreadView)
-const SampledGraph = lazy(async () => (await import('./samples/sampled-graph.tsx')).SampledGraph)
-const BlockMatrix = lazy(async () => (await import('./matrix/block-matrix.tsx')).BlockMatrix)
-const SampledSpread = lazy(async () => (await import('./spread/sampled-spread-view.tsx')).SampledSpreadView)
 const Events = lazy(async () => (await import('./compare/events.tsx')).ComparedEvents)
 const Code = lazy(async () => (await import('./code/code-view.tsx')).CodeView)
 const Table = lazy(async () => (await import('./table/table-view.tsx')).TableView)
-const logged = (name: 'graph' | 'matrix' | 'lanes'): View['Component'] =>
-  lazy(async () => (await import('./incident/views.tsx')).LOGGED_VIEWS[name])
 
 /** All views. Every one but the first is loaded lazily. */
 export const VIEWS: readonly View[] = [
-  {
-    name: 'graph',
-    legend: 'all',
-    Component: GraphView,
-    Sampled: SampledGraph,
-    Logged: logged('graph'),
-    Tabled: GraphView,
-    scrolls: false,
-    keepMounted: true,
-  },
-  {
-    name: 'matrix',
-    legend: 'beliefs',
-    Component: Matrix,
-    Sampled: BlockMatrix,
-    Logged: logged('matrix'),
-    scrolls: false,
-    keepMounted: true,
-  },
-  {
-    name: 'space-time',
-    legend: null,
-    Component: SpaceTime,
-    Logged: logged('lanes'),
-    Tabled: SpaceTime,
-    scrolls: false,
-    keepMounted: false,
-  },
-  {
-    name: 'spread',
-    legend: null,
-    Component: Spread,
-    Tabled: Spread,
-    Sampled: SampledSpread,
-    scrolls: true,
-    keepMounted: false,
-  },
-  { name: 'code', legend: null, Component: Code, Tabled: Code, scrolls: false, keepMounted: false },
-  { name: 'table', legend: null, Component: Table, Tabled: Table, scrolls: true, keepMounted: false },
+  { name: 'graph', Component: GraphView, needs: [], legend: 'all', keepMounted: true },
+  { name: 'matrix', Component: Matrix, needs: ['hasMemberLists'], legend: 'beliefs', keepMounted: true },
+  { name: 'space-time', Component: SpaceTime, needs: ['hasAllPairs'] },
+  { name: 'spread', Component: Spread, needs: ['hasRounds'], scrolls: true },
+  { name: 'code', Component: Code, needs: ['hasRounds', 'hasTrace'] },
+  { name: 'table', Component: Table, needs: ['hasRounds', 'hasTrace'], scrolls: true },
 ]
 
 /** The side panel lists the events of the main run only, so a comparison has a view for them. */
 export const COMPARED_VIEWS: readonly View[] = [
   ...VIEWS,
-  { name: 'events', legend: null, Component: Events, Tabled: Events, scrolls: true, keepMounted: false },
+  { name: 'events', Component: Events, needs: ['hasRounds', 'hasTrace'], scrolls: true },
 ]
 
 /** The values that `view` may have in a file. */
@@ -100,61 +71,52 @@ export function viewByName(name: string): View {
   return VIEWS.find((view) => view.name === name) ?? DEFAULT_VIEW
 }
 
-/** What the views have to show: a kind of recording, or a full trace with node tables. */
-export type ViewKind = RecordingKind | 'tables'
-
-export function viewKindOf({ kind, protocol }: Pick<Run, 'kind' | 'protocol'>): ViewKind {
-  return kind === 'trace' && protocol.table ? 'tables' : kind
+/** Returns the first need of a view, or of compare mode, that the recording does not meet. */
+function unmetNeed(name: string | null, has: Capabilities): Need | undefined {
+  const needs = name === COMPARE ? COMPARE_NEEDS : VIEWS.find((view) => view.name === name)?.needs
+  return needs?.find((need) => !has[need])
 }
 
-const COMPONENT_KEYS = {
-  tables: 'Tabled',
-  trace: 'Component',
-  samples: 'Sampled',
-  incident: 'Logged',
-} as const
-
-/** Returns the component with which a view shows a kind of recording, if it can. */
-export function componentFor(view: View, kind: ViewKind): View['Component'] | undefined {
-  return view[COMPONENT_KEYS[kind]]
+export function isUnsupported(name: string | null, has: Capabilities): boolean {
+  return unmetNeed(name, has) !== undefined
 }
 
-/** Returns the views that can show a kind of recording. */
-export function viewsFor(kind: ViewKind): readonly View[] {
-  return VIEWS.filter((view) => componentFor(view, kind))
+/** Returns the views that can show a recording. */
+export function viewsFor(has: Capabilities): readonly View[] {
+  return VIEWS.filter(({ name }) => !isUnsupported(name, has))
 }
 
-/** Whether a name is that of a view, or of compare mode, that cannot show a kind of recording. */
-export function isUnsupported(name: string | null, kind: ViewKind): boolean {
-  const isKnown = (name === COMPARE && kind !== 'tables') || VIEWS.some((view) => view.name === name)
-  return kind !== 'trace' && isKnown && !viewsFor(kind).some((view) => view.name === name)
-}
-
-/** Says why a view, or compare mode, cannot show a kind of recording. */
-export function whyUnsupported(name: string, kind: ViewKind, views: Messages['views']): string {
-  return (
-    kind === 'incident' ? views.needsSimulation : kind === 'tables' ? views.needsMembers : views.needsTrace
-  )(views.names[name] ?? name)
+/** Says why a view, or compare mode, cannot show a recording; undefined if it can. */
+export function whyUnsupported(
+  name: string,
+  has: Capabilities,
+  views: Messages['views'],
+): string | undefined {
+  const need = unmetNeed(name, has)
+  return need && views[REASONS[need]](views.names[name] ?? name)
 }
 
 /**
- * Falls back from unsupported views. The view state keeps their names, so they return with a smaller cluster.
+ * Returns the view state as the stage shows it, without unsupported views. The stored one keeps their names, so they
+ * return with a smaller cluster.
  */
-export function supportedViews(viewState: ViewState, kind: ViewKind): ViewState {
+export function supportedViews(run: Run): ViewState {
+  const viewState = run.viewState.get()
+  const has = capabilitiesOf(run)
   const { beside, compared } = viewState
-  // A comparison waits behind an incident, whose tabs then choose the compared view.
-  const view = kind === 'incident' && viewState.view === COMPARE ? (compared ?? '') : viewState.view
+  // A comparison waits behind real logs, whose tabs then choose the compared view.
+  const view = !has.hasRounds && viewState.view === COMPARE ? (compared ?? '') : viewState.view
   return {
     ...viewState,
-    view: isUnsupported(view, kind) ? DEFAULT_VIEW.name : view,
-    beside: isUnsupported(beside, kind) ? null : beside,
+    view: isUnsupported(view, has) ? DEFAULT_VIEW.name : view,
+    beside: isUnsupported(beside, has) ? null : beside,
   }
 }
 
 /** Selects from the view state as the stage shows it. */
 export function useSupportedViews<Part>(run: Run, select: (viewState: ViewState) => Part): Part {
-  const kind = useRun(run, () => viewKindOf(run))
-  return useViewState(run, (viewState) => select(supportedViews(viewState, kind)))
+  useCapabilities(run)
+  return useViewState(run, () => select(supportedViews(run)))
 }
 
 /** Returns the view whose tab is selected. */
@@ -169,13 +131,13 @@ export function secondaryViewOf({ view, beside }: Pick<ViewState, 'view' | 'besi
 }
 
 /** Returns the legend that covers all visible views. */
-export function legendOf(viewState: Pick<ViewState, 'view' | 'beside' | 'compared'>): LegendKind {
+export function legendOf(viewState: Pick<ViewState, 'view' | 'beside' | 'compared'>): LegendKind | null {
   const shown = [shownView(viewState).legend, secondaryViewOf(viewState)?.legend]
   return shown.find((each) => each === 'all') ?? shown.find((each) => each === 'beliefs') ?? null
 }
 
 /** Returns the name of the next view, wrapping around. */
-export function viewAfter(name: string, kind: ViewKind): string {
-  const views = viewsFor(kind)
+export function viewAfter(name: string, has: Capabilities): string {
+  const views = viewsFor(has)
   return (views[(views.indexOf(viewByName(name)) + 1) % views.length] as View).name
 }

@@ -86,6 +86,6 @@ function dependenciesOf(run: Run): readonly unknown[] {
     frame.tick,
     trace.wordsOf(round),
     run.details.version,
-    run.replay?.store.get(),
+    run.controls.store.get(),
   ]
 }

@@ -5,6 +5,7 @@ import { scaleUp } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
+import { capabilitiesOf } from '../../views/cluster/capabilities.ts'
 import { nextUpdateOf } from '../../views/follow/followed.ts'
 import {
   DEFAULT_VIEW,
@@ -13,7 +14,6 @@ import {
   supportedViews,
   viewAfter,
   viewByName,
-  viewKindOf,
 } from '../../views/registry.ts'
 
 /** Plays or pauses. During a long seek, play starts on arrival and pause cancels the seek. */
@@ -29,10 +29,10 @@ export function togglePresenting(run: Run): void {
 
 /** Toggles the split view. */
 export function toggleSplitView(run: Run): void {
-  const viewState = supportedViews(run.viewState.get(), viewKindOf(run))
+  const viewState = supportedViews(run)
   const partner =
     viewByName(viewState.view) === DEFAULT_VIEW
-      ? viewAfter(viewState.view, viewKindOf(run))
+      ? viewAfter(viewState.view, capabilitiesOf(run))
       : DEFAULT_VIEW.name
   showSecondaryView(run.viewState, secondaryViewOf(viewState) === null ? partner : null)
 }
@@ -87,10 +87,7 @@ export function playFaster(run: Run, backward: boolean): void {
 
 /** Switches to the next view. */
 export function showNextView(run: Run): void {
-  showView(
-    run.viewState,
-    viewAfter(shownView(supportedViews(run.viewState.get(), viewKindOf(run))).name, viewKindOf(run)),
-  )
+  showView(run.viewState, viewAfter(shownView(supportedViews(run)).name, capabilitiesOf(run)))
 }
 
 /** Toggles between the selected node's view of the cluster and the actual state. */

@@ -50,10 +50,6 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
    * `members` returns an empty list with the table's cells.
    */
   readonly table?: NodeTable
-  /** The name of the protocol-specific node panel. */
-  readonly panel?: string
-  /** What a member's row shows besides its state: a suspicion timer, or a count of failure reports. */
-  readonly evidence?: 'suspicion' | 'reports'
   /** Whether some messages use streams. Defaults to false. */
   streams?(params: SettingsOf<Parameters>): boolean
   /**

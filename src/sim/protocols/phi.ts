@@ -91,7 +91,6 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   keepsDead: true,
   messageKinds: PHI_MESSAGES,
   notes: ['meanUs', 'sdUs'],
-  panel: 'phi',
   presets: [
     systemPreset('pekko', { carrier: 'direct' }),
     systemPreset('cassandra', { form: 'cassandra' }),

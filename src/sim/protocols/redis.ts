@@ -68,7 +68,6 @@ export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
   messageKinds: REDIS_MESSAGES,
   notes: ['confirmations'],
-  evidence: 'reports',
   presets: [
     { name: 'standard', params: {} },
     { name: 'impatient', params: { nodeTimeoutMs: 2000 } },

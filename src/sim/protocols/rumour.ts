@@ -78,7 +78,6 @@ export const rumourDeclaration: Declaration<typeof PARAMETERS> = {
     { name: 'known', shape: 'answer', letter: 'K' },
   ],
   notes: ['phase', 'misses', 'told'],
-  panel: 'rumour',
   presets: [
     { name: 'table1', params: { exchange: 'push', feedback: true, interest: 'counter' } },
     { name: 'table2', params: { exchange: 'push', feedback: false, interest: 'coin' } },

@@ -95,7 +95,6 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
   messageKinds: SWIM_MESSAGES,
   notes: ['confirmations', 'health', 'conflicts'],
-  evidence: 'suspicion',
   presets: SWIM_PRESETS,
   systemOf: swimSystemOf,
   // Push-pull every thirty periods occasionally spreads a failure by a second route, and the real clusters

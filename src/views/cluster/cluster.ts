@@ -2,20 +2,21 @@
  * The read model: a cluster at the cursor, whichever recording it comes from. A full trace, a large cluster's
  * round samples and a real cluster's logs each have an adapter.
  */
-import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../session/session.ts'
+
+import type { BeliefBlocks, BlockPosition } from '../../session/samples/round-samples.ts'
+import type { Pair } from '../../session/view-state.ts'
+import { BELIEFS } from '../../sim/core/belief.ts'
+import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import type { RowChanges } from '../lists/changes.ts'
 import type { MemberLists, MessageRow } from '../lists/member-lists.ts'
 import type { Merge } from '../lists/merge.ts'
 import type { Gauge, NodePair, Wiring } from '../presenters/presenter.ts'
-
-/** Reading is cheap: what costs more than a lookup is a method. Null while there is nothing to show. */
-export type ClusterReader = (run: Run, t: Messages) => Cluster | null
+import type { Capabilities } from './capabilities.ts'
 
 /** Logs seldom state what a member did. It is then `logged` if it wrote one, and otherwise `unknown`. */
 export type ActualState = 'running' | 'paused' | 'killed' | 'left' | 'absent' | 'logged' | 'unknown'
 
-export interface Cluster {
+export interface Cluster extends Capabilities {
   readonly size: number
   /** Another recording has other members. */
   readonly recording: object
@@ -25,12 +26,6 @@ export interface Cluster {
   readonly position: number
   /** `stepping` while the picture moves towards a cursor that stands still. */
   readonly motion: 'playing' | 'stepping' | 'still'
-  /** Whether the beliefs about every member are known, and not only those about the focus member. */
-  readonly hasAllPairs: boolean
-  /** Whether the user can inject faults, which is not so in the past of a real cluster. */
-  readonly takesFaults: boolean
-  /** Whether names are as short as "n12", so that they fit inside a node. */
-  readonly hasShortNames: boolean
   /** The accessible name of a picture of it. */
   readonly label: string
   /** The members, in the order of their names. */
@@ -40,9 +35,13 @@ export interface Cluster {
   select(node: number | null): void
 
   name(node: number): string
+  /** Where `name` is shortened. */
+  fullName?(node: number): string
   state(node: number): ActualState
   /** Whether a node's beliefs count: it is running, or it wrote a log. */
   observes(node: number): boolean
+  /** The beliefs that can occur, healthiest first. */
+  readonly beliefs: readonly number[]
   /** An index into BELIEFS; UNKNOWN also where the recording does not say. */
   belief(observer: number, member: number): number
   /** The share of the entry's timeout that is left; null if none is running, or it is not known. */
@@ -64,14 +63,24 @@ export interface Cluster {
   messages(): readonly ShownMessage[]
   /** After a step by message: what it changed. */
   readonly merge: Merge | null
+  /** Set unless `hasAllPairs`. */
+  readonly overview?: Overview
+  /** Where the cursor moves by logged events: who wrote the last one, and about whom. */
+  readonly event?: { readonly observer: number; readonly subject: number | null } | null
+  /** Whether the observer holds that the member left of its own accord, where that differs from being removed. */
+  holdsLeft?(observer: number, member: number): boolean
   /** What real logs say instead of messages. */
   accusations(): readonly Accusation[]
 
   /** A node's actual state in words, for one that is not running. */
   note(node: number): string
   badges(node: number): readonly Badge[]
+  /** A node's actual state in words, with the faults that affect it. */
+  describeState(node: number): string
   /** A node's accessible name and tooltip. */
   describe(node: number): string
+  /** An observer's belief about a member and its evidence, in a sentence. */
+  describePair(pair: Pair): string
   /** What is happening at the cursor, in a sentence. */
   caption(): string
   /** While a round is stepped slowly: the part of it that the caption describes. */
@@ -104,6 +113,26 @@ export interface Spread {
   hops(node: number): number | null
 }
 
+/** What stands in for all pairs in a cluster that is too large for them. */
+export interface Overview {
+  /** The beliefs about the focus member, at the cursor and in the last `rounds` rounds. */
+  readonly counts: DetectionCounts & { readonly round: number }
+  history(rounds: number): FocusHistory
+  /** What the picture does not show by itself, in sentences that change seldom enough to be read aloud. */
+  status(): readonly string[]
+  /** A sample of all pairs in blocks, one of them pair by pair. It is taken while a block is selected. */
+  readonly blocks: BeliefBlocks | undefined
+  selectBlock(block: BlockPosition | null): void
+}
+
+export interface FocusHistory {
+  /** The first round asked for. The earliest of `rounds` may still be missing. */
+  readonly first: number
+  readonly rounds: readonly Overview['counts'][]
+  /** The rounds in which the member failed, its timeout runs out, and a partition healed, where there are such. */
+  readonly marks: readonly { readonly name: 'failure' | 'timeout' | 'healed'; readonly round: number }[]
+}
+
 /** The facts about the network, which no node knows. */
 export interface Network {
   /** By node: its side of a partition. Null while the network is whole. */
@@ -132,6 +161,17 @@ export interface ShownMessage {
   readonly isStream: boolean
   /** Null while the content is being fetched, or if it is not recorded. */
   rows(): readonly MessageRow[] | null
+}
+
+/** Counts the other observers that hold each belief about a member, by index into BELIEFS. */
+export function countBeliefs({ order, observes, belief }: Cluster, member: number): number[] {
+  const counts = BELIEFS.map(() => 0)
+  for (const observer of order) {
+    if (observer === member || !observes(observer)) continue
+    const held = belief(observer, member)
+    counts[held] = (counts[held] as number) + 1
+  }
+  return counts
 }
 
 /** The share of its way after which a message that the network drops is shown to die. */

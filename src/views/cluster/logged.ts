@@ -1,12 +1,14 @@
 /** Adapts a real cluster's logs to the read model. They hold some beliefs, few actual states and no messages. */
+
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import type { Run } from '../../session/session.ts'
-import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
-import { describeMember, drawnBelief } from '../incident/describe.ts'
+import { describeLoggedCell, describeMember, drawnBelief, fullName } from '../incident/describe.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
 import { bandsOf } from '../presenters/gauges.ts'
+import { LOGGED } from './capabilities.ts'
 import { type Accusation, type ActualState, type Cluster, WHOLE_NETWORK } from './cluster.ts'
 
 export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: Messages): Cluster | null {
@@ -34,6 +36,7 @@ export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: Messages):
     return frame.isObserver(member) ? 'logged' : 'unknown'
   }
   return {
+    ...LOGGED,
     size: order.length,
     recording: replay,
     // A pause begins and ends between two events.
@@ -41,9 +44,6 @@ export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: Messages):
     motion: playing ? 'playing' : 'still',
     label: t.replay.heading(frame.observers.length),
     position: count,
-    hasAllPairs: true,
-    takesFaults: false,
-    hasShortNames: false,
     order,
     focus,
     selected,
@@ -52,9 +52,12 @@ export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: Messages):
       if (member !== null) replay.showPanel('events')
     },
     name,
+    fullName: (member) => fullName(replay, member),
     state,
     observes: frame.isObserver,
+    beliefs: [LIVE, SUSPECT, DEAD, REMOVED, UNKNOWN],
     belief,
+    holdsLeft: (observer, member) => frame.belief(observer, member) === 'left',
     left: () => null,
     detectsFailures: true,
     witnesses: frame.witnesses,
@@ -73,10 +76,13 @@ export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: Messages):
     network: WHOLE_NETWORK,
     messages: () => [],
     merge: null,
+    event: replay.current,
     accusations: () => accusationsOf(replay).drawn,
     note: () => '',
     badges: () => [],
+    describeState: (member) => t.replay.states[states.get(member) ?? 'unknown'],
     describe: (member) => describeMember(replay, member, t),
+    describePair: ({ observer, subject }) => describeLoggedCell(replay, observer, subject, t),
     caption: () => (accusationsOf(replay).isPartial ? graph.fewArrows : ''),
   }
 }

@@ -3,19 +3,31 @@
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RoundSample, RoundSamples } from '../../session/samples/round-samples.ts'
+import { timeoutRoundsOf } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import { ABSENT, UNKNOWN } from '../../sim/core/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { describeNodeState } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
+import type { MemberLists } from '../lists/member-lists.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeStamp } from '../presenters/stamps.ts'
 import { countHolders, newestStamp, sampleCounts, stampIndexIn } from '../samples/counts.ts'
-import { memberListsOf, stampIn } from '../samples/lists.ts'
 import { countUpIn, followedIn, followedStamp } from '../samples/spread.ts'
-import { type Cluster, LOST_AT, type ShownMessage, type Spread } from './cluster.ts'
+import { describeStatus, detectionIn, partitionStatus } from '../samples/status.ts'
+import { SAMPLED } from './capabilities.ts'
+import {
+  type Cluster,
+  type FocusHistory,
+  LOST_AT,
+  type Overview,
+  type ShownMessage,
+  type Spread,
+} from './cluster.ts'
+import { memberListsOf } from './lists.ts'
 import { describeTrouble, followingGauge, simulatedParts } from './simulated.ts'
 
 export function readSampledCluster(run: Run, t: Messages): Cluster | null {
@@ -34,15 +46,15 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
       focus,
       lists,
       belief,
-      stamp: (node) => stampIn(sample, node, focus),
+      stamp: (node) => lists.stamp(node, focus),
       newest: () => newestStamp(sample),
     },
   )
   const parts = simulatedParts(run, t)
   return {
+    ...SAMPLED,
     ...parts,
     moment: [sample, run.schedule, parts.network.sides, stamp, spread && samples.version],
-    hasAllPairs: false,
     focus,
     belief: (observer, member) => (member === focus ? belief(observer) : UNKNOWN),
     left: lists.left,
@@ -59,7 +71,16 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
       )
     },
     merge: null,
-    describe: (node) => describeNode(run, sample, node, t),
+    overview: {
+      counts: countsIn(sample),
+      history: (rounds) => focusHistory(run.schedule, samples, sample, rounds),
+      status: () => describeStatus({ samples, schedule: run.schedule, protocol, frame }, sample, t),
+      blocks: sample.blocks,
+      selectBlock: samples.selectBlock,
+    },
+    describe: (node) => describeNode(run, sample, lists, node, t),
+    describePair: ({ observer, subject }) =>
+      t.views.believes[beliefName(lists.row(observer, subject).belief)](observer, subject),
     caption: () => describeFocus(run, sample, t),
   }
 }
@@ -71,6 +92,29 @@ function describeFocus({ frame, protocol }: Run, sample: RoundSample, t: Message
   const counts = sampleCounts(sample)
   const { node, believers, observers } = counts
   return describeTrouble(counts, frame, null, t) ?? t.narration.listed(node, believers, observers)
+}
+
+function countsIn(sample: RoundSample): Overview['counts'] {
+  return { round: sample.round, ...sampleCounts(sample) }
+}
+
+function focusHistory(
+  schedule: FaultSchedule,
+  samples: RoundSamples,
+  now: RoundSample,
+  span: number,
+): FocusHistory {
+  const first = Math.max(0, now.round - span)
+  const rounds = samples.history(first).map(countsIn)
+  const marks: FocusHistory['marks'][number][] = []
+  const failure = detectionIn(samples, now)
+  const timeout = timeoutRoundsOf(schedule.scenario)
+  if (failure) marks.push({ name: 'failure', round: failure.round })
+  if (failure && timeout !== null) marks.push({ name: 'timeout', round: failure.round + timeout })
+  const status = partitionStatus(schedule, now)
+  if (status && status.kind !== 'cut')
+    marks.push({ name: 'healed', round: status.partition.until / schedule.timeBase.ticksPerRound })
+  return { first, rounds, marks: marks.filter(({ round }) => round >= first && round <= now.round + span) }
 }
 
 const spreads = new WeakMap<RoundSample, { readonly key: string; readonly rounds: Int16Array }>()
@@ -161,13 +205,12 @@ function messageAt({ from, to, isLost, isNews }: Call, sentTick: number, progres
 }
 
 /** Describes a node's actual state and its entry for the focus member. */
-function describeNode(run: Run, sample: RoundSample, node: number, t: Messages): string {
+function describeNode(run: Run, sample: RoundSample, lists: MemberLists, node: number, t: Messages): string {
   const state = `${nodeName(node)}: ${describeNodeState(run, node, t)}`
   if (sample.up[node] !== 1) return state
-  if (presenterFor(run.protocol).follows)
-    return `${state} · ${memberListsOf(run, t).row(node, sample.member).state}`
+  if (presenterFor(run.protocol).follows) return `${state} · ${lists.row(node, sample.member).state}`
   if (node === sample.member) return state
-  const stamp = stampIn(sample, node, sample.member)
+  const stamp = lists.stamp(node, sample.member)
   const belief = t.views.believes[beliefName(sample.beliefs[node] as number)](node, sample.member)
   return [state, belief, ...(stamp === ABSENT ? [] : [describeStamp(run.protocol, stamp, t)])].join(' · ')
 }

@@ -9,7 +9,8 @@ import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import { createCuts, cutSides } from '../../sim/trace/queries/partitions.ts'
-import { describeActualState, nodeBadges, runTimeBase } from '../actual-state.ts'
+import { describeActualState, describeNodeState, nodeBadges, runTimeBase } from '../actual-state.ts'
+import { beliefsShown } from '../beliefs.ts'
 import { idsUpTo } from '../lists/member-lists.ts'
 import { type DialCircle, type Gauge, LIMIT } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
@@ -30,19 +31,19 @@ export function simulatedParts(run: Run, t: Messages) {
     position: run.shownTick / run.trace.ticksPerRound,
     motion: motionOf(run),
     label: t.graph.label,
-    takesFaults: true,
-    hasShortNames: true,
     order: idsUpTo(frame.nodes),
     selected: viewState.get().selected,
     select: (selected: number | null) => viewState.set({ selected }),
     name: nodeName,
     state: (node: number) => actualState(frame, node),
     observes: (node: number) => isRunning(frame, node),
+    beliefs: beliefsShown(protocol),
     detectsFailures: detectsFailures(protocol),
     wiring: presenterFor(protocol).wiring({ run, frame, t }),
     network: networkAt(run.schedule, Math.floor(frame.tick)),
     accusations: () => [],
     note: (node: number) => describeActualState(frame, node, runTimeBase(run), t),
+    describeState: (node: number) => describeNodeState(run, node, t),
     badges(node: number): Badge[] {
       const { clock, slow } = nodeBadges(run, node, t)
       const badges: Badge[] = []

@@ -1,4 +1,5 @@
 /** Adapts a full trace to the read model. */
+
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
@@ -9,12 +10,13 @@ import { describeNodeState } from '../actual-state.ts'
 import { beliefName, beliefsShown, describeCell } from '../beliefs.ts'
 import { type FollowedSpread, followedSpread } from '../follow/followed.ts'
 import { changesInRound } from '../lists/changes.ts'
-import { focusMember } from '../lists/focus.ts'
 import { mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import type { FocusEntries } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
+import { tracedCapabilities } from './capabilities.ts'
 import type { Cluster, Spread } from './cluster.ts'
+import { focusMember } from './focus.ts'
 import { followingGauge, simulatedParts } from './simulated.ts'
 import { graphCaption } from './traced-caption.ts'
 import { tracedMessages } from './traced-messages.ts'
@@ -46,9 +48,9 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
 
   return {
+    ...tracedCapabilities(protocol),
     ...simulatedParts(run, t),
     moment: [trace, frame.tick, trace.wordsOf(round), run.schedule, run.details.version, focus, followed],
-    hasAllPairs: true,
     focus,
     belief,
     left: lists.left,
@@ -59,6 +61,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     messages: () => tracedMessages(run, lists, focus, following),
     merge,
     describe: (node) => lists.table?.describeNode(node) ?? describeNode(run, node, t),
+    describePair: (pair) => describeCell(run, pair, t),
     caption: () => graphCaption(run, t).text,
     phase: () => graphCaption(run, t).phase,
   }

@@ -4,12 +4,13 @@ import type { Run } from '../../session/session.ts'
 import { COMPARE, setComparing } from '../../session/view-state.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { useCapabilities } from '../cluster/capabilities.ts'
 import { whyUnsupported } from '../registry.ts'
-import { useRun, useViewState } from '../use-run.ts'
+import { useViewState } from '../use-run.ts'
 
 /** Whether the page shows a comparison, which needs the full trace. */
 export function useComparing(run: Run): boolean {
-  const hasTrace = useRun(run, () => run.kind === 'trace')
+  const { hasTrace } = useCapabilities(run)
   return useViewState(run, ({ view }) => view === COMPARE) && hasTrace
 }
 
@@ -28,16 +29,16 @@ interface Props {
 export function CompareButton({ run, explain }: Props) {
   const { views } = useMessages()
   const isOn = useComparing(run)
-  const hasTrace = useRun(run, () => run.kind === 'trace')
+  const reason = whyUnsupported(COMPARE, useCapabilities(run), views)
   const toggle = (): unknown => (isOn ? stopComparing(run) : setComparing(run.viewState, true))
   return (
     <button
       type="button"
       className="quiet compare-button"
       aria-pressed={isOn}
-      aria-disabled={!hasTrace}
-      title={hasTrace ? views.compareTitle : whyUnsupported(COMPARE, run.kind, views)}
-      onClick={hasTrace ? toggle : explain}
+      aria-disabled={reason !== undefined}
+      title={reason ?? views.compareTitle}
+      onClick={reason ? explain : toggle}
     >
       <Icon name="compare" /> <span>{views.names.compare}</span>
     </button>

@@ -1,16 +1,17 @@
 /** Lays out the two runs of a comparison and links their views. */
+
 import { type CSSProperties, useMemo, useState } from 'react'
 import type { Run } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { countDifferingBeliefs } from '../belief-diff.ts'
+import { useCapabilities } from '../cluster/capabilities.ts'
 import { type ComparedRun, ComparedRunContext } from '../compared-run.ts'
 import { OpenMenuContext, useOpenMenu } from '../context-menu.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from '../linked-views.ts'
-import { componentFor, type View, viewKindOf, whyUnsupported } from '../registry.ts'
+import { type View, whyUnsupported } from '../registry.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useRun } from '../use-run.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
 
 interface Props {
@@ -67,8 +68,7 @@ export function Side({ heading, view, run, other, linked, style }: SideProps) {
   useRefresh(other ?? run)
   const { compare, views } = useMessages()
   const { sign } = compare
-  const kind = useRun(run, () => viewKindOf(run))
-  const Component = componentFor(view, kind)
+  const reason = whyUnsupported(view.name, useCapabilities(run), views)
   const compared = useMemo(() => (other ? createComparedRun(run, other, sign) : null), [run, other, sign])
   return (
     <section aria-label={heading}>
@@ -76,11 +76,7 @@ export function Side({ heading, view, run, other, linked, style }: SideProps) {
       <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
         <ComparedRunContext value={compared}>
           <LinkedViewContext value={linked ?? null}>
-            {Component ? (
-              <Component run={run} />
-            ) : (
-              <p className="note">{whyUnsupported(view.name, kind, views)}</p>
-            )}
+            {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
           </LinkedViewContext>
         </ComparedRunContext>
       </div>

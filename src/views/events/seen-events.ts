@@ -1,8 +1,10 @@
 /** Limits a run's events to those that the user has seen. The simulation runs ahead of the cursor. */
+
 import type { Run } from '../../session/session.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { withTies } from '../../sim/trace/queries/event-log.ts'
 import { markShown } from '../../sim/trace/queries/furthest-shown.ts'
+import { capabilitiesOf } from '../cluster/capabilities.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 export interface SeenEvents {
@@ -20,7 +22,7 @@ export function useSeenEvents(run: Run): SeenEvents {
 
 /** Adds what the sentences need to know beyond the events: ties, and whether a start is a node's first. */
 export function describedEvents(run: Run, events: readonly ClusterEvent[]): readonly ClusterEvent[] {
-  const tied = run.store.get().kind === 'trace' ? withTies(run.trace, events) : events
+  const tied = capabilitiesOf(run).hasTrace ? withTies(run.trace, events) : events
   const absent = new Set(run.schedule.absent)
   return tied.map((item) =>
     item.kind === 'up' && absent.delete(item.node) ? { ...item, isFirst: true } : item,

@@ -6,6 +6,7 @@ import { ABSENT } from '../../sim/core/belief.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { type Infection, spreadOf } from '../../sim/trace/queries/infection.ts'
 import { messageKey } from '../../sim/trace/reader.ts'
+import { capabilitiesOf } from '../cluster/capabilities.ts'
 
 export interface FollowedSpread {
   /** How each node got the stamp, or null if it does not have it. */
@@ -28,7 +29,7 @@ export function followedSpread(run: Run, { member, stamp }: Followed): FollowedS
 
 /** Returns the update that a member creates next after a frame, or null while it is down. */
 export function nextUpdateOf(run: Run, frame: Frame, member: number): Followed | null {
-  if (run.kind === 'trace') return nextStampOf(frame, member)
+  if (capabilitiesOf(run).hasTrace) return nextStampOf(frame, member)
   const round = Math.floor(frame.tick / run.trace.ticksPerRound)
   return frame.up[member] === 1 ? { member, stamp: 0, next: true, round } : null
 }

@@ -13,16 +13,13 @@ import {
   useRef,
   useState,
 } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
-import type { ClusterReader } from '../cluster/cluster.ts'
-import { readTracedCluster } from '../cluster/traced.ts'
+import { useCluster } from '../cluster/read.ts'
 import { ComparedRunContext } from '../compared-run.ts'
 import { usePartitionDraft } from '../partition-draft.ts'
-import { useRefresh } from '../use-refresh.ts'
-import { useViewState } from '../use-run.ts'
 import { nodeInDirection } from './arrow-navigation.ts'
 import { GraphFoot } from './graph-foot.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
@@ -37,24 +34,16 @@ import { useZoom } from './use-zoom.ts'
 /** Describing a node reads every list. While a larger cluster plays, only the node with the tab stop is described. */
 const MAX_DESCRIBED_NODES = 32
 
-interface Props {
-  readonly run: Run
-  /** Defaults to the reader of a full trace. */
-  readonly read?: ClusterReader
-}
-
-export function GraphView({ run, read = readTracedCluster }: Props) {
+export function GraphView({ run }: RunProps) {
   const t = useMessages()
-  useRefresh(run)
-  useViewState(run, (viewState) => viewState)
-  const cluster = read(run, t)
+  const cluster = useCluster(run)
   const { size = 0, selected = null } = cluster ?? {}
   const stage = useRef<HTMLDivElement>(null)
   const compared = useContext(ComparedRunContext)
   const cutting = usePartitionDraft()
   const sideA = cutting?.sideA ?? null
   const page = useMemo(() => ({ t, compared, sideA }), [t, compared, sideA])
-  const renderer = useRenderer(run, read, stage, page)
+  const renderer = useRenderer(run, stage, page)
   const pointer = useGraphPointer(run, renderer)
   const zoom = useZoom(stage, renderer, size)
 
@@ -106,7 +95,6 @@ export function GraphView({ run, read = readTracedCluster }: Props) {
         ref={stage}
         role="group"
         aria-label={cluster?.label ?? t.graph.label}
-        data-recording={run.kind}
         onKeyDown={walk}
         {...pointer}
       >

@@ -2,6 +2,7 @@
  * Paints the graph. The messages have a canvas of their own, which is all that most frames repaint. The nodes are
  * repainted when they move or their lists change. React makes the elements.
  */
+
 import type { Run } from '../../session/session.ts'
 import { clearCanvas, paintScene } from '../../ui/draw/canvas.ts'
 import type { Point, Size } from '../../ui/draw/geometry.ts'
@@ -9,7 +10,8 @@ import { readPalette } from '../../ui/draw/palette.ts'
 import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { patchGroups } from '../../ui/draw/svg-layer.ts'
-import type { Cluster, ClusterReader } from '../cluster/cluster.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { clusterSources, readCluster } from '../cluster/read.ts'
 import type { MenuTarget } from '../context-menu.ts'
 import { type Pointer, targetAt } from './hit-test.ts'
 import { messageShapes } from './layers/messages.ts'
@@ -63,7 +65,7 @@ const READ_INTERVAL_MS = 240
 /** Zooming ends where neighbours stand this many pixels apart, which leaves room for the longest table. */
 const MAX_SPACING_PX = { links: 800, other: 160 }
 
-export function createGraphRenderer(run: Run, read: ClusterReader, elements: GraphElements): GraphRenderer {
+export function createGraphRenderer(run: Run, elements: GraphElements): GraphRenderer {
   const { canvas, messageCanvas, texts, room } = elements
   const stage = createStage()
   let palette = readPalette(canvas)
@@ -132,7 +134,7 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
       const settings = [viewport, palette, pointed, page, run.viewState.get()]
       const now = [...settings, ...clusterSources(run)]
       if (viewport === null || (stage.isAtRest && !forgets && areSame(now, sources))) return
-      const current = read(run, page.t)
+      const current = readCluster(run, page.t)
       if (current === null) return
       sources = now
 
@@ -180,7 +182,7 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
     },
     painted: () => drawn && paintedOf(drawn.input, drawn.scene),
     settled() {
-      const cluster = drawn && read(run, drawn.input.t)
+      const cluster = drawn && readCluster(run, drawn.input.t)
       if (!drawn || !cluster) return null
       const { t, compared, viewport } = drawn.input
       const staging = createStage().step(cluster, run.viewState.get().arrange, viewport, AT_ONCE)
@@ -197,22 +199,6 @@ export function createGraphRenderer(run: Run, read: ClusterReader, elements: Gra
       sources = []
     },
   }
-}
-
-/** Everything that a cluster is read from. An action in the past rewrites a round's words. */
-function clusterSources(run: Run): readonly unknown[] {
-  const { trace, shownTick, details, samples, replay } = run
-  const words = trace.wordsOf(Math.floor(shownTick / trace.ticksPerRound))
-  const stores = [run.store, run.player.store].map((store) => store.get())
-  return [
-    ...stores,
-    shownTick,
-    words,
-    details.version,
-    samples?.version,
-    samples?.current,
-    replay?.store.get(),
-  ]
 }
 
 /** What the nodes' scene shows of a cluster. Unlike the messages, it changes only a few times a round. */

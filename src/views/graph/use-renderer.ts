@@ -5,7 +5,6 @@ import { registerPictureSource } from '../../ui/draw/picture-source.ts'
 import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
 import { usePainter, useVisible } from '../../ui/painters.ts'
 import { REDUCED_MOTION, useMedia } from '../../ui/use-media.ts'
-import type { ClusterReader } from '../cluster/cluster.ts'
 import { OUTLINE_REACH } from './layout/list-placement.ts'
 import { createGraphRenderer, type GraphRenderer, type PageContext } from './renderer.ts'
 import { radiusOf, type SceneInput } from './scene-input.ts'
@@ -15,7 +14,6 @@ const MAX_MOVING_BUTTONS = 32
 
 export function useRenderer(
   run: Run,
-  read: ClusterReader,
   stage: RefObject<HTMLElement | null>,
   page: PageContext,
 ): RefObject<GraphRenderer | null> {
@@ -31,7 +29,7 @@ export function useRenderer(
     const texts = box?.querySelector<SVGElement>('.graph-text')
     const room = box?.querySelector<HTMLElement>('.graph-room')
     if (!box || !canvas || !messageCanvas || !texts || !room) return
-    const created = createGraphRenderer(run, read, { canvas, messageCanvas, texts, room })
+    const created = createGraphRenderer(run, { canvas, messageCanvas, texts, room })
     created.resize({ width: box.clientWidth || 1, height: box.clientHeight || 1 }, pixelRatio())
     renderer.current = created
     // A link and a print must give the same picture every time, whatever was drawn before.
@@ -48,7 +46,7 @@ export function useRenderer(
       removeEventListener('beforeprint', settle)
       renderer.current = null
     }
-  }, [run, read, stage])
+  }, [run, stage])
   useCanvasHost(stage, renderer)
 
   useEffect(() => {

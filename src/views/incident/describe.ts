@@ -8,7 +8,6 @@ import {
   type LoggedBelief,
   type LoggedEvent,
 } from '../../sim/trace/incident.ts'
-import { widthInEms } from '../../ui/draw/text-width.ts'
 
 const DRAWN_AS: Readonly<Record<LoggedBelief, number>> = {
   live: LIVE,
@@ -95,9 +94,4 @@ export function describeMember(replay: Replay, member: number, t: Messages): str
 /** Whether a member wrote an event or is named in it. */
 export function involves({ observer, subject, accuser }: LoggedEvent, member: number): boolean {
   return observer === member || subject === member || accuser === member
-}
-
-/** Estimates the width of the widest short name. */
-export function widestNamePx({ shortNames }: Replay, textPx: number): number {
-  return Math.ceil(Math.max(0, ...shortNames.map(widthInEms)) * textPx)
 }

@@ -2,20 +2,27 @@
 import '../matrix/matrix.css'
 import './views.css'
 import { type MouseEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { RunProps } from '../../session/session.ts'
 import { UNKNOWN } from '../../sim/core/belief.ts'
 import { paintScene } from '../../ui/draw/canvas.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
+import { clearedContext, useSurface } from '../../ui/draw/use-surface.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { marginLabel, visibleRange, widestNamePx } from '../matrix/scrolling-scene.ts'
+import { useRun } from '../use-run.ts'
 import { axisLabels, gapPlaces } from './axis-labels.ts'
-import { widestNamePx } from './describe.ts'
 import { type Lane, lanesOf, STROKES } from './lanes.ts'
-import { marginLabel, visibleRange } from './matrix-scene.ts'
-import { clearedContext, type ReplayProps, toggleMember, useReplay, useSurface } from './use-replay.ts'
+import { type ReplayProps, toggleMember, useReplay } from './use-replay.ts'
 
 const RIGHT_PX = 20
 
-export function LoggedLanes({ replay }: ReplayProps) {
+export function LoggedLanes({ run }: RunProps) {
+  const replay = useRun(run, (state) => state.replay)
+  return replay && <Lanes replay={replay} />
+}
+
+function Lanes({ replay }: ReplayProps) {
   const t = useMessages()
   const { order, axis } = replay
   const focus = useReplay(replay, () => replay.focus)
@@ -26,7 +33,7 @@ export function LoggedLanes({ replay }: ReplayProps) {
   const [scrolled, setScrolled] = useState(0)
   const { width = 0, height = 0 } = surface ?? {}
   const textPx = (width < 500 ? 11 : 13) * (surface?.palette.textScale ?? 1)
-  const left = widestNamePx(replay, textPx) + 24
+  const left = widestNamePx(replay.shortNames, textPx) + 24
   const top = 2 * textPx
   const span = Math.max(1, width - left - RIGHT_PX)
   const rowPx = clamp(Math.floor((height - top - 1) / order.length), 2 * textPx, 5 * textPx)
@@ -46,7 +53,12 @@ export function LoggedLanes({ replay }: ReplayProps) {
       const xOfEvent = (event: number): number => xOf(axis.positions[event] as number)
       shapes.push(
         ...laneShapes(lanes[member] as Lane, xOfEvent, [left, left + span], y),
-        marginLabel(replay, member, { x: left - 10, y: y + textPx * 0.35 }, textPx),
+        marginLabel(
+          replay.shortNames[member] ?? '',
+          member === focus,
+          { x: left - 10, y: y + textPx * 0.35 },
+          textPx,
+        ),
       )
     }
     shapes.push({

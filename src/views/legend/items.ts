@@ -2,17 +2,20 @@
  * Lists the legend's items, the most important first. They depend on the run and the view but never on the cursor,
  * so the legend stands still while the picture moves. The page and exported pictures share the list.
  */
+
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import { UNKNOWN } from '../../sim/core/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { beliefName, beliefsShown } from '../beliefs.ts'
+import { capabilitiesOf } from '../cluster/capabilities.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
 import { VERDICT_INKS } from '../graph/layers/body.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { legendOf, supportedViews, viewKindOf } from '../registry.ts'
+import { legendOf, supportedViews } from '../registry.ts'
+import { followedIn } from '../samples/spread.ts'
 import {
   arrowSymbol,
   beliefSymbol,
@@ -39,7 +42,7 @@ export interface LegendItem {
 type Items = readonly (LegendItem | false | undefined)[]
 
 export function legendItems(run: Run, t: Messages): LegendItem[] {
-  const signs = legendOf(supportedViews(run.viewState.get(), viewKindOf(run)))
+  const signs = legendOf(supportedViews(run))
   if (signs === null) return []
   const killed: LegendItem = {
     name: MUTED_DOWN,
@@ -47,7 +50,7 @@ export function legendItems(run: Run, t: Messages): LegendItem[] {
     text: t.ends.killed,
     hides: true,
   }
-  const isDial = run.samples !== null || run.viewState.get().arrange === 'age'
+  const isDial = !capabilitiesOf(run).hasAllPairs || run.viewState.get().arrange === 'age'
   let items: Items = [
     ...beliefItems(run, t, beliefSymbol),
     killed,
@@ -65,8 +68,8 @@ export function legendItems(run: Run, t: Messages): LegendItem[] {
   return items.filter((item) => item !== false && item !== undefined)
 }
 
-function isFollowing({ protocol, viewState }: Run): boolean {
-  return !protocol.table && Boolean(presenterFor(protocol).follows ?? viewState.get().followed)
+function isFollowing(run: Run): boolean {
+  return capabilitiesOf(run).hasMemberLists && followedIn(run) !== null
 }
 
 function linkItems(run: Run, t: Messages): Items {
@@ -74,6 +77,7 @@ function linkItems(run: Run, t: Messages): Items {
   const { observer } = run.viewState.get()
   const detects = detectsFailures(run.protocol)
   const isMesh = presenterFor(run.protocol).wiring({ run, frame: run.frame, t }).shape === 'mesh'
+  const { drains, rule } = readMemberLists(run, t)
   const hasLinks = !isMesh || !isFollowing(run)
   return [
     detects && observer === null && { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: t.legend.ring },
@@ -87,10 +91,10 @@ function linkItems(run: Run, t: Messages): Items {
     },
     hasLinks && detects && { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
     !isFollowing(run) &&
-      readMemberLists(run, t).drains && {
+      drains && {
         name: 'bar',
         sign: LEGEND_SYMBOLS.bar,
-        text: run.protocol.bySilence ? t.legend.timeLeft : t.legend.headroom,
+        text: rule === null ? t.legend.headroom : t.legend.timeLeft,
       },
     isFollowing(run) && !isMesh && { name: 'hops', sign: hopsSymbol(t.legend.hopsSign), text: t.legend.hops },
   ]
@@ -115,10 +119,10 @@ function beliefItems(run: Run, t: Messages, symbolOf: (belief: number) => Legend
 }
 
 function messageItems(run: Run, t: Messages): Items {
-  const { protocol, schedule, samples } = run
+  const { protocol, schedule } = run
   const { legend } = t.picture
   const news = { name: 'news', sign: arrowSymbol(PLAIN_ARROW, 'follow'), text: legend.news }
-  if (samples)
+  if (!capabilitiesOf(run).hasTrace)
     return [
       isFollowing(run) && news,
       { name: 'message', sign: arrowSymbol(PLAIN_ARROW, 'ink'), text: legend.message },
@@ -131,7 +135,7 @@ function messageItems(run: Run, t: Messages): Items {
   })
   const streams = protocol.streams?.(params) === true
   return [
-    !protocol.table && news,
+    capabilitiesOf(run).hasMemberLists && news,
     ...kinds,
     streams && { name: 'stream', sign: LEGEND_SYMBOLS.stream, text: t.legend.stream },
   ]

@@ -39,11 +39,36 @@ export interface MemberLists {
   row(observer: number, member: number): MemberListRow
   /** `row(observer, member).left`, without the cost of the texts. */
   left(observer: number, member: number): number | null
+  /** The stamp that a row shows, or ABSENT. */
+  stamp(observer: number, member: number): number
+  /** Null if a stamp's age means nothing in the protocol, or is not recorded. */
+  readonly ageMs: StampAge | null
+  /** A row in a few words, to compare a message with. */
+  inWords(observer: number, member: number): string
+  /** What the protocol notes about an entry besides its columns; mostly nothing. */
+  remark(observer: number, member: number): string
+  /** The sentence that says when an entry times out, if one rule decides that. */
+  readonly rule: string | null
+  /** Whether everyone's entry for a member is recorded at the cursor. */
+  covers(member: number): boolean
+  /** Null while the node's list is being computed. */
+  wholeList(observer: number): WholeList | null
   /** A stamp or a belief from a message, written as in the rows. */
   stampText(stamp: number): string
   stateText(belief: number): string
   /** Set if the rows are those of a node table, not of members. */
   readonly table?: TableParts
+}
+
+/** Returns null if the observer has no stamp for the member. */
+export type StampAge = (observer: number, member: number) => number | null
+
+export interface WholeList {
+  /** In the order in which to show them. */
+  readonly members: readonly number[]
+  /** For a list that is too long to read: its counts by belief, and whom the node talked to in this round. */
+  readonly summary?: string
+  readonly contacts?: string
 }
 
 export interface MessageRow {
@@ -62,6 +87,7 @@ export interface TableParts {
   /** The widths of the name, value and detail columns on the graph. */
   readonly widths: readonly [number, number, number]
   headings(node: number): readonly [value: string, detail: string]
+  row(node: number, row: number): { readonly inWords: string }
   /** The table in two lines of evenly spaced texts. */
   lines(node: number): readonly (readonly string[])[]
   /** A sign in the table that the legend has to explain. */

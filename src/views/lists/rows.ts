@@ -8,8 +8,8 @@ import { beliefName } from '../beliefs.ts'
 import { tableLists } from '../node-tables/lists.ts'
 import { NO_TIMEOUT, type Timeout } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { formatStamp } from '../presenters/stamps.ts'
-import { idsUpTo, type MemberLists, NOT_LISTED } from './member-lists.ts'
+import { formatStamp, hasMeaningfulAge, stampAges } from '../presenters/stamps.ts'
+import { idsUpTo, type MemberListRow, type MemberLists, NOT_LISTED, type StampAge } from './member-lists.ts'
 
 export type { Headings, MemberListRow, MemberLists } from './member-lists.ts'
 
@@ -25,22 +25,38 @@ export function readMemberLists(run: Run, t: Messages, frame: Frame = run.frame)
     stamp === ABSENT ? NOT_LISTED : formatStamp(run.protocol, stamp, t)
   const timeoutOf = (observer: number, member: number): Timeout =>
     (observer !== member && columns.timeout?.(observer, member)) || NO_TIMEOUT
+  const stamp = (observer: number, member: number): number => stamps[observer * nodes + member] as number
+  const row = (observer: number, member: number): MemberListRow => {
+    const belief = beliefs[observer * nodes + member] as number
+    const value = stampText(stamp(observer, member))
+    const state = observer === member ? t.beliefs.self : stateText(belief)
+    const brief = belief === LIVE && value !== NOT_LISTED ? value : state
+    const plain = { member, belief, value, detail: '', state, brief, ...timeoutOf(observer, member) }
+    return { ...plain, ...columns.cells?.(observer, member, plain) }
+  }
+  const ageOfPair = stampAges(run, frame)
+  const ageMs: StampAge = (observer, member) =>
+    stamp(observer, member) === ABSENT ? null : ageOfPair(observer * nodes + member)
+  const { headings, members = idsUpTo(nodes), drains = false, rule = null, remark = () => '' } = columns
   return {
     frame,
+    headings,
+    members,
+    drains,
+    rule,
+    remark,
+    row,
+    stamp,
     stampText,
     stateText,
-    headings: columns.headings,
-    members: columns.members ?? idsUpTo(nodes),
-    drains: columns.drains ?? false,
     hasNotes: true,
+    ageMs: hasMeaningfulAge(run.protocol) ? ageMs : null,
     left: (observer, member) => timeoutOf(observer, member).left,
-    row(observer, member) {
-      const belief = beliefs[observer * nodes + member] as number
-      const value = stampText(stamps[observer * nodes + member] as number)
-      const state = observer === member ? t.beliefs.self : stateText(belief)
-      const brief = belief === LIVE && value !== NOT_LISTED ? value : state
-      const plain = { member, belief, value, detail: '', state, brief, ...timeoutOf(observer, member) }
-      return { ...plain, ...columns.cells?.(observer, member, plain) }
+    inWords(observer, member) {
+      const cells = row(observer, member)
+      return columns.inWords?.(cells) ?? (drains ? cells.value : `${cells.state} ${cells.value}`)
     },
+    covers: () => true,
+    wholeList: () => ({ members }),
   }
 }

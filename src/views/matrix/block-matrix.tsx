@@ -1,35 +1,29 @@
 /** The matrix view of a large cluster: all pairs in blocks, and beside them one block pair by pair. */
+
 import { useEffect, useRef, useState } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { type BeliefBlocks, type BlockPosition, blockSide } from '../../session/samples/round-samples.ts'
-import type { Run } from '../../session/session.ts'
-import { clearCanvas, paintScene } from '../../ui/draw/canvas.ts'
-import { type Box, contains, type Point, type Size } from '../../ui/draw/geometry.ts'
-import { type Palette, readPalette } from '../../ui/draw/palette.ts'
+import type { RunProps } from '../../session/session.ts'
+import { paintScene } from '../../ui/draw/canvas.ts'
+import { type Box, contains, type Point } from '../../ui/draw/geometry.ts'
 import { createPen } from '../../ui/draw/pen.ts'
 import { type PaintedScene, registerPictureSource } from '../../ui/draw/picture-source.ts'
 import type { Scene, Shape } from '../../ui/draw/shape.ts'
-import { type CanvasRenderer, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
+import { clearedContext, type Surface, useSurface } from '../../ui/draw/use-surface.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { focusMember } from '../cluster/focus.ts'
+import { describeBeliefCounts } from '../cluster/lists.ts'
 import { mutedOf } from '../legend/visibility.ts'
-import { focusMember } from '../lists/focus.ts'
-import { describeBeliefCounts } from '../samples/lists.ts'
-import { useRefresh } from '../use-refresh.ts'
 import { useRun, useViewState } from '../use-run.ts'
 import { cellShapes, cellsOfPairs, liveShare, paintCells } from './blocks.ts'
 import { MatrixGrid } from './matrix-grid.tsx'
 import './matrix.css'
 
-interface Surface {
-  readonly size: Size
-  readonly density: number
-  readonly palette: Palette
-}
-
-export function BlockMatrix({ run }: { readonly run: Run }) {
-  useRefresh(run)
+export function BlockMatrix({ run, cluster }: RunProps & { readonly cluster: Cluster | null }) {
+  const { blocks, selectBlock } = cluster?.overview ?? {}
   const t = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const muted = useViewState(run, (viewState) => viewState.muted)
@@ -40,30 +34,20 @@ export function BlockMatrix({ run }: { readonly run: Run }) {
   // Until the user picks a block, show one with the focus member's column.
   const row = Math.min(picked?.row ?? 0, across - 1)
   const column = Math.min(picked?.column ?? Math.floor(focusMember(run) / side), across - 1)
-  const { samples } = run
   useEffect(() => {
     if (!visible) return
-    samples?.selectBlock({ row, column })
-    return () => samples?.selectBlock(null)
-  }, [samples, visible, row, column])
+    selectBlock?.({ row, column })
+    return () => selectBlock?.(null)
+  }, [selectBlock, visible, row, column])
 
   const stage = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
-  const [surface, setSurface] = useState<Surface | null>(null)
-  const host = useRef<CanvasRenderer>({
-    resize: (size, density) => setSurface({ size, density, palette: readPalette(document.body) }),
-    repaintTheme: () => setSurface((old) => old && { ...old, palette: readPalette(document.body) }),
-  })
-  useCanvasHost(stage, host)
-  const blocks = samples?.current?.blocks
+  const surface = useSurface(stage)
   const caption = blocks ? describeBlocks(blocks, nodes, t) : t.largeCluster.blocks.sampling
   useEffect(() => {
-    const context = canvas.current?.getContext('2d')
-    if (!context || !surface || !visible) return
-    const { size, density, palette } = surface
-    context.canvas.width = Math.round(size.width * density)
-    context.canvas.height = Math.round(size.height * density)
-    clearCanvas(context)
+    if (!canvas.current || !surface || !visible) return
+    const { scale, palette } = surface
+    const context = clearedContext(canvas.current, surface)
     if (!blocks) return
     const hidden = mutedOf(muted, []).beliefs
     const squares = [blocks, cellsOfPairs(blocks)].map((cells, index) => ({
@@ -72,12 +56,12 @@ export function BlockMatrix({ run }: { readonly run: Run }) {
       box: squareBox(surface, index, cells.across),
     }))
     const axes = axisShapes(blocks, nodes, surface, t)
-    for (const square of squares) paintCells(context, square, palette, density)
-    paintScene(context, axes, palette, density)
+    for (const square of squares) paintCells(context, square, palette, scale)
+    paintScene(context, axes, palette, scale)
     const painted = (): PaintedScene => ({
       scene: [...squares.flatMap(cellShapes), ...axes],
       palette,
-      size,
+      size: surface,
       caption,
     })
     return registerPictureSource({ painted, canvas: context.canvas })
@@ -128,7 +112,8 @@ function describeBlocks(blocks: BeliefBlocks, nodes: number, t: Messages): strin
 const LABELS = { left: 52, top: 44, right: 12, bottom: 8 }
 
 /** Places the first or the second square, side by side or one above the other. */
-function squareBox({ size, density, palette }: Surface, index: number, across: number): Box {
+function squareBox(surface: Surface, index: number, across: number): Box {
+  const { scale: density, palette, ...size } = surface
   const scale = palette.textScale
   const isWide = size.width >= size.height
   const half = isWide ? { ...size, width: size.width / 2 } : { ...size, height: size.height / 2 }

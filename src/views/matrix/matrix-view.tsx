@@ -2,40 +2,48 @@
  * The belief matrix view: a row per observer, a column per member, and in each cell a belief and its stamp's
  * age.
  */
+
 import { type RefObject, useCallback, useContext, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import { type Pair, selectPair } from '../../session/view-state.ts'
 import { registerPictureSource } from '../../ui/draw/picture-source.ts'
 import { useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePainter, useVisible } from '../../ui/painters.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { describeBelief, describeCell } from '../beliefs.ts'
+import { describeBelief } from '../beliefs.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { useCluster } from '../cluster/read.ts'
 import { ComparedRunContext } from '../compared-run.ts'
 import { useViewOptionsStore } from '../linked-views.ts'
-import { hasMeaningfulAge } from '../presenters/stamps.ts'
 import { type TooltipAnchor, ViewTooltip } from '../tooltip.tsx'
-import { useRefresh } from '../use-refresh.ts'
-import { useRun, useViewState } from '../use-run.ts'
+import { useViewState } from '../use-run.ts'
+import { BlockMatrix } from './block-matrix.tsx'
 import { type CellPosition, cellAt, cellInLens, lensOver, type MatrixGeometry } from './geometry.ts'
 import { type MatrixOptions, type MatrixSort, SORTS } from './input.ts'
 import { MatrixGrid } from './matrix-grid.tsx'
 import { createMatrixRenderer, type MatrixRenderer } from './renderer.ts'
+import { ScrollingMatrix } from './scrolling-matrix.tsx'
 import '../../ui/form.css'
 import './matrix.css'
 
 const FIRST: Pair = { observer: 0, subject: 0 }
 
-/** Shows what each observer (row) believes about each member (column). */
-export function MatrixView({ run }: { readonly run: Run }) {
-  const nodes = useRun(run, (state) => state.scenario.nodes)
+/**
+ * Shows what each observer (row) believes about each member (column). Without all pairs the cells are blocks of
+ * sampled ones, and long names need a matrix that scrolls.
+ */
+export function MatrixView({ run }: RunProps) {
+  const cluster = useCluster(run)
+  if (!cluster?.hasAllPairs) return <BlockMatrix run={run} cluster={cluster} />
+  if (!cluster.hasShortNames) return <ScrollingMatrix cluster={cluster} />
   // Remount when the number of nodes changes.
-  return <SizedMatrix key={nodes} run={run} nodes={nodes} />
+  return <FittedMatrix key={cluster.size} run={run} cluster={cluster} />
 }
 
-function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number }) {
-  useRefresh(run)
+function FittedMatrix({ run, cluster }: RunProps & { readonly cluster: Cluster }) {
+  const nodes = cluster.size
   const t = useMessages()
   const asked = useViewState(run, (viewState) => viewState.pair)
   const choices = useViewOptionsStore()
@@ -68,7 +76,7 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
     const geometry = matrix.current?.geometry
     const lens = geometry && lensOver(geometry, lensCentre && spotOf(lensCentre))
     const inLens = to && lens && cellInLens(lens, to.x, to.y)
-    const spot = inLens ?? (to && geometry ? cellAt(geometry, to.x, to.y) : null)
+    const spot = inLens ?? (to && geometry && cellAt(geometry, to.x, to.y)) ?? null
     setHovered(spot && pairAt(spot))
     if (spot === null) return
     // The lens stays put while the pointer is inside it.
@@ -78,13 +86,13 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
     togglePair(pairAt(spot))
   }
   const shown = active ?? asked
-  const lead = hasMeaningfulAge(run.protocol) ? t.matrix.leadAges : t.matrix.lead
+  const lead = cluster.lists?.ageMs ? t.matrix.leadAges : t.matrix.lead
   const anchor = active && matrix.current && cellAnchor(matrix.current.geometry, spotOf(active))
   return (
     <div className="matrix">
       <div className="matrix-head">
         <SortControl sort={sort} change={(next) => choices.set({ sort: next })} />
-        <p className="matrix-caption">{shown ? describeCell(run, shown, t) : lead}</p>
+        <p className="matrix-caption">{shown ? cluster.describePair(shown) : lead}</p>
       </div>
       <div className="matrix-stage" ref={stage}>
         <canvas ref={cells} />
@@ -93,7 +101,7 @@ function SizedMatrix({ run, nodes }: { readonly run: Run; readonly nodes: number
           nodes={nodes}
           spot={spotOf(cursor)}
           pair={cursor}
-          text={describeCell(run, cursor, t)}
+          text={cluster.describePair(cursor)}
           asked={isSame(cursor, asked)}
           move={(spot) => {
             setHovered(null)

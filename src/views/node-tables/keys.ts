@@ -40,6 +40,8 @@ export function presentKeys({ frame, t }: TableSource): TablePresenter {
     return written.length === 0 ? 0 : current.length / written.length
   }
   return {
+    about: keys.about,
+    takesWrites: true,
     rowNames: KEYS,
     widths: [26, 58, 58],
     headings: () => [keys.value, keys.version],

@@ -14,6 +14,16 @@ export function tableLists({ run, frame, t }: TableSource, presenter: TablePrese
     drains: false,
     hasNotes: false,
     left: () => null,
+    stamp: () => ABSENT,
+    ageMs: null,
+    rule: null,
+    remark: () => '',
+    covers: () => false,
+    wholeList: () => null,
+    inWords(node, row) {
+      const { value, detail } = presenter.row(node, row)
+      return detail ? `${value} @${detail}` : value
+    },
     stampText: String,
     stateText: () => '',
     row(node, member) {

@@ -39,6 +39,10 @@ export interface TablePresenter {
   readonly settled: string
   readonly shading: string
   readonly symbol?: { readonly sign: string; readonly text: string }
+  /** What the protocol does, in a sentence. */
+  readonly about: string
+  /** Whether the user can write and delete keys at a node. */
+  readonly takesWrites?: true
   /** The rows of a message with these cells. */
   messageRows(receiver: number, cells: readonly number[]): MessageRow[]
   /** The cluster's state in a sentence or two, and as labelled figures. */

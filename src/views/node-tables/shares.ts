@@ -47,6 +47,7 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
     return Math.abs((estimateOf(frame, node) ?? Number.POSITIVE_INFINITY) - mean) / mean
   }
   return {
+    about: shares.about,
     rowNames,
     widths: [70, 96, 0],
     headings: (node) => [shares.ownValue(startingValue(node)), ''],

@@ -15,7 +15,7 @@ interface Props {
 
 export function TablePanel({ run, node, level }: Props & { readonly level: number }) {
   const t = useMessages()
-  const { frame, protocol } = run
+  const { frame } = run
   const presenter = presenterOf(run, t)
   if (!presenter || frame.up[node] !== 1) return null
   return (
@@ -29,7 +29,7 @@ export function TablePanel({ run, node, level }: Props & { readonly level: numbe
           </div>
         ))}
       </dl>
-      {protocol.table?.name === 'keys' && <WriteForm run={run} node={node} />}
+      {presenter.takesWrites && <WriteForm run={run} node={node} />}
     </section>
   )
 }

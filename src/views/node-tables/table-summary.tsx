@@ -9,9 +9,9 @@ export function TableSummary({ run }: RunProps) {
   useRefresh(run)
   const t = useMessages()
   const { truth } = t.views
-  const { frame, protocol } = run
+  const { frame } = run
   const presenter = presenterOf(run, t)
-  if (!presenter || !protocol.table) return null
+  if (!presenter) return null
   const paused = frame.frozen.filter(Boolean).length
   // No node has started before the first tick.
   const figures = frame.tick > 0 ? presenter.figures() : []
@@ -19,7 +19,7 @@ export function TableSummary({ run }: RunProps) {
     <section className="belief-truth">
       <h2>{truth.heading}</h2>
       <p className="condition">
-        <span>{t.tables[protocol.table.name].about}</span>
+        <span>{presenter.about}</span>
       </p>
       <dl>
         {[[truth.up(paused, 0, 0), truth.upOf(countUp(frame), frame.nodes)], ...figures].map(

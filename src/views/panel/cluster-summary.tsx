@@ -20,15 +20,13 @@ import { Icon, type IconName } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { clockSkewMs, slowdownOf } from '../actual-state.ts'
-import { hasMeaningfulAge, stampAges } from '../presenters/stamps.ts'
-import { viewKindOf } from '../registry.ts'
+import { useCapabilities } from '../cluster/capabilities.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { hasMeaningfulAge, isTimestamp, stampAges } from '../presenters/stamps.ts'
 import { actualSides } from '../sides.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useRun } from '../use-run.ts'
 import { SampleSummary } from './sample-summary.tsx'
 import './cluster-summary.css'
-
-const LastAcked = lazy(async () => (await import('./last-acked.tsx')).LastAcked)
 
 const DetectorProperties = lazy(async () => (await import('./detector-properties.tsx')).DetectorProperties)
 
@@ -44,9 +42,9 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
 }
 
 export function ClusterSummary({ run }: RunProps) {
-  const kind = useRun(run, () => viewKindOf(run))
-  if (kind === 'tables') return <TableSummary run={run} />
-  return kind === 'samples' ? <SampleSummary run={run} /> : <TraceSummary run={run} />
+  const { hasMemberLists, hasAllPairs } = useCapabilities(run)
+  if (!hasMemberLists) return <TableSummary run={run} />
+  return hasAllPairs ? <TraceSummary run={run} /> : <SampleSummary run={run} />
 }
 
 /** Shows convergence, undetected failures and false positives for the whole cluster. */
@@ -58,6 +56,7 @@ function TraceSummary({ run }: RunProps) {
   const sides = actualSides(run)
   const isCut = sideSizes(sides).length > 1
   const metrics = metricsOf(frame, isCut ? sides : null)
+  const { SummaryRow } = presenterFor(protocol)
   const detects = detectsFailures(protocol)
   const condition = detects ? metrics.condition : null
   const nodes = [...frame.up.keys()].filter((node) => frame.up[node] === 1)
@@ -75,7 +74,7 @@ function TraceSummary({ run }: RunProps) {
         <span>
           {metrics.condition !== null && !detects
             ? truth.heard(informedIn(frame), metrics.up)
-            : describeCondition(condition, frame, isCut ? sides : believedSidesOf(frame), isCut, truth)}
+            : describeCondition(condition, frame, isCut ? sides : null, truth)}
         </span>
       </p>
       <dl>
@@ -106,7 +105,7 @@ function TraceSummary({ run }: RunProps) {
           </div>
         )}
         {hasMeaningfulAge(protocol) && <OldestLiveStamp run={run} />}
-        {protocol.stamp === 'incarnation' && <LastAcked run={run} />}
+        {SummaryRow && <SummaryRow run={run} />}
       </dl>
       {detects && <DetectionList metrics={metrics} frame={frame} />}
       {detects && frame.tick > 0 && <DetectorProperties run={run} />}
@@ -117,12 +116,12 @@ function TraceSummary({ run }: RunProps) {
 function describeCondition(
   condition: Condition | null,
   frame: Frame,
-  sides: Int32Array,
-  isCut: boolean,
+  cutSides: Int32Array | null,
   truth: Messages['views']['truth'],
 ): string {
   if (condition === null) return truth.nobody
-  if (condition === 'split') return (isCut ? truth.cut : truth.split)(sideSizes(sides))
+  if (condition === 'split')
+    return cutSides ? truth.cut(sideSizes(cutSides)) : truth.split(sideSizes(believedSidesOf(frame)))
   const unmet = condition === 'meeting' ? lastUnknownPair(frame) : null
   return unmet ? truth.unmet(...unmet) : truth[condition]
 }
@@ -194,7 +193,7 @@ function OldestLiveStamp({ run }: RunProps) {
   const oldest = oldestTrusted(frame, stampAges(run))
   return (
     <div className={oldest === null ? 'calm' : 'oldest'}>
-      <dt>{views.truth.oldest[protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat']}</dt>
+      <dt>{views.truth.oldest[isTimestamp(protocol) ? 'timestamp' : 'heartbeat']}</dt>
       <dd>
         {oldest === null ? (
           views.truth.noneTrusted

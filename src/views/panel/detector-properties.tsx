@@ -12,7 +12,6 @@ import { useRefresh } from '../use-refresh.ts'
 export function DetectorProperties({ run }: RunProps) {
   useRefresh(run)
   const { properties: t, format } = useMessages()
-  if (run.kind !== 'trace') return null
   const { hasCrashes, undetected, firstMistake } = detectorPropertiesOf(run.events, run.frame)
   if (!hasCrashes && firstMistake === null) return null
   const timeBase = runTimeBase(run)

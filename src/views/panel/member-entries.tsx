@@ -8,7 +8,8 @@ import { isRunning } from '../../sim/trace/frame.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { memberListsOf } from '../samples/lists.ts'
+import { capabilitiesOf } from '../cluster/capabilities.ts'
+import { memberListsOf } from '../cluster/lists.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 
@@ -24,15 +25,14 @@ export function MemberEntries({ run, member, level }: Props) {
   useRefresh(run)
   const t = useMessages()
   const { entries } = t.node
-  const { frame, protocol, schedule } = run
+  const { frame } = run
   const lists = memberListsOf(run, t)
   const others = [...frame.up.keys()].filter((node) => node !== member && frame.up[node] === 1)
   const [shown, more] = useFirstRows(run, others)
-  if (protocol.table || (run.samples && run.samples.current?.member !== member)) return null
+  if (!lists.covers(member)) return null
   const rows = shown.map((node) => ({ node, row: lists.row(node, member) }))
-  const { tFailMs } = schedule.scenario.params
   const isAwaited =
-    run.kind === 'trace' && !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
+    capabilitiesOf(run).hasTrace && !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
   if (!lists.members.includes(member) || rows.length === 0) return null
   return (
     <section className="member-entries">
@@ -51,13 +51,9 @@ export function MemberEntries({ run, member, level }: Props) {
         </tbody>
       </table>
       {more}
-      {protocol.bySilence && typeof tFailMs === 'number' && (
+      {lists.rule !== null && (
         <p className="note">
-          <Explained>
-            {entries.rule[protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat'](
-              t.format.duration(tFailMs),
-            )}
-          </Explained>
+          <Explained>{lists.rule}</Explained>
         </p>
       )}
       {isAwaited && (

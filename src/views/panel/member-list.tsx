@@ -2,18 +2,15 @@
 import '../../ui/table.css'
 import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
-import type { RoundSample } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { focusMember } from '../lists/focus.ts'
+import { focusMember } from '../cluster/focus.ts'
+import { memberListsOf } from '../cluster/lists.ts'
 import { describeStamp } from '../presenters/stamps.ts'
-import { contactsOf } from '../samples/counts.ts'
-import { describeBeliefCounts, failedFirst, memberListsOf, stampIn } from '../samples/lists.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
-import { noteOf } from './notes.ts'
 
 interface Props {
   readonly run: Run
@@ -28,20 +25,12 @@ export function MemberList({ run, observer }: Props) {
   const { frame, protocol } = run
   const focus = focusMember(run)
   const lists = memberListsOf(run, t)
-  const sample = run.samples?.current
-  const list = sample?.close === observer ? sample.list : null
-  const [members, more] = useFirstRows(run, list ? failedFirst(lists.members, list) : lists.members)
-  if (run.samples && !list) return <p className="note">{t.later.loading}</p>
-  const remarkOn = (member: number): string => {
-    const note = (name: string): number => noteOf(protocol, frame, name, observer, member) ?? 0
-    const confirmed = protocol.evidence === 'suspicion' ? note('confirmations') : 0
-    return [confirmed > 0 && t.swim.confirmed(confirmed), note('conflicts') > 0 && t.swim.conflict]
-      .filter(Boolean)
-      .join(' · ')
-  }
+  const list = lists.wholeList(observer)
+  const [members, more] = useFirstRows(run, list?.members ?? lists.members)
+  if (list === null) return <p className="note">{t.later.loading}</p>
   return (
     <>
-      {list && lists.members.length > 1 && <p className="note figure">{describeBeliefCounts(list, t)}</p>}
+      {list.summary && <p className="note figure">{list.summary}</p>}
       <table className="member-list">
         <caption>
           {t.members.caption(observer, t.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}
@@ -49,9 +38,7 @@ export function MemberList({ run, observer }: Props) {
         <EntryHeadings first={t.members.member} headings={lists.headings} />
         <tbody>
           {members.map((member) => {
-            const stamp = sample
-              ? stampIn(sample, observer, member)
-              : (frame.stamps[observer * frame.nodes + member] as number)
+            const stamp = lists.stamp(observer, member)
             return (
               <tr key={member} className={member === focus ? 'focus' : undefined}>
                 <th scope="row" translate="no">
@@ -77,7 +64,7 @@ export function MemberList({ run, observer }: Props) {
                   headings={lists.headings}
                   isSelf={member === observer}
                   isFocus={member === focus}
-                  remark={remarkOn(member)}
+                  remark={lists.remark(observer, member)}
                 />
               </tr>
             )
@@ -85,22 +72,7 @@ export function MemberList({ run, observer }: Props) {
         </tbody>
       </table>
       {more}
-      {sample && <Contacts sample={sample} node={observer} />}
+      {list.contacts !== undefined && <p className="note contacts">{list.contacts}</p>}
     </>
   )
-}
-
-/** A seed node can have thousands of contacts. */
-const MAX_CONTACTS = 8
-
-/** Names the nodes that the graph joins to the selected one. */
-function Contacts({ sample, node }: { readonly sample: RoundSample; readonly node: number }) {
-  const { largeCluster, lists, format } = useMessages()
-  const lines = Object.entries(contactsOf(sample, node)).flatMap(([kind, nodes]: [string, number[]]) => {
-    if (nodes.length === 0) return []
-    const rest = nodes.length > MAX_CONTACTS ? [lists.more(nodes.length - MAX_CONTACTS)] : []
-    const names = format.list([...nodes.slice(0, MAX_CONTACTS).map(nodeName), ...rest])
-    return largeCluster.contacts[kind as keyof typeof largeCluster.contacts](names)
-  })
-  return <p className="note contacts">{lines.join(' ')}</p>
 }

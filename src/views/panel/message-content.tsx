@@ -35,11 +35,6 @@ export function MessageContent({ run, from, seq }: Props) {
   const receiver = nodeName(flight.to)
   const kind = kindName(t.messageKinds, protocol.messageKinds[flight.kind])
   const agoMs = clockAt(frame.tick, runTimeBase(run)) - clockAt(flight.sentTick, runTimeBase(run))
-  const heldFor = (member: number): string => {
-    const { value, detail, state } = lists.row(flight.to, member)
-    if (lists.table) return detail ? `${value} @${detail}` : value
-    return lists.drains ? value : protocol.evidence === 'reports' ? state : `${state} ${value}`
-  }
   return (
     <section className="message-content">
       <p>{message.sent(kind, t.format.seconds(agoMs), flight.bytes)}</p>
@@ -65,7 +60,7 @@ export function MessageContent({ run, from, seq }: Props) {
                   <td>
                     {text} {isNew && <small>{message.isNew}</small>}
                   </td>
-                  <td>{heldFor(member)}</td>
+                  <td>{lists.inWords(flight.to, member)}</td>
                 </tr>
               ))}
             </tbody>

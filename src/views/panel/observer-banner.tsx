@@ -5,6 +5,7 @@ import { isFalsePositive } from '../../sim/trace/queries/detection.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
+import { capabilitiesOf } from '../cluster/capabilities.ts'
 import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
@@ -23,10 +24,11 @@ export function ObserverBanner({ run, observer }: Props) {
   const close = (
     <RoundButton icon="close" label={t.stop} onClick={() => run.viewState.set({ observer: null })} />
   )
-  if (run.kind !== 'trace' || run.protocol.table)
+  const { hasTrace, hasMemberLists } = capabilitiesOf(run)
+  if (!hasTrace || !hasMemberLists)
     return (
       <section className="follow-caption observer-banner">
-        <p>{(run.protocol.table ? views.needsMembers : views.needsTrace)(t.see(observer))}</p>
+        <p>{(hasMemberLists ? views.needsTrace : views.needsMembers)(t.see(observer))}</p>
         {close}
       </section>
     )

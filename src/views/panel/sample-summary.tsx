@@ -4,25 +4,21 @@ import { type FormEvent, useId, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { useCluster } from '../cluster/read.ts'
 import { nextUpdateOf } from '../follow/followed.ts'
 import { NumberField } from '../number-field.tsx'
-import { hasMeaningfulAge } from '../presenters/stamps.ts'
-import { sampleCounts } from '../samples/counts.ts'
-import { countUpIn } from '../samples/spread.ts'
-import { describeStatus } from '../samples/status.ts'
-import { useRefresh } from '../use-refresh.ts'
+import { hasMeaningfulAge, stampName } from '../presenters/stamps.ts'
 
 export function SampleSummary({ run }: { readonly run: Run }) {
-  useRefresh(run)
+  const counts = useCluster(run)?.overview?.counts
   const t = useMessages()
   const { format, largeCluster, views } = t
-  const { samples, protocol, frame, viewState } = run
+  const { protocol, frame, viewState } = run
   const id = useId()
   const [typed, setTyped] = useState(Number.NaN)
-  const sample = samples?.current
-  if (!samples || !sample) return null
-  const up = countUpIn(sample)
-  const { node, declaredDead, suspicious } = sampleCounts(sample)
+  if (!counts) return null
+  const { node, truth, observers, declaredDead, suspicious } = counts
+  const up = truth === 'down' ? observers : observers + 1
   const paused = frame.frozen.reduce((sum, isPaused) => sum + isPaused, 0)
   const next =
     viewState.get().followed === null && hasMeaningfulAge(protocol) && nextUpdateOf(run, frame, node)
@@ -51,7 +47,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
         </form>
         {next && (
           <button type="button" onClick={() => viewState.set({ followed: next })}>
-            {t.spread.follow(nodeName(node), t.stamps[protocol.stamp].name)}
+            {t.spread.follow(nodeName(node), stampName(protocol, t))}
           </button>
         )}
       </div>
@@ -69,12 +65,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
 
 /** Explains what the dots do not show, and announces it: a sample has no events for the live region. */
 export function SampleStatus({ run }: { readonly run: Run }) {
-  useRefresh(run)
-  const t = useMessages()
-  const { samples, schedule, protocol, frame } = run
-  const lines = samples?.current
-    ? describeStatus({ samples, schedule, protocol, frame }, samples.current, t)
-    : []
+  const lines = useCluster(run)?.overview?.status() ?? []
   return (
     <div className="sample-status" aria-live="polite">
       {lines.map((line) => (

@@ -81,6 +81,7 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
       state: lists.timeLeft,
     },
     drains: true,
+    rule: t.node.entries.rule[isCounter ? 'heartbeat' : 'timestamp'](format.duration(failMs)),
     timeout(observer, member) {
       if (beliefs[observer * nodes + member] !== LIVE) return NO_TIMEOUT
       const leftMs = Math.max(0, failMs - ageMs(observer * nodes + member))

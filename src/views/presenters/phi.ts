@@ -1,15 +1,18 @@
 /** φ accrual: an entry counts down as φ rises towards the threshold. */
+
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
 import type { PhiRules } from '../../sim/core/phi.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
-import { phiIn, phiRules } from '../panel/phi.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { countdownGauge } from './gauges.ts'
+import { phiIn, phiRules } from './phi-values.ts'
 import { NO_TIMEOUT, type Presenter, type Source } from './presenter.ts'
 
-const rulesOf = ({ run }: Source): PhiRules =>
-  phiRules(run.protocol, run.schedule.scenario.params) as PhiRules
+const rulesOf = ({ run }: Source): PhiRules => phiRules(run.schedule.scenario.params) as PhiRules
 
 export const phi: Partial<Presenter> = {
+  NodeSection: lazy(async () => (await import('./phi-curve.tsx')).PhiPanel),
+
   columns(source) {
     const { run, frame, t } = source
     const rules = rulesOf(source)

@@ -1,6 +1,8 @@
 /** What a protocol tells the views about itself. `defaults.ts` has what it need not repeat. */
 
+import type { ComponentType } from 'react'
 import type { Messages } from '../../locales/index.ts'
+import type { RunProps } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
 import type { Headings, MemberListRow, MemberLists } from '../lists/member-lists.ts'
@@ -20,6 +22,11 @@ export interface Presenter {
   readonly marksOwnRow?: true
   /** Whether an update can spread as in the epidemic model: every node calls random others in every round. */
   readonly isEpidemic?: true
+  /** A section of its own in a node's panel, and a row in the cluster's summary. Both need a full trace. */
+  readonly NodeSection?: ComponentType<RunProps & { readonly node: number }>
+  readonly SummaryRow?: ComponentType<RunProps>
+  /** A line under a running node's actions. */
+  describeHealth?(source: Source, node: number): string | null
   /** The protocol to suggest for a comparison. */
   readonly rival: string
   /** How a row differs from the plain one in a large cluster, whose samples hold no notes. */
@@ -49,6 +56,9 @@ export interface Columns {
   timeout?(observer: number, member: number): Timeout
   cells?(observer: number, member: number, plain: MemberListRow): Partial<MemberListRow>
   stateText?(belief: number): string | undefined
+  inWords?(row: MemberListRow): string
+  remark?(observer: number, member: number): string
+  readonly rule?: string
 }
 
 /** Every node's entry for the focus member. */

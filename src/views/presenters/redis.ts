@@ -1,16 +1,20 @@
 /** Redis Cluster. Its epoch never changes here, so that column gives way to the failure reports. */
+
 import { DEAD, SUSPECT } from '../../sim/core/belief.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { NOT_LISTED } from '../lists/member-lists.ts'
-import { noteOf } from '../panel/notes.ts'
+import { noteOf } from './notes.ts'
 import type { Presenter } from './presenter.ts'
 
 export const redis: Partial<Presenter> = {
+  SummaryRow: lazy(async () => (await import('./last-acked.tsx')).LastAcked),
   marksOwnRow: true,
   columns({ run, frame, t }) {
     const words: Readonly<Record<number, string>> = { [SUSPECT]: t.lists.pfail, [DEAD]: t.lists.fail }
     return {
       headings: { value: t.lists.reports, detail: null, state: t.lists.state },
       stateText: (belief) => words[belief],
+      inWords: ({ state }) => state,
       cells(observer, member, { state, value }) {
         const reports = noteOf(run.protocol, frame, 'confirmations', observer, member) ?? 0
         const isListed = observer !== member && value !== NOT_LISTED

@@ -1,9 +1,10 @@
 /** Rumour mongering. There is one rumour, which starts at node 0, so a list has one row: what the node does with it. */
 
 import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/belief.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { NOT_LISTED } from '../lists/member-lists.ts'
-import { noteOf } from '../panel/notes.ts'
 import { stateGauge } from './gauges.ts'
+import { noteOf } from './notes.ts'
 import type { Presenter } from './presenter.ts'
 
 const ORIGIN = 0
@@ -12,6 +13,7 @@ const PHASE_BELIEFS = [UNKNOWN, LIVE, REMOVED]
 const SHADES: Readonly<Record<number, number>> = { [LIVE]: 1, [REMOVED]: 0.3 }
 
 export const rumour: Partial<Presenter> = {
+  NodeSection: lazy(async () => (await import('./rumour-state.tsx')).RumourState),
   follows: { member: ORIGIN, stamp: 1 },
 
   columns: ({ run, frame, t }) => ({

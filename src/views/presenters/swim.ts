@@ -1,10 +1,14 @@
 /** SWIM: an entry has a state and an incarnation, and counts down only while it is suspect. */
+
 import { LIVE, SUSPECT } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { stateGauge } from './gauges.ts'
+import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter } from './presenter.ts'
 
 export const swim: Partial<Presenter> = {
+  SummaryRow: lazy(async () => (await import('./last-acked.tsx')).LastAcked),
   // An incarnation grows only when its node refutes a suspicion, which is worth seeing.
   marksOwnRow: true,
   rival: 'timestamps',
@@ -26,6 +30,13 @@ export const swim: Partial<Presenter> = {
         detail: leftMs === null ? '' : t.format.roughly(leftMs),
         brief: state,
       }),
+      remark(observer, member) {
+        const note = (name: string): number => noteOf(run.protocol, frame, name, observer, member) ?? 0
+        const remarks: string[] = []
+        if (note('confirmations') > 0) remarks.push(t.swim.confirmed(note('confirmations')))
+        if (note('conflicts') > 0) remarks.push(t.swim.conflict)
+        return remarks.join(' · ')
+      },
     }
   },
 
@@ -44,6 +55,13 @@ export const swim: Partial<Presenter> = {
           : gauge.text(node),
       shadeKey: picture.shades.incarnation(focus),
     }
+  },
+
+  /** Lifeguard's local health score. */
+  describeHealth({ run, frame, t }, node) {
+    const score = noteOf(run.protocol, frame, 'health', node, node)
+    if (score === null || run.schedule.scenario.params.awareness !== true) return null
+    return score === 0 ? t.swim.healthy : t.swim.slow(score)
   },
 
   describeApart({ params }, { largeCluster }) {

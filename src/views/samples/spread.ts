@@ -1,5 +1,3 @@
-/** Follows an update through a large cluster's round samples. */
-import type { Messages } from '../../locales/index.ts'
 import type { RoundSample, RoundSamples } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
@@ -51,21 +49,6 @@ export function sampledSpread(samples: History, followed: Followed): SampledSpre
 
 export function countUpIn(sample: RoundSample): number {
   return sampleCounts(sample).observers + (sample.up[sample.member] as number)
-}
-
-/** Says how many nodes have the followed stamp. It replays nothing unless `followed` names a round. */
-export function describeSampledSpread(samples: History, followed: Followed, t: Messages): string {
-  const stamp = followedStamp(samples, followed)
-  const { current } = samples
-  if (current !== null && current.member !== followed.member)
-    return t.largeCluster.outOfFocus(followed.member)
-  if (current === null || stamp === null) return t.followed.notMade
-  const [holders, up] = [countHolders(current, stamp), countUpIn(current)]
-  if (holders === 0) return t.followed.nobody
-  const spread = followed.round === undefined ? null : sampledSpread(samples, followed)
-  if (spread === null) return t.followed.some(holders, up)
-  if (holders === up && spread.full !== null) return t.followed.all(up, spread.full)
-  return t.followed.someAfter(holders, up, spread.counts.length - 1)
 }
 
 /**

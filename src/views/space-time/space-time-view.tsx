@@ -1,4 +1,5 @@
 /** The space-time diagram view and its toolbar. */
+
 import { useCallback, useContext, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RunProps } from '../../session/session.ts'
@@ -8,7 +9,9 @@ import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { usePainter } from '../../ui/painters.ts'
 import { runTimeBase } from '../actual-state.ts'
+import { useCapabilities } from '../cluster/capabilities.ts'
 import { ComparedRunContext } from '../compared-run.ts'
+import { LoggedLanes } from '../incident/logged-lanes.tsx'
 import { usePrimaryRun } from '../linked-views.ts'
 import { useRun } from '../use-run.ts'
 import { ZOOM_STEP } from './layout.ts'
@@ -18,11 +21,16 @@ import { type DiagramControls, useDiagramControls } from './use-controls.ts'
 import { useGestures } from './use-gestures.ts'
 import './space-time.css'
 
+/** Without messages to draw, the lanes show what the others believed about each member. */
+export function SpaceTimeView({ run }: RunProps) {
+  return useCapabilities(run).hasTrace ? <Diagram run={run} /> : <LoggedLanes run={run} />
+}
+
 /**
  * Shows a lane per node, time to the right and messages as arrows, with the causal past and future of the
  * selected step.
  */
-export function SpaceTimeView({ run }: RunProps) {
+function Diagram({ run }: RunProps) {
   const t = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const branch = useRun(run, (state) => state.branch)

@@ -1,4 +1,5 @@
 /** The diagram's steps as text: the caption of the selected step, and the table alternative. */
+
 import type { RefObject } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { kindName as nameOfKind } from '../../locales/label.ts'
@@ -11,6 +12,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { exitReasonKey, runTimeBase } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'
+import { capabilitiesOf } from '../cluster/capabilities.ts'
 import { furthestTickShown } from '../events/seen-events.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
@@ -153,9 +155,10 @@ function stepTime(run: Run, { tick }: Pick<NodeStep, 'tick'>, t: Messages): stri
 function describeStep(run: Run, step: NodeStep, t: Messages): string {
   const { spaceTime } = t
   const judged = step.judged.map(({ subject, to }) => t.views.believes[beliefName(to)](step.node, subject))
+  const learned = capabilitiesOf(run).hasMemberLists ? spaceTime.learns(step.learned) : t.tables.updates
   const parts = [
     describeTrigger(run, step, t),
-    step.learned > 0 ? (run.protocol.table ? t.tables.updates : spaceTime.learns(step.learned)) : null,
+    step.learned > 0 ? learned : null,
     ...truncateList(judged, spaceTime.more),
     ...describeSends(run, step.sent, t),
   ]

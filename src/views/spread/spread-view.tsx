@@ -3,14 +3,15 @@ import '../../ui/table.css'
 import './spread.css'
 import type { RunProps } from '../../session/session.ts'
 import { SUSPECT } from '../../sim/core/belief.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
 import { outagesAt } from '../../sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../actual-state.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { useCluster } from '../cluster/read.ts'
 import { TableSection } from '../node-tables/table-section.tsx'
-import { useRefresh } from '../use-refresh.ts'
 import { CurveSection } from './curve-section.tsx'
+import { FocusSection } from './focus-section.tsx'
 import { BelievedSection, TrafficSection } from './history-sections.tsx'
 import { OutagesSection } from './outages-section.tsx'
 import { useOtherRoundMs } from './round-axis.ts'
@@ -20,36 +21,50 @@ const MAX_ROUNDS = 80
 
 /** Shows how a stamp spreads compared with theory, when outages were detected, and the traffic. */
 export function SpreadView({ run }: RunProps) {
-  useRefresh(run)
+  const cluster = useCluster(run)
   const [ref, width] = useWidth<HTMLDivElement>()
+  const { roundMs } = runTimeBase(run)
+  const overview = cluster?.detectsFailures && cluster.overview
+  return (
+    <div className="spread" ref={ref}>
+      {cluster?.hasMemberLists && <CurveSection run={run} width={width} />}
+      {width > 0 && overview && (
+        <FocusSection overview={overview} nodes={cluster.size} roundMs={roundMs} width={width} />
+      )}
+      {width > 0 && cluster?.hasTrace && <TraceSections run={run} cluster={cluster} width={width} />}
+    </div>
+  )
+}
+
+interface TraceProps extends RunProps {
+  readonly cluster: Cluster
+  readonly width: number
+}
+
+/** The charts that need every change and every message. */
+function TraceSections({ run, cluster, width }: TraceProps) {
   const { trace, frame } = run
-  const { table } = run.protocol
   const timeBase = runTimeBase(run)
   // Both runs of a comparison show the same stretch of time.
   const shown = Math.ceil(MAX_ROUNDS * Math.min(1, useOtherRoundMs(timeBase.roundMs) / timeBase.roundMs))
   const recent = roundStatsBefore(trace, Math.floor(frame.tick / trace.ticksPerRound)).slice(-shown)
   return (
-    <div className="spread" ref={ref}>
-      {!table && <CurveSection run={run} width={width} />}
-      {width > 0 && (
-        <>
-          {detectsFailures(run.protocol) && (
-            <OutagesSection
-              outages={outagesAt(trace, frame.tick)}
-              timeBase={timeBase}
-              tick={frame.tick}
-              width={width}
-              suspects={run.protocol.beliefs.includes(SUSPECT)}
-            />
-          )}
-          {table ? (
-            <TableSection run={run} rounds={shown} width={width} />
-          ) : (
-            <BelievedSection rounds={recent} roundMs={timeBase.roundMs} nodes={trace.nodes} width={width} />
-          )}
-          <TrafficSection rounds={recent} roundMs={timeBase.roundMs} width={width} />
-        </>
+    <>
+      {cluster.detectsFailures && (
+        <OutagesSection
+          outages={outagesAt(trace, frame.tick)}
+          timeBase={timeBase}
+          tick={frame.tick}
+          width={width}
+          suspects={cluster.beliefs.includes(SUSPECT)}
+        />
       )}
-    </div>
+      {cluster.hasMemberLists ? (
+        <BelievedSection rounds={recent} roundMs={timeBase.roundMs} nodes={cluster.size} width={width} />
+      ) : (
+        <TableSection run={run} rounds={shown} width={width} />
+      )}
+      <TrafficSection rounds={recent} roundMs={timeBase.roundMs} width={width} />
+    </>
   )
 }

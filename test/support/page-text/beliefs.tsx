@@ -36,8 +36,7 @@ function ageMs(
 }
 
 /** Rumour and Redis rows show notes instead of timestamps. views/graph/numbers.test.ts checks those. */
-const showsStamps = ({ protocol }: Run): boolean =>
-  protocol.stamp !== 'rumour' && protocol.evidence !== 'reports'
+const showsStamps = ({ protocol }: Run): boolean => protocol.stamp !== 'rumour' && protocol.name !== 'redis'
 
 const memberList: TextCheck = {
   name: 'the member list of a node',

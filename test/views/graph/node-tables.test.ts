@@ -1,10 +1,12 @@
 /** The graph of anti-entropy and push-sum shows each node's table, and nothing about members. */
+
 import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { capabilitiesOf } from '../../../src/views/cluster/capabilities.ts'
 import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
 import { graphCaption } from '../../../src/views/cluster/traced-caption.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
-import { isUnsupported, viewKindOf, viewsFor, whyUnsupported } from '../../../src/views/registry.ts'
+import { isUnsupported, viewsFor, whyUnsupported } from '../../../src/views/registry.ts'
 import { areasByLevel, drawGraph, labelsAt, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -95,16 +97,10 @@ test.each(['anti-entropy', 'push-sum'])(
     ]
     expect(said.filter((text) => /member|alive|stale|believe|unknown|know|rumour/.test(text))).toEqual([])
     expect(scene.shapes.filter(({ shape, ink }) => shape === 'arc' || ink === 'live')).toEqual([])
-    const kind = viewKindOf(run)
-    expect(viewsFor(kind).map((view) => view.name)).toEqual([
-      'graph',
-      'space-time',
-      'spread',
-      'code',
-      'table',
-    ])
-    expect(isUnsupported('compare', kind)).toBe(false)
-    expect(whyUnsupported('matrix', kind, enLazy.views)).toBe(
+    const has = capabilitiesOf(run)
+    expect(viewsFor(has).map((view) => view.name)).toEqual(['graph', 'space-time', 'spread', 'code', 'table'])
+    expect(isUnsupported('compare', has)).toBe(false)
+    expect(whyUnsupported('matrix', has, enLazy.views)).toBe(
       'Matrix needs member lists, and this protocol keeps none.',
     )
   },

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
+import { focusMember } from '../../../src/views/cluster/focus.ts'
 import { isNewTo } from '../../../src/views/lists/changes.ts'
-import { focusMember } from '../../../src/views/lists/focus.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 

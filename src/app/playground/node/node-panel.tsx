@@ -1,4 +1,5 @@
 /** The selected node's panel: its state, its fault and follow buttons, and its member list. */
+
 import { type ReactNode, useEffect, useRef } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
@@ -12,15 +13,16 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { describeNodeState } from '../../../views/actual-state.ts'
+import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { elementCentre, useOpenMenu } from '../../../views/context-menu.ts'
 import { TablePanel } from '../../../views/node-tables/table-panel.tsx'
 import { MemberEntries } from '../../../views/panel/member-entries.tsx'
 import { MemberList } from '../../../views/panel/member-list.tsx'
-import { noteOf } from '../../../views/panel/notes.ts'
 import { PairDetails } from '../../../views/panel/pair-details.tsx'
-import { protocolPanel } from '../../../views/panel/registry.ts'
+import { presenterFor } from '../../../views/presenters/registry.ts'
+import { stampName } from '../../../views/presenters/stamps.ts'
 import { useRefresh } from '../../../views/use-refresh.ts'
-import { useRun, useViewState } from '../../../views/use-run.ts'
+import { useViewState } from '../../../views/use-run.ts'
 import { toggleFollow } from '../commands.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
 import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
@@ -38,13 +40,13 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
   const t = useMessages()
   const pair = useViewState(run, (viewState) => viewState.pair)
   const { frame } = run
-  const { table } = run.protocol
+  const { hasTrace, hasMemberLists } = capabilitiesOf(run)
   const up = frame.up[node] === 1
   // A node that is down has no view of the cluster and produces no stamp to follow.
   const hasViewActions =
     useViewState(run, (viewState) => viewState.observer === node || viewState.followed?.member === node) || up
-  const hasTrace = run.kind === 'trace'
-  const Panel = hasTrace && protocolPanel(run.protocol.panel)
+  const { NodeSection, describeHealth } = presenterFor(run.protocol)
+  const health = up && describeHealth?.({ run, frame, t }, node)
   const section = useRef<HTMLElement>(null)
   // Scroll to the top for each node. The result is discarded because some browsers return a promise from
   // `scrollTo`, which an effect must not return.
@@ -61,8 +63,8 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
         />
       </div>
       <NodeActions run={run} node={node} />
-      <HealthLine run={run} node={node} />
-      {hasViewActions && !table && (
+      {health && <p className="note figure">{health}</p>}
+      {hasViewActions && hasMemberLists && (
         <div className="view-actions">
           <FollowNext run={run} node={node} up={up} />
           {hasTrace && <ObserverButton run={run} node={node} />}
@@ -70,7 +72,7 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
       )}
       {children}
       {hasTrace && pair?.observer === node && <PairDetails run={run} pair={pair} />}
-      {Panel && <Panel run={run} node={node} />}
+      {hasTrace && NodeSection && <NodeSection run={run} node={node} />}
       <NodeList run={run} node={node} level={3} />
       {!isRunning(frame, node) && <MemberEntries run={run} member={node} />}
       <details className="node-details">
@@ -99,15 +101,6 @@ export function NodeList({ run, node, level = 2 }: Props & { readonly level?: nu
       <MemberList run={run} observer={node} />
     </>
   )
-}
-
-/** Shows a node's local health score (Lifeguard), if the protocol tracks one. */
-function HealthLine({ run, node }: Props) {
-  const t = useMessages()
-  const { params } = useRun(run, (state) => state.scenario)
-  const score = noteOf(run.protocol, run.frame, 'health', node, node)
-  if (score === null || params.awareness !== true || run.frame.up[node] !== 1) return null
-  return <p className="note figure">{score === 0 ? t.swim.healthy : t.swim.slow(score)}</p>
 }
 
 /** The most common faults get a button. The rest are in the menu. */
@@ -179,8 +172,7 @@ function FollowNext({ run, node, up }: FollowNextProps) {
       disabled={!up && !followed}
       onClick={() => toggleFollow(run, node)}
     >
-      <Icon name="follow" />{' '}
-      {followed ? t.followed.stop : t.followed.followNext(t.stamps[run.protocol.stamp].name)}
+      <Icon name="follow" /> {followed ? t.followed.stop : t.followed.followNext(stampName(run.protocol, t))}
     </button>
   )
 }

@@ -10,6 +10,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { NARROW, useMedia, WIDE } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
+import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
 import {
   isUnsupported,
@@ -17,7 +18,6 @@ import {
   shownView,
   supportedViews,
   useSupportedViews,
-  viewKindOf,
   whyUnsupported,
 } from '../../../views/registry.ts'
 import { useRun, useViewState } from '../../../views/use-run.ts'
@@ -63,25 +63,25 @@ export function StageHead({ run, openBreaking }: Props) {
   // On a phone, undo and the branches are in the panel, unless a link hides it.
   const hasHistory = useViewState(run, ({ hide }) => hide.includes('panel')) || !narrow
   const two = wide && beside !== null
-  const kind = useRun(run, () => viewKindOf(run))
+  const has = useCapabilities(run)
   // The view state is then that of the waiting run, which keeps its views.
-  const isReplay = kind === 'incident'
+  const isReplay = useRun(run, (state) => state.replay !== null)
   // The view to explain: a disabled tab that was pressed, or one that a link or a smaller cluster left open.
   const [pressed, setPressed] = useState<string | null>(null)
   // A lesson loads its run before its view, and the moment between needs no explanation.
   const isLesson = useStore(route, ({ lesson }) => lesson !== null)
   const unsupported = useViewState(run, (viewState) =>
     [pressed, ...(isReplay || isLesson ? [] : [viewState.view, viewState.beside])].find((name) =>
-      isUnsupported(name, kind),
+      isUnsupported(name, has),
     ),
   )
   const chooseWith = (show: typeof showView) => (name: string) => {
-    setPressed(isUnsupported(name, kind) ? name : null)
-    if (!isUnsupported(name, kind)) show(run.viewState, name)
+    setPressed(isUnsupported(name, has) ? name : null)
+    if (!isUnsupported(name, has)) show(run.viewState, name)
   }
   const dismissReason = (): void => {
     setPressed(null)
-    if (!isReplay) run.viewState.set(supportedViews(run.viewState.get(), kind))
+    if (!isReplay) run.viewState.set(supportedViews(run))
   }
   // The button leaves the menu while it is on, so that the mode is visible.
   const isInRow = comparing && !narrow
@@ -99,7 +99,7 @@ export function StageHead({ run, openBreaking }: Props) {
       )}
       <div className="stage-tools">
         <div className="head-first">
-          <ViewTabs place="first" view={view} comparing={comparing} kind={kind} choose={chooseWith(showView)}>
+          <ViewTabs place="first" view={view} comparing={comparing} has={has} choose={chooseWith(showView)}>
             {!isInRow && compareButton}
             {wide && !comparing && (
               <button
@@ -119,20 +119,20 @@ export function StageHead({ run, openBreaking }: Props) {
         </div>
         {two && (
           <div className="head-second">
-            <ViewTabs place="second" view={beside} kind={kind} choose={chooseWith(showSecondaryView)} />
+            <ViewTabs place="second" view={beside} has={has} choose={chooseWith(showSecondaryView)} />
             <RunTools run={run} openBreaking={openBreaking} />
           </div>
         )}
       </div>
       {unsupported && (
         <div className="follow-caption observer-banner stage-notice" role="status">
-          <p>{whyUnsupported(unsupported, kind, views)}</p>
+          <p>{whyUnsupported(unsupported, has, views)}</p>
           <RoundButton icon="close" label={dismiss} onClick={dismissReason} />
         </div>
       )}
       <Slot run={run}>
         {observer !== null && <ObserverBanner run={run} observer={observer} />}
-        {followed && <FollowCaption run={run} followed={followed} />}
+        {followed && <FollowCaption run={run} />}
       </Slot>
     </div>
   )

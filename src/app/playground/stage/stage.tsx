@@ -7,15 +7,15 @@ import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia, WIDE } from '../../../ui/use-media.ts'
+import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import { useComparing } from '../../../views/compare/compare-button.tsx'
 import {
-  componentFor,
+  COMPARE_NEEDS,
   secondaryViewOf,
   shownView,
   useSupportedViews,
   type View,
   viewByName,
-  viewKindOf,
   viewsFor,
 } from '../../../views/registry.ts'
 import { useRun } from '../../../views/use-run.ts'
@@ -24,19 +24,12 @@ import { useSwipePages } from './use-swipe-pages.ts'
 const Compare = lazy(async () => (await import('../../../views/compare/compare-view.tsx')).CompareView)
 
 /** Compare mode takes the place of the views. */
-const COMPARE_VIEW: View = {
-  name: COMPARE,
-  legend: null,
-  Component: Compare,
-  Tabled: Compare,
-  scrolls: true,
-  keepMounted: false,
-}
+const COMPARE_VIEW: View = { name: COMPARE, Component: Compare, needs: COMPARE_NEEDS, scrolls: true }
 
 /** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
 export function Stage({ run }: RunProps) {
-  const kind = useRun(run, () => viewKindOf(run))
-  const views = useMemo(() => viewsFor(kind), [kind])
+  const has = useCapabilities(run)
+  const views = useMemo(() => viewsFor(has), [has])
   const names = useMemo(() => views.map(({ name }) => name), [views])
   const comparing = useComparing(run)
   const alone = useSupportedViews(run, (viewState) => viewByName(shownView(viewState).name).name)
@@ -80,8 +73,9 @@ interface PaneProps extends RunProps {
 /** Holds one view. A hidden view is unmounted or idle. */
 function Pane({ run, view, place, selected, visible }: PaneProps) {
   const { views } = useMessages()
-  const { name, scrolls, keepMounted } = view
-  const Component = useRun(run, () => componentFor(view, viewKindOf(run)))
+  const { name, Component, scrolls, keepMounted } = view
+  // Another kind of recording has other members, so a view starts afresh with it.
+  const kind = useRun(run, () => run.kind)
   // A persistent view is not loaded or mounted until it is first shown.
   const [wasSeen, setWasSeen] = useState(visible)
   if (visible && !wasSeen) setWasSeen(true)
@@ -97,7 +91,7 @@ function Pane({ run, view, place, selected, visible }: PaneProps) {
       tabIndex={scrolls ? 0 : undefined}
     >
       <VisibleContext value={visible}>
-        {(visible || (keepMounted && wasSeen)) && Component && <Component run={run} />}
+        {(visible || (keepMounted && wasSeen)) && <Component key={kind} run={run} />}
       </VisibleContext>
     </div>
   )

@@ -5,20 +5,15 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 're
 import { flushSync } from 'react-dom'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import {
-  COMPARED_VIEWS,
-  isUnsupported,
-  VIEWS,
-  type ViewKind,
-  whyUnsupported,
-} from '../../../views/registry.ts'
+import type { Capabilities } from '../../../views/cluster/capabilities.ts'
+import { COMPARED_VIEWS, isUnsupported, VIEWS, whyUnsupported } from '../../../views/registry.ts'
 
 interface Props {
   /** Which side of the split view these tabs control. */
   readonly place: 'first' | 'second'
   readonly view: string
   readonly comparing?: boolean
-  readonly kind: ViewKind
+  readonly has: Capabilities
   /** Also called for a disabled view, so that the page can say why. */
   choose(view: string): void
   /** Extra menu entries. */
@@ -41,7 +36,7 @@ function tabId(place: 'first' | 'second', view: string): string {
 }
 
 /** The tabs that select a view. */
-export function ViewTabs({ place, view, comparing, kind, choose, children }: Props) {
+export function ViewTabs({ place, view, comparing, has, choose, children }: Props) {
   const names = (comparing ? COMPARED_VIEWS : VIEWS).map(({ name }) => name)
   const { views } = useMessages()
   const id = useId()
@@ -55,16 +50,16 @@ export function ViewTabs({ place, view, comparing, kind, choose, children }: Pro
     box.scrollLeft = Math.min(Math.max(box.scrollLeft, hidden), tab.offsetLeft - box.offsetLeft)
   }, [place, view])
   const disabledProps = (name: string) =>
-    isUnsupported(name, kind) && {
+    isUnsupported(name, has) && {
       'aria-disabled': true,
       'aria-controls': undefined,
-      title: whyUnsupported(name, kind, views),
+      title: whyUnsupported(name, has, views),
     }
   const move = (event: KeyboardEvent): void => {
     // A disabled tab takes the focus without being selected.
-    const reachable = names.filter((name) => MAIN_VIEWS.includes(name) || !isUnsupported(name, kind))
+    const reachable = names.filter((name) => MAIN_VIEWS.includes(name) || !isUnsupported(name, has))
     const focused = reachable.findIndex((name) => tabId(place, name) === (event.target as Element).id)
-    const from = isUnsupported(reachable[focused] ?? null, kind) ? focused : reachable.indexOf(view)
+    const from = isUnsupported(reachable[focused] ?? null, has) ? focused : reachable.indexOf(view)
     const next = reachable[WAYS[event.key]?.(from, reachable.length) ?? -1]
     if (next === undefined) return
     event.preventDefault()

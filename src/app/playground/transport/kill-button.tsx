@@ -1,7 +1,7 @@
 /** The playback controls' Kill button, for a presentation, which has no panel. */
 import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { focusMember } from '../../../views/lists/focus.ts'
+import { focusMember } from '../../../views/cluster/focus.ts'
 import { useRefresh } from '../../../views/use-refresh.ts'
 import { killOrRestart } from '../commands.ts'
 

@@ -8,11 +8,9 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { phiAt } from '../../../src/sim/protocols/phi/arrivals.ts'
 import type { PhiState } from '../../../src/sim/protocols/phi/state.ts'
-import { phi } from '../../../src/sim/protocols/phi.ts'
-import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
-import { phiDuring, phiIn, phiRules, silencesIn } from '../../../src/views/panel/phi.ts'
-import { phiPath } from '../../../src/views/panel/phi-path.ts'
+import { phiPath } from '../../../src/views/presenters/phi-path.ts'
+import { phiDuring, phiIn, phiRules, silencesIn } from '../../../src/views/presenters/phi-values.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
 const NODES = 5
@@ -48,7 +46,7 @@ function expectSame(found: number | null, wanted: number | null, where: string):
 
 describe.each(['cassandra', 'pekko', 'chitchat'])('as implemented by %s', (form) => {
   const scenario = scenarioIn(form)
-  const rules = phiRules(phi, scenario.params) as PhiRules
+  const rules = phiRules(scenario.params) as PhiRules
   const timeBase: TimeBase = scenario.params
   const clock = { at: (tick: number): number => clockAt(tick, timeBase) }
   /** By tick, observer and subject. */
@@ -105,7 +103,7 @@ describe.each(['cassandra', 'pekko', 'chitchat'])('as implemented by %s', (form)
 })
 
 test('a curve rises during silence, falls on a heartbeat, and is not drawn for an unknown member', () => {
-  const rules = phiRules(phi, scenarioIn('cassandra').params) as PhiRules
+  const rules = phiRules(scenarioIn('cassandra').params) as PhiRules
   const clock = { at: (tick: number): number => tick * 100 }
   const silences = [
     { fromTick: 0, heardTick: 0, notes: [undefined, 0] },
@@ -123,4 +121,5 @@ test('a curve rises during silence, falls on a heartbeat, and is not drawn for a
   expect(path.match(/M/g)).toHaveLength(1)
 })
 
-test('other protocols have no φ', () => expect(phiRules(timestamps, {})).toBeNull())
+test('other protocols have no φ', () =>
+  expect(phiRules(scenarioOf({ protocol: 'timestamps' }).params)).toBeNull())

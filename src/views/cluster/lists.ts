@@ -1,6 +1,7 @@
-/** The entries that a round sample holds, as member list rows: everyone's for one member, and one whole list. */
+/** The member lists of a simulated run. A round sample holds everyone's entry for one member, and one whole list. */
 
 import type { Messages } from '../../locales/index.ts'
+import { nodeName } from '../../locales/node-name.ts'
 import type { RoundSample } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
@@ -8,13 +9,14 @@ import { beliefName } from '../beliefs.ts'
 import { type MemberLists, readMemberLists } from '../lists/rows.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { isTimestamp } from '../presenters/stamps.ts'
-import { countByBelief } from './counts.ts'
+import { contactsOf, countByBelief } from '../samples/counts.ts'
 
 /** Returns the member lists at the cursor, from whichever recording the run has. */
 export function memberListsOf(run: Run, t: Messages): MemberLists {
   const lists = readMemberLists(run, t)
-  const sample = run.samples?.current
-  if (!sample) return lists
+  if (!run.samples) return lists
+  const sample = run.samples.current
+  if (!sample) return { ...lists, covers: () => false, wholeList: () => null }
   const { protocol, schedule } = run
   const { tFailMs, ticksPerRound } = schedule.scenario.params
   // Other stamps age from when they arrived, which a sample does not record.
@@ -34,6 +36,18 @@ export function memberListsOf(run: Run, t: Messages): MemberLists {
     ...lists,
     left,
     hasNotes: false,
+    ageMs: null,
+    stamp: (observer, member) => stampIn(sample, observer, member),
+    covers: (member) => member === sample.member,
+    wholeList(observer) {
+      const { list, close } = sample
+      if (list === null || close !== observer) return null
+      return {
+        members: failedFirst(lists.members, list),
+        ...(lists.members.length > 1 && { summary: describeBeliefCounts(list, t) }),
+        contacts: describeContacts(sample, observer, t),
+      }
+    },
     drains: failMs !== null,
     headings: { value: t.lists.stamps[protocol.stamp], detail: null, state },
     row(observer, member) {
@@ -60,13 +74,13 @@ function beliefIn(sample: RoundSample, observer: number, member: number): number
 }
 
 /** The pair must be in the sample: its member, or else its selected node as the observer. */
-export function stampIn(sample: RoundSample, observer: number, member: number): number {
+function stampIn(sample: RoundSample, observer: number, member: number): number {
   const { stamps, has, listStamps } = sample
   return (member === sample.member ? stamps[has[observer] as number] : listStamps?.[member]) ?? ABSENT
 }
 
 /** Puts the entries that are not alive first, because among thousands they would never be found. */
-export function failedFirst(members: readonly number[], list: Uint8Array): readonly number[] {
+function failedFirst(members: readonly number[], list: Uint8Array): readonly number[] {
   return [false, true].flatMap((isLive) => members.filter((member) => (list[member] === LIVE) === isLive))
 }
 
@@ -78,4 +92,23 @@ export function describeBeliefCounts(beliefs: Uint8Array, t: Messages): string {
       count > 0 ? `${number(count)} ${t.beliefs[beliefName(belief)]}` : [],
     ),
   )
+}
+
+/** A seed node can have thousands of contacts. */
+const MAX_CONTACTS = 8
+
+/** Names the nodes that the graph joins to the selected one. */
+function describeContacts(
+  sample: RoundSample,
+  node: number,
+  { largeCluster, lists, format }: Messages,
+): string {
+  const contacts = contactsOf(sample, node)
+  const kinds = (['sentTo', 'lostTo', 'receivedFrom'] as const).filter((kind) => contacts[kind].length > 0)
+  const sentences = kinds.map((kind) => {
+    const names = contacts[kind].slice(0, MAX_CONTACTS).map(nodeName)
+    const rest = contacts[kind].length - names.length
+    return largeCluster.contacts[kind](format.list(rest > 0 ? [...names, lists.more(rest)] : names))
+  })
+  return sentences.join(' ')
 }

@@ -4,7 +4,6 @@ import { ABSENT } from '../../sim/core/belief.ts'
 import type { NodeClock } from '../../sim/core/node-clock.ts'
 import { type Params, satisfiesParameters } from '../../sim/core/parameter.ts'
 import { PHI_PARAMETERS, type PhiRules, phiOf, scaledPhi } from '../../sim/core/phi.ts'
-import type { Declaration } from '../../sim/core/protocol.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { type SilentSpan, silencesOf } from '../../sim/trace/queries/silences.ts'
 import type { RoundSpan, Trace } from '../../sim/trace/trace.ts'
@@ -14,12 +13,9 @@ export type ObserverClock = Pick<NodeClock, 'at'>
 
 const US_PER_MS = 1000
 
-/** The panel name declared by protocols that record φ's inputs. */
-export const PHI_PANEL = 'phi'
-
-/** Returns the φ parameters, or null if the protocol does not use φ. */
-export function phiRules({ panel }: Pick<Declaration, 'panel'>, params: Params): PhiRules | null {
-  return panel === PHI_PANEL && satisfiesParameters(params, PHI_PARAMETERS) ? params : null
+/** Returns the φ parameters, or null if the protocol has none. */
+export function phiRules(params: Params): PhiRules | null {
+  return satisfiesParameters(params, PHI_PARAMETERS) ? params : null
 }
 
 /** Returns φ for a pair at the frame's tick, on the threshold's scale, or null if it is undefined. */

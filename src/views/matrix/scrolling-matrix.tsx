@@ -1,25 +1,24 @@
 /**
- * The matrix view of an incident. Only members with a log have a row. Real names need the room that a lens
- * would, so the matrix scrolls under its margins instead.
+ * The matrix for long names, as real clusters have. They need the room that a lens would, so it scrolls under its
+ * margins instead. Only members whose beliefs are known have a row.
  */
-import '../matrix/matrix.css'
-import './views.css'
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import './matrix.css'
+import '../incident/views.css'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { paintScene } from '../../ui/draw/canvas.ts'
 import { clamp, type Point } from '../../ui/draw/geometry.ts'
+import { clearedContext, useSurface } from '../../ui/draw/use-surface.ts'
 import { useMessages } from '../../ui/messages.ts'
-import type { CellPosition } from '../matrix/geometry.ts'
-import { MatrixGrid } from '../matrix/matrix-grid.tsx'
-import { describeLoggedCell, fullName } from './describe.ts'
-import { columnLabels, layOutMatrix, loggedMatrixScene, rowLabels } from './matrix-scene.ts'
-import { clearedContext, type ReplayProps, toggleMember, useLoggedFrame, useSurface } from './use-replay.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { CellPosition } from './geometry.ts'
+import { MatrixGrid } from './matrix-grid.tsx'
+import { columnLabels, layOutMatrix, markedMember, rowLabels, scrollingScene } from './scrolling-scene.ts'
 
-export function LoggedMatrix({ replay }: ReplayProps) {
-  useLoggedFrame(replay)
+export function ScrollingMatrix({ cluster }: { readonly cluster: Cluster }) {
   const t = useMessages()
-  const { order, frame, focus } = replay
-  const { selected } = replay.store.get()
-  const rows = useMemo(() => order.filter(frame.isObserver), [order, frame])
+  const { order, selected, event } = cluster
+  const focus = markedMember(cluster)
+  const rows = order.filter(cluster.observes)
   const stage = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const surface = useSurface(stage)
@@ -27,7 +26,7 @@ export function LoggedMatrix({ replay }: ReplayProps) {
   const [reached, setReached] = useState<CellPosition>({ row: 0, column: 0 })
   const [hovered, setHovered] = useState<CellPosition | null>(null)
   const [isFocused, setFocused] = useState(false)
-  const layout = useMemo(() => surface && layOutMatrix(replay, rows.length, surface), [replay, rows, surface])
+  const layout = surface && layOutMatrix(cluster, rows.length, surface)
   const cursor = {
     row: Math.min(reached.row, rows.length - 1),
     column: Math.min(reached.column, order.length - 1),
@@ -37,8 +36,8 @@ export function LoggedMatrix({ replay }: ReplayProps) {
     if (!canvas.current || !surface || !layout) return
     const { palette, scale } = surface
     const context = clearedContext(canvas.current, surface)
-    const input = { replay, rows, layout, area: surface, scroll, active }
-    paintScene(context, [...loggedMatrixScene(input), ...rowLabels(input)], palette, scale)
+    const input = { cluster, rows, layout, area: surface, scroll, active }
+    paintScene(context, [...scrollingScene(input), ...rowLabels(input)], palette, scale)
     // Column names run upwards.
     for (const { x, y, text, size, weight, ink } of columnLabels(input)) {
       context.setTransform(0, -scale, scale, 0, x * scale, y * scale)
@@ -57,19 +56,20 @@ export function LoggedMatrix({ replay }: ReplayProps) {
     if (row !== null)
       box.scrollTop = clamp(box.scrollTop, top + (row + 1) * cell - box.clientHeight, row * cell)
   }
-  const { current } = replay
   // biome-ignore lint/correctness/useExhaustiveDependencies: it follows the cursor, not the user's scrolling.
   useEffect(() => {
     if (focus !== null)
-      reveal(current && selected === null ? rows.indexOf(current.observer) : null, order.indexOf(focus))
-  }, [focus, selected === null && current, layout])
+      reveal(event && selected === null ? rows.indexOf(event.observer) : null, order.indexOf(focus))
+  }, [focus, selected === null && event, surface, cluster.recording])
   const pairAt = ({ row, column }: CellPosition) => ({
     observer: rows[row] ?? 0,
     subject: order[column] ?? 0,
   })
-  const describe = (spot: CellPosition): string =>
-    describeLoggedCell(replay, pairAt(spot).observer, pairAt(spot).subject, t)
-  const ask = (spot: CellPosition): void => toggleMember(replay, pairAt(spot).subject)
+  const describe = (spot: CellPosition): string => cluster.describePair(pairAt(spot))
+  const ask = (spot: CellPosition): void => {
+    const { subject } = pairAt(spot)
+    cluster.select(subject === selected ? null : subject)
+  }
   const point = (at: Point | null, isClicked: boolean): void => {
     let spot: CellPosition | null = null
     if (at && layout && at.x - scroll.x >= layout.left && at.y - scroll.y >= layout.top) {
@@ -106,7 +106,7 @@ export function LoggedMatrix({ replay }: ReplayProps) {
             <MatrixGrid
               nodes={order.length}
               rows={rows.length}
-              rowName={fullName(replay, pairAt(cursor).observer)}
+              rowName={(cluster.fullName ?? cluster.name)(pairAt(cursor).observer)}
               spot={cursor}
               pair={pairAt(cursor)}
               text={describe(cursor)}

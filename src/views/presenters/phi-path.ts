@@ -2,7 +2,7 @@
 import type { PhiRules } from '../../sim/core/phi.ts'
 import type { SilentSpan } from '../../sim/trace/queries/silences.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { type ObserverClock, phiDuring } from './phi.ts'
+import { type ObserverClock, phiDuring } from './phi-values.ts'
 
 /** Scales from ticks and φ values to pixels. */
 export interface PhiScales {

@@ -8,8 +8,8 @@ import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun } from '../use-run.ts'
-import { phiDuring, phiRules, silencesIn } from './phi.ts'
 import { phiPath } from './phi-path.ts'
+import { phiDuring, phiRules, silencesIn } from './phi-values.ts'
 
 interface Props {
   readonly run: Run
@@ -24,7 +24,7 @@ const HEADROOM = 1.4
 /** Shows how strongly the other nodes suspect a node, for protocols that use φ. */
 export function PhiPanel({ run, node }: Props) {
   const { params } = useRun(run, (state) => state.scenario)
-  const rules = phiRules(run.protocol, params)
+  const rules = phiRules(params)
   return rules && <PhiCurve run={run} node={node} rules={rules} />
 }
 

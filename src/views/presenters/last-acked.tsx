@@ -1,5 +1,5 @@
 /** The side panel's line for SWIM's oldest ack. */
-import './cluster-summary.css'
+import '../panel/cluster-summary.css'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RunProps } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/clock.ts'

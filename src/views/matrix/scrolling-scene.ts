@@ -1,14 +1,15 @@
-/** The part of an incident's matrix that is scrolled into view, in the cell styles of a simulation's. */
-import type { Replay } from '../../session/incident/replay.ts'
+/** The part of a scrolling matrix that is in view, and the names in its margins. */
+
 import { clamp, type Point, type Size } from '../../ui/draw/geometry.ts'
 import type { Ink, Label, Rect, Scene, Shape } from '../../ui/draw/shape.ts'
+import { widthInEms } from '../../ui/draw/text-width.ts'
+import type { Surface } from '../../ui/draw/use-surface.ts'
+import type { Cluster } from '../cluster/cluster.ts'
 import { addLeftSymbol } from '../graph/node-symbols.ts'
-import { cellStyle, SELF_CELL, styleShapes } from '../matrix/cell-style.ts'
-import type { CellPosition } from '../matrix/geometry.ts'
-import { drawnBelief, widestNamePx } from './describe.ts'
-import type { Surface } from './use-replay.ts'
+import { cellStyle, SELF_CELL, styleShapes } from './cell-style.ts'
+import type { CellPosition } from './geometry.ts'
 
-export interface LoggedMatrixLayout {
+export interface ScrollingLayout {
   readonly cell: number
   /** The margins, which hold the names and do not scroll. */
   readonly left: number
@@ -16,11 +17,11 @@ export interface LoggedMatrixLayout {
   readonly textPx: number
 }
 
-export interface LoggedMatrixInput {
-  readonly replay: Replay
+export interface ScrollingInput {
+  readonly cluster: Cluster
   /** The observers, in display order. */
   readonly rows: readonly number[]
-  readonly layout: LoggedMatrixLayout
+  readonly layout: ScrollingLayout
   readonly area: Size
   readonly scroll: Point
   /** The cell under the pointer or the keyboard's focus. */
@@ -29,12 +30,12 @@ export interface LoggedMatrixInput {
 
 const MAX_CELL_PX = 56
 
-export function layOutMatrix(replay: Replay, rows: number, surface: Surface): LoggedMatrixLayout {
+export function layOutMatrix({ order, name }: Cluster, rows: number, surface: Surface): ScrollingLayout {
   const { width, height, palette } = surface
   const textPx = (width < 500 ? 11 : 13) * palette.textScale
-  const margin = widestNamePx(replay, textPx) + 16
+  const margin = widestNamePx(order.map(name), textPx) + 16
   const top = Math.min(margin, Math.floor(height / 2))
-  const columns = replay.order.length
+  const columns = order.length
   const fitting = Math.floor(Math.min((width - margin - 4) / columns, (height - top - 4) / rows))
   const cell = clamp(fitting, Math.ceil(1.5 * textPx), MAX_CELL_PX)
   const spare = Math.max(0, Math.floor((width - margin - columns * cell - 4) / 2))
@@ -48,67 +49,82 @@ export function visibleRange(scrolled: number, room: number, step: number, count
   return Array.from({ length: Math.max(0, end - first) }, (_, at) => first + at)
 }
 
-function windowOf({ replay, rows, layout: { cell, left, top }, area, scroll }: LoggedMatrixInput) {
+function windowOf({ cluster, rows, layout: { cell, left, top }, area, scroll }: ScrollingInput) {
   return {
     shownRows: visibleRange(scroll.y, area.height - top, cell, rows.length),
-    shownColumns: visibleRange(scroll.x, area.width - left, cell, replay.order.length),
+    shownColumns: visibleRange(scroll.x, area.width - left, cell, cluster.order.length),
     xOf: (column: number): number => left + column * cell - scroll.x,
     yOf: (row: number): number => top + row * cell - scroll.y,
   }
 }
 
 /** Returns the cells and their highlights, with blank margins over them. */
-export function loggedMatrixScene(input: LoggedMatrixInput): Scene {
-  const { replay, rows, layout, area, active } = input
-  const { frame, order, current, focus } = replay
+export function scrollingScene(input: ScrollingInput): Scene {
+  const { cluster, rows, layout, area, active } = input
+  const { order, event } = cluster
+  const focus = markedMember(cluster)
   const { cell, left, top } = layout
   const { shownRows, shownColumns, xOf, yOf } = windowOf(input)
   const shapes: Shape[] = []
   for (const row of shownRows)
     for (const column of shownColumns) {
       const [observer, subject] = [rows[row] as number, order[column] as number]
-      const belief = observer === subject ? null : frame.belief(observer, subject)
-      const style = observer === subject ? SELF_CELL : cellStyle(drawnBelief(belief), 0)
+      const style = observer === subject ? SELF_CELL : cellStyle(cluster.belief(observer, subject), 0)
       shapes.push(...styleShapes(style, xOf(column), yOf(row), cell))
-      if (belief === 'left') addLeftSymbol(shapes, xOf(column) + cell / 2, yOf(row) + cell / 2, cell * 0.6)
+      if (observer !== subject && cluster.holdsLeft?.(observer, subject))
+        addLeftSymbol(shapes, xOf(column) + cell / 2, yOf(row) + cell / 2, cell * 0.6)
     }
   const outline = (row: number, column: number, height: number, ink: Ink, line: number): void => {
     const box = { x: xOf(column), y: yOf(row), width: cell, height: height * cell }
     shapes.push({ shape: 'rect', ...box, fill: null, opacity: 1, ink, line })
   }
   if (focus !== null) outline(0, order.indexOf(focus), rows.length, 'follow', 1.5)
-  if (current && current.subject !== null)
-    outline(rows.indexOf(current.observer), order.indexOf(current.subject), 1, 'ink', 3)
+  if (event && event.subject !== null)
+    outline(rows.indexOf(event.observer), order.indexOf(event.subject), 1, 'ink', 3)
   if (active) outline(active.row, active.column, 1, 'ink', 1.5)
   const blank: Rect = { shape: 'rect', x: 0, y: 0, ...area, fill: 'paper', opacity: 1, ink: null, line: 0 }
   return [...shapes, { ...blank, width: left - 2 }, { ...blank, height: top - 2 }]
 }
 
-/** A member's name in a margin. */
-export function marginLabel({ shortNames, focus }: Replay, member: number, at: Point, size: number): Label {
-  const [weight, ink] = member === focus ? ([700, 'follow'] as const) : ([400, 'ink'] as const)
-  return { shape: 'label', ...at, text: shortNames[member] ?? '', size, weight, ink, anchor: 'end' }
+/** The focus member, unless it is only the default. */
+export function markedMember({ selected, event, focus }: Cluster): number | null {
+  return selected !== null || event ? focus : null
 }
 
-export function rowLabels(input: LoggedMatrixInput): readonly Label[] {
+/** Estimates the width of the widest name. */
+export function widestNamePx(names: readonly string[], textPx: number): number {
+  return Math.ceil(Math.max(0, ...names.map(widthInEms)) * textPx)
+}
+
+/** A member's name in a margin. */
+export function marginLabel(text: string, isMarked: boolean, at: Point, size: number): Label {
+  const [weight, ink] = isMarked ? ([700, 'follow'] as const) : ([400, 'ink'] as const)
+  return { shape: 'label', ...at, text, size, weight, ink, anchor: 'end' }
+}
+
+function nameLabel({ cluster, layout }: ScrollingInput, member: number, at: Point): Label {
+  return marginLabel(cluster.name(member), member === markedMember(cluster), at, layout.textPx)
+}
+
+export function rowLabels(input: ScrollingInput): readonly Label[] {
   const { cell, left, top, textPx } = input.layout
   const { shownRows, yOf } = windowOf(input)
   return shownRows
     .filter((row) => yOf(row) + cell / 2 >= top)
     .map((row) => {
       const at = { x: left - 8, y: yOf(row) + cell / 2 + textPx * 0.35 }
-      return marginLabel(input.replay, input.rows[row] as number, at, textPx)
+      return nameLabel(input, input.rows[row] as number, at)
     })
 }
 
 /** Each is placed at the start of its baseline, to be drawn upwards. */
-export function columnLabels(input: LoggedMatrixInput): readonly Label[] {
+export function columnLabels(input: ScrollingInput): readonly Label[] {
   const { cell, left, top, textPx } = input.layout
   const { shownColumns, xOf } = windowOf(input)
   return shownColumns
     .filter((column) => xOf(column) + cell / 2 >= left)
     .map((column) => {
       const at = { x: xOf(column) + cell / 2 + textPx * 0.35, y: top - 7 }
-      return marginLabel(input.replay, input.replay.order[column] as number, at, textPx)
+      return nameLabel(input, input.cluster.order[column] as number, at)
     })
 }

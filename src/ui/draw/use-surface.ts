@@ -1,0 +1,37 @@
+/** For a canvas that React repaints: its size and theme as state. */
+import { type RefObject, useRef, useState } from 'react'
+import { clearCanvas } from './canvas.ts'
+import type { Size } from './geometry.ts'
+import { type Palette, readPalette } from './palette.ts'
+import { type CanvasRenderer, useCanvasHost } from './use-canvas-host.ts'
+
+export interface Surface extends Size {
+  /** The device pixel ratio. */
+  readonly scale: number
+  readonly palette: Palette
+}
+
+/** Tracks an element's size and theme. Null until it is laid out. */
+export function useSurface(stage: RefObject<HTMLElement | null>): Surface | null {
+  const [surface, setSurface] = useState<Surface | null>(null)
+  const palette = (): Palette => readPalette(stage.current ?? document.body)
+  const host = useRef<CanvasRenderer>({
+    resize: (size, scale) => setSurface({ ...size, scale, palette: palette() }),
+    repaintTheme: () => setSurface((old) => old && { ...old, palette: palette() }),
+  })
+  useCanvasHost(stage, host)
+  return surface
+}
+
+/** Sizes a canvas for a surface, and clears it. */
+export function clearedContext(
+  canvas: HTMLCanvasElement,
+  { width, height, scale }: Surface,
+): CanvasRenderingContext2D {
+  const size = { width: Math.round(width * scale), height: Math.round(height * scale) }
+  // Setting the size allocates the pixels again.
+  if (canvas.width !== size.width || canvas.height !== size.height) Object.assign(canvas, size)
+  const context = canvas.getContext('2d') as CanvasRenderingContext2D
+  clearCanvas(context)
+  return context
+}

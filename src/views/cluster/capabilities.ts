@@ -1,0 +1,49 @@
+/** What a recording can tell. A view says which of these it needs, and never asks which recording it has. */
+import type { Run } from '../../session/session.ts'
+import { useRun } from '../use-run.ts'
+
+export interface Capabilities {
+  /** Whether the beliefs about every member are known, and not only those about the focus member. */
+  readonly hasAllPairs: boolean
+  /** Whether every message and every change is recorded, so that `run.trace` and `run.frame` can be queried. */
+  readonly hasTrace: boolean
+  /** Whether time is counted in rounds, rather than read from the clocks in logs. */
+  readonly hasRounds: boolean
+  /** Whether the nodes hold member lists, rather than a table of data. */
+  readonly hasMemberLists: boolean
+  /** Whether names are as short as "n12", so that they fit inside a node. */
+  readonly hasShortNames: boolean
+  /** Whether the user can inject faults, which is not so in the past of a real cluster. */
+  readonly takesFaults: boolean
+}
+
+const TRACED: Capabilities = {
+  hasAllPairs: true,
+  hasTrace: true,
+  hasRounds: true,
+  hasMemberLists: true,
+  hasShortNames: true,
+  takesFaults: true,
+}
+const TRACED_TABLES: Capabilities = { ...TRACED, hasMemberLists: false }
+export const SAMPLED: Capabilities = { ...TRACED, hasAllPairs: false, hasTrace: false }
+export const LOGGED: Capabilities = {
+  ...TRACED,
+  hasTrace: false,
+  hasRounds: false,
+  hasShortNames: false,
+  takesFaults: false,
+}
+
+export function tracedCapabilities({ table }: Run['protocol']): Capabilities {
+  return table ? TRACED_TABLES : TRACED
+}
+
+export function capabilitiesOf({ kind, protocol }: Pick<Run, 'kind' | 'protocol'>): Capabilities {
+  if (kind === 'incident') return LOGGED
+  return kind === 'samples' ? SAMPLED : tracedCapabilities(protocol)
+}
+
+export function useCapabilities(run: Run): Capabilities {
+  return useRun(run, () => capabilitiesOf(run))
+}

@@ -1,0 +1,45 @@
+/** Reads whichever recording a run has, through its adapter. */
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { useRefresh } from '../use-refresh.ts'
+import { useRun, useViewState } from '../use-run.ts'
+import type { Cluster } from './cluster.ts'
+import { readLoggedCluster } from './logged.ts'
+import { readSampledCluster } from './sampled.ts'
+import { readTracedCluster } from './traced.ts'
+
+const READERS: Readonly<Record<Run['kind'], (run: Run, t: Messages) => Cluster | null>> = {
+  trace: readTracedCluster,
+  samples: readSampledCluster,
+  incident: readLoggedCluster,
+}
+
+/** Reading is cheap: what costs more than a lookup is a method. Null while there is nothing to show. */
+export function readCluster(run: Run, t: Messages): Cluster | null {
+  return READERS[run.kind](run, t)
+}
+
+/** Reads the cluster again a few times a second while it changes, and at once when the run's or the view state does. */
+export function useCluster(run: Run): Cluster | null {
+  useRefresh(run)
+  useRun(run, (state) => state)
+  useViewState(run, (viewState) => viewState)
+  return readCluster(run, useMessages())
+}
+
+/** Everything that a cluster is read from. An action in the past rewrites a round's words. */
+export function clusterSources(run: Run): readonly unknown[] {
+  const { trace, shownTick, details, samples, replay } = run
+  const words = trace.wordsOf(Math.floor(shownTick / trace.ticksPerRound))
+  const stores = [run.store, run.player.store].map((store) => store.get())
+  return [
+    ...stores,
+    shownTick,
+    words,
+    details.version,
+    samples?.version,
+    samples?.current,
+    replay?.store.get(),
+  ]
+}
