@@ -26,7 +26,9 @@ export function describeActualState(frame: Frame, node: number, timeBase: TimeBa
 
 /** Maps `reason`, an index into REASONS, to its message key. Defaults to "killed". */
 export function exitReasonKey(reason: number): keyof Messages['ends'] {
-  return reason === CRASHED ? 'crashed' : reason === LEFT ? 'left' : reason === QUIT ? 'quit' : 'killed'
+  if (reason === CRASHED) return 'crashed'
+  if (reason === LEFT) return 'left'
+  return reason === QUIT ? 'quit' : 'killed'
 }
 
 /** Returns how far a node's clock is ahead of true time, in ms. Negative if it is behind. */
@@ -51,15 +53,13 @@ export function describeNodeState(run: Run, node: number, t: Messages): string {
 export function countUnreachable(run: Run, node: number): number {
   const sides = actualSides(run)
   if (sides[node] === NO_SIDE) return 0
-  return sides.reduce((count, side) => count + Number(side !== NO_SIDE && side !== sides[node]), 0)
+  return sides.filter((side) => side !== NO_SIDE && side !== sides[node]).length
 }
 
 /** The short badges shown next to a node. Null where one does not apply. */
 export interface NodeBadges {
   readonly clock: string | null
   readonly slow: string | null
-  /** In a comparison, how many observers have a different belief about the node in the other run. */
-  readonly different?: string | null | undefined
 }
 
 /** Returns the clock skew and slowdown badges of a node. */

@@ -12,6 +12,6 @@ export function beliefDiffers(here: Frame, there: Frame, observer: number, membe
 export function countDifferingBeliefs(here: Frame, there: Frame, member: number): number {
   let count = 0
   for (let observer = 0; observer < here.nodes; observer++)
-    count += Number(beliefDiffers(here, there, observer, member))
+    if (beliefDiffers(here, there, observer, member)) count++
   return count
 }

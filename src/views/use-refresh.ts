@@ -9,7 +9,7 @@ import { addPainter, useVisible } from '../ui/painters.ts'
 interface Refresh {
   watch(watcher: () => void): () => void
   /** The number of refreshes so far. */
-  beats(): number
+  count(): number
 }
 
 const REFRESH_MS = 125
@@ -24,7 +24,7 @@ const refreshes = new WeakMap<Run, Refresh>()
  */
 export function useRefresh(run: Run): number {
   const refresh = refreshOf(run)
-  return useSyncExternalStore(useVisible() ? refresh.watch : watchNothing, refresh.beats, refresh.beats)
+  return useSyncExternalStore(useVisible() ? refresh.watch : watchNothing, refresh.count, refresh.count)
 }
 
 function watchNothing(): () => void {
@@ -42,7 +42,7 @@ function refreshOf(run: Run): Refresh {
 function createRefresh(run: Run): Refresh {
   const watchers = new Set<() => void>()
   let removePainter: (() => void) | null = null
-  let beats = 0
+  let count = 0
   let lastMs = Number.NEGATIVE_INFINITY
   let seen: readonly unknown[] = []
 
@@ -53,7 +53,7 @@ function createRefresh(run: Run): Refresh {
     if (now.every((part, i) => part === seen[i])) return
     seen = now
     lastMs = nowMs
-    beats++
+    count++
     for (const watcher of [...watchers]) watcher()
   }
 
@@ -68,7 +68,7 @@ function createRefresh(run: Run): Refresh {
         removePainter = null
       }
     },
-    beats: () => beats,
+    count: () => count,
   }
 }
 

@@ -13,7 +13,7 @@ export function useRun<Part>(run: Run, select: (state: RunState) => Part): Part 
 }
 
 /** Returns the schedule of the run's scenario. */
-export function usePlan(run: Run): FaultSchedule {
+export function useSchedule(run: Run): FaultSchedule {
   return useStore(run.store, () => run.schedule)
 }
 

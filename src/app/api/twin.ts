@@ -4,8 +4,8 @@ import { readScenarioFile } from '../../formats/reader.ts'
 import type { Run } from '../../session/session.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { compareWithScenario } from '../../views/compare/commands.ts'
+import { type ComparisonState, comparisonManagerOf } from '../../views/compare/comparison-manager.ts'
 import { areInSync, currentDivergence } from '../../views/compare/divergence.ts'
-import { type TwinState, twinManagerOf } from '../../views/compare/twin-manager.ts'
 import { plainFrameOf } from './state.ts'
 import type { PlaygroundTwin } from './types.ts'
 
@@ -18,7 +18,7 @@ export async function setTwin(run: Run, scenario: unknown): Promise<Result<Playg
     if (!read.ok) return read
     await compareWithScenario(run, read.value.scenario)
   }
-  const manager = twinManagerOf(run)
+  const manager = comparisonManagerOf(run)
   const release = manager.retain()
   try {
     return await awaitTwin(run, manager.store.get)
@@ -28,10 +28,10 @@ export async function setTwin(run: Run, scenario: unknown): Promise<Result<Playg
 }
 
 /** Resolves with the comparison run's state once it has caught up with the main run. */
-async function awaitTwin(run: Run, now: () => TwinState): Promise<Result<PlaygroundTwin | null>> {
+async function awaitTwin(run: Run, now: () => ComparisonState): Promise<Result<PlaygroundTwin | null>> {
   for (;;) {
     await new Promise(requestAnimationFrame)
-    const { comparison, twin, error } = now()
+    const { comparison, otherRun: twin, error } = now()
     if (comparison === null) return ok(null)
     if (error) return { ok: false, error }
     if (twin === null || !isCaughtUp(run, twin)) continue

@@ -1,4 +1,6 @@
 /** A scene is a list of shapes as plain data, which can be painted on a canvas or rendered as SVG. */
+import type { Box } from './geometry.ts'
+
 /** A colour role. The theme maps it to a colour. */
 export type Ink =
   | 'ink'
@@ -149,3 +151,11 @@ export interface Triangles {
 
 export type Shape = Line | Rect | Circle | Arc | Sector | Label | Polygon | Dots | Cross | Strokes | Triangles
 export type Scene = readonly Shape[]
+
+export function filledRect({ x, y, width, height }: Box, fill: Ink, opacity = 1): Rect {
+  return { shape: 'rect', x, y, width, height, fill, opacity, ink: null, line: 0 }
+}
+
+export function outlinedRect({ x, y, width, height }: Box, ink: Ink, line: number): Rect {
+  return { shape: 'rect', x, y, width, height, fill: null, opacity: 1, ink, line }
+}

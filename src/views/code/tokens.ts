@@ -21,22 +21,14 @@ const TOKEN =
 
 /** Splits a line into tokens that concatenate back to the line. */
 export function tokenizeLine(line: string): readonly Token[] {
-  return [...line.matchAll(TOKEN)].map(([text, comment, quoted, number, word, call, operator]) => ({
-    text,
-    kind: comment
-      ? 'comment'
-      : quoted
-        ? 'string'
-        : number
-          ? 'number'
-          : word === undefined
-            ? operator === undefined
-              ? 'plain'
-              : 'word'
-            : KEYWORDS.has(word)
-              ? 'keyword'
-              : call === undefined
-                ? 'word'
-                : 'function',
-  }))
+  return [...line.matchAll(TOKEN)].map((match) => ({ text: match[0], kind: kindOf(match) }))
+}
+
+function kindOf([, comment, quoted, number, word, call, operator]: RegExpMatchArray): TokenKind {
+  if (comment) return 'comment'
+  if (quoted) return 'string'
+  if (number) return 'number'
+  if (word === undefined) return operator === undefined ? 'plain' : 'word'
+  if (KEYWORDS.has(word)) return 'keyword'
+  return call === undefined ? 'word' : 'function'
 }

@@ -10,6 +10,7 @@ import { useRefresh } from '../use-refresh.ts'
 import { useRun, useViewState } from '../use-run.ts'
 import { ChangePicker } from './change-picker.tsx'
 import { stopComparing } from './compare-button.tsx'
+import { comparisonManagerOf } from './comparison-manager.ts'
 import { describeDifference } from './describe-change.ts'
 import {
   areInSync,
@@ -21,7 +22,6 @@ import {
 } from './divergence.ts'
 import { MetricsTable } from './metrics-table.tsx'
 import { Side, SideBySide } from './side-by-side.tsx'
-import { twinManagerOf } from './twin-manager.ts'
 import '../../ui/form.css'
 import './compare.css'
 
@@ -29,10 +29,10 @@ import './compare.css'
 export function CompareView({ run }: RunProps) {
   const messages = useMessages()
   const { compare } = messages
-  const manager = twinManagerOf(run)
+  const manager = comparisonManagerOf(run)
   // The comparison run lives as long as this view is mounted.
   useEffect(() => manager.retain(), [manager])
-  const { comparison, twin, error } = useStore(manager.store, (state) => state)
+  const { comparison, otherRun, error } = useStore(manager.store, (state) => state)
   const view = useViewState(run, shownView)
   const wide = useMedia(WIDE)
   const [isChanging, setChanging] = useState(false)
@@ -50,7 +50,7 @@ export function CompareView({ run }: RunProps) {
             {messages.errors[error.code](error.values)}
           </p>
         )}
-        {twin && <DivergenceSummary run={run} twin={twin} />}
+        {otherRun && <DivergenceSummary run={run} otherRun={otherRun} />}
         {comparison === null && <p className="note">{compare.lead}</p>}
         <div className="compare-controls">
           {comparison && (
@@ -75,15 +75,15 @@ export function CompareView({ run }: RunProps) {
           </button>
         </div>
       </div>
-      {twin && comparison && !isChanging ? (
+      {otherRun && comparison && !isChanging ? (
         <>
           <SideBySide
             run={run}
-            twin={twin}
+            otherRun={otherRun}
             view={view}
             heading={describeDifference(comparison, run, messages)}
           />
-          <MetricsTable run={run} twin={twin} comparison={comparison} />
+          <MetricsTable run={run} otherRun={otherRun} comparison={comparison} />
         </>
       ) : (
         <div className={wide ? 'compare-pair' : undefined}>
@@ -96,14 +96,14 @@ export function CompareView({ run }: RunProps) {
 }
 
 /** Says when and how the runs diverge, and marks that point on the timeline. */
-function DivergenceSummary({ run, twin }: RunProps & { readonly twin: Run }) {
+function DivergenceSummary({ run, otherRun }: RunProps & { readonly otherRun: Run }) {
   useRefresh(run)
-  useRefresh(twin)
+  useRefresh(otherRun)
   const messages = useMessages()
   const { compare, transport, news } = messages
-  const failed = useRun(twin, (state) => state.status === 'failed')
-  const divergence = currentDivergence(run, twin)
-  const sentence = divergence && describeDivergence(run, twin, divergence, messages)
+  const failed = useRun(otherRun, (state) => state.status === 'failed')
+  const divergence = currentDivergence(run, otherRun)
+  const sentence = divergence && describeDivergence(run, otherRun, divergence, messages)
   const tick = divergence?.tick ?? null
   useEffect(() => {
     if (tick === null || sentence === null) return
@@ -120,13 +120,13 @@ function DivergenceSummary({ run, twin }: RunProps & { readonly twin: Run }) {
       </p>
     )
   // The comparison run is still catching up with the cursor.
-  if (!areInSync(run, twin)) return <p className="compare-divergence">{transport.computing}</p>
-  const fallback = haveSameTimeBase(run, twin) ? compare.alike : compare.otherPeriod
+  if (!areInSync(run, otherRun)) return <p className="compare-divergence">{transport.computing}</p>
+  const fallback = haveSameTimeBase(run, otherRun) ? compare.alike : compare.otherPeriod
   return (
     <p className="compare-divergence">
       <strong>{sentence ?? fallback}</strong>{' '}
-      {divergence && <span>{describeSimilarity(run, twin, divergence, messages)}.</span>}{' '}
-      <span>{describeBeliefDifferences(run, twin, messages)}</span>
+      {divergence && <span>{describeSimilarity(run, otherRun, divergence, messages)}.</span>}{' '}
+      <span>{describeBeliefDifferences(run, otherRun, messages)}</span>
     </p>
   )
 }

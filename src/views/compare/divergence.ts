@@ -20,28 +20,28 @@ import { beliefName } from '../beliefs.ts'
 const MAX_NAMED = 4
 
 /** Whether both runs show the same time. The comparison run may still be catching up. */
-export function areInSync(run: Run, twin: Run): boolean {
-  const [here, there] = [run, twin].map((one) => one.frame.tick * msPerTick(one.store.get().scenario))
+export function areInSync(run: Run, otherRun: Run): boolean {
+  const [here, there] = [run, otherRun].map((one) => one.frame.tick * msPerTick(one.store.get().scenario))
   return Math.abs((there ?? 0) - (here ?? 0)) < msPerTick(run.store.get().scenario)
 }
 
 /** Whether both runs have the same tick length, so that their events can be compared. */
-export function haveSameTimeBase(run: Run, twin: Run): boolean {
-  const [here, there] = [run.store.get().scenario.params, twin.store.get().scenario.params]
+export function haveSameTimeBase(run: Run, otherRun: Run): boolean {
+  const [here, there] = [run.store.get().scenario.params, otherRun.store.get().scenario.params]
   return here.roundMs === there.roundMs && here.ticksPerRound === there.ticksPerRound
 }
 
 /** Returns the first event that the runs do not share, up to the cursor, or null. */
-export function currentDivergence(run: Run, twin: Run): TraceDivergence | null {
-  return haveSameTimeBase(run, twin)
-    ? findTraceDivergence(run.trace, twin.trace, Math.min(run.frame.tick, twin.frame.tick))
+export function currentDivergence(run: Run, otherRun: Run): TraceDivergence | null {
+  return haveSameTimeBase(run, otherRun)
+    ? findTraceDivergence(run.trace, otherRun.trace, Math.min(run.frame.tick, otherRun.frame.tick))
     : null
 }
 
 /** Describes when the runs diverge and by which event. */
 export function describeDivergence(
   run: Run,
-  twin: Run,
+  otherRun: Run,
   divergence: TraceDivergence,
   messages: Messages,
 ): string {
@@ -52,7 +52,10 @@ export function describeDivergence(
     tick === 0
       ? compare.atOnce
       : compare.part(messages.time.moment(tick / timeBase.ticksPerRound, timeBase.roundMs))
-  const [here, there] = [tieOnlyIn(run, twin, first, messages), tieOnlyIn(twin, run, second, messages)]
+  const [here, there] = [
+    tieOnlyIn(run, otherRun, first, messages),
+    tieOnlyIn(otherRun, run, second, messages),
+  ]
   if (here !== null) return `${when} ${compare.onlyHere(here)}`
   if (there !== null) return `${when} ${compare.onlyThere(there)}`
   return `${when} ${describeFirstDifference(first, second, messages)}`.trim()
@@ -108,13 +111,13 @@ export function describePlainEvent(
 /** Describes what the runs share: events before the divergence, and deliveries after it. */
 export function describeSimilarity(
   run: Run,
-  twin: Run,
+  otherRun: Run,
   divergence: TraceDivergence,
   messages: Messages,
 ): string {
   const { compare, format } = messages
-  const position = Math.min(run.frame.tick, twin.frame.tick)
-  const share = sharedDeliveries(run.trace, twin.trace, divergence.tick, position)
+  const position = Math.min(run.frame.tick, otherRun.frame.tick)
+  const share = sharedDeliveries(run.trace, otherRun.trace, divergence.tick, position)
   return [
     divergence.alike === null || divergence.tick === 0
       ? null
@@ -126,8 +129,10 @@ export function describeSimilarity(
 }
 
 /** Names the members about which beliefs differ at the cursor, matching the badges in both views. */
-export function describeBeliefDifferences(run: Run, twin: Run, { compare }: Messages): string {
-  const counts = Array.from(run.frame.up.keys(), (node) => countDifferingBeliefs(run.frame, twin.frame, node))
+export function describeBeliefDifferences(run: Run, otherRun: Run, { compare }: Messages): string {
+  const counts = Array.from(run.frame.up.keys(), (node) =>
+    countDifferingBeliefs(run.frame, otherRun.frame, node),
+  )
   const nodes = counts.flatMap((count, node) => (count > 0 ? [nodeName(node)] : []))
   const all = counts.reduce((sum, count) => sum + count, 0)
   return all === 0 ? '' : compare.differ(all, nodes.slice(0, MAX_NAMED), nodes.length > MAX_NAMED)

@@ -14,7 +14,7 @@ import { areInSync } from './divergence.ts'
 
 interface Props {
   readonly run: Run
-  readonly twin: Run
+  readonly otherRun: Run
   readonly comparison: Comparison
 }
 
@@ -26,29 +26,31 @@ const TIMES: readonly RunMetric[] = ['noticingFirst', 'noticing', 'declaring']
  * Shows both runs' metrics, their signed difference, and a button that repeats the comparison over many
  * seeds.
  */
-export function MetricsTable({ run, twin, comparison }: Props) {
+export function MetricsTable({ run, otherRun, comparison }: Props) {
   useRefresh(run)
-  useRefresh(twin)
+  useRefresh(otherRun)
   const { compare, format, time } = useMessages()
   const { roundMs } = runTimeBase(run)
   // Figures per round mislead when the rounds differ in length.
-  const perSecond = roundMs !== runTimeBase(twin).roundMs
+  const perSecond = roundMs !== runTimeBase(otherRun).roundMs
   const headings = perSecond ? { ...compare.rows, ...compare.rowsPerSecond } : compare.rows
   const here = runMetrics(run, perSecond)
   // Metrics taken at different times are not comparable.
-  const there = areInSync(run, twin) ? runMetrics(twin, perSecond) : null
+  const there = areInSync(run, otherRun) ? runMetrics(otherRun, perSecond) : null
   const formatMetric = (name: RunMetric, value: number | null): string => {
     if (value === null) return '–'
     const isTime = TIMES.includes(name) || (perSecond && name === 'spread')
     if (!isTime) return format.number(roundToThreeDigits(value))
     return perSecond ? format.exactSeconds(value) : time.duration(value / roundMs, roundMs)
   }
+  const formatDifference = (name: RunMetric, one: number | null, other: number | null): string => {
+    if (one === null || other === null) return formatMetric(name, null)
+    if (one === other) return compare.same
+    return (other > one ? '+' : '−') + formatMetric(name, Math.abs(other - one))
+  }
   const columns = (Object.keys(headings) as RunMetric[]).map((name): Column<string> | null => {
     const [one, other] = [here[name], there?.[name] ?? null]
-    const change = one === null || other === null ? null : other - one
-    const sign = change ? (change > 0 ? '+' : '−') : ''
-    const difference = change === 0 ? compare.same : sign + formatMetric(name, change && Math.abs(change))
-    const cells = [formatMetric(name, one), formatMetric(name, other), difference]
+    const cells = [formatMetric(name, one), formatMetric(name, other), formatDifference(name, one, other)]
     return one === null && other === null ? null : [headings[name], (_, row) => cells[row]]
   })
   const { changes, without, also } = comparison
@@ -76,7 +78,8 @@ export function MetricsTable({ run, twin, comparison }: Props) {
 
 /** A single run does not justify more than three significant digits. */
 function roundToThreeDigits(value: number): number {
-  const unit = value >= 100 ? 1 : value >= 10 ? 10 : 100
+  if (value >= 100) return Math.round(value)
+  const unit = value >= 10 ? 10 : 100
   return Math.round(value * unit) / unit
 }
 

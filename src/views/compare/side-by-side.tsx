@@ -16,30 +16,30 @@ import { areInSync, haveSameTimeBase } from './divergence.ts'
 
 interface Props {
   readonly run: Run
-  readonly twin: Run
+  readonly otherRun: Run
   readonly view: View
   /** Describes how the comparison run differs. */
   readonly heading: string
 }
 
 /** Shows both runs side by side or, on narrow screens, stacked with a slider. */
-export function SideBySide({ run, twin, view, heading }: Props) {
+export function SideBySide({ run, otherRun, view, heading }: Props) {
   const { compare } = useMessages()
   const wide = useMedia(WIDE)
   const [share, setShare] = useState(50)
   const [here, there] = useMemo(() => createLinkedViews(run), [run])
   const openMenu = useOpenMenu()
   // Actions chosen in the comparison run's view apply to the comparison run.
-  const openTwinMenu = useMemo(
-    () => (pointed: Parameters<typeof openMenu>[0]) => openMenu({ ...pointed, run: twin }),
-    [openMenu, twin],
+  const openOtherMenu = useMemo(
+    () => (pointed: Parameters<typeof openMenu>[0]) => openMenu({ ...pointed, run: otherRun }),
+    [openMenu, otherRun],
   )
   const cut = wide ? undefined : { clipPath: `inset(0 0 0 ${share}%)` }
   return (
     <div className={wide ? 'compare-pair' : 'compare-pair layered'}>
-      <Side heading={compare.here} view={view} run={run} other={twin} linked={here} />
-      <OpenMenuContext value={openTwinMenu}>
-        <Side heading={heading} view={view} run={twin} other={run} linked={there} style={cut} />
+      <Side heading={compare.here} view={view} run={run} other={otherRun} linked={here} />
+      <OpenMenuContext value={openOtherMenu}>
+        <Side heading={heading} view={view} run={otherRun} other={run} linked={there} style={cut} />
       </OpenMenuContext>
       {!wide && (
         <input
@@ -55,7 +55,7 @@ export function SideBySide({ run, twin, view, heading }: Props) {
   )
 }
 
-interface SideProps extends Omit<Props, 'twin'> {
+interface SideProps extends Omit<Props, 'otherRun'> {
   /** Absent until a comparison has been chosen. */
   readonly other?: Run
   readonly linked?: LinkedView

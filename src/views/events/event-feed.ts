@@ -16,7 +16,7 @@ import { mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { exitReasonKey, runTimeBase } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'
-import { usePlan } from '../use-run.ts'
+import { useSchedule } from '../use-run.ts'
 import { createPartitionCheck } from './partition-check.ts'
 import { useSeenEvents } from './seen-events.ts'
 
@@ -36,7 +36,7 @@ export interface EventFeed {
 export function useEventFeed(run: Run): EventFeed {
   const t = useMessages()
   const { events, horizonTick } = useSeenEvents(run)
-  const schedule = usePlan(run)
+  const schedule = useSchedule(run)
   const faults = useMemo(() => scheduledEventsOf(schedule), [schedule])
   const begun = faults.filter(({ tick }) => tick < horizonTick)
   const isCutOff = createPartitionCheck(run)

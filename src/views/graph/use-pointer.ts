@@ -80,8 +80,7 @@ export function useGraphPointer(run: Run, renderer: RefObject<GraphRenderer | nu
       event.preventDefault()
       letGo()
       // A menu opened by keyboard has no pointer position.
-      const focused =
-        event.button === 2 ? null : event.target instanceof Element ? nodeOf(event.target) : null
+      const focused = event.button !== 2 && event.target instanceof Element ? nodeOf(event.target) : null
       const at =
         focused === null ? { x: event.clientX, y: event.clientY } : elementCentre(event.target as Element)
       const target: MenuTarget =

@@ -62,7 +62,8 @@ export function WholeNames({ text }: { readonly text: string }) {
 
 export function EventMark({ event: { kind } }: EventProps) {
   if (isLoggedBelief(kind)) return <BeliefMark belief={beliefName(drawnBelief(kind))} />
-  return <Icon name={kind === 'started' ? 'plus' : kind === 'stopped' ? 'leave' : 'warning'} />
+  if (kind === 'started') return <Icon name="plus" />
+  return <Icon name={kind === 'stopped' ? 'leave' : 'warning'} />
 }
 
 /** The line's place and its text, which is untrusted and only ever a text node. */

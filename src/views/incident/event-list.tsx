@@ -52,7 +52,7 @@ export function LoggedEventList({ replay }: ReplayProps) {
       )),
     [replay],
   )
-  const turn = (label: string, by: number, isThere: boolean) => (
+  const pageButton = (label: string, by: number, isThere: boolean) => (
     <button
       type="button"
       className="quiet"
@@ -90,9 +90,9 @@ export function LoggedEventList({ replay }: ReplayProps) {
       </ol>
       {indexes.length > PAGE_EVENTS && (
         <div className="event-pages">
-          {turn(list.earlier, -1, page > 0)}
+          {pageButton(list.earlier, -1, page > 0)}
           <span className="note">{list.range(first + 1, first + shown.length, indexes.length)}</span>
-          {turn(list.later, 1, first + PAGE_EVENTS < indexes.length)}
+          {pageButton(list.later, 1, first + PAGE_EVENTS < indexes.length)}
         </div>
       )}
     </section>

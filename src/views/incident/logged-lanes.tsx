@@ -7,6 +7,7 @@ import { UNKNOWN } from '../../sim/core/belief.ts'
 import { paintScene } from '../../ui/draw/canvas.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
+import { filledRect } from '../../ui/draw/shape.ts'
 import { clearedContext, useSurface } from '../../ui/draw/use-surface.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { marginLabel, visibleRange, widestNamePx } from '../matrix/scrolling-scene.ts'
@@ -61,17 +62,7 @@ function Lanes({ replay }: ReplayProps) {
         ),
       )
     }
-    shapes.push({
-      shape: 'rect',
-      x: 0,
-      y: 0,
-      width,
-      height: top,
-      fill: 'paper',
-      opacity: 1,
-      ink: null,
-      line: 0,
-    })
+    shapes.push(filledRect({ x: 0, y: 0, width, height: top }, 'paper'))
     for (const { x, text } of labels)
       shapes.push({
         shape: 'label',

@@ -34,7 +34,8 @@ const HEIGHTS = { dead: 26, removed: 22, suspect: 18, live: 13, signal: 8 } as c
 type MarkKind = keyof typeof HEIGHTS
 
 function markOf({ kind }: LoggedEvent): MarkKind {
-  return isLoggedBelief(kind) ? (kind === 'left' ? 'removed' : kind) : 'signal'
+  if (!isLoggedBelief(kind)) return 'signal'
+  return kind === 'left' ? 'removed' : kind
 }
 
 /** The events, or only the selected member's, with the shortened gaps and the axis. */

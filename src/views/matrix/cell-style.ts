@@ -3,8 +3,10 @@
  * with age, stale is striped, suspect half filled, removed hollow, dead crossed and unknown a dot, so that
  * colour is never the only cue.
  */
+
 import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
+import { filledRect, outlinedRect } from '../../ui/draw/shape.ts'
 
 /** The number of distinguishable age steps. */
 export const SHADES = 6
@@ -61,28 +63,14 @@ export function styleShapes(style: number, x: number, y: number, size: number): 
     x2: left + x2 * side,
     y2: top + y2 * side,
   })
-  const filled = (ink: Ink, share: number, opacity: number): Shape => ({
-    shape: 'rect',
-    x: left,
-    y: top,
-    width: side * share,
-    height: side,
-    fill: ink,
-    opacity,
-    ink: null,
-    line: 0,
-  })
-  const framed = (ink: Ink, width: number): Shape => ({
-    shape: 'rect',
-    x: left + width / 2,
-    y: top + width / 2,
-    width: side - width,
-    height: side - width,
-    fill: null,
-    opacity: 1,
-    ink,
-    line: width,
-  })
+  const filled = (ink: Ink, share: number, opacity: number): Shape =>
+    filledRect({ x: left, y: top, width: side * share, height: side }, ink, opacity)
+  const framed = (ink: Ink, width: number): Shape =>
+    outlinedRect(
+      { x: left + width / 2, y: top + width / 2, width: side - width, height: side - width },
+      ink,
+      width,
+    )
   switch (belief) {
     case LIVE:
       return [filled('live', 1, opacityOfStyle(style))]

@@ -1,6 +1,7 @@
 /** Draws the matrix's margins: node names and symbols for their actual state. */
 
 import type { Scene, Shape } from '../../ui/draw/shape.ts'
+import { filledRect } from '../../ui/draw/shape.ts'
 import { addPauseSymbol } from '../graph/node-symbols.ts'
 import { type LensWindow, marginPx } from './geometry.ts'
 import type { MatrixInput } from './input.ts'
@@ -38,19 +39,7 @@ export function marginShapes(input: MatrixInput, lens?: LensWindow): Scene {
 /** A backing that separates the lens from the matrix beneath it. */
 function paperBehind({ x, y, cell, cells }: LensWindow, margin: number): Scene {
   const side = cells * cell + margin
-  return [
-    {
-      shape: 'rect',
-      x: x - margin,
-      y: y - margin,
-      width: side,
-      height: side,
-      fill: 'paper',
-      opacity: 0.94,
-      ink: null,
-      line: 0,
-    },
-  ]
+  return [filledRect({ x: x - margin, y: y - margin, width: side, height: side }, 'paper', 0.94)]
 }
 
 function addRow(shapes: Shape[], input: MatrixInput, view: LensWindow, at: number, named: boolean): void {
@@ -127,16 +116,6 @@ function addStateSymbol(
   } else if (frozen || !up) {
     const [thick, long] = [Math.max(cell, 2), frozen ? r : r * 2]
     const [width, height] = along === 'row' ? [long, thick] : [thick, long]
-    shapes.push({
-      shape: 'rect',
-      x: x - width / 2,
-      y: y - height / 2,
-      width,
-      height,
-      fill: frozen ? 'soft' : 'alarm',
-      opacity: 1,
-      ink: null,
-      line: 0,
-    })
+    shapes.push(filledRect({ x: x - width / 2, y: y - height / 2, width, height }, frozen ? 'soft' : 'alarm'))
   }
 }

@@ -2,8 +2,10 @@
  * Builds the matrix's scene as a pure function of the frame and the view options. Each cell shows an
  * observer's belief about a member and its stamp's age; the margins show the actual state.
  */
+
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
 import type { Scene, Shape } from '../../ui/draw/shape.ts'
+import { filledRect, outlinedRect } from '../../ui/draw/shape.ts'
 import { beliefDiffers } from '../belief-diff.ts'
 import {
   beliefInk,
@@ -25,6 +27,11 @@ export function fillStyles(
   styles: Uint8Array,
 ): void {
   const { nodes, up, beliefs, stamps } = frame
+  /** An entry that is no longer live has used up one timeout already. */
+  const ageInState = (pair: number, belief: number): number => {
+    if (stamps[pair] === ABSENT) return 0
+    return belief === LIVE ? ageOf(pair) : ageOf(pair) - 1
+  }
   let at = 0
   for (let row = 0; row < nodes; row++) {
     const rowNode = order[row] as number
@@ -33,14 +40,9 @@ export function fillStyles(
       const subject = order[column] as number
       const pair = rowNode * nodes + subject
       const belief = beliefs[pair] as number
-      let style = EMPTY_CELL
-      if (rowNode === subject) style = SELF_CELL
-      else if (!isDown && !muted.has(belief))
-        style = cellStyle(
-          belief,
-          stamps[pair] === ABSENT ? 0 : belief === LIVE ? ageOf(pair) : ageOf(pair) - 1,
-        )
-      styles[at++] = style
+      if (rowNode === subject) styles[at++] = SELF_CELL
+      else if (isDown || muted.has(belief)) styles[at++] = EMPTY_CELL
+      else styles[at++] = cellStyle(belief, ageInState(pair, belief))
     }
   }
 }
@@ -76,19 +78,7 @@ export function isTinyCell(cellPx: number): boolean {
 function tinyShapes(style: number, x: number, y: number, width: number, height: number): Scene {
   const belief = beliefOfStyle(style)
   if (belief === null || style >= STYLE_COUNT) return []
-  return [
-    {
-      shape: 'rect',
-      x,
-      y,
-      width,
-      height,
-      fill: beliefInk(belief),
-      opacity: opacityOfStyle(style),
-      ink: null,
-      line: 0,
-    },
-  ]
+  return [filledRect({ x, y, width, height }, beliefInk(belief), opacityOfStyle(style))]
 }
 
 /** Returns the overlay: margins, highlights and the lens. */
@@ -100,7 +90,7 @@ export function matrixOverlayScene(input: MatrixInput, styles: Uint8Array): Scen
   if (row >= 0) dimOtherRows(shapes, geometry, row)
   shapes.push(...marginShapes(input))
   const outline = (x: number, y: number, width: number, height: number, line: number): void => {
-    shapes.push({ shape: 'rect', x, y, width, height, fill: null, opacity: 1, ink: 'ink', line })
+    shapes.push(outlinedRect({ x, y, width, height }, 'ink', line))
   }
   for (const border of input.borders) {
     const x = left + border * cell
@@ -138,17 +128,9 @@ function dimOtherRows(shapes: Shape[], { left, top, cell, side, nodes }: MatrixG
     [0, row],
     [row + 1, nodes - row - 1],
   ] as const)
-    shapes.push({
-      shape: 'rect',
-      x: left,
-      y: top + first * cell,
-      width: side,
-      height: rows * cell,
-      fill: 'paper',
-      opacity: 0.78,
-      ink: null,
-      line: 0,
-    })
+    shapes.push(
+      filledRect({ x: left, y: top + first * cell, width: side, height: rows * cell }, 'paper', 0.78),
+    )
 }
 
 /** Adds a dot for each observer that has the followed update. */
@@ -207,17 +189,8 @@ function addLens(
   const { x, y, cell, cells, firstRow, firstColumn } = lens
   const { geometry, active, selectedCell } = input
   const side = cells * cell
-  const frameOf = (left: number, top: number, size: number, line: number): Shape => ({
-    shape: 'rect',
-    x: left,
-    y: top,
-    width: size,
-    height: size,
-    fill: null,
-    opacity: 1,
-    ink: 'ink',
-    line,
-  })
+  const frameOf = (left: number, top: number, size: number, line: number): Shape =>
+    outlinedRect({ x: left, y: top, width: size, height: size }, 'ink', line)
   shapes.push(
     frameOf(
       geometry.left + firstColumn * geometry.cell,

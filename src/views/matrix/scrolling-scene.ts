@@ -1,7 +1,8 @@
 /** The part of a scrolling matrix that is in view, and the names in its margins. */
 
 import { clamp, type Point, type Size } from '../../ui/draw/geometry.ts'
-import type { Ink, Label, Rect, Scene, Shape } from '../../ui/draw/shape.ts'
+import type { Ink, Label, Scene, Shape } from '../../ui/draw/shape.ts'
+import { filledRect, outlinedRect } from '../../ui/draw/shape.ts'
 import { widthInEms } from '../../ui/draw/text-width.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -76,14 +77,17 @@ export function scrollingScene(input: ScrollingInput): Scene {
     }
   const outline = (row: number, column: number, height: number, ink: Ink, line: number): void => {
     const box = { x: xOf(column), y: yOf(row), width: cell, height: height * cell }
-    shapes.push({ shape: 'rect', ...box, fill: null, opacity: 1, ink, line })
+    shapes.push(outlinedRect(box, ink, line))
   }
   if (focus !== null) outline(0, order.indexOf(focus), rows.length, 'follow', 1.5)
   if (event && event.subject !== null)
     outline(rows.indexOf(event.observer), order.indexOf(event.subject), 1, 'ink', 3)
   if (active) outline(active.row, active.column, 1, 'ink', 1.5)
-  const blank: Rect = { shape: 'rect', x: 0, y: 0, ...area, fill: 'paper', opacity: 1, ink: null, line: 0 }
-  return [...shapes, { ...blank, width: left - 2 }, { ...blank, height: top - 2 }]
+  const margins = [
+    { ...area, width: left - 2 },
+    { ...area, height: top - 2 },
+  ]
+  return [...shapes, ...margins.map((size) => filledRect({ x: 0, y: 0, ...size }, 'paper'))]
 }
 
 /** The focus member, unless it is only the default. */

@@ -12,8 +12,10 @@ export function presentKeys({ frame, t }: TableSource): TablePresenter {
   const { format } = t
   const { keys } = t.tables
   const entryAt = (node: number, key: number): Entry => entryIn(cellsOf(frame, node), key)
-  const valueText = (value: number): string =>
-    value === ABSENT ? NO_ENTRY : value === TOMBSTONE ? TOMBSTONE_SIGN : format.number(value)
+  const valueText = (value: number): string => {
+    if (value === ABSENT) return NO_ENTRY
+    return value === TOMBSTONE ? TOMBSTONE_SIGN : format.number(value)
+  }
   const versionText = (version: number): string =>
     version === ABSENT ? '' : format.hundredths(Math.floor(version) / 1000)
   const values = (node: number): string[] => KEYS.map((_, key) => valueText(entryAt(node, key).value))

@@ -30,7 +30,7 @@ export function countHolders(sample: RoundSample, stamp: number): number {
   const known = holders.get(sample)
   if (known?.stamp === stamp) return known.count
   const first = stampIndexIn(sample, stamp)
-  const count = sample.has.reduce((sum, index) => sum + Number(index >= first), 0)
+  const count = sample.has.filter((index) => index >= first).length
   holders.set(sample, { stamp, count })
   return count
 }

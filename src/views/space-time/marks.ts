@@ -133,7 +133,8 @@ function join(group: Group, { letter, ink, isFalseAlarm }: EventMark): void {
 
 /** A group's label, such as "S n4", "S ×3" or "×5 !". */
 function textOf({ first: { subject }, count, letter, isFalseAlarm }: Group): string {
-  const who = count > 1 ? `×${count}` : subject === null ? '' : nodeName(subject)
+  const name = subject === null ? '' : nodeName(subject)
+  const who = count > 1 ? `×${count}` : name
   return [letter, who, isFalseAlarm && '!'].filter(Boolean).join(' ')
 }
 

@@ -9,6 +9,7 @@ import type { StepId } from '../../sim/trace/queries/lanes.ts'
 import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
+import { filledRect } from '../../ui/draw/shape.ts'
 import { axisTicks } from '../timeline/time-scale.ts'
 import { type ArrowStyle, addArrows } from './arrows.ts'
 import type { Arrow, DiagramContent } from './content.ts'
@@ -76,17 +77,7 @@ function addSelectedLane(shapes: Shape[], { plane: layout, selected }: StaticLay
   if (selected === null) return
   const y = layout.yOf(selected) - layout.laneHeight / 2
   const width = layout.right - layout.left
-  shapes.push({
-    shape: 'rect',
-    x: layout.left,
-    y,
-    width,
-    height: layout.laneHeight,
-    fill: 'body',
-    ink: null,
-    line: 0,
-    opacity: 1,
-  })
+  shapes.push(filledRect({ x: layout.left, y, width, height: layout.laneHeight }, 'body'))
 }
 
 /** Adds a line along each lane while its process exists. */
@@ -240,21 +231,17 @@ function addMargins(shapes: Shape[], input: DynamicLayerInput): void {
 
 function addMask(shapes: Shape[], layout: DiagramLayout, from: number, to: number, opacity: number): void {
   if (to <= from) return
-  shapes.push({
-    shape: 'rect',
-    x: from,
-    y: layout.top,
-    width: to - from,
-    height: layout.bottom - layout.top,
-    fill: 'paper',
-    ink: null,
-    line: 0,
-    opacity,
-  })
+  shapes.push(
+    filledRect(
+      { x: from, y: layout.top, width: to - from, height: layout.bottom - layout.top },
+      'paper',
+      opacity,
+    ),
+  )
 }
 
 function paper(x: number, y: number, width: number, height: number): Shape {
-  return { shape: 'rect', x, y, width, height, fill: 'paper', ink: null, line: 0, opacity: 1 }
+  return filledRect({ x, y, width, height }, 'paper')
 }
 
 function line(

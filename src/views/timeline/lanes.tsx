@@ -10,7 +10,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { NARROW, SHORT, useMedia } from '../../ui/use-media.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { useOpenMenu } from '../context-menu.ts'
-import { usePlan } from '../use-run.ts'
+import { useSchedule } from '../use-run.ts'
 import { LaneBar } from './lane-bar.tsx'
 import { createLaneEdits, createLaneKeys, type LaneKeys } from './lane-edits.ts'
 import { type LaneItem, layoutLanes, type PlacedBar, type PlacedGroup } from './lane-layout.ts'
@@ -24,7 +24,7 @@ export function Lanes({ run, spanRounds, width }: TrackProps) {
   const t = useMessages()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)
-  const { activeFaults, scenario } = usePlan(run)
+  const { activeFaults, scenario } = useSchedule(run)
   const [keys] = useState(createLaneKeys)
   const edits = useMemo(() => createLaneEdits(run, keys), [run, keys])
   const openMenu = useOpenMenu()
@@ -174,7 +174,7 @@ function useLanes(
   nextOf: Reschedule['nextOf'],
 ): DrawnLanes {
   const t = useMessages()
-  const { activeFaults, faults, scenario } = usePlan(run)
+  const { activeFaults, faults, scenario } = useSchedule(run)
   const isNarrow = useMedia(NARROW)
   const restingRows = useMedia(SHORT) || isNarrow ? 1 : 2
   const rows = all ? ALL_ROWS : restingRows

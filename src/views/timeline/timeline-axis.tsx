@@ -24,7 +24,8 @@ export const TimelineAxis = memo(function TimelineAxis({ spanRounds, roundMs, wi
     <div className="axis" aria-hidden="true">
       {rounds.map((round) => {
         const x = (round / spanRounds) * width
-        const edge = round === 0 ? 'start' : width - x < HALF_LABEL_PX ? 'end' : undefined
+        const end = width - x < HALF_LABEL_PX ? 'end' : undefined
+        const edge = round === 0 ? 'start' : end
         // A right-aligned label needs the space of one and a half.
         if (edge === 'end' && stepPx < SPACING_PX) return null
         return (

@@ -11,7 +11,7 @@ import { NARROW, NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { useSeenEvents } from '../events/seen-events.ts'
-import { usePlan, useViewState } from '../use-run.ts'
+import { useSchedule, useViewState } from '../use-run.ts'
 import { extraMarks, layoutMarks, type PlacedMark, timelineMarks } from './marks.ts'
 import './timeline-marks.css'
 
@@ -38,7 +38,7 @@ function isAction({ kind }: ClusterEvent): boolean {
 /** Renders the event marks above the timeline. */
 export function TimelineMarks({ run, spanRounds, width }: TrackProps) {
   const t = useMessages()
-  const { scenario } = usePlan(run)
+  const { scenario } = useSchedule(run)
   const hasLanes = !useMedia(NO_LANES)
   const { events } = useSeenEvents(run)
   const { ticksPerRound } = run.trace

@@ -9,7 +9,7 @@ import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { furthestTickShown } from '../events/seen-events.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { usePlan, useViewState } from '../use-run.ts'
+import { useSchedule, useViewState } from '../use-run.ts'
 import { Scrubber } from './scrubber.tsx'
 import { timelineSpan } from './time-scale.ts'
 import { TimelineAxis } from './timeline-axis.tsx'
@@ -27,7 +27,7 @@ export function Timeline({ run }: RunProps) {
   const timeBase = runTimeBase(run)
   const { tick } = run.frame
   const [ref, width] = useWidth<HTMLDivElement>()
-  const { activeFaults } = usePlan(run)
+  const { activeFaults } = useSchedule(run)
   const { ticksPerRound } = run.trace
   const horizon = Math.ceil(furthestTickShown(run) / ticksPerRound)
   const reach = timelineSpan(horizon) * SCHEDULE_LOOKAHEAD * ticksPerRound

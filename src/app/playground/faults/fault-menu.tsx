@@ -8,7 +8,7 @@ import { faultIcon } from '../../../views/fault-icon.ts'
 import { messagesInFlight } from '../../../views/messages-in-flight.ts'
 import { MessageContent } from '../../../views/panel/message-content.tsx'
 import { describeScheduledAction } from '../../../views/timeline/scheduled-action.ts'
-import { usePlan, useRun } from '../../../views/use-run.ts'
+import { useRun, useSchedule } from '../../../views/use-run.ts'
 import { ActionEditor } from './action-editor.tsx'
 import {
   appliesToStream,
@@ -186,7 +186,7 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
   const t = useMessages()
   const { menu, storm } = t.acting
   const scenario = useRun(run, (state) => state.scenario)
-  const activeFaults = usePlan(run).activeFaults
+  const activeFaults = useSchedule(run).activeFaults
   const randomFaults = randomFaultsIn(scenario)
   return (
     <>

@@ -53,7 +53,8 @@ export function useStepper(run: Run, { shown, find }: CallReplayState, calls: Ca
   const steps = followed?.steps ?? []
   const last = Math.max(0, steps.length - 1)
   const position = shown?.call.position
-  const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : startsAtEnd ? last : 0
+  const entry = startsAtEnd ? last : 0
+  const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : entry
   const setAt = (step: number): void => {
     if (position !== undefined) run.viewState.set({ step: { position, step } })
   }

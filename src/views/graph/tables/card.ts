@@ -30,7 +30,7 @@ export function messageCard(
   more: (count: number) => string,
   edge: Ink,
 ): MessageCard {
-  const shown = excerpt(rows, maxLines, ({ isNew }) => Number(isNew))
+  const shown = excerpt(rows, maxLines, ({ isNew }) => (isNew ? 1 : 0))
   const rest = rows.length > shown.length ? more(rows.length - shown.length) : ''
   const widest = (texts: readonly string[]): number =>
     Math.max(0, ...texts.map((text) => textWidth(text, TEXT_SIZE, true)))

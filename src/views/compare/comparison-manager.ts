@@ -1,5 +1,5 @@
 /**
- * Manages the comparison run ("twin") while it is in use: keeps it in step with the comparison's settings and
+ * Manages the comparison run while it is in use: keeps it in step with the comparison's settings and
  * the main run's cursor.
  */
 
@@ -13,16 +13,16 @@ import type { InputError } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { addPainter } from '../../ui/painters.ts'
 
-export interface TwinState {
+export interface ComparisonState {
   /** Null if nothing is being compared. */
   readonly comparison: Comparison | null
   /** Null if there is no comparison or the comparison run cannot be created. */
-  readonly twin: Run | null
+  readonly otherRun: Run | null
   readonly error: InputError | null
 }
 
-export interface TwinManager {
-  readonly store: Watched<TwinState>
+export interface ComparisonManager {
+  readonly store: Watched<ComparisonState>
   /**
    * Starts managing the comparison run and returns a release function. The comparison run closes with the
    * last release.
@@ -30,11 +30,11 @@ export interface TwinManager {
   retain(): () => void
 }
 
-const NOTHING: TwinState = { comparison: null, twin: null, error: null }
-const managers = new WeakMap<Run, TwinManager>()
+const NOTHING: ComparisonState = { comparison: null, otherRun: null, error: null }
+const managers = new WeakMap<Run, ComparisonManager>()
 
 /** Returns the manager of a run's comparison, creating it on first use. */
-export function twinManagerOf(run: Run): TwinManager {
+export function comparisonManagerOf(run: Run): ComparisonManager {
   const cached = managers.get(run)
   if (cached) return cached
   const manager = createManager(run)
@@ -42,9 +42,9 @@ export function twinManagerOf(run: Run): TwinManager {
   return manager
 }
 
-function createManager(run: Run): TwinManager {
+function createManager(run: Run): ComparisonManager {
   const store = createStore(NOTHING)
-  let twin: Twin | null = null
+  let opened: Twin | null = null
   let target: Scenario | null = null
   let seen: readonly unknown[] = []
   let isUpdating = false
@@ -52,21 +52,21 @@ function createManager(run: Run): TwinManager {
   let removePainter = (): unknown => undefined
 
   const close = (): void => {
-    twin?.end()
-    twin = null
+    opened?.end()
+    opened = null
     target = null
   }
   const open = (scenario: Scenario): Run => {
     close()
     target = scenario
-    twin = openTwin(run, scenario)
-    return withTwinCommands(run, twin.run)
+    opened = openTwin(run, scenario)
+    return withTwinCommands(run, opened.run)
   }
   const update = async (current: Twin, scenario: Scenario): Promise<void> => {
     isUpdating = true
     const isUpdated = await current.switchScenario(scenario)
     isUpdating = false
-    if (!isUpdated && twin === current) store.set({ twin: open(scenario) })
+    if (!isUpdated && opened === current) store.set({ otherRun: open(scenario) })
   }
   const change = (): void => {
     const { scenario } = run.store.get()
@@ -74,14 +74,14 @@ function createManager(run: Run): TwinManager {
     const next = comparison && twinOf(scenario, comparison, run.registry)
     if (!next?.ok) {
       close()
-      store.set({ comparison, twin: null, error: next?.error ?? null })
+      store.set({ comparison, otherRun: null, error: next?.error ?? null })
       return
     }
-    const isReusable = twin !== null && target !== null && baseOf(target) === baseOf(next.value)
-    if (!isReusable) store.set({ comparison, twin: open(next.value), error: null })
+    const isReusable = opened !== null && target !== null && baseOf(target) === baseOf(next.value)
+    if (!isReusable) store.set({ comparison, otherRun: open(next.value), error: null })
     else {
       store.set({ comparison })
-      if (twin && target && !sameScenario(target, next.value)) void update(twin, next.value)
+      if (opened && target && !sameScenario(target, next.value)) void update(opened, next.value)
       target = next.value
     }
   }
@@ -91,7 +91,7 @@ function createManager(run: Run): TwinManager {
       seen = now
       change()
     }
-    twin?.follow()
+    opened?.follow()
   }
 
   return {
