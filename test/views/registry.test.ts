@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { legendOf, VIEW_NAMES } from '../../src/views/registry.ts'
+import { en } from '../../src/locales/en.ts'
+import { antiEntropy } from '../../src/sim/protocols/anti-entropy.ts'
+import { timestamps } from '../../src/sim/protocols/timestamps.ts'
+import { capabilitiesOf } from '../../src/views/cluster/capabilities.ts'
+import { legendOf, VIEW_NAMES, whyUnsupported } from '../../src/views/registry.ts'
 
 test('a comparison has the legend of the view that both runs show', () => {
   expect(legendOf({ view: 'compare', beside: null, compared: 'spread' })).toBe(null)
@@ -16,3 +20,18 @@ test('a file may name every view of earlier releases, including compare mode', (
   const published = ['graph', 'matrix', 'space-time', 'spread', 'compare', 'code', 'table']
   expect(VIEW_NAMES).toEqual(expect.arrayContaining(published))
 })
+
+test.each([
+  ['trace', timestamps, 'needsTrace', []],
+  ['trace', antiEntropy, 'needsMembers', ['matrix']],
+  ['samples', timestamps, 'needsTrace', ['space-time', 'code', 'table', 'compare']],
+  ['incident', timestamps, 'needsSimulation', ['spread', 'code', 'table', 'compare']],
+  ['incident', antiEntropy, 'needsSimulation', ['spread', 'code', 'table', 'compare']],
+] as const)(
+  'a recording of kind %s disables the views whose needs it lacks (%#)',
+  (kind, protocol, reason, disabled) => {
+    const has = capabilitiesOf({ kind, protocol })
+    const reasons = VIEW_NAMES.flatMap((name) => whyUnsupported(name, has, en.views) ?? [])
+    expect(reasons).toEqual(disabled.map((name) => en.views[reason](en.views.names[name] as string)))
+  },
+)
