@@ -1,4 +1,5 @@
 /** The root component: the header, the page that the address names, and the open dialog. */
+
 import { Activity, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { RunProps } from '../session/session.ts'
 import { DialogLoading } from '../ui/dialog.tsx'
@@ -10,9 +11,9 @@ import { Legend } from '../views/legend/legend.tsx'
 import { type PartitionDraft, PartitionDraftContext } from '../views/partition-draft.ts'
 import { shownView, useSupportedViews } from '../views/registry.ts'
 import { TasksContext } from '../views/tasks-context.ts'
+import { useRun } from '../views/use-run.ts'
 import { Header } from './header/header.tsx'
 import type { OpenDialog } from './overlays.tsx'
-import { Slot } from './playground/replay/slot.tsx'
 import { SidePanel } from './playground/side-panel.tsx'
 import { Stage } from './playground/stage/stage.tsx'
 import { StageHead } from './playground/stage/stage-head.tsx'
@@ -26,6 +27,10 @@ import './modes.css'
  * Loaded lazily, since the first paint shows neither. A dialog opened before they arrive appears when they
  * do.
  */
+const ReplayFoot = lazy(async () => (await import('./playground/replay/replay-bars.tsx')).ReplayFoot)
+const ReplayTransport = lazy(
+  async () => (await import('./playground/replay/replay-transport.tsx')).ReplayTransport,
+)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
 const PAGE_COMPONENTS = {
@@ -50,6 +55,7 @@ export function App({ run }: RunProps) {
   const navigations = useStore(route, (state) => state.navigations)
   const { mode, step, phase } = useShellMode()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
+  const replay = useRun(run, (state) => state.replay)
   const Page = page === 'playground' ? null : PAGE_COMPONENTS[page]
   const main = useRef<HTMLElement>(null)
   const content = useRef<HTMLElement>(null)
@@ -93,9 +99,7 @@ export function App({ run }: RunProps) {
         )}
         {/* The playground keeps its state while it is hidden, but does no work. */}
         <Activity mode={Page ? 'hidden' : 'visible'}>
-          <Slot run={run}>
-            <ProgressBar run={run} />
-          </Slot>
+          {!replay && <ProgressBar run={run} />}
           <main ref={main} tabIndex={-1}>
             <StageHead run={run} openBreaking={openBreaking} />
             <PartitionDraftContext value={cutting}>
@@ -103,24 +107,23 @@ export function App({ run }: RunProps) {
                 <Stage run={run} />
               </TasksContext>
             </PartitionDraftContext>
-            <Slot run={run} part="foot">
-              {cut && (
-                <PartitionBar
-                  run={run}
-                  sideA={cut.sideA}
-                  again={() => setCut({ sideA: null })}
-                  close={endCut}
-                />
-              )}
+            {replay && <ReplayFoot run={run} replay={replay} />}
+            {!replay && cut && (
+              <PartitionBar
+                run={run}
+                sideA={cut.sideA}
+                again={() => setCut({ sideA: null })}
+                close={endCut}
+              />
+            )}
+            {!replay && (
               <div className="stage-foot">
                 <Legend run={run} />
               </div>
-            </Slot>
+            )}
           </main>
           <SidePanel run={run} lesson={lesson} learn={openLesson} />
-          <Slot run={run} part="transport">
-            <Transport run={run} />
-          </Slot>
+          {replay ? <ReplayTransport run={run} replay={replay} /> : <Transport run={run} />}
         </Activity>
         <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} close={close} />
       </div>

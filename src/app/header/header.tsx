@@ -9,19 +9,21 @@ import { parametersOf, TOPOLOGY } from '../../sim/core/cluster-parameters.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useRun } from '../../views/use-run.ts'
 import { resize } from '../playground/commands.ts'
-import { Slot } from '../playground/replay/slot.tsx'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { THEMES, usePreferences } from '../preferences.ts'
 import { navigate, PAGES, route } from '../route.ts'
 import { RouteLink } from '../route-link.tsx'
 import '../../ui/menu.css'
 import './header.css'
+
+const ReplayHeader = lazy(async () => (await import('../playground/replay/replay-bars.tsx')).ReplayHeader)
 
 interface Props {
   readonly run: Run
@@ -34,6 +36,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
   const t = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const narrow = useMedia(NARROW)
+  const replay = useRun(run, (state) => state.replay)
   const isPlayground = useStore(route, ({ page }) => page === 'playground')
   const isLesson = useStore(route, ({ lesson }) => lesson !== null)
   // A phone's header is one row, which has room for the run's controls or for the links.
@@ -41,8 +44,9 @@ export function Header({ run, openSettings, openHelp }: Props) {
   return (
     <header>
       <h1 translate="no">{t.title}</h1>
-      {isPlayground && (
-        <Slot run={run} part="header">
+      {isPlayground && replay && <ReplayHeader run={run} replay={replay} />}
+      {isPlayground && !replay && (
+        <>
           <button type="button" className="chip" title={t.header.change} onClick={openSettings}>
             <Icon name="tune" />
             <span>
@@ -50,7 +54,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
             </span>
           </button>
           <SizePresets run={run} />
-        </Slot>
+        </>
       )}
       <span className="gap" />
       {hasLinks && <Navigation />}

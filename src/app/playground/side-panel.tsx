@@ -8,8 +8,9 @@ import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useRun } from '../../views/use-run.ts'
 import { runFragment } from '../route.ts'
-import { Slot } from './replay/slot.tsx'
 
+const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayPanel)
+const ReplayEvents = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayEvents)
 const RunPanel = lazy(async () => (await import('./run-panel.tsx')).RunPanel)
 const LessonPanel = lazy(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel)
 
@@ -25,8 +26,9 @@ interface Props {
 export function SidePanel({ run, lesson, learn }: Props) {
   const { panel } = useMessages()
   const [isExpanded, setExpanded] = useState(false)
+  const replay = useRun(run, (state) => state.replay)
   // After an import the findings matter most, and the collapsed sheet has no room for them.
-  const hasFindings = useRun(run, (state) => state.replay !== null) && lesson === null
+  const hasFindings = replay !== null && lesson === null
   useEffect(() => setExpanded(hasFindings), [hasFindings])
   // A visitor who follows a link came for that run and gets no guide.
   const [guided, setGuided] = useState(() => !isRunFragment(runFragment()))
@@ -45,9 +47,9 @@ export function SidePanel({ run, lesson, learn }: Props) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <section className="panel" tabIndex={0} aria-label={panel.label}>
         {lesson !== null && <LessonPanel key={lesson} run={run} name={lesson} learn={learn} />}
-        <Slot run={run} part={lesson === null ? 'panel' : 'events'}>
-          {lesson === null && <RunPanel run={run} guided={guided} endGuide={endGuide} />}
-        </Slot>
+        {lesson !== null && replay && <ReplayEvents run={run} replay={replay} />}
+        {hasFindings && <ReplayPanel run={run} replay={replay} />}
+        {lesson === null && !replay && <RunPanel run={run} guided={guided} endGuide={endGuide} />}
       </section>
     </aside>
   )

@@ -1,10 +1,11 @@
 /** The buttons that change the run. They appear at the free end of their row, so that no other control moves. */
+
 import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import { useRun } from '../../../views/use-run.ts'
-import { Slot } from '../replay/slot.tsx'
 import './run-tools.css'
 
 const FaultsInForce = lazy(async () => (await import('../faults/faults-in-force.tsx')).FaultsInForce)
@@ -14,22 +15,21 @@ const BranchesButton = lazy(async () => (await import('../transport/branches-but
 /** Causes faults, and undoes those that are in force. */
 export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): void }) {
   const { breaking } = useMessages()
+  if (!useCapabilities(run).takesFaults) return null
   return (
-    <Slot run={run}>
-      <div className="run-tools">
-        <FaultsInForce run={run} />
-        <button
-          type="button"
-          className="break-button"
-          aria-haspopup="dialog"
-          title={breaking.anythingTitle}
-          onClick={openBreaking}
-        >
-          <Icon name="bolt" />
-          <span>{breaking.anything}</span>
-        </button>
-      </div>
-    </Slot>
+    <div className="run-tools">
+      <FaultsInForce run={run} />
+      <button
+        type="button"
+        className="break-button"
+        aria-haspopup="dialog"
+        title={breaking.anythingTitle}
+        onClick={openBreaking}
+      >
+        <Icon name="bolt" />
+        <span>{breaking.anything}</span>
+      </button>
+    </div>
   )
 }
 
@@ -37,12 +37,11 @@ export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): voi
 export function HistoryTools({ run }: RunProps) {
   const hasActed = useRun(run, (state) => state.history.length + state.undone.length > 0)
   const hasBranches = useRun(run, (state) => state.branches.length > 1)
+  if (!useCapabilities(run).takesFaults) return null
   return (
-    <Slot run={run}>
-      <div className="history-tools">
-        {hasActed && <UndoButtons run={run} />}
-        {hasBranches && <BranchesButton run={run} />}
-      </div>
-    </Slot>
+    <div className="history-tools">
+      {hasActed && <UndoButtons run={run} />}
+      {hasBranches && <BranchesButton run={run} />}
+    </div>
   )
 }

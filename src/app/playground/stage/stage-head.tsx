@@ -23,7 +23,6 @@ import {
 import { useRun, useViewState } from '../../../views/use-run.ts'
 import { route } from '../../route.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
-import { Slot } from '../replay/slot.tsx'
 import { HistoryTools, RunTools } from './run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
 
@@ -88,7 +87,7 @@ export function StageHead({ run, openBreaking }: Props) {
   const compareButton = <CompareButton run={run} explain={() => setPressed(COMPARE)} />
   return (
     <div className={two ? 'stage-head two' : 'stage-head'} ref={publishInset}>
-      <Slot run={run}>{caption !== null && <p className="caption">{caption}</p>}</Slot>
+      {!isReplay && caption !== null && <p className="caption">{caption}</p>}
       {present && (
         <RoundButton
           icon="leave"
@@ -130,10 +129,8 @@ export function StageHead({ run, openBreaking }: Props) {
           <RoundButton icon="close" label={dismiss} onClick={dismissReason} />
         </div>
       )}
-      <Slot run={run}>
-        {observer !== null && <ObserverBanner run={run} observer={observer} />}
-        {followed && <FollowCaption run={run} />}
-      </Slot>
+      {!isReplay && observer !== null && <ObserverBanner run={run} observer={observer} />}
+      {!isReplay && followed && <FollowCaption run={run} />}
     </div>
   )
 }

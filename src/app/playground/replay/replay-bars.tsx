@@ -1,6 +1,5 @@
-/** The parts of the playground that an open incident replaces. They load together. */
+/** What an open incident shows in the header and below the views. */
 import './replay.css'
-import type { ComponentType } from 'react'
 import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -10,28 +9,11 @@ import { EventMark, LogLineText } from '../../../views/incident/event-item.tsx'
 import { type ReplayProps, useReplay } from '../../../views/incident/use-replay.ts'
 import { route } from '../../route.ts'
 import { ReplayLegend } from './replay-legend.tsx'
-import { ReplayEvents, ReplayPanel } from './replay-panel.tsx'
-import { ReplayTransport } from './replay-transport.tsx'
 
 type PartProps = RunProps & ReplayProps
 
-const PARTS = {
-  header: ReplayHeader,
-  foot: ReplayFoot,
-  panel: ReplayPanel,
-  events: ReplayEvents,
-  transport: ReplayTransport,
-} satisfies Record<string, ComponentType<PartProps>>
-
-export type PartName = keyof typeof PARTS
-
-export function ReplayPart({ run, replay, part }: PartProps & { readonly part: PartName }) {
-  const Part = PARTS[part]
-  return <Part run={run} replay={replay} />
-}
-
 /** In place of the settings. A lesson has its own way out. */
-function ReplayHeader({ run, replay }: PartProps) {
+export function ReplayHeader({ run, replay }: PartProps) {
   const t = useMessages().replay
   const isLesson = useStore(route, ({ lesson }) => lesson !== null)
   return (
@@ -49,7 +31,7 @@ function ReplayHeader({ run, replay }: PartProps) {
 }
 
 /** Below every view: the current event with its log line, and the legend. */
-function ReplayFoot({ run, replay }: PartProps) {
+export function ReplayFoot({ run, replay }: PartProps) {
   const t = useMessages()
   const event = useReplay(replay, () => replay.current)
   const playing = useReplay(replay, (state) => state.playing)
