@@ -7,6 +7,11 @@ import type { ViewState } from '../session/view-state.ts'
 import type { FaultSchedule } from '../sim/core/schedule.ts'
 import { useStore } from '../ui/use-store.ts'
 
+export interface NodeProps {
+  readonly run: Run
+  readonly node: number
+}
+
 /** Selects from the run's state. */
 export function useRun<Part>(run: Run, select: (state: RunState) => Part): Part {
   return useStore(run.store, select)

@@ -3,7 +3,6 @@
  * the cursor got there.
  */
 import { describe, expect, test } from 'vitest'
-import { nodeName } from '../../src/locales/node-name.ts'
 import type { Run } from '../../src/session/session.ts'
 import { selectPair, setLegendItemHidden } from '../../src/session/view-state.ts'
 import { sceneSvg } from '../../src/ui/draw/svg.ts'
@@ -90,11 +89,9 @@ async function graphOf(run: Run): Promise<string> {
 function matrixOf(run: Run): string {
   const { nodes } = run.trace
   const geometry = matrixGeometry(nodes, { ...size, scale: 1, textScale: 1, coarse: nodes > 12 })
-  const names = Array.from({ length: nodes }, (_, node) => nodeName(node))
   const cell = { observer: 1, subject: 2 }
   const options = {
     sort: 'side',
-    names,
     active: cell,
     lensCentre: cell,
     focused: true,

@@ -159,3 +159,15 @@ export function filledRect({ x, y, width, height }: Box, fill: Ink, opacity = 1)
 export function outlinedRect({ x, y, width, height }: Box, ink: Ink, line: number): Rect {
   return { shape: 'rect', x, y, width, height, fill: null, opacity: 1, ink, line }
 }
+
+export function line(
+  x1: number,
+  y1: number,
+  x2: number,
+  y2: number,
+  ink: Ink,
+  width: number,
+  opacity = 1,
+): Line {
+  return { shape: 'line', x1, y1, x2, y2, ink, width, opacity }
+}

@@ -6,8 +6,7 @@ import type { RunProps } from '../../session/session.ts'
 import { UNKNOWN } from '../../sim/core/belief.ts'
 import { paintScene } from '../../ui/draw/canvas.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
-import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
-import { filledRect } from '../../ui/draw/shape.ts'
+import { filledRect, type Ink, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { clearedContext, useSurface } from '../../ui/draw/use-surface.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { marginLabel, visibleRange, widestNamePx } from '../matrix/scrolling-scene.ts'
@@ -43,7 +42,7 @@ function Lanes({ replay }: ReplayProps) {
     if (!canvas.current || !surface) return
     const shapes: Shape[] = []
     const rule = (x: number, ink: Ink, dash: readonly number[]): void => {
-      shapes.push({ shape: 'line', x1: x, x2: x, y1: top, y2: height, ink, width: 1, opacity: 1, dash })
+      shapes.push({ ...line(x, top, x, height, ink, 1), dash })
     }
     const labels = axisLabels(replay, span)
     for (const { x } of labels) rule(left + x, 'mute', [])

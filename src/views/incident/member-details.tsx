@@ -18,8 +18,8 @@ export function MemberDetails({ replay }: ReplayProps) {
   if (member === null) return null
   const others = order.filter((each) => each !== member && frame.isObserver(each))
   // Of many logs, those that have mentioned the member come first.
-  const isSilent = (observer: number): number => Number(frame.evidence(observer, member) === null)
-  if (others.length > MAX_OBSERVERS) others.sort((a, b) => isSilent(a) - isSilent(b))
+  const rank = (observer: number): number => (frame.evidence(observer, member) === null ? 1 : 0)
+  if (others.length > MAX_OBSERVERS) others.sort((a, b) => rank(a) - rank(b))
   const log = frame.isObserver(member) ? words.wroteLog : words.noLog
   return (
     <section className="logged-member">

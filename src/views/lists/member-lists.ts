@@ -81,18 +81,31 @@ export interface MessageRow {
   readonly isNew: boolean
 }
 
-/** What differs for a node table. `node-tables/lists.ts` provides it. */
-export interface TableParts {
+export interface TableRow {
+  readonly value: string
+  /** The second column; empty if there is none. */
+  readonly detail: string
+  /** Both, for a screen reader or where there is room. */
+  readonly inWords: string
+}
+
+/** A node table in words and figures. */
+export interface TableText {
   readonly rowNames: readonly string[]
   /** The widths of the name, value and detail columns on the graph. */
   readonly widths: readonly [number, number, number]
   headings(node: number): readonly [value: string, detail: string]
-  row(node: number, row: number): { readonly inWords: string }
+  row(node: number, row: number): TableRow
   /** The table in two lines of evenly spaced texts. */
   lines(node: number): readonly (readonly string[])[]
   /** A sign in the table that the legend has to explain. */
   readonly symbol?: { readonly sign: string; readonly text: string }
+  /** The cluster's state in a sentence or two. */
   status(): string
+}
+
+/** What differs for a node table. `node-tables/lists.ts` provides it. */
+export interface TableParts extends TableText {
   messageRows(receiver: number, entries: readonly MessageEntry[]): MessageRow[]
   describeNode(node: number): string
   describeMerge(from: number, to: number, kind: string, changedRows: readonly number[]): string

@@ -5,8 +5,8 @@
  */
 
 import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
-import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
-import { filledRect, outlinedRect } from '../../ui/draw/shape.ts'
+import { filledRect, type Ink, line, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { disc } from '../graph/layers/body.ts'
 
 /** The number of distinguishable age steps. */
 export const SHADES = 6
@@ -53,16 +53,8 @@ export function styleShapes(style: number, x: number, y: number, size: number): 
   const top = y + gap
   const side = size - 2 * gap
   const thin = Math.max(1, size * 0.07)
-  const line = (x1: number, y1: number, x2: number, y2: number, ink: Ink, width: number): Shape => ({
-    shape: 'line',
-    ink,
-    width,
-    opacity: 1,
-    x1: left + x1 * side,
-    y1: top + y1 * side,
-    x2: left + x2 * side,
-    y2: top + y2 * side,
-  })
+  const stroke = (x1: number, y1: number, x2: number, y2: number, ink: Ink, width: number): Shape =>
+    line(left + x1 * side, top + y1 * side, left + x2 * side, top + y2 * side, ink, width)
   const filled = (ink: Ink, share: number, opacity: number): Shape =>
     filledRect({ x: left, y: top, width: side * share, height: side }, ink, opacity)
   const framed = (ink: Ink, width: number): Shape =>
@@ -78,9 +70,9 @@ export function styleShapes(style: number, x: number, y: number, size: number): 
       const stripe = Math.max(1, size * 0.12)
       return [
         filled('stale', 1, opacityOfStyle(style)),
-        line(0, 0.5, 0.5, 0, 'paper', stripe),
-        line(0, 1, 1, 0, 'paper', stripe),
-        line(0.5, 1, 1, 0.5, 'paper', stripe),
+        stroke(0, 0.5, 0.5, 0, 'paper', stripe),
+        stroke(0, 1, 1, 0, 'paper', stripe),
+        stroke(0.5, 1, 1, 0.5, 'paper', stripe),
       ]
     }
     case SUSPECT:
@@ -90,24 +82,13 @@ export function styleShapes(style: number, x: number, y: number, size: number): 
     case DEAD:
       return [
         framed('dead', 1.5 * thin),
-        line(0.2, 0.2, 0.8, 0.8, 'dead', 2 * thin),
-        line(0.2, 0.8, 0.8, 0.2, 'dead', 2 * thin),
+        stroke(0.2, 0.2, 0.8, 0.8, 'dead', 2 * thin),
+        stroke(0.2, 0.8, 0.8, 0.2, 'dead', 2 * thin),
       ]
     case UNKNOWN:
-      return [
-        {
-          shape: 'circle',
-          x: x + size / 2,
-          y: y + size / 2,
-          r: Math.max(0.5, size * 0.08),
-          fill: 'line',
-          ink: null,
-          width: 0,
-          dash: [],
-        },
-      ]
+      return [disc({ x: x + size / 2, y: y + size / 2 }, Math.max(0.5, size * 0.08), 'line', null, 0)]
     default:
-      return style === SELF_CELL ? [line(0, 0, 1, 1, 'line', 1.5 * thin)] : []
+      return style === SELF_CELL ? [stroke(0, 0, 1, 1, 'line', 1.5 * thin)] : []
   }
 }
 

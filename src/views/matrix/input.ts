@@ -26,7 +26,6 @@ export interface MatrixInput {
   /** Beliefs hidden in the legend. */
   readonly muted: ReadonlySet<number>
   readonly geometry: MatrixGeometry
-  readonly names: readonly string[]
   /** The selected node, whose row and column are outlined. */
   readonly selected: number | null
   /** The observer whose row is shown alone. */
@@ -46,7 +45,6 @@ export interface MatrixInput {
 /** The matrix's own view options. */
 export interface MatrixOptions {
   readonly sort: MatrixSort
-  readonly names: readonly string[]
   /** The cell under the pointer or keyboard focus. */
   readonly active: Pair | null
   /** The cell that the lens is centred on. */
@@ -59,7 +57,7 @@ export interface MatrixOptions {
 /** Builds the scene's input from the run and the view options. */
 export function readMatrix(run: Run, options: MatrixOptions, geometry: MatrixGeometry): MatrixInput {
   const { frame, protocol } = run
-  const { sort, names, focused } = options
+  const { sort, focused } = options
   const { selected, observer, pair, muted, followed } = run.viewState.get()
   const ageOf = relativeAges(run)
   const sides = sidesShown(run)
@@ -71,7 +69,6 @@ export function readMatrix(run: Run, options: MatrixOptions, geometry: MatrixGeo
     order,
     ageOf,
     geometry,
-    names,
     selected,
     observer,
     followed,

@@ -1,7 +1,8 @@
 /** Draws the matrix's margins: node names and symbols for their actual state. */
 
-import type { Scene, Shape } from '../../ui/draw/shape.ts'
-import { filledRect } from '../../ui/draw/shape.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import { filledRect, type Label, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { disc } from '../graph/layers/body.ts'
 import { addPauseSymbol } from '../graph/node-symbols.ts'
 import { type LensWindow, marginPx } from './geometry.ts'
 import type { MatrixInput } from './input.ts'
@@ -43,54 +44,31 @@ function paperBehind({ x, y, cell, cells }: LensWindow, margin: number): Scene {
 }
 
 function addRow(shapes: Shape[], input: MatrixInput, view: LensWindow, at: number, named: boolean): void {
-  const { order, names, geometry, selected, observer, frame } = input
+  const { order, geometry, frame } = input
   const node = order[view.firstRow + at] as number
   const { textPx } = geometry
   const y = view.y + (at + 0.5) * view.cell
-  const isHighlighted = node === selected || node === observer
   addStateSymbol(shapes, input, node, view.x - textPx * 0.65, y, view.cell, 'row')
   if (frame.up[node] !== 1 && view.cell >= 7)
-    shapes.push({
-      shape: 'line',
-      x1: view.x,
-      x2: view.x + view.cells * view.cell,
-      y1: y,
-      y2: y,
-      ink: 'line',
-      width: 1,
-      opacity: 1,
-    })
+    shapes.push(line(view.x, y, view.x + view.cells * view.cell, y, 'line', 1))
   if (!named) return
-  const text = names[node] ?? ''
-  const x = view.x - textPx * 1.3 - (text.length * textPx * 0.6) / 2
-  shapes.push({
-    shape: 'label',
-    x,
-    y: y + textPx * 0.35,
-    text,
-    size: textPx,
-    weight: isHighlighted ? 700 : 400,
-    ink: isHighlighted ? 'ink' : 'soft',
-  })
+  const x = view.x - textPx * 1.3 - (nodeName(node).length * textPx * 0.6) / 2
+  shapes.push(nameLabel(input, node, x, y + textPx * 0.35))
 }
 
 function addColumn(shapes: Shape[], input: MatrixInput, view: LensWindow, at: number, named: boolean): void {
-  const { order, names, geometry, selected, observer } = input
+  const { order, geometry } = input
   const node = order[view.firstColumn + at] as number
   const { textPx } = geometry
   const x = view.x + (at + 0.5) * view.cell
   addStateSymbol(shapes, input, node, x, view.y - textPx * 0.65, view.cell, 'column')
-  if (!named) return
+  if (named) shapes.push(nameLabel(input, node, x, view.y - textPx * 1.4))
+}
+
+function nameLabel({ geometry, selected, observer }: MatrixInput, node: number, x: number, y: number): Label {
+  const label = { shape: 'label', x, y, text: nodeName(node), size: geometry.textPx } as const
   const isHighlighted = node === selected || node === observer
-  shapes.push({
-    shape: 'label',
-    x,
-    y: view.y - textPx * 1.4,
-    text: names[node] ?? '',
-    size: textPx,
-    weight: isHighlighted ? 700 : 400,
-    ink: isHighlighted ? 'ink' : 'soft',
-  })
+  return isHighlighted ? { ...label, weight: 700, ink: 'ink' } : { ...label, weight: 400, ink: 'soft' }
 }
 
 /**
@@ -110,8 +88,7 @@ function addStateSymbol(
   const r = geometry.textPx * 0.36
   if (cell >= 10) {
     if (frozen) addPauseSymbol(shapes, x, y, r * 1.6)
-    else if (up)
-      shapes.push({ shape: 'circle', x, y, r, fill: 'body', ink: 'bodyEdge', width: 1.25, dash: [] })
+    else if (up) shapes.push(disc({ x, y }, r, 'body', 'bodyEdge', 1.25))
     else shapes.push({ shape: 'cross', x, y, size: r * 0.85, ink: 'alarm', width: 2.25, opacity: 1 })
   } else if (frozen || !up) {
     const [thick, long] = [Math.max(cell, 2), frozen ? r : r * 2]

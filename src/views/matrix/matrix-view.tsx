@@ -3,8 +3,7 @@
  * age.
  */
 
-import { type RefObject, useCallback, useContext, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { nodeName } from '../../locales/node-name.ts'
+import { type RefObject, useCallback, useContext, useEffect, useId, useRef, useState } from 'react'
 import type { Run, RunProps } from '../../session/session.ts'
 import { type Pair, selectPair } from '../../session/view-state.ts'
 import { registerPictureSource } from '../../ui/draw/picture-source.ts'
@@ -43,7 +42,6 @@ export function MatrixView({ run }: RunProps) {
 }
 
 function FittedMatrix({ run, cluster }: RunProps & { readonly cluster: Cluster }) {
-  const nodes = cluster.size
   const t = useMessages()
   const asked = useViewState(run, (viewState) => viewState.pair)
   const choices = useViewOptionsStore()
@@ -55,12 +53,11 @@ function FittedMatrix({ run, cluster }: RunProps & { readonly cluster: Cluster }
   const stage = useRef<HTMLDivElement>(null)
   const cells = useRef<HTMLCanvasElement>(null)
   const marks = useRef<HTMLCanvasElement>(null)
-  const names = useMemo(() => Array.from({ length: nodes }, (_, node) => nodeName(node)), [nodes])
   const active = hovered ?? (focused ? cursor : null)
   const lensCentre = lensAt ?? active ?? asked
   const otherRun = useContext(ComparedRunContext)?.run ?? null
-  const options = useRef<MatrixOptions>({ sort, names, active, lensCentre, focused, otherRun })
-  options.current = { sort, names, active, lensCentre, focused: focused && hovered === null, otherRun }
+  const options = useRef<MatrixOptions>({ sort, active, lensCentre, focused, otherRun })
+  options.current = { sort, active, lensCentre, focused: focused && hovered === null, otherRun }
   const matrix = useMatrix(run, { stage, cells, marks }, options)
 
   const pairAt = ({ row, column }: CellPosition): Pair => {
@@ -98,7 +95,7 @@ function FittedMatrix({ run, cluster }: RunProps & { readonly cluster: Cluster }
         <canvas ref={cells} />
         <canvas ref={marks} />
         <MatrixGrid
-          nodes={nodes}
+          nodes={cluster.size}
           spot={spotOf(cursor)}
           pair={cursor}
           text={cluster.describePair(cursor)}

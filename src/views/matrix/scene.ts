@@ -4,9 +4,9 @@
  */
 
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
-import type { Scene, Shape } from '../../ui/draw/shape.ts'
-import { filledRect, outlinedRect } from '../../ui/draw/shape.ts'
+import { filledRect, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { beliefDiffers } from '../belief-diff.ts'
+import { disc } from '../graph/layers/body.ts'
 import {
   beliefInk,
   beliefOfStyle,
@@ -17,7 +17,7 @@ import {
   STYLE_COUNT,
   styleShapes,
 } from './cell-style.ts'
-import { type LensWindow, lensOver, type MatrixGeometry } from './geometry.ts'
+import { type CellPosition, type LensWindow, lensOver, type MatrixGeometry } from './geometry.ts'
 import type { MatrixInput } from './input.ts'
 import { marginShapes } from './margins.ts'
 
@@ -124,13 +124,9 @@ export function matrixOverlayScene(input: MatrixInput, styles: Uint8Array): Scen
 
 /** Dims all rows but one. */
 function dimOtherRows(shapes: Shape[], { left, top, cell, side, nodes }: MatrixGeometry, row: number): void {
-  for (const [first, rows] of [
-    [0, row],
-    [row + 1, nodes - row - 1],
-  ] as const)
-    shapes.push(
-      filledRect({ x: left, y: top + first * cell, width: side, height: rows * cell }, 'paper', 0.78),
-    )
+  const dim = (first: number, rows: number): Shape =>
+    filledRect({ x: left, y: top + first * cell, width: side, height: rows * cell }, 'paper', 0.78)
+  shapes.push(dim(0, row), dim(row + 1, nodes - row - 1))
 }
 
 /** Adds a dot for each observer that has the followed update. */
@@ -143,16 +139,7 @@ function addFollowed(shapes: Shape[], { frame, order, followed, geometry }: Matr
     if ((frame.stamps[pair] as number) < followed.stamp) continue
     const [x, y] = [left + (column + 0.5) * cell, top + (row + 0.5) * cell]
     const r = Math.max(1.5, cell * 0.22)
-    shapes.push({
-      shape: 'circle',
-      x,
-      y,
-      r,
-      fill: 'follow',
-      ink: 'paper',
-      width: cell >= 12 ? 1.5 : 0.5,
-      dash: [],
-    })
+    shapes.push(disc({ x, y }, r, 'follow', 'paper', cell >= 12 ? 1.5 : 0.5))
   }
 }
 
@@ -164,17 +151,8 @@ function addDifferent(shapes: Shape[], { frame, order, otherFrame, geometry }: M
   for (let row = 0; row < nodes; row++)
     for (let column = 0; column < nodes; column++) {
       if (!beliefDiffers(frame, otherFrame, order[row] as number, order[column] as number)) continue
-      shapes.push({
-        shape: 'rect',
-        x: left + (column + 1) * cell - size,
-        y: top + row * cell,
-        width: size,
-        height: size,
-        fill: 'follow',
-        opacity: 1,
-        ink: 'paper',
-        line: cell >= 12 ? 1 : 0,
-      })
+      const corner = { x: left + (column + 1) * cell - size, y: top + row * cell, width: size, height: size }
+      shapes.push({ ...outlinedRect(corner, 'paper', cell >= 12 ? 1 : 0), fill: 'follow' })
     }
 }
 
@@ -206,13 +184,12 @@ function addLens(
       const style = styles[(firstRow + row) * nodes + firstColumn + column] as number
       shapes.push(...styleShapes(style, x + column * cell, y + row * cell, cell))
     }
-  for (const [spot, line] of [
-    [selectedCell, 3],
-    [active, 2],
-  ] as const)
-    if (spot && spot.row - firstRow < cells && spot.column - firstColumn < cells)
-      if (spot.row >= firstRow && spot.column >= firstColumn)
-        shapes.push(
-          frameOf(x + (spot.column - firstColumn) * cell, y + (spot.row - firstRow) * cell, cell, line),
-        )
+  const outline = (spot: CellPosition | null, line: number): void => {
+    if (spot === null) return
+    const [row, column] = [spot.row - firstRow, spot.column - firstColumn]
+    const isInside = row >= 0 && row < cells && column >= 0 && column < cells
+    if (isInside) shapes.push(frameOf(x + column * cell, y + row * cell, cell, line))
+  }
+  outline(selectedCell, 3)
+  outline(active, 2)
 }

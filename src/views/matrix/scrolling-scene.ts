@@ -1,8 +1,14 @@
 /** The part of a scrolling matrix that is in view, and the names in its margins. */
 
 import { clamp, type Point, type Size } from '../../ui/draw/geometry.ts'
-import type { Ink, Label, Scene, Shape } from '../../ui/draw/shape.ts'
-import { filledRect, outlinedRect } from '../../ui/draw/shape.ts'
+import {
+  filledRect,
+  type Ink,
+  type Label,
+  outlinedRect,
+  type Scene,
+  type Shape,
+} from '../../ui/draw/shape.ts'
 import { widthInEms } from '../../ui/draw/text-width.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'
 import type { Cluster } from '../cluster/cluster.ts'

@@ -6,7 +6,7 @@ import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { Series } from '../../ui/chart/series.tsx'
-import type { MessageRow } from '../lists/member-lists.ts'
+import type { MessageRow, TableText } from '../lists/member-lists.ts'
 
 export interface TableSource {
   readonly run: Run
@@ -14,39 +14,23 @@ export interface TableSource {
   readonly t: Messages
 }
 
-export interface TableRow {
-  readonly value: string
-  /** The second column; empty if there is none. */
-  readonly detail: string
-  /** Both, for a screen reader or where there is room. */
-  readonly inWords: string
-}
-
-export interface TablePresenter {
-  readonly rowNames: readonly string[]
-  /** The widths of the name, value and detail columns on the graph. */
-  readonly widths: readonly [number, number, number]
-  headings(node: number): readonly [value: string, detail: string]
-  row(node: number, row: number): TableRow
-  /** The table in two lines of evenly spaced texts, and in a few characters. */
-  lines(node: number): readonly (readonly string[])[]
+export interface TablePresenter extends TableText {
+  /** The table in a few characters. */
   brief(node: number): string
   /** Whether the node has reached the protocol's goal. No node can know that itself. */
   isSettled(node: number): boolean
   /** How near the node is to that goal, from 0 to 1. It shades the node. */
   progress(node: number): number
-  /** What the graph says of such a node, of the shade, and of any symbol in the table. */
+  /** What the graph says of such a node, and of the shade. */
   readonly settled: string
   readonly shading: string
-  readonly symbol?: { readonly sign: string; readonly text: string }
   /** What the protocol does, in a sentence. */
   readonly about: string
   /** Whether the user can write and delete keys at a node. */
   readonly takesWrites?: true
   /** The rows of a message with these cells. */
   messageRows(receiver: number, cells: readonly number[]): MessageRow[]
-  /** The cluster's state in a sentence or two, and as labelled figures. */
-  status(): string
+  /** The cluster's state as labelled figures. */
   figures(): readonly (readonly [label: string, figure: string])[]
   readonly chart: TableChart
 }

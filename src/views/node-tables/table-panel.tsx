@@ -1,19 +1,14 @@
 /** A node's table in its panel, with a form to write or delete a key where the protocol takes writes. */
 import './table-panel.css'
 import { type FormEvent, useId, useState } from 'react'
-import type { Run } from '../../session/session.ts'
 import { KEYS, MAX_VALUE } from '../../sim/core/node-table.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { NumberField } from '../number-field.tsx'
+import type { NodeProps } from '../use-run.ts'
 import { presenterOf } from './registry.ts'
 
-interface Props {
-  readonly run: Run
-  readonly node: number
-}
-
-export function TablePanel({ run, node, level }: Props & { readonly level: number }) {
+export function TablePanel({ run, node, level }: NodeProps & { readonly level: number }) {
   const t = useMessages()
   const { frame } = run
   const presenter = presenterOf(run, t)
@@ -34,7 +29,7 @@ export function TablePanel({ run, node, level }: Props & { readonly level: numbe
   )
 }
 
-function WriteForm({ run, node }: Props) {
+function WriteForm({ run, node }: NodeProps) {
   const { faultFields, tables } = useMessages()
   const id = useId()
   const [key, setKey] = useState<string>(KEYS[0])

@@ -1,20 +1,14 @@
 /** The chart of the accrual failure detector's φ in a node's panel. */
 import './phi-curve.css'
 import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../session/session.ts'
 import type { PhiRules } from '../../sim/core/phi.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { useRun } from '../use-run.ts'
+import { type NodeProps, useRun } from '../use-run.ts'
 import { phiPath } from './phi-path.ts'
 import { phiDuring, phiRules, silencesIn } from './phi-values.ts'
-
-interface Props {
-  readonly run: Run
-  readonly node: number
-}
 
 const HEIGHT_PX = 96
 const ROUNDS = 48
@@ -22,14 +16,14 @@ const ROUNDS = 48
 const HEADROOM = 1.4
 
 /** Shows how strongly the other nodes suspect a node, for protocols that use φ. */
-export function PhiPanel({ run, node }: Props) {
+export function PhiPanel({ run, node }: NodeProps) {
   const { params } = useRun(run, (state) => state.scenario)
   const rules = phiRules(params)
   return rules && <PhiCurve run={run} node={node} rules={rules} />
 }
 
 /** Draws one curve per observer over the recent rounds. */
-function PhiCurve({ run, node, rules }: Props & { readonly rules: PhiRules }) {
+function PhiCurve({ run, node, rules }: NodeProps & { readonly rules: PhiRules }) {
   useRefresh(run)
   const t = useMessages()
   const [ref, width] = useWidth<HTMLElement>()

@@ -7,6 +7,7 @@ import type { Followed } from '../../session/view-state.ts'
 import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
 import type { Headings, MemberListRow, MemberLists } from '../lists/member-lists.ts'
 import type { TablePresenter, TableSource } from '../node-tables/presenter.ts'
+import type { NodeProps } from '../use-run.ts'
 
 export type Source = TableSource
 
@@ -23,10 +24,12 @@ export interface Presenter {
   /** Whether an update can spread as in the epidemic model: every node calls random others in every round. */
   readonly isEpidemic?: true
   /** A section of its own in a node's panel, and a row in the cluster's summary. Both need a full trace. */
-  readonly NodeSection?: ComponentType<RunProps & { readonly node: number }>
+  readonly NodeSection?: ComponentType<NodeProps>
   readonly SummaryRow?: ComponentType<RunProps>
   /** A line under a running node's actions. */
   describeHealth?(source: Source, node: number): string | null
+  /** Whether the Code view offers the Go program that the protocol follows. */
+  readonly hasGoOriginal?: true
   /** The protocol to suggest for a comparison. */
   readonly rival: string
   /** How a row differs from the plain one in a large cluster, whose samples hold no notes. */

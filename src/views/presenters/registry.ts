@@ -16,7 +16,7 @@ function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
 }
 
 const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
-  timestamps: { isEpidemic: true },
+  timestamps: { isEpidemic: true, hasGoOriginal: true },
   heartbeats: { isEpidemic: true },
   swim,
   phi,

@@ -1,18 +1,13 @@
 /** The node panel's section for rumour mongering. */
 import './rumour-state.css'
-import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
-
-interface Props {
-  readonly run: Run
-  readonly node: number
-}
+import type { NodeProps } from '../use-run.ts'
 
 /**
  * Shows a node's rumour state: whether it has heard the rumour, whether it still spreads it, and the messages
  * spent.
  */
-export function RumourState({ run, node }: Props) {
+export function RumourState({ run, node }: NodeProps) {
   const t = useMessages()
   const { frame } = run
   if (frame.up[node] !== 1) return null

@@ -8,8 +8,7 @@ import type { InfectionInterval } from '../../sim/trace/queries/infection.ts'
 import type { StepId } from '../../sim/trace/queries/lanes.ts'
 import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
-import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
-import { filledRect } from '../../ui/draw/shape.ts'
+import { filledRect, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { axisTicks } from '../timeline/time-scale.ts'
 import { type ArrowStyle, addArrows } from './arrows.ts'
 import type { Arrow, DiagramContent } from './content.ts'
@@ -242,16 +241,4 @@ function addMask(shapes: Shape[], layout: DiagramLayout, from: number, to: numbe
 
 function paper(x: number, y: number, width: number, height: number): Shape {
   return filledRect({ x, y, width, height }, 'paper')
-}
-
-function line(
-  x1: number,
-  y1: number,
-  x2: number,
-  y2: number,
-  ink: Ink,
-  width: number,
-  opacity: number,
-): Shape {
-  return { shape: 'line', x1, y1, x2, y2, ink, width, opacity }
 }

@@ -66,10 +66,8 @@ const cells: TextCheck = {
   says(run) {
     const { nodes } = run.frame
     const styles = new Uint8Array(nodes * nodes)
-    const names = Array.from({ length: nodes }, (_, node) => `n${node}`)
     const options = {
       sort: 'id',
-      names,
       active: null,
       lensCentre: null,
       focused: false,

@@ -22,20 +22,15 @@ import { PairDetails } from '../../../views/panel/pair-details.tsx'
 import { presenterFor } from '../../../views/presenters/registry.ts'
 import { stampName } from '../../../views/presenters/stamps.ts'
 import { useRefresh } from '../../../views/use-refresh.ts'
-import { useViewState } from '../../../views/use-run.ts'
+import { type NodeProps, useViewState } from '../../../views/use-run.ts'
 import { toggleFollow } from '../commands.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
 import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
 import './node-panel.css'
 import '../../../views/panel/panel-head.css'
 
-interface Props {
-  readonly run: Run
-  readonly node: number
-}
-
 /** Shows a node's state, actions and member list. The children follow the actions. */
-export function NodePanel({ run, node, children }: Props & { readonly children?: ReactNode }) {
+export function NodePanel({ run, node, children }: NodeProps & { readonly children?: ReactNode }) {
   useRefresh(run)
   const t = useMessages()
   const pair = useViewState(run, (viewState) => viewState.pair)
@@ -88,7 +83,7 @@ export function NodePanel({ run, node, children }: Props & { readonly children?:
 }
 
 /** What a node holds, under a heading: its member list, or its table. A node that is down holds nothing. */
-export function NodeList({ run, node, level = 2 }: Props & { readonly level?: number }) {
+export function NodeList({ run, node, level = 2 }: NodeProps & { readonly level?: number }) {
   useRefresh(run)
   const { lists, members } = useMessages()
   if (run.frame.up[node] !== 1) return null
@@ -111,7 +106,7 @@ const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
 }
 
 /** The fault buttons for a node. */
-function NodeActions({ run, node }: Props) {
+function NodeActions({ run, node }: NodeProps) {
   const t = useMessages()
   const point = useOpenMenu()
   const moment = faultContextOf(run)
@@ -178,7 +173,7 @@ function FollowNext({ run, node, up }: FollowNextProps) {
 }
 
 /** Shows the whole cluster as this node believes it to be. */
-function ObserverButton({ run, node }: Props) {
+function ObserverButton({ run, node }: NodeProps) {
   const t = useMessages().observer
   const sees = useViewState(run, (viewState) => viewState.observer === node)
   return (

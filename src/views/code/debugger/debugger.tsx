@@ -1,4 +1,5 @@
 /** The script debugger: steps through the nodes' handler calls line by line and describes each step. */
+
 import { useRef, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
@@ -7,12 +8,13 @@ import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
 import type { ReplayedCall } from '../../../sim/script/replay-call.ts'
 import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { presenterFor } from '../../presenters/registry.ts'
 import { useRun } from '../../use-run.ts'
 import { InlineCode } from '../inline-code.tsx'
 import { TasksButton } from '../tasks-button.tsx'
 import { LineGlossary } from '../token-help.tsx'
 import { describeCall, formatScriptValue } from './format-value.ts'
-import { ORIGINAL, ORIGINAL_OF } from './go-original.ts'
+import { ORIGINAL } from './go-original.ts'
 import { Listing } from './listing.tsx'
 import { useScrollIntoView } from './scroll-into-view.ts'
 import { stepEffects } from './step-effects.ts'
@@ -39,7 +41,7 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
   const stepper = useStepper(run, replay, calls)
   const scenario = useRun(run, (state) => state.scenario)
   // Next to an edited script, the Go would look like a target to reach.
-  const hasOriginal = scenario.protocol === ORIGINAL_OF && !scenario.code
+  const hasOriginal = presenterFor(run.protocol).hasGoOriginal === true && !scenario.code
   const [showsOriginal, showOriginal] = useState(false)
   const followed = calls.call === null ? null : (shown?.followed ?? null)
   const steps = followed?.steps ?? []

@@ -80,9 +80,6 @@ const FIND = `func FindNodeByID(id string) *Node {
 	return nil
 }`
 
-/** The protocol whose listing has a Go original. */
-export const ORIGINAL_OF = 'timestamps'
-
 export const ORIGINAL: readonly OriginalPart[] = [
   part('', TYPES),
   part('Gossip', GOSSIP, { line: 2, what: 'neverStamped' }),
