@@ -71,7 +71,7 @@ export const enNode = ({ number, plural }: Format) => ({
     follow: (member: number, stamp: string): string => `Follow ${nodeName(member)}’s ${stamp}`,
     followTitle: 'Follow it through the cluster',
   },
-  twin: {
+  tableView: {
     caption: 'All nodes: actual state, and what the others believe',
     node: 'node',
     truth: 'actual state',

@@ -59,7 +59,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     follow: (member, stamp) => `跟踪 ${nodeName(member)} 的${stamp}`,
     followTitle: '跟踪它在集群中的传播',
   },
-  twin: {
+  tableView: {
     caption: '全部节点：实际状态与其他节点的判断',
     node: '节点',
     truth: '实际状态',

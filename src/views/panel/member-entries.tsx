@@ -38,7 +38,7 @@ export function MemberEntries({ run, member, level }: Props) {
     <section className="member-entries">
       <h3 aria-level={level}>{entries.heading(member)}</h3>
       <table className="member-list">
-        <EntryHeadings first={t.twin.node} headings={lists.headings} />
+        <EntryHeadings first={t.tableView.node} headings={lists.headings} />
         <tbody>
           {rows.map(({ node, row }) => (
             <tr key={node}>

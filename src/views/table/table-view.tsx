@@ -26,12 +26,12 @@ export function TableView({ run }: RunProps) {
   const rowNames = table?.rowNames ?? []
   return (
     <table className="twin nodes">
-      <caption className="unseen">{table ? t.tables.caption : t.twin.caption}</caption>
+      <caption className="unseen">{table ? t.tables.caption : t.tableView.caption}</caption>
       <thead>
         <tr>
-          <th scope="col">{t.twin.node}</th>
-          <th scope="col">{t.twin.truth}</th>
-          <th scope="col">{t.twin.actions}</th>
+          <th scope="col">{t.tableView.node}</th>
+          <th scope="col">{t.tableView.truth}</th>
+          <th scope="col">{t.tableView.actions}</th>
           {cluster.beliefs.map((belief) => (
             <th key={belief} scope="col" className="figure">
               <BeliefMark belief={beliefName(belief)} />{' '}
@@ -45,7 +45,7 @@ export function TableView({ run }: RunProps) {
           ))}
           {ageMs && (
             <th scope="col" className="figure wide">
-              {t.twin.ages}
+              {t.tableView.ages}
             </th>
           )}
         </tr>
@@ -80,7 +80,7 @@ function describeAges({ order, observes }: Cluster, member: number, ageMs: Stamp
     .filter((node) => node !== member && observes(node))
     .flatMap((node) => ageMs(node, member) ?? [])
   if (ages.length === 0) return t.members.none
-  return t.twin.range(t.format.seconds(Math.min(...ages)), t.format.seconds(Math.max(...ages)))
+  return t.tableView.range(t.format.seconds(Math.min(...ages)), t.format.seconds(Math.max(...ages)))
 }
 
 interface TableRowProps {
@@ -118,7 +118,7 @@ const TableRow = memo(function TableRow(props: TableRowProps) {
           type="button"
           className="member"
           aria-pressed={selected}
-          aria-label={t.twin.select(node)}
+          aria-label={t.tableView.select(node)}
           onClick={() => run.viewState.set({ selected: selected ? null : node })}
         >
           {nodeName(node)}
