@@ -74,7 +74,7 @@ class PlaygroundElement extends BaseElement {
           return name === 'scenario' && value !== null ? parseOrKeep(value) : value
         },
         set(this: PlaygroundElement, value: unknown) {
-          if (value === null || value === undefined) this.removeAttribute(name)
+          if (value === null || value === undefined || value === false) this.removeAttribute(name)
           else if (name === 'scenario' && typeof value === 'object')
             this.setAttribute(name, JSON.stringify(value))
           else this.setAttribute(name, String(value))

@@ -196,7 +196,9 @@ test('at any frame width the timeline fills its row and a fault can be injected'
     await page.setViewportSize({ width, height: 496 })
     await openPage(page, '/?embed=1&hide=panel')
     const place = await page.locator('.timeline-place').boundingBox()
-    expect(place?.width, `of ${width} px`).toBeGreaterThan(width / 2)
+    // It shares the row with the playback controls, and takes all that they leave.
+    expect(place.x + place.width, `of ${width} px`).toBeGreaterThan(width - 30)
+    expect(place.width, `of ${width} px`).toBeGreaterThan(300)
     await expect(page.getByRole('button', { name: 'Break something' })).toBeVisible()
   }
 })

@@ -33,16 +33,18 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     if (status === 'failed') await unwrap(failure ? { ok: false, error: failure } : err('no-cluster'))
     return answer
   }
-  /** Passes on the action's clean form without waiting, so that calls keep their order. */
-  const withAction = async <T>(
-    action: unknown,
-    use: (clean: unknown) => Promise<Result<T>>,
-  ): Promise<Result<T>> => {
-    const read = run.reportError(readActionInput(action, run.store.get().scenario, run.registry))
-    return read.ok ? use(read.value) : read
-  }
-  const readNode = (name: string, node: unknown): Promise<number> =>
-    unwrap(readInteger(name, node, 0, run.store.get().scenario.nodes - 1))
+  /** Uses a valid argument at once, so that calls keep their order even if the caller does not await them. */
+  const withValid = async <T, Answer>(
+    read: Result<T>,
+    use: (value: T) => Answer | Promise<Answer>,
+  ): Promise<Answer> => (read.ok ? use(read.value) : unwrap<never>(read))
+  const withAction = <T>(action: unknown, use: (clean: unknown) => Promise<Result<T>>): Promise<T> =>
+    withValid(
+      run.reportError(readActionInput(action, run.store.get().scenario, run.registry)),
+      async (clean) => unwrap(await requireCluster(use(clean))),
+    )
+  const readNode = (node: unknown): Result<number | null> =>
+    node === null ? ok(null) : readInteger('node', node, 0, run.store.get().scenario.nodes - 1)
 
   const api: Playground = {
     async load(input) {
@@ -57,9 +59,8 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
       const { cursorTick } = run.player.store.get()
       const { ticksPerRound } = run.trace
       const maxRounds = Math.floor((FURTHEST_TICK - cursorTick) / ticksPerRound)
-      await requireCluster(
-        run.player.step(await unwrap(readInteger('rounds', rounds, -FURTHEST_TICK, maxRounds))),
-      )
+      const read = readInteger('rounds', rounds, -FURTHEST_TICK, maxRounds)
+      await withValid(read, (count) => requireCluster(run.player.step(count)))
     },
     play: async () => requireCluster(Promise.resolve(run.player.play())),
     async pause() {
@@ -67,17 +68,15 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
       // Wait for a large cluster to finish its round.
       if (run.kind === 'samples') await run.player.step(0)
     },
-    seek: async (tick) =>
-      requireCluster(run.player.seek(await unwrap(readInteger('tick', tick, 0, FURTHEST_TICK)))),
-    act: async (action) => unwrap(await requireCluster(withAction(action, run.act))),
-    edit: async (index, action) =>
-      unwrap(await requireCluster(withAction(action, (clean) => run.edit(index, clean)))),
+    seek: (tick) =>
+      withValid(readInteger('tick', tick, 0, FURTHEST_TICK), (to) => requireCluster(run.player.seek(to))),
+    act: (action) => withAction(action, run.act),
+    edit: (index, action) => withAction(action, (clean) => run.edit(index, clean)),
     undo: async () => run.undo(),
     redo: async () => run.redo(),
-    follow: async (member, stamp) =>
-      run.viewState.set({ followed: await unwrap(readFollowedStamp(run, member, stamp)) }),
-    select: async (node) =>
-      run.viewState.set({ selected: node === null ? null : await readNode('node', node) }),
+    follow: (member, stamp) =>
+      withValid(readFollowedStamp(run, member, stamp), (followed) => run.viewState.set({ followed })),
+    select: (node) => withValid(readNode(node), (selected) => run.viewState.set({ selected })),
     state: async () => playgroundStateOf(run),
     frame: (async (part?: unknown) => unwrap(await readFrame(run, part))) as Playground['frame'],
     twin: async (scenario) => unwrap(await (await import('./twin.ts')).setTwin(run, scenario)),
@@ -92,7 +91,7 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     play: async () => replay.play(),
     pause: async () => replay.pause(),
   })
-  const dispatch = (name: keyof Playground, args: unknown[]): Promise<unknown> => {
+  const dispatch = async (name: keyof Playground, args: unknown[]): Promise<unknown> => {
     const method = run.replay ? forIncident(run.replay)[name] : api[name]
     return method ? Reflect.apply(method, undefined, args) : unwrap(err('incident-open'))
   }

@@ -71,7 +71,7 @@ export function Side({ heading, view, run, other, linked, style }: SideProps) {
   const reason = whyUnsupported(view.name, useCapabilities(run), views)
   const compared = useMemo(() => (other ? createComparedRun(run, other, sign) : null), [run, other, sign])
   return (
-    <section aria-label={heading}>
+    <section className="compare-side" aria-label={heading}>
       <h2>{heading}</h2>
       <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
         <ComparedRunContext value={compared}>
