@@ -15,7 +15,7 @@ interface Refresh {
 const REFRESH_MS = 125
 /** Large clusters refresh less often, because their tables are long. */
 const SLOW_REFRESH_MS = 300
-const MANY_NODES = 64
+const MANY_NODES = 32
 
 const refreshes = new WeakMap<Run, Refresh>()
 

@@ -6,18 +6,19 @@ import { useMessages } from '../../ui/messages.ts'
 import { beliefName } from '../beliefs.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 import type { Headings, MemberListRow } from '../lists/rows.ts'
+import { useViewState } from '../use-run.ts'
 
+/** Longer tables are cut short. One that nobody asked for would push the cluster's status out of sight. */
+const MAX_ROWS = { selected: 256, unasked: 24 }
 const FIRST_ROWS = 12
 const MORE_ROWS = 50
 
 /** Shortens a large cluster's table. Returns the nodes to show, and the button that shows more. */
-export function useFirstRows(
-  { kind }: Run,
-  nodes: readonly number[],
-): readonly [readonly number[], ReactNode] {
+export function useFirstRows(run: Run, nodes: readonly number[]): readonly [readonly number[], ReactNode] {
   const { lists } = useMessages()
   const [limit, setLimit] = useState(FIRST_ROWS)
-  if (kind === 'trace' || nodes.length <= limit) return [nodes, null]
+  const maxRows = useViewState(run, ({ selected }) => MAX_ROWS[selected === null ? 'unasked' : 'selected'])
+  if (nodes.length <= Math.max(maxRows, limit)) return [nodes, null]
   return [
     nodes.slice(0, limit),
     <button key="more" type="button" className="quiet" onClick={() => setLimit(limit + MORE_ROWS)}>
