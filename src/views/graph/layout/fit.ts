@@ -81,7 +81,8 @@ function mostDetailed(fitting: Fitting): Geometry {
   const count = layout.points.length
   const numbers = options.lists.at(-1) as ListSizes
   const smallText = 0.9 * textScale
-  const plain = fixed ?? projectionFor(layout, viewport, () => squareAround(plainMargin(layout, viewport)))
+  const margin = squareAround(plainMargin(layout, viewport))
+  const plain = fixed ?? projectionFor(layout, viewport, () => margin)
   // On a dial the nodes move all the time, and the level must not change with them.
   if (layout.dialRadius !== undefined && count <= MAX_PLACED)
     return withLists(fitting, plain, numbers, smallText, true) as Geometry
