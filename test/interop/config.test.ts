@@ -250,7 +250,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
     'fd { threshold = 12 }\nakka.cluster.failure-detector = ${fd}\nakka.cluster.failure-detector { heartbeat-interval = 2s }',
     'akka heartbeat-interval=2000@3; (ignored@1)',
   ],
-  ['memberlist:\n\tgossip_nodes: 5', 'loki gossip_nodes=5@2; (syntax@2)'],
+  ['memberlist:\n\tgossip_nodes: 5', 'loki gossip_nodes=5@2; (tabs@2)'],
   // Files that have no gossip settings.
   ['# scylla.yaml\nphi_convict_threshold: 8', 'scylla'],
   ['commitlog_directory: /var/lib/scylla/commitlog\nnum_tokens: 256', 'scylla'],

@@ -28,7 +28,8 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
     case 'alertmanager-file':
       return errors.alertmanagerFile
     case 'syntax':
-      return errors.syntax(error.line)
+    case 'tabs':
+      return errors[error.code](error.line)
     case 'placeholder':
       return errors.placeholder(error.line, error.setting.key)
     default: {

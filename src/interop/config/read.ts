@@ -36,12 +36,12 @@ interface AtSetting<Code> {
 export type ConfigError =
   | { readonly code: 'too-long'; readonly maximum: number }
   | { readonly code: 'unknown-system' | 'nomad' | 'scylla' | 'alertmanager-file' }
-  | { readonly code: 'syntax'; readonly line: number }
+  | { readonly code: 'syntax' | 'tabs'; readonly line: number }
   | AtSetting<'bad-value' | 'out-of-range' | 'placeholder'>
 
 /** A reason why the running system's values may differ from those that were read. */
 export type ConfigWarning =
-  | { readonly code: 'include' | 'syntax'; readonly line: number }
+  | { readonly code: 'include' | 'syntax' | 'tabs'; readonly line: number }
   | AtSetting<'overridden' | 'default' | 'ignored'>
 
 export interface Config {
@@ -82,7 +82,7 @@ export function readConfig(input: string): Config {
   const { entries, errorLine } = parseAny(text, 0)
   const written = findWritten(entries, code)
   if (written.length === 0) {
-    if (errorLine !== null) return fail({ code: 'syntax', line: errorLine })
+    if (errorLine !== null) return fail(syntaxError(text, errorLine))
     if (NOMAD.test(code)) return fail({ code: 'nomad' })
   }
   const detected = [...new Set(written.map(({ system }) => system))]
@@ -101,7 +101,7 @@ export function readConfig(input: string): Config {
   const lines = code.split('\n')
   const ignored = findIgnored(detected, written, lines)
   // A syntax error matters only if it may have hidden a setting.
-  if (errorLine !== null) (ignored.length > 0 ? errors : warnings).push({ code: 'syntax', line: errorLine })
+  if (errorLine !== null) (ignored.length > 0 ? errors : warnings).push(syntaxError(text, errorLine))
   const include = lines.findIndex((line) => INCLUDE.test(line))
   if (include >= 0) warnings.push({ code: 'include', line: include + 1 })
   return {
@@ -199,6 +199,15 @@ function hasSetting({ entries }: Parsed): boolean {
   return entries.some((entry) =>
     SYSTEMS.some((system) => system.settings.some((setting) => isEntryOf(system, setting, entry))),
   )
+}
+
+/** YAML forbids indenting with tabs, which look like spaces. JSON allows them, and quotes its keys. */
+function syntaxError(
+  text: string,
+  line: number,
+): { readonly code: 'syntax' | 'tabs'; readonly line: number } {
+  const isTabbedYaml = /^ *\t\s*(- |[\w./-]+:(\s|$))/.test(text.split('\n')[line - 1] ?? '')
+  return { code: isTabbedYaml ? 'tabs' : 'syntax', line }
 }
 
 /** A ConfigMap or a Helm chart's values hold the real file in a string, sometimes within another. */

@@ -53,6 +53,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         'This looks like alertmanager.yml, which has no gossip settings. Give the command line with its --cluster flags.',
       placeholder: (line: number, key: string): string =>
         `Line ${line}: ${key} comes from a variable. Replace it with the value in use.`,
+      tabs: (line: number): string => `Line ${line}: YAML cannot be indented with tabs. Use spaces.`,
       syntax: (line: number): string => `Line ${line}: the syntax is not valid here.`,
       badValue: (line: number, key: string, unit: keyof typeof EXPECTED): string =>
         `Line ${line}: ${key} must be ${EXPECTED[unit]}.`,
@@ -65,6 +66,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     warnings: {
       include: (line: number, _key: string): string =>
         `Line ${line}: the included file was not read. If it has any of these settings, put them in its place.`,
+      tabs: (line: number, _key: string): string =>
+        `Line ${line}: YAML cannot be indented with tabs. Use spaces, and check the settings that were recognised.`,
       syntax: (line: number, _key: string): string =>
         `Line ${line}: the syntax is not valid here. Check the settings that were recognised.`,
       overridden: (line: number, key: string): string =>

@@ -30,6 +30,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         '这像是 ScyllaDB 的配置，它的故障检测器不在模拟范围内。它忽略 phi_convict_threshold，只等待固定的时间：请把 failure_detector_timeout_in_ms 设得比最长的暂停更长。',
       alertmanagerFile: '这像是 alertmanager.yml，其中没有 gossip 设置。请提供带 --cluster 参数的命令行。',
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,
+      tabs: (line) => `第 ${line} 行：YAML 不能用制表符缩进，请改用空格。`,
       syntax: (line) => `第 ${line} 行：语法有误。`,
       badValue: (line, key, unit) => `第 ${line} 行：${key} 必须是${EXPECTED[unit]}。`,
       outOfRange: (line, key, minimum, maximum) =>
@@ -40,6 +41,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     },
     warnings: {
       include: (line) => `第 ${line} 行：未读取被包含的文件。如果其中有这些设置，请写在此处。`,
+      tabs: (line) => `第 ${line} 行：YAML 不能用制表符缩进。请改用空格，并核对识别出的设置。`,
       syntax: (line) => `第 ${line} 行：语法有误。请核对识别出的设置。`,
       overridden: (line, key) => `第 ${line} 行：文本中还设置了另一个值，因此未采用此处的 ${key}。`,
       default: (line, key) => `第 ${line} 行：${key} 取自变量，已采用该变量的默认值。`,
