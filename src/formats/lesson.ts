@@ -3,7 +3,7 @@
  * go without a question. The texts are never treated as HTML.
  */
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
-import { FURTHEST_TICK } from '../session/share/link.ts'
+import { FURTHEST_TICK, withFormerPreset } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
 import { abbreviateValue } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
@@ -121,17 +121,23 @@ export const MAX_ROUNDS = 5000
 /** Teachers have added keys of their own, such as `author`. */
 const OPEN = { isOpen: true }
 
-/** Reads and validates a lesson. `views` are the names of the page's views, if they are known. */
+/**
+ * Reads and validates a lesson. `views` are the names of the page's views, if they are known. With `rules`, presets
+ * have the values of that edition.
+ */
 export function readWrittenLesson(
   field: Field,
   registry: Registry,
   views?: readonly string[],
+  rules?: number,
 ): WrittenLesson {
   if (!isRecord(field.value)) reject(field, 'not-a-lesson', { name: 'lesson' })
   const fields = fieldsOf(field, LESSON_KEYS, OPEN)
   const version = readVersion(fields.version)
   const title = readFilledText(fields.title)
-  const read = itemsOf(fields.questions, 1, MAX_QUESTIONS).map((item) => readQuestion(item, registry, views))
+  const read = itemsOf(fields.questions, 1, MAX_QUESTIONS).map((item) =>
+    readQuestion(item, registry, views, rules),
+  )
   return {
     lesson: { version, title, questions: read.map(({ question }) => question) },
     scenarios: read.map(({ scenario }) => scenario),
@@ -142,9 +148,10 @@ function readQuestion(
   field: Field,
   registry: Registry,
   views: readonly string[] | undefined,
+  rules: number | undefined,
 ): { question: QuestionJson; scenario: Scenario } {
   const fields = fieldsOf(field, QUESTION_KEYS, OPEN)
-  const clean = cleanScenario(fields.scenario, registry)
+  const clean = cleanScenario(fields.scenario, registry, {}, rules)
   const scenario = checkScenario(fields.scenario, clean, registry)
   const { params: timeBase, nodes } = scenario
   const maximum = Math.min(FURTHEST_TICK, MAX_ROUNDS * timeBase.ticksPerRound)
@@ -164,7 +171,7 @@ function readQuestion(
       answered: isRecord(answered.value) ? readEvent(answered, nodes) : readTick(answered, asked + 1),
     }),
     ...readView(fields.view, views),
-    ...(isGiven(fields.display) && { display: readDisplay(fields.display, nodes) }),
+    ...(isGiven(fields.display) && { display: readDisplay(fields.display, nodes, registry, rules) }),
     ...((isGiven(fields.question) || isGiven(form)) && { question: readFilledText(fields.question) }),
     ...(isGiven(form) && { form: readForm(form, nodes) }),
     ...Object.fromEntries(texts.map((key) => [key, readText(fields[key])])),
@@ -178,7 +185,7 @@ function readEvent(field: Field, nodes: number): NonNullable<QuestionJson['answe
 }
 
 /** As in a saved run, a value that cannot be shown is only a warning. */
-function readDisplay(field: Field, nodes: number): DisplayJson {
+function readDisplay(field: Field, nodes: number, registry: Registry, rules?: number): DisplayJson {
   if (!isRecord(field.value)) {
     warn(field, 'ignored-value')
     return {}
@@ -192,7 +199,8 @@ function readDisplay(field: Field, nodes: number): DisplayJson {
   const display = { ...(speed && { speed: writeSpeed(speed) ?? speed }), ...readViewState(given, nodes) }
   for (const [key, value] of Object.entries(given))
     if (value !== null && !(key in display)) warn(childOf(field, key), 'ignored-value')
-  return display as DisplayJson
+  const twin = display.twin && withFormerPreset(display.twin, rules, registry)
+  return { ...display, ...(twin && { twin }) } as DisplayJson
 }
 
 function readView(field: Field, views: readonly string[] | undefined): { view?: string } {

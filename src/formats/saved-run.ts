@@ -2,6 +2,7 @@
 
 import { MAXIMUM_BRANCHES } from '../session/branches.ts'
 import { readSavedRun, type SavedRun } from '../session/share/file.ts'
+import { editionIn } from '../session/share/link.ts'
 import { compactViewState, VIEW_STATE_KEYS } from '../session/view-state.ts'
 import type { TimeBase } from '../sim/core/clock.ts'
 import { type Registry, readAction } from '../sim/core/scenario.ts'
@@ -33,14 +34,15 @@ export function readWrittenRun(field: Field, registry: Registry, views?: readonl
   const entry = (key: string): Field => entries.get(key) ?? childOf(field, key)
   if (entries.has('format')) readChoice(entry('format'), ['gossip-playground'])
   readVersion(entry('version'))
-  const scenario = cleanScenario(entry('scenario'), registry)
+  const edition = editionIn({ digest: entry('digest').value, rules: cleanNumber(entry('rules')) })
+  const scenario = cleanScenario(entry('scenario'), registry, {}, edition)
   const copy = checkScenario(entry('scenario'), scenario, registry)
   const raw = objectOf(entries, (part, key) => cleanRunValue(part, key, copy.params, views))
   const list = entry('takes')
   if (Array.isArray(list.value) && list.value.length > MAXIMUM_BRANCHES)
     reject(list, 'too-many-branches', { maximum: MAXIMUM_BRANCHES })
   const items = entries.has('takes') ? itemsOf(list, 1, MAXIMUM_BRANCHES) : [childOf(list, 0, { scenario })]
-  const takes = items.map((item) => cleanBranch(item, registry))
+  const takes = items.map((item) => cleanBranch(item, registry, edition))
   const { take = 0 } = raw
   if (!takes.some((_, index) => index === take))
     reject(entry('take'), 'not-a-choice', { choices: takes.length > 1 ? `0–${takes.length - 1}` : '0' })
@@ -87,11 +89,11 @@ function cleanRunValue(
   return key === 'caption' ? value.trim() || null : value.toLowerCase()
 }
 
-function cleanBranch(field: Field, registry: Registry): Json {
+function cleanBranch(field: Field, registry: Registry, rules?: number): Json {
   const entries = entriesOf(field, BRANCH_KEYS, { isOpen: true })
   if (!entries.has('scenario')) reject(childOf(field, 'scenario'), 'missing-key')
   const clean = objectOf(entries, (part, key) => {
-    if (key === 'scenario') return cleanScenario(part, registry)
+    if (key === 'scenario') return cleanScenario(part, registry, {}, rules)
     if (key === 'cause') return cleanAction(part, registry.faults, () => undefined)
     return ['id', 'parent', 'cursorTick', 'seenTick'].includes(key) ? cleanNumber(part) : part.value
   })

@@ -60,8 +60,16 @@ export function readWrittenScenario(field: Field, registry: Registry): Scenario 
   return checkScenario(field, cleanScenario(field, registry), registry)
 }
 
-/** Returns the scenario in its clean form, with the keys that it was given. Ranges are not checked yet. */
-export function cleanScenario(field: Field, registry: Registry, varied: Varied = {}): RawScenario {
+/**
+ * Returns the scenario in its clean form, with the keys that it was given. Ranges are not checked yet. With `rules`,
+ * a preset has the values of that edition.
+ */
+export function cleanScenario(
+  field: Field,
+  registry: Registry,
+  varied: Varied = {},
+  rules?: number,
+): RawScenario {
   if (!isRecord(field.value))
     reject(field, field.path && field.value === undefined ? 'missing-key' : 'not-a-scenario')
   rejectMisplacedParameter(field, registry)
@@ -82,12 +90,10 @@ export function cleanScenario(field: Field, registry: Registry, varied: Varied =
   const own = parametersOf(protocol)
   const declared = varied.protocol ? mergeParameters([protocol, ...registry.protocols]) : own
   if (given) rejectForeignParameter(given, declared, protocol, registry)
-  const { params, timeBaseOf } = cleanParams(
-    given ?? childOf(field, 'params', {}),
-    declared,
-    varied,
-    preset?.params,
-  )
+  const { params, timeBaseOf } = cleanParams(given ?? childOf(field, 'params', {}), declared, varied, {
+    ...preset?.params,
+    ...(rules !== undefined && preset?.former?.(rules)),
+  })
   const kept = new Map(
     [...entries].flatMap(([key, entry]) => (key === 'preset' ? [] : [[key, entry] as const])),
   )
@@ -96,6 +102,7 @@ export function cleanScenario(field: Field, registry: Registry, varied: Varied =
     if (key === 'nodes' || key === 'seed') return cleanNumber(entry)
     return { version: 1, protocol: protocol.name, params, code }[key]
   })
+  if (preset && rules === undefined && !varied.timeBase) warnOfChangedTicks(field, preset)
   if (preset) return { protocol: protocol.name, params, ...clean }
   return declares ? { ...clean, protocol: CUSTOM_PROTOCOL } : clean
 }
@@ -166,6 +173,19 @@ function findPreset(field: Field, protocols: readonly Declaration[]): NamedPrese
   return presets.find((preset) => preset.name === name) as NamedPreset
 }
 
+/** A file names no edition, so a bare number of ticks may be meant for the longer ticks that its preset once had. */
+function warnOfChangedTicks(field: Field, { name, params, former }: NamedPreset): void {
+  const [before, now] = [former?.(1)?.ticksPerRound, params.ticksPerRound]
+  const [given, actions] = [fieldNamed(field, 'params'), fieldNamed(field, 'actions')]
+  if (before === undefined || now === undefined) return
+  if (given.value && fieldNamed(given, TICKS_PER_ROUND.name).value !== undefined) return
+  const bare = [given, ...(actions.value ? itemsOf(actions, 0, MAXIMUM_ACTIONS) : [])]
+    .filter(({ value }) => isRecord(value))
+    .flatMap((parent) => Object.entries(recordOf(parent)).map(([key, value]) => childOf(parent, key, value)))
+    .find((one) => /^(at|every)$|ticks$/i.test(one.name) && Number(one.value) > 0)
+  if (bare) warn(bare, 'two-readings', { preset: name, first: Number(before), second: Number(now) })
+}
+
 /** A parameter beside `nodes` is the commonest slip, and the nearest key would be a misleading suggestion. */
 function rejectMisplacedParameter(field: Field, { protocols }: Registry): void {
   const unknown = Object.keys(recordOf(field)).find(
@@ -201,7 +221,7 @@ function cleanParams(
   field: Field,
   declared: readonly Parameter[],
   varied: Varied,
-  preset: Params = {},
+  preset: Params,
 ): { params: object; timeBaseOf: TimeBaseOf } {
   const byName = new Map(declared.map((parameter) => [parameter.name, parameter]))
   const entries = entriesOf(field, [...byName.keys()], { code: 'unknown-parameter' })
@@ -222,7 +242,10 @@ function cleanParams(
   const params = objectOf(entries, (entry, name) =>
     setsTimeBase(name) ? basis[name] : cleanValue(entry, byName.get(name) as Parameter, timeBaseOf),
   )
-  return { params: { ...preset, ...params }, timeBaseOf }
+  // As the default does, a preset's maximum latency gives way to a higher minimum.
+  const isRaised = Number(params.latencyMinTicks) > Number(preset.latencyMaxTicks)
+  const raised = isRaised && { latencyMaxTicks: params.latencyMinTicks }
+  return { params: { ...preset, ...raised, ...params }, timeBaseOf }
 }
 
 function cleanActions(field: Field, faults: readonly Fault[], timeBaseOf: TimeBaseOf): readonly unknown[] {

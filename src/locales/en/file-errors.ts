@@ -70,8 +70,10 @@ export const enFileErrors = ({
     'wrong-length': ({ name, value, minimum, maximum }) =>
       `${quoted(name)} must have ${minimum === maximum ? '' : `${figure(minimum)} to `}${figure(maximum)} items, not ${figure(value)}.`,
     'text-too-long': ({ name, maximum }) => `${quoted(name)} is longer than ${figure(maximum)} characters.`,
-    'two-readings': ({ value, first, second }) =>
-      `${quoted(value)} can mean ${first} or ${second}. Write the number without quotes.`,
+    'two-readings': ({ value, first, second, preset }) =>
+      preset
+        ? `This counts ticks, and a round of the preset ${quoted(preset)} now has ${second} of them instead of ${first}. Write a time such as "20 s", or set ticksPerRound to the one that you mean.`
+        : `${quoted(value)} can mean ${first} or ${second}. Write the number without quotes.`,
     'unit-not-allowed': ({ value, unit }) =>
       `The unit of ${quoted(value)} does not apply here. ${UNITS[String(unit)] ?? 'Write a plain number.'}`,
     'between-ticks': ({ value, ticks }) =>

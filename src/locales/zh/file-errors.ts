@@ -76,8 +76,10 @@ export const zhFileErrors = ({
     'wrong-length': ({ name, value, minimum, maximum }) =>
       `${quoted(name)}必须有 ${minimum === maximum ? '' : `${figure(minimum)} 到 `}${figure(maximum)} 项，现有 ${figure(value)} 项。`,
     'text-too-long': ({ name, maximum }) => `${quoted(name)}过长：最多 ${figure(maximum)} 个字符。`,
-    'two-readings': ({ value, first, second }) =>
-      `${quoted(value)}可能表示 ${first}，也可能表示 ${second}。请直接写数字，不加引号。`,
+    'two-readings': ({ value, first, second, preset }) =>
+      preset
+        ? `此值以 tick 为单位，而预设${quoted(preset)}的每轮 tick 数已从 ${first} 改为 ${second}。请改写成“20 s”这样的时间，或明确设置 ticksPerRound。`
+        : `${quoted(value)}可能表示 ${first}，也可能表示 ${second}。请直接写数字，不加引号。`,
     'unit-not-allowed': ({ value, unit }) =>
       `${quoted(value)}的单位不适用于此处。${UNITS[String(unit)] ?? '请只填写数字。'}`,
     'between-ticks': ({ value, ticks }) =>

@@ -209,7 +209,7 @@ export function readShared(raw: object, registry: Registry): Result<SharedRun> {
 }
 
 /** A comparison names its preset, so an older one also needs the values that the preset had then. */
-function withFormerPreset(twin: object, rules: number | undefined, { protocols }: Registry): object {
+export function withFormerPreset(twin: object, rules: number | undefined, { protocols }: Registry): object {
   const { changes, ...single } = twin as Record<string, unknown>
   const given: unknown[] = Array.isArray(changes) ? changes : [single]
   const migrated = given.flatMap((change) => {
