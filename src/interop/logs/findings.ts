@@ -32,9 +32,9 @@ export function findingsOf(incident: Incident): Finding[] {
   const outages = outageFindings(incident, accusations, new Set(split?.evidence))
   const accusers = new Set(outages.flatMap(({ kind, members }) => (kind === 'accuses-many' ? members : [])))
   // What a member that accuses many sees says more about itself than about the others.
-  const flapping = flaps(incident, accusations).filter(
-    ({ others }) => !others.some((one) => accusers.has(one)),
-  )
+  const flapping = flaps(incident, accusations)
+    .filter(({ others }) => !others.some((one) => accusers.has(one)))
+    .map((flap) => withEnding(flap, outages))
   const flappers = new Set(flapping.flatMap(({ members }) => members))
   const all = [
     ...(split ? [split] : []),
@@ -51,6 +51,14 @@ export function findingsOf(incident: Incident): Finding[] {
       .slice(0, MAX_PER_KIND)
       .sort((a, b) => (a.evidence[0] ?? 0) - (b.evidence[0] ?? 0)),
   )
+}
+
+/** A member that does not return from its last failure may have crashed since. */
+function withEnding(flap: Finding, outages: readonly Finding[]): Finding {
+  const staysAway = outages.some(
+    ({ members, outcome }) => members[0] === flap.members[0] && outcome === 'silent',
+  )
+  return staysAway ? { ...flap, outcome: 'silent', causes: [...flap.causes, 'crash'] } : flap
 }
 
 /** One finding for all members that went on purpose. Removing a member that has failed is only the cleanup. */

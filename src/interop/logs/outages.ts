@@ -132,7 +132,8 @@ export function outageFindings(
     const last = own.at(-1) as Outage
     const weight = (one: Outage): number => one.believers.length + Number(one.isConfirmed)
     // That it is still away matters more than an earlier outage.
-    const worst = last.end === undefined && isShared(last) ? last : (largest(own, weight) as Outage)
+    const isStillAway = last.end === undefined && (isShared(last) || last.isDeclared)
+    const worst = isStillAway ? last : (largest(own, weight) as Outage)
     const lostWith = membersOf(outagesWith(worst).filter((one) => !explained.has(one) || isOfSplit(one)))
     const trusted = worst.witnesses.filter((one) => {
       const own = outageDuring(one, worst.firstMs, worst.firstMs)
@@ -308,7 +309,7 @@ function causesOf(
   { lostWith, isCertain }: Context,
   { complaints, pauses, written }: History,
 ): Finding['causes'] {
-  const { outcome, believers, firstMs, sinceMs, end } = outage
+  const { outcome, accusations, believers, firstMs, sinceMs, end } = outage
   const endMs = end?.timeMs ?? Infinity
   if (outcome === 'restarted') return ['restart']
   if (outcome !== 'silent' && firstBetween(pauses, sinceMs - PROBE_LAG_MS, endMs + PROBE_LAG_MS))
@@ -322,6 +323,9 @@ function causesOf(
   const process: Cause[] = outcome === 'silent' ? ['crash', 'pause'] : ['pause']
   if (outcome === 'suspected') process.push('crash')
   const causes = isAwake ? [...network, ...process] : [...process, ...network]
+  // A process in trouble may write a few more lines before it dies.
+  if (outcome === 'running' && !firstBetween(written, (accusations.at(-1) as Accusation).timeMs))
+    causes.push('crash')
   // Only its own log shows a restart, and a refutation that names no accuser may be the new process's.
   if (end && (believers.length === 0 || !firstBetween(written, firstMs))) causes.push('restart')
   if (!isCertain && (lostWith.length === 0 || !isShared(outage))) causes.push('others')

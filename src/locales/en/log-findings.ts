@@ -49,7 +49,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
     const outcomes = {
       silent: `The logs show no recovery${isRepeated ? ' from its last outage' : ''}.`,
       suspected: 'No line marks it as failed. Only its own log would show a refutation, so it may be back.',
-      running: 'Its own log goes on, so it was still running.',
+      running: 'Its own log goes on, so it was still running when it was accused.',
       refuted: `It refutes the ${isRepeated ? 'last ' : ''}accusation${durationMs ? ` ${roughly(durationMs)} after it was first made` : ''}, and no line marks it as failed.`,
       back: `It is back${after}.`,
       restarted: 'It restarted at that time, and no line announces a shutdown.',
@@ -116,9 +116,9 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
       found.hearsay ? `${found.who} is held to be down by ${found.hearsay}` : `${found.who} is accused`,
       outage(found),
     ],
-    flapping: ({ who, others, causes, failures = 0, periodMs }) => [
+    flapping: ({ who, others, causes, outcome, failures = 0, periodMs }) => [
       periodMs ? `${who} fails about every ${roughly(periodMs)}` : `${who} fails and comes back`,
-      `${others} sees it fail ${number(failures)} times. ${mayHave(causes)} The fault may also be with ${others}.`,
+      `${others} sees it fail ${number(failures)} times. ${mayHave(causes.filter((cause) => cause !== 'crash'))}${outcome === 'silent' ? ' No line shows it back after the last failure, which may be a crash.' : ''} The fault may also be with ${others}.`,
     ],
     'cluster-down': ({ who }) => [
       `The cluster is down for ${who}`,

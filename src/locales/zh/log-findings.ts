@@ -30,16 +30,16 @@ function outage(found: Found, roughly: Format['roughly']): string {
   const outcomes = {
     silent: `日志中没有它${isRepeated ? '从最后一次中断中' : ''}恢复的记录。`,
     suspected: '没有日志把它标记为失效。反驳只会出现在它自己的日志里，所以它可能已经恢复。',
-    running: '它自己的日志仍在继续，所以它还在运行。',
+    running: '它被怀疑后仍在写日志，可见当时还在运行。',
     refuted: `它${after}反驳了怀疑，也没有日志把它标记为失效。`,
     back: `它${after}恢复。`,
-    restarted: '它在那时重启过，但没有日志宣告关闭。',
+    restarted: '它在那时重启过，但日志中没有正常关闭的记录。',
   }
   return sentences([
     isRepeated && '它恢复后再次被怀疑。',
     outcomes[found.outcome ?? 'silent'],
     found.outcome === 'restarted' ? '它可能崩溃过，也可能是被有意重启的。' : `它${mayHave(causes)}`,
-    lostWith && `同样的观察者在那时也失去了 ${lostWith}，所以可能发生了网络分区。`,
+    lostWith && `同一批观察者当时也联系不上 ${lostWith}，所以可能发生了网络分区。`,
     otherCount > 0 && `怀疑它的有 ${others}。`,
     otherCount < 2 && found.isConfirmed && '日志表明其他成员也这样认为。',
     hearsay && `${hearsay} 可能只是从其他成员那里得知它失效。`,
@@ -87,8 +87,8 @@ export const zhLogFindings = ({ number, roughly, longDuration }: Format): Messag
         sentences([
           `这些日志中没有其他成员怀疑 ${others}${isConfirmed ? `，而有多个成员怀疑 ${who}` : ''}。`,
           `${who} ${mayHave(causes)}`,
-          lostWith && `它们在那时也失去了 ${lostWith}，所以可能发生了网络分区。`,
-          causes.includes('others') && '问题也可能出在被它怀疑的成员。',
+          lostWith && `怀疑它的成员当时也联系不上 ${lostWith}，所以可能发生了网络分区。`,
+          causes.includes('others') && '问题也可能出在被它怀疑的成员身上。',
         ]),
       ],
       'accused-by-many': (found) => [
@@ -101,9 +101,9 @@ export const zhLogFindings = ({ number, roughly, longDuration }: Format): Messag
         found.hearsay ? `${found.hearsay} 认为 ${found.who} 已下线` : `${found.who} 被怀疑`,
         outage(found, roughly),
       ],
-      flapping: ({ who, others, causes, failures = 0, periodMs }) => [
+      flapping: ({ who, others, causes, outcome, failures = 0, periodMs }) => [
         periodMs ? `${who} 大约每 ${roughly(periodMs)} 失效一次` : `${who} 反复失效又恢复`,
-        `${others} 看到它失效了 ${number(failures)} 次。它${mayHave(causes)}问题也可能出在 ${others}。`,
+        `${others} 看到它失效了 ${number(failures)} 次。它${mayHave(causes.filter((cause) => cause !== 'crash'))}${outcome === 'silent' ? '最后一次失效后没有恢复的记录，那一次可能是崩溃。' : ''}问题也可能出在 ${others}。`,
       ],
       'cluster-down': ({ who }) => [
         `${who} 报告集群不可用`,
@@ -111,14 +111,14 @@ export const zhLogFindings = ({ number, roughly, longDuration }: Format): Messag
       ],
       planned: ({ who }) => [
         `${who} 按计划离开`,
-        '日志显示这是事先宣告的关闭、离开或移除。那时把成员标记为下线的日志属于这一操作。',
+        '日志显示这是主动关闭、退出或移除，当时的下线记录由该操作引起。',
       ],
     },
     sentences,
     logsNeeded: (members, kind) =>
       kind.endsWith('-blocked')
         ? `${members} 或第三个成员的完整日志可以说明问题在哪一端。`
-        : `仅凭这些日志无法区分。请查看 ${members} 的完整日志：已停止或暂停的成员不写日志，被隔离的成员则会报告失去其他成员。`,
+        : `仅凭这些日志无法区分。请查看 ${members} 的完整日志：已停止或暂停的成员不写日志，被隔离的成员则会报告联系不上其他成员。`,
     systemLog: (member) => `仅凭这些日志无法区分暂停和网络故障，${member} 的系统日志或许可以。`,
     mayBeMerged: (files) => `只有当 ${files} 是单台主机的日志时，这一推断才成立。`,
     names: (names) =>

@@ -506,3 +506,29 @@ describe('a scenario has the system, size and fault of its finding', () => {
     expect(scenarioFor(incident, findingsOf(incident)[0], LOCAL_REGISTRY)).toBeNull()
   })
 })
+
+describe('a crash is not ruled out', () => {
+  const findingsFor = async (...rows) => findingsOf((await incidentOf(serf(...rows))).incident)
+
+  test.each([
+    [0.5, true],
+    [40, false],
+  ])('by its own line %d s into an outage that is declared at 25 s: %s', async (second, mayHaveCrashed) => {
+    const [finding] = await findingsFor(
+      ...['a', 'b', 'c'].map((host) => [0, host, suspect('x')]),
+      [second, 'x', suspect('c')],
+      [25, 'a', failed('x')],
+    )
+    expect(finding.outcome).toBe('running')
+    expect(finding.causes.includes('crash')).toBe(mayHaveCrashed)
+  })
+
+  test.each([100, 180, 3600])('by a recovery before the member fails for good at %i s', async (second) => {
+    const findings = await findingsFor(
+      [0, 'a', failed('x')],
+      [60, 'a', joined('x')],
+      [second, 'a', failed('x')],
+    )
+    expect(findings.at(-1)).toMatchObject({ outcome: 'silent', causes: expect.arrayContaining(['crash']) })
+  })
+})
