@@ -2,6 +2,7 @@
 import { useMemo } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
+import { MAX_NODES } from '../../session/samples/limits.ts'
 import { scheduledEventsOf } from '../../session/samples/process-events.ts'
 import type { Run } from '../../session/session.ts'
 import type { ClusterEvent, Judged, Tied } from '../../sim/trace/queries/cluster-event.ts'
@@ -105,7 +106,7 @@ export function describeTransientEvents(
   const { again, doubted, falseAlarm, cutOff } = happened
   const nodes = new Set(items.map((item) => item.node)).size
   const observers = new Set(items.map((item) => item.observer)).size
-  const entries = new Set(items.map((item) => `${item.observer} ${item.node}`)).size
+  const entries = new Set(items.map((item) => item.observer * MAX_NODES + item.node)).size
   const phrase = (one: string, { by, of, all }: Omit<typeof again, 'one'>): string => {
     if (nodes === 1) return observers === 1 ? one : of(observers, node)
     return observers === 1 ? by(observer, nodes) : all(nodes, entries)

@@ -78,6 +78,7 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
   let lastRead = { moment: [] as readonly unknown[], atMs: 0 }
   let lastMs = 0
   let forgets = false
+  let wasShared = false
 
   const measure = (size: Size): void => {
     const box = {
@@ -144,18 +145,20 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
       if (isStill) forgets = false
       const staging = stage.step(cluster, run.viewState.get().arrange, viewport, elapsedMs)
       const input = sceneInputOf(run, cluster, staging, { ...page, pointed })
-      repaint(messageCanvas, messageShapes(input))
       messageCanvas.classList.toggle('on-top', areMessagesOnTop(input))
 
       // Laying out SVG text costs more than all the painting, so text that keeps changing is on the canvas.
       const isMoving = !isStill || !stage.isAtRest
       const paintsText = cluster.motion === 'playing' || (isMoving && cluster.size > MAX_FULLY_LINKED)
-      const ofNodes = [...settings, ...sceneSources(input), staging, paintsText]
+      // While the nodes move too, they share a canvas with the messages, so that only one is composited.
+      const isShared = paintsText && !stage.isAtRest
+      if (!isShared || !wasShared) repaint(messageCanvas, isShared ? [] : messageShapes(input))
+      wasShared = isShared
+      const ofNodes = [...settings, ...sceneSources(input), staging, paintsText, isShared]
       const scene = drawn && areSame(ofNodes, nodeSources) ? drawn.scene : graphScene(input)
-      if (scene !== drawn?.scene) {
-        repaint(canvas, paintsText ? flattenScene(scene) : scene.shapes)
-        patchGroups(texts, paintsText ? [] : scene.groups)
-      }
+      if (isShared) repaint(canvas, wholePicture(input, scene))
+      else if (scene !== drawn?.scene) repaint(canvas, paintsText ? flattenScene(scene) : scene.shapes)
+      if (scene !== drawn?.scene) patchGroups(texts, paintsText ? [] : scene.groups)
       nodeSources = ofNodes
       drawn = { input, scene }
     },

@@ -33,11 +33,11 @@ export function groupEvents(
   const close = (): void => {
     const recoveries = minor.filter(({ kind }) => kind === 'recovered')
     const suspicions = minor.filter(({ kind }) => kind !== 'recovered')
-    const apart = new Set(suspicions.filter(isCutOff))
-    const alarms = suspicions.filter((item) => !apart.has(item))
+    const [apart, alarms]: [MinorEvent[], MinorEvent[]] = [[], []]
+    for (const item of suspicions) (isCutOff(item) ? apart : alarms).push(item)
     // Sort by index, since many events can share a tick.
     const indexOf = ([first]: MinorLine): number => minor.indexOf(first)
-    const grouped = [[...apart], alarms, recoveries].flatMap(group)
+    const grouped = [apart, alarms, recoveries].flatMap(group)
     lines.push(...grouped.sort((a, b) => indexOf(a) - indexOf(b)))
     minor = []
   }
@@ -65,7 +65,9 @@ function group(items: readonly MinorEvent[]): readonly MinorLine[] {
   const lines: MinorLine[] = []
   let rest = items
   while (rest.length > 0 && lines.length < MAX_LINES) {
-    const { whose, node } = mostShared(rest)
+    const { whose, node, count } = mostShared(rest)
+    // A partition has tens of thousands of events, of which no two lines can hold all.
+    if (count * (MAX_LINES - lines.length) < rest.length) break
     lines.push(...lineOf(rest.filter((item) => item[whose] === node)))
     rest = rest.filter((item) => item[whose] !== node)
   }
@@ -73,7 +75,11 @@ function group(items: readonly MinorEvent[]): readonly MinorLine[] {
 }
 
 /** Returns the most frequent subject or observer; the first on a tie. */
-function mostShared(items: readonly MinorEvent[]): { whose: 'node' | 'observer'; node: number } {
+function mostShared(items: readonly MinorEvent[]): {
+  whose: 'node' | 'observer'
+  node: number
+  count: number
+} {
   let best = { whose: 'node' as 'node' | 'observer', node: -1, count: 0 }
   for (const whose of ['node', 'observer'] as const) {
     const counts = new Map<number, number>()
@@ -84,6 +90,5 @@ function mostShared(items: readonly MinorEvent[]): { whose: 'node' | 'observer';
 }
 
 function lineOf(items: readonly MinorEvent[]): readonly MinorLine[] {
-  const [first, ...more] = items
-  return first === undefined ? [] : [[first, ...more]]
+  return items.length === 0 ? [] : [items as MinorLine]
 }

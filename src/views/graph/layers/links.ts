@@ -8,7 +8,7 @@ import { placeOf, type SceneInput } from '../scene-input.ts'
 
 export const WEAK_DASH = [5, 4]
 /** Of the links inside a large mesh, about this many are drawn. */
-const MAX_SAMPLED = 150
+const MAX_SAMPLED = 90
 
 /** Returns the links that are drawn, with the bond that they show. */
 export function drawnLinks(input: SceneInput): readonly Link[] {

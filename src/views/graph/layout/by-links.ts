@@ -18,6 +18,8 @@ const LEANING = 0.9
 const DEAD_BAND = 0.06
 /** A sample of links is noisier than all of them. */
 const SAMPLED_DEAD_BAND = 0.2
+/** A crowd has no exact seats to find, so it comes to rest sooner. */
+const CROWD_TICKS = 60
 
 export function createLinkLayout(first: Cluster): Layout {
   const isMesh = first.wiring.shape === 'mesh'
@@ -28,7 +30,10 @@ export function createLinkLayout(first: Cluster): Layout {
   let links: readonly Link[] = []
   /** The bonds that the springs have, by pair. */
   let applied: ReadonlyMap<number, number> | null = null
-  const { bodies, simulation, reheat, advance, hold } = createForces(seating.seats)
+  const { bodies, simulation, reheat, advance, hold } = createForces(
+    seating.seats,
+    isCrowd ? CROWD_TICKS : undefined,
+  )
   simulation.force('collide', forceCollide(0.48).strength(0.8))
   const keyOf = ({ a, b }: Link): number => Math.min(a, b) * first.size + Math.max(a, b)
 

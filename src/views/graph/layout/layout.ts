@@ -34,7 +34,7 @@ export interface Body extends SimulationNodeDatum {
 const TICKS_TO_REST = 120
 const RESTING = 0.01
 /** How many moves of a node fit into a frame. A small cluster comes to rest within one. */
-const MOVES_PER_FRAME = 3000
+const MOVES_PER_FRAME = 2700
 
 export interface Forces extends Pick<Layout, 'advance' | 'hold'> {
   readonly bodies: Body[]
