@@ -96,7 +96,7 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
         }
         if (believers === 0)
           return `${what}. ${number(noticed)} of ${count(observers, 'node', 'nodes')} ${plural(noticed, 'has', 'have')} detected it.`
-        const next = nextMs === null ? '' : ` Next timeout in ${seconds(nextMs)}.`
+        const next = !nextMs ? '' : ` Next timeout in ${seconds(nextMs)}.`
         return `${what}, but ${count(believers, 'node still lists', 'nodes still list')} it as alive.${next}`
       },
     },

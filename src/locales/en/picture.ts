@@ -10,7 +10,8 @@ export const enPicture = ({ number }: Format) => ({
     linksTitle: 'Nodes that list each other as alive pull together',
     ageTitle: 'A node’s distance from the centre is the age of what it last heard',
   },
-  seconds: (value: string): string => `${value} s`,
+  /** With a unit instead, a timestamp is taken for an age. */
+  timestamp: (value: string): string => `t=${value}`,
   timeout: (duration: string): string => `timeout ${duration}`,
   threshold: (value: string): string => `threshold φ ${value}`,
   incarnation: (state: string, incarnation: string): string => `${state} #${incarnation}`,
@@ -47,7 +48,7 @@ export const enPicture = ({ number }: Format) => ({
   beyond: 'Beyond the circle it is stale.',
   tree: 'Links show who told whom.',
   legend: {
-    link: 'link: listed as alive',
+    link: 'link: known, not given up',
     neighbours: 'link: may call each other',
     weakLink: 'overdue or suspected',
     told: 'who told whom',

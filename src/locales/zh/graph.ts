@@ -70,7 +70,7 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
           return `${what}。${number(observers)} 个节点中，${number(suspicious)} 个怀疑它${rest}。`
         }
         if (believers === 0) return `${what}。${number(observers)} 个节点中，${number(noticed)} 个已检测到。`
-        const next = nextMs === null ? '' : `距下一次超时还有 ${seconds(nextMs)}。`
+        const next = !nextMs ? '' : `距下一次超时还有 ${seconds(nextMs)}。`
         return `${what}，但 ${number(believers)} 个节点仍认为它存活。${next}`
       },
     },

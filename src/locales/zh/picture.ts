@@ -11,7 +11,7 @@ export const zhPicture = ({ number }: Format): ReturnType<typeof enPicture> => (
     linksTitle: '彼此认为存活的节点会聚在一起',
     ageTitle: '节点最近得到的消息越旧，离圆心越远',
   },
-  seconds: (value) => `${value} 秒`,
+  timestamp: (value) => `t=${value}`,
   timeout: (duration) => `超时 ${duration}`,
   threshold: (value) => `阈值 φ ${value}`,
   incarnation: (state, incarnation) => `${state} #${incarnation}`,
@@ -39,7 +39,7 @@ export const zhPicture = ({ number }: Format): ReturnType<typeof enPicture> => (
   beyond: '越过圆圈即为过期。',
   tree: '连线表示由谁传给了谁。',
   legend: {
-    link: '连线：认为对方存活',
+    link: '连线：已知且未放弃',
     neighbours: '连线：可以互相联系',
     weakLink: '即将超时或被怀疑',
     told: '由谁传给了谁',

@@ -18,6 +18,14 @@ export const NUMBER_SIZE = 13
 /** Says what became of a node that has no list any more. */
 export const NOTE_SIZE: Size = { width: 110, height: 2 * LINE_HEIGHT }
 
+export const NUMBER_HEIGHT = LINE_HEIGHT - 2
+const MAX_NAMING = 16
+
+/** Whether a lone entry says whom it is about. A bare "stale" beside a node reads as that node's own state. */
+export function namesFocus({ size, lists, detectsFailures }: Cluster, layoutName: string): boolean {
+  return layoutName === 'links' && size <= MAX_NAMING && lists !== null && detectsFailures
+}
+
 export function listFormats(
   cluster: Cluster,
   layoutName: string,
@@ -30,7 +38,7 @@ export function listFormats(
   const numberSize = (node: number): Size => {
     if (!cluster.hasShortNames)
       return { width: textWidth(cluster.name(node), NUMBER_SIZE, true), height: LINE_HEIGHT }
-    return { width: isWord ? 78 : 54, height: LINE_HEIGHT - 2 }
+    return { width: isWord ? 78 : 54, height: (namesFocus(cluster, layoutName) ? 2 : 1) * NUMBER_HEIGHT }
   }
   const levels: ListSizes[] = [{ level: 'number', sizeOf: numberSize }]
   const options = {

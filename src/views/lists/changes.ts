@@ -75,7 +75,9 @@ export function messageRows(
       const { member, stamp, belief } = entry
       const state = belief === UNKNOWN ? '' : lists.stateText(belief)
       const text = `${state} ${stamp === ABSENT ? '' : lists.stampText(stamp)}`.trim()
-      return { member, text, isNew: isNewTo(lists.frame, receiver, entry) }
+      // A node that is down has no list to which anything could be new.
+      const isNew = lists.frame.up[receiver] === 1 && isNewTo(lists.frame, receiver, entry)
+      return { member, text, isNew }
     })
     .sort((a, b) => a.member - b.member)
 }

@@ -36,9 +36,9 @@ export const DEFAULT_PRESENTER: Presenter = {
       distanceKey: t.picture.distances.age(stamp, focus),
     })
     if (!isTimestamp(run.protocol)) return gauge
-    const withUnit = (node: number): string =>
-      belief(node) === LIVE ? t.picture.seconds(gauge.text(node)) : gauge.text(node)
-    return { ...gauge, text: withUnit }
+    const asTime = (node: number): string =>
+      belief(node) === LIVE ? t.picture.timestamp(gauge.text(node)) : gauge.text(node)
+    return { ...gauge, text: asTime }
   },
 
   wiring({ run }) {

@@ -31,6 +31,18 @@ test.each([12, 40])(
   },
 )
 
+test('nothing in a message is new to a node that is down', async () => {
+  const run = await open({ nodes: 3, actions: [{ at: 50, kind: 'kill', node: 1 }] }, 52)
+  const rows = []
+  for (const tick of [52, 62, 72, 82]) {
+    await drawAt(run, tick)
+    const { messages } = (await drawGraph(run)).input
+    rows.push(...messages.filter(({ to }) => to === 1).flatMap((message) => message.rows() ?? []))
+  }
+  expect(rows.length).toBeGreaterThan(0)
+  expect(rows.filter(({ isNew }) => isNew)).toEqual([])
+})
+
 test('a message shows its content when pointed at, and unasked only beside tables', async () => {
   const run = await open({ nodes: 12 }, 62)
   const { input, scene } = await drawGraph(run)

@@ -39,7 +39,7 @@ function expectedRow(run, frame, observer, member) {
     case 'timestamps':
       return {
         ...row,
-        brief: counted === value ? `${value} s` : state,
+        brief: counted === value ? `t=${value}` : state,
         left: leftOf(run.schedule.clockOf(observer).at(frame.tick) - stamp, params.tFailMs),
       }
     case 'heartbeats':
@@ -148,7 +148,9 @@ function checkStrip(picture, node, now) {
 function checkNumber(picture, node, now) {
   const { input } = picture
   const labels = labelsAt(picture, node).filter((label) => contains(listBoxOf(input, node), label))
-  expect(labels.map(({ text }) => text)).toEqual([now(input.cluster.focus).brief])
+  const { focus, detectsFailures } = input.cluster
+  const name = detectsFailures ? [`n${focus}:`] : []
+  expect(labels.map(({ text }) => text)).toEqual([...name, now(focus).brief])
 }
 
 /** A card shows its message's entries, and marks those that are newer than the receiver's. */
@@ -159,10 +161,11 @@ function checkCards({ input, scene }, run) {
     const flight = recentFlights(run).find(({ from, seq }) => from === message.from && seq === message.seq)
     const entries = run.details.contentOf(flight, run.shownTick)
     const labels = labelsOf(shapes).slice(1)
-    const { nodes, stamps } = run.frame
+    const { nodes, stamps, up } = run.frame
     const isList = entries.every(({ belief }) => belief === UNKNOWN)
     const newer = entries.filter(
-      ({ member, stamp }) => member !== flight.to && stamp > stamps[flight.to * nodes + member],
+      ({ member, stamp }) =>
+        up[flight.to] === 1 && member !== flight.to && stamp > stamps[flight.to * nodes + member],
     )
     const maxLines = 8
     const rows = Math.floor(labels.length / 2)

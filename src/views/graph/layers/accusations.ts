@@ -13,7 +13,7 @@ const STYLES: Readonly<Record<Accusation['kind'], { readonly ink: Ink; readonly 
     signal: { ink: 'soft', dash: [2, 4] },
   }
 
-const accusationsIn = perMoment((cluster) => cluster.accusations())
+export const accusationsIn = perMoment((cluster) => cluster.accusations())
 
 export function accusationShapes(input: SceneInput): Shape[] {
   const gap = OUTLINE_REACH * input.radius + 2

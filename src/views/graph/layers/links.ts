@@ -5,6 +5,7 @@ import type { Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
 import type { NodePair } from '../../presenters/presenter.ts'
 import { type Link, MAX_FULLY_LINKED, trustOf } from '../layout/links.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
+import { accusationsIn } from './accusations.ts'
 
 export const WEAK_DASH = [5, 4]
 /** Of the links inside a large mesh, about this many are drawn. */
@@ -58,9 +59,14 @@ export function linkShapes(input: SceneInput): Shape[] {
     selected: [],
     weak: [],
   }
+  // An accusation's arrow takes the place of the link that it weakens.
+  const accused = new Set(accusationsIn(cluster).map(({ from, to }) => from * cluster.size + to))
+  const isAccused = (a: number, b: number): boolean =>
+    accused.has(a * cluster.size + b) || accused.has(b * cluster.size + a)
   const links = drawnLinks(input)
   for (const link of links) {
     const { a, b, bond } = link
+    if (bond !== 1 && isAccused(a, b)) continue
     if (bond !== 1) pairs.weak.push([a, b])
     else if (givesShape(input, link)) pairs.outline.push([a, b])
     else pairs[a === cluster.selected || b === cluster.selected ? 'selected' : 'mesh'].push([a, b])

@@ -7,7 +7,7 @@ import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import type { Badge } from '../../cluster/cluster.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { listBox } from '../layout/list-placement.ts'
-import { NOTE_SIZE, NUMBER_SIZE } from '../list-formats.ts'
+import { NOTE_SIZE, NUMBER_HEIGHT, NUMBER_SIZE, namesFocus } from '../list-formats.ts'
 import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
 import { listSizeOf, placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { drawBars, drawLines, LINE_HEIGHT } from '../tables/strip.ts'
@@ -99,7 +99,11 @@ function drawNumber(pen: Pen, input: SceneInput, node: number, { width, height }
   const row = observer === null || observer === node ? null : cluster.lists?.row(observer, node)
   const name = cluster.name(node)
   if (row) write(row.brief, height / 2, { ink: stateInk(row.belief) })
-  else if (state === 'running') write(cluster.gauge.text(node), height / 2, entryStyle(input, node))
+  else if (state === 'running' && namesFocus(cluster, input.layoutName)) {
+    const style = entryStyle(input, node)
+    write(`${cluster.name(cluster.focus)}:`, NUMBER_HEIGHT / 2, style)
+    write(cluster.gauge.text(node), height - NUMBER_HEIGHT / 2, style)
+  } else if (state === 'running') write(cluster.gauge.text(node), height / 2, entryStyle(input, node))
   // A symbol has taken the name's place in the body.
   else if (cluster.hasShortNames)
     write(name, height / 2, { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
