@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { rootField } from '../../src/formats/field.ts'
-import { readWrittenLesson } from '../../src/formats/lesson.ts'
+import { readCustomLesson } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { contentOf, sentenceOf } from '../support/files.ts'
@@ -51,8 +50,9 @@ test.each([
 test('a lesson of edition 6 keeps the presets of its scenario and its comparison', () => {
   const change = { name: 'preset', value: 'cassandra' }
   const stop = { scenario: killAt(200), asked: 210, display: { twin: { changes: [change] } } }
-  const root = rootField({ version: 1, title: 'Old', questions: [stop] }, true)
-  const [{ scenario, display }] = readWrittenLesson(root, LOCAL_REGISTRY, undefined, 6).lesson.questions
+  const { value } = readCustomLesson({ version: 1, title: 'Old', questions: [stop] }, LOCAL_REGISTRY, 6)
+  const [{ scenario }] = value.lesson.questions
+  const [{ display }] = value.written.questions
   expect(scenario.params).toMatchObject(FORMER)
   expect(display.twin.changes).toEqual([
     change,

@@ -138,7 +138,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
           ? `The full log of ${members}, or of a third member, would tell at which end.`
           : `These lines cannot tell the causes apart. The full log of ${members} would: a member that is down or paused writes nothing, and one that is cut off reports losing the others.`,
       systemLog: (member: string) =>
-        `These lines cannot tell a pause from a network fault. The system log of ${member} may.`,
+        `These lines cannot tell a pause from a network fault. Look in the system log of ${member}.`,
       mayBeMerged: (files: string) => `This holds only if ${files} is the log of a single host.`,
       names: (names: readonly string[]) =>
         list(

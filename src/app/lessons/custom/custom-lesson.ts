@@ -47,7 +47,7 @@ export function readCustomLesson(raw: unknown, registry: Registry, rules?: numbe
   return attempt(() => {
     const root = rootField(raw, true)
     const views = VIEW_NAMES
-    const { lesson } = readWrittenLesson(root, registry, views)
+    const { lesson } = readWrittenLesson(root, registry, views, rules)
     const stops = lesson.questions.map((stop) => ({
       stop,
       scenario: check(root, readScenario(stop.scenario, registry, rules)),
