@@ -106,6 +106,8 @@ const MAX_NODES = 7
 const MIN_ROUNDS = 8
 const MORE_ROUNDS = 16
 const MAX_FAULTS = 12
+/** A single seed is valid too, but drawing it would change the cases that published `storm` seeds give. */
+const MIN_SEEDS = 2
 
 /** Upper bounds for random values, by unit. Larger values would only make runs longer. */
 const UPPER_BOUNDS = { count: 3, ms: 4000, ticks: 12, member: 0, percent: 100, ppt: 100, bit: 10, message: 0 }
@@ -146,7 +148,8 @@ function randomValue(parameter: Parameter, rng: Rng): ParameterValue {
     case 'members':
       return defaultOf(parameter, {})
     case 'number': {
-      const { minimum, maximum, unit } = parameter
+      const { name, maximum, unit } = parameter
+      const minimum = name === 'seeds' ? MIN_SEEDS : parameter.minimum
       return minimum + rng.below(Math.max(1, Math.min(maximum, UPPER_BOUNDS[unit]) - minimum + 1))
     }
   }

@@ -20,6 +20,7 @@ const OUTLINED_RADIUS = 7
 const SYMBOL_RADIUS = 4
 const MIN_DOT_RADIUS = 0.9
 const DOT_TINTS = 8
+const MAX_LETTERED_ON_DIAL = 12
 
 export interface NodeShapes {
   readonly dots: readonly Shape[]
@@ -151,10 +152,12 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, walls: readonly Wall
   }
   const isUp = cluster.state(node) === 'running' || cluster.state(node) === 'paused'
   const side = cluster.size > MAX_LINKED || !isUp ? undefined : sidesShown(input)?.(node)
-  const isLettered = radius >= NAMED_RADIUS
+  // On a dial the nodes stand too close for a letter between them.
+  const isCramped = input.layoutName === 'age' && cluster.size > MAX_LETTERED_ON_DIAL
+  const isLettered = radius >= NAMED_RADIUS && !isCramped
   // Among dots, marking every other side is enough to tell them apart.
   if (side !== undefined && isLetteredByNode(input, walls, side) && (isLettered || side % 2 === 0))
-    addLetter(shapes, corner(1), side, isLettered ? Math.max(0.6, radius / 26) : radius / 26)
+    addLetter(shapes, corner(1), side, isLettered ? Math.max(0.6, radius / 26) : Math.min(0.5, radius / 26))
   const hops = cluster.spread?.hops(node) ?? null
   if (hops === null || input.layoutName !== 'links' || !isLettered || input.level === 'dot') return
   const r = Math.max(7, 0.42 * radius)
