@@ -33,7 +33,11 @@ export default defineConfig({
   plugins: [react(), securityHeaders(), element(), schemas(), offline(), plainExports()],
   build: {
     target: 'es2022',
-    modulePreload: { polyfill: false },
+    modulePreload: {
+      polyfill: false,
+      // Firefox reports an error if the entry, which is running already, is preloaded again.
+      resolveDependencies: (_file, parts) => parts.filter((part) => !/\/index-[\w-]+\.js$/.test(part)),
+    },
     // An asset folded into the page as data: would be a script or style that the policy refuses.
     assetsInlineLimit: 0,
     // In minified kB. `npm run bench -- --only size` holds the opening page to its gzipped budget.
