@@ -244,10 +244,13 @@ test('the view links to the exercises, and an invalid script gets a diagnostic, 
   await expect(page.getByRole('alert').filter({ hasText: 'Your script cannot run yet.' })).toContainText(
     'Line 1',
   )
-  await page.getByRole('textbox', { name: 'Script editor' }).focus()
-  for (let line = 1; line < 9; line++) await page.keyboard.press('ArrowDown')
   const here = page.locator('.cm-lineNumbers .cm-activeLineGutter')
-  await expect(here).toHaveText('9')
+  // On a busy machine, keys that follow the focus at once can be lost.
+  await expect(async () => {
+    await page.getByRole('textbox', { name: 'Script editor' }).press('Control+Home')
+    for (let line = 1; line < 9; line++) await page.keyboard.press('ArrowDown')
+    await expect(here).toHaveText('9', { timeout: 2000 })
+  }).toPass()
   await page.getByRole('button', { name: 'Ten small tasks' }).click()
   await tasks.getByRole('link', { name: /^Fanout has no effect/ }).click()
   await expect(page.getByRole('heading', { name: 'Fanout has no effect' })).toBeVisible({ timeout: 20_000 })

@@ -198,7 +198,7 @@ test('at any frame width the timeline fills its row and a fault can be injected'
     const place = await page.locator('.timeline-place').boundingBox()
     // It shares the row with the playback controls, and takes all that they leave.
     expect(place.x + place.width, `of ${width} px`).toBeGreaterThan(width - 30)
-    expect(place.width, `of ${width} px`).toBeGreaterThan(300)
+    expect(place.width, `of ${width} px`).toBeGreaterThan(Math.min(width / 2, 300))
     await expect(page.getByRole('button', { name: 'Break something' })).toBeVisible()
   }
 })

@@ -50,7 +50,7 @@ export function graphScene(input: SceneInput): GraphScene {
   const marks = [...(isDial ? dialLabels(input, taken()) : []), ...markShapes(input)]
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
-    { kind: 'marks', label: null, shapes: marks },
+    { kind: 'outlines', label: null, shapes: marks },
   ]
 
   if (cluster.merge && tables) {
