@@ -245,8 +245,6 @@ test('the event log shows and announces the start, end and nodes of a link fault
   await call(page, 'step', 2)
   await call(page, 'act', { kind: 'partition', members: '0-2', forTicks: 20 })
   await call(page, 'act', { kind: 'slow', node: 5, every: 10 })
-  // A log of a few lines has no filters.
-  await call(page, 'act', { kind: 'kill', node: 8 })
   const news = page.locator('.event-log')
   const items = news.locator('ol .fault-begun, ol .fault-over')
   await expect(items, 'nothing has begun at the cursor').toHaveCount(0)
@@ -255,6 +253,9 @@ test('the event log shows and announces the start, end and nodes of a link fault
   await call(page, 'step', 3)
   await expect(items.first()).toHaveText(/^ended: Partition: n0-2 from the rest/)
   await expect(page.locator('[aria-live=polite].unseen')).toContainText('ended: Partition: n0-2')
+  // A log of a few lines has no filters.
+  await call(page, 'act', { kind: 'kill', node: 8 })
+  await call(page, 'seek', 61)
   await news.getByRole('combobox', { name: 'Node' }).selectOption('n5')
   await expect(items, 'a partition concerns everyone').toHaveCount(3)
   await news.getByRole('combobox', { name: 'Node' }).selectOption('n6')
