@@ -159,7 +159,7 @@ test('after a kill, every node and the panel show what the survivors hold @smoke
   await call(page, 'seek', 130)
   const rows = page.locator('.member-entries tbody tr')
   await expect(rows).toHaveText(Array(11).fill(/^n\d+1\.75alive 0\.50\ss$/))
-  await expect(page.locator('.graph-text text', { hasText: /^n3: 1\.75 s$/ })).toHaveCount(11)
+  await expect(page.locator('.graph-text text', { hasText: /^n3: t=1\.75$/ })).toHaveCount(11)
   await call(page, 'step', 3)
   await expect(rows).toHaveText(Array(11).fill(/stale$/))
   await expect(page.locator('.event-log')).not.toContainText('first')
