@@ -60,7 +60,7 @@ interface History {
   readonly verdicts: readonly Indexed[]
   readonly written: readonly Indexed[]
   /** Its lines that say that it cannot reach others. */
-  readonly complaints: readonly Indexed[]
+  readonly ownAccusations: readonly Indexed[]
   readonly pauses: readonly Indexed[]
 }
 
@@ -180,7 +180,7 @@ function histories(incident: Incident): (member: number) => History {
   const starts = about(isStart)
   const verdicts = about(({ kind }) => kind === 'dead')
   const written = by(() => true)
-  const complaints = by(
+  const ownAccusations = by(
     ({ kind, observer, subject }) => kind === 'cluster-down' || (isAccusation(kind) && subject !== observer),
   )
   const pauses = by(({ kind }) => kind === 'paused')
@@ -189,7 +189,7 @@ function histories(incident: Incident): (member: number) => History {
     starts: starts.get(member) ?? [],
     verdicts: verdicts.get(member) ?? [],
     written: written.get(member) ?? [],
-    complaints: complaints.get(member) ?? [],
+    ownAccusations: ownAccusations.get(member) ?? [],
     pauses: pauses.get(member) ?? [],
   })
 }
@@ -307,7 +307,7 @@ function accusedFinding(outage: Outage, context: Context, history: History): Fin
 function causesOf(
   outage: Outage,
   { lostWith, isCertain }: Context,
-  { complaints, pauses, written }: History,
+  { ownAccusations, pauses, written }: History,
 ): Finding['causes'] {
   const { outcome, accusations, believers, firstMs, sinceMs, end } = outage
   const endMs = end?.timeMs ?? Infinity
@@ -319,7 +319,7 @@ function causesOf(
   if (lostWith.length > 0) network.unshift('partition')
   // A paused process writes nothing, whereas one that is cut off reports that it has lost the others.
   const isAwake =
-    outcome !== 'refuted' && firstBetween(complaints, sinceMs - PROBE_LAG_MS, endMs - PROBE_LAG_MS)
+    outcome !== 'refuted' && firstBetween(ownAccusations, sinceMs - PROBE_LAG_MS, endMs - PROBE_LAG_MS)
   const process: Cause[] = outcome === 'silent' ? ['crash', 'pause'] : ['pause']
   if (outcome === 'suspected') process.push('crash')
   const causes = isAwake ? [...network, ...process] : [...process, ...network]

@@ -19,11 +19,12 @@ export const NUMBER_SIZE = 13
 export const NOTE_SIZE: Size = { width: 110, height: 2 * LINE_HEIGHT }
 
 export const NUMBER_HEIGHT = LINE_HEIGHT - 2
-const MAX_NAMING = 16
+/** A larger cluster has no room for a second line beside each node. */
+const MAX_NODES_WITH_TWO_LINES = 16
 
 /** Whether a lone entry says whom it is about. A bare "stale" beside a node reads as that node's own state. */
 export function namesFocus({ size, lists, detectsFailures }: Cluster, layoutName: string): boolean {
-  return layoutName === 'links' && size <= MAX_NAMING && lists !== null && detectsFailures
+  return layoutName === 'links' && size <= MAX_NODES_WITH_TWO_LINES && lists !== null && detectsFailures
 }
 
 export function listFormats(

@@ -33,8 +33,12 @@ export function groupEvents(
   const close = (): void => {
     const recoveries = minor.filter(({ kind }) => kind === 'recovered')
     const suspicions = minor.filter(({ kind }) => kind !== 'recovered')
-    const [apart, alarms]: [MinorEvent[], MinorEvent[]] = [[], []]
-    for (const item of suspicions) (isCutOff(item) ? apart : alarms).push(item)
+    const apart: MinorEvent[] = []
+    const alarms: MinorEvent[] = []
+    for (const item of suspicions) {
+      if (isCutOff(item)) apart.push(item)
+      else alarms.push(item)
+    }
     // Sort by index, since many events can share a tick.
     const indexOf = ([first]: MinorLine): number => minor.indexOf(first)
     const grouped = [apart, alarms, recoveries].flatMap(group)

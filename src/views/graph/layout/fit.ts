@@ -35,9 +35,10 @@ const MAX_RADIUS: Readonly<Record<DetailLevel, number>> = { table: 19, strip: 22
 const MIN_SPACING: Readonly<Record<DetailLevel, number>> = { table: 135, strip: 72, number: 0, dot: 0 }
 /** A name is legible in a body of this radius. */
 export const NAMED_RADIUS = 10
-/** In a crowd the bodies are smaller, which leaves the links between them in sight. */
-const RADIUS_PER_SPACING = { group: 0.3, crowd: 0.22 }
-const MAX_PACKED = 128
+const RADIUS_PER_SPACING = 0.3
+/** Above this many linked nodes the bodies are smaller, which leaves the links between them in sight. */
+const MAX_FULL_SIZE_NODES = 128
+const SMALL_RADIUS_PER_SPACING = 0.22
 /** Below 0.8, text is too small to read. */
 const SCALES = [1, 0.9, 0.8]
 /** Up to this many lists are placed one by one. More would change places with every move. */
@@ -105,8 +106,8 @@ function mostDetailed(fitting: Fitting): Geometry {
 
 function geometryOf(layout: Layout, projection: Projection, level: DetailLevel, scale: number): Geometry {
   const spacing = layout.spacing * Math.min(projection.scale.x, projection.scale.y)
-  const isCrowd = layout.points.length > MAX_PACKED && layout.dialRadius === undefined
-  const share = RADIUS_PER_SPACING[isCrowd ? 'crowd' : 'group']
+  const isSmall = layout.points.length > MAX_FULL_SIZE_NODES && layout.dialRadius === undefined
+  const share = isSmall ? SMALL_RADIUS_PER_SPACING : RADIUS_PER_SPACING
   const radius = Math.min(MAX_RADIUS[level] * scale, share * spacing)
   const places = layout.points.map((point) => project(projection, point))
   return { level, scale, radius, places, facings: [], projection, spacing }
