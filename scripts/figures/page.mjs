@@ -41,10 +41,8 @@ const section = (table, answer) => {
 const head = `# Figures
 
 This page compares the simulator's results with published figures and real clusters. \`lab\` stands for \`npm run -s lab --\`, and
-each command gives the same figures on every machine. To regenerate or check the page, run:
-
-    npm run figures              # measures everything again: a few minutes, on all cores
-    npm run figures -- --check   # measures only the quick figures, and reports lines that are out of date`
+each command gives the same figures on every machine. \`npm run figures\` measures them all again in a few minutes, and
+\`npm run figures -- --check\` verifies only the quick ones.`
 
 /**
  * @param {readonly Table[]} tables

@@ -164,10 +164,9 @@ each counts once, however many nodes believe it. The first column is the cluster
     noticed(250, 'central'),
   ],
   after: `T_fail is 20 periods in the first two rows, and 4 in the last three. \`phi carrier=direct\` is Pekko's form. A dash means that
-the protocol only suspects members and never declares them dead. \`redis\` uses TCP, which loses nothing. memberlist's TCP fallback
-ping and push-pull are off here. A failure of the central monitor is never detected and is excluded, as is \`rumour\`, which detects
-no failures. Four rows switch off parts of Lifeguard, which helps more with slow members than with message
-loss: see \`test/sim/protocols/swim/cluster.test.ts\`.`,
+the protocol never declares a member dead. \`redis\` uses TCP, which loses nothing. memberlist's TCP fallback ping and push-pull are off.
+A failure of the central monitor is never detected, and is excluded. Four rows switch off parts of Lifeguard, which helps more with
+slow members than with message loss: see \`test/sim/protocols/swim/cluster.test.ts\`.`,
 }
 
 const LOSSES = [0, 10, 20, 30]
@@ -204,9 +203,8 @@ const pinged = (says, tcpPing) => ({
 /** @type {Table} */
 const secondWay = {
   title: 'The TCP fallback ping',
-  about: `False suspicions per node and hour in a memberlist cluster of 8, by UDP loss rate. With the fallback, a member that does not
-answer is also pinged over TCP, which loses nothing. In a real cluster at 30 % loss, TCP saved 183 probes among 8 members
-in 100 periods, and none failed. Without TCP, 111 failed.
+  about: `False suspicions per node and hour in a memberlist cluster of 8, by UDP loss rate. In a real cluster of 8 at 30 % loss,
+TCP saved 183 probes in 100 periods, and none failed. Without TCP, 111 failed.
 
     npm run -s lab -- ${sweep('pings')}`,
   columns: ['pings', ...DATAGRAMS_LOST.map((loss) => `${loss} % lost`)],
@@ -242,8 +240,7 @@ const grown = (nodes) => ({
 const growth = {
   title: 'Dissemination and cluster size',
   about: `The rounds, total messages and total bytes until all nodes know one new timestamp, when each node pushes its list to one peer per
-round. Expected values are computed. Simulated values are means of 16 trials, which differ from each other by a round or two. The
-last column is the number of messages in one round of all-to-all broadcast.
+round. Expected values are computed. Simulated values are means of 16 trials, which differ by a round or two.
 
     npm run -s lab -- ${sweep('growth')}
     npm run -s lab -- theory --nodes N`,
