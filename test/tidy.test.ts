@@ -4,7 +4,6 @@ import { documents, linkedInVain, namedInVain, readDocument } from './tidy/docum
 import { noLanguage, noNetwork, sameBits, virtualTime } from './tidy/forbidden-apis.ts'
 import { importsResolve, importTable, noDeadFiles, tableIsThere } from './tidy/imports.ts'
 import { differences, type Messages } from './tidy/messages.ts'
-import { openingReadsLoadedMessages } from './tidy/opening.ts'
 import { chineseOnlyInLocales, namesComeFromLocales, wordsComeFromLocales } from './tidy/page.ts'
 import { readHouse, sourcesOf } from './tidy/source.ts'
 import { hasNamesItsSubject, sheetsAreLayered } from './tidy/style-sheets.ts'
@@ -24,7 +23,6 @@ const rules = [
   wordsComeFromLocales,
   namesComeFromLocales,
   chineseOnlyInLocales,
-  openingReadsLoadedMessages,
 ]
 
 describe('architecture rules', () => {

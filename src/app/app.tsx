@@ -4,7 +4,7 @@ import { Activity, useCallback, useEffect, useMemo, useRef, useState } from 'rea
 import type { RunProps } from '../session/session.ts'
 import { DialogLoading } from '../ui/dialog.tsx'
 import { lazy } from '../ui/lazy.tsx'
-import { useMessages } from '../ui/messages.ts'
+import { useOpeningMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import { type MenuRequest, OpenMenuContext } from '../views/context-menu.ts'
 import { Legend } from '../views/legend/legend.tsx'
@@ -48,7 +48,7 @@ const openTasks = (): void => navigate({ page: 'lessons', at: 'tasks' })
 
 /** Lays out the current page and tracks which dialog is open. */
 export function App({ run }: RunProps) {
-  const t = useMessages()
+  const t = useOpeningMessages()
   const [open, setOpen] = useState<OpenDialog | null>(null)
   const page = useStore(route, (state) => state.page)
   const lesson = useStore(route, (state) => state.lesson)

@@ -1,12 +1,12 @@
 /** Loads the page's language: the one a link asks for, or else the user's preference. */
-import { loadAllMessages, loadMessages, type Messages } from '../locales/index.ts'
+import { loadAllMessages, loadMessages, type OpeningMessages } from '../locales/index.ts'
 import { LANGUAGE_TAGS, LANGUAGES, type Language } from '../locales/language.ts'
 import { createStore, type Store } from '../session/store.ts'
 import type { ViewStateStore } from '../session/view-state.ts'
 import type { Preferences } from './preferences.ts'
 
 export interface PageLanguage {
-  readonly t: Messages
+  readonly t: OpeningMessages
 }
 
 /** Loads the current language and follows later changes. Keeps the document's title and `lang` in step. */

@@ -3,16 +3,11 @@ import type { OpeningMessages } from './en.ts'
 import type { Messages } from './en-lazy.ts'
 import type { Language } from './language.ts'
 
-export type { Messages } from './en-lazy.ts'
+export type { Messages, OpeningMessages }
 
-/**
- * Loads the messages of the opening page; rejects if the download fails. The result has the full type so that all
- * components share one hook. An architecture test checks that the opening page reads only the keys that are present.
- */
-export async function loadMessages(language: Language): Promise<Messages> {
-  const opening: OpeningMessages =
-    language === 'zh' ? (await import('./zh.ts')).zh : (await import('./en.ts')).en
-  return opening as Messages
+/** Loads the messages of the opening page; rejects if the download fails. */
+export async function loadMessages(language: Language): Promise<OpeningMessages> {
+  return language === 'zh' ? (await import('./zh.ts')).zh : (await import('./en.ts')).en
 }
 
 const loaded = new Map<Language, Messages>()

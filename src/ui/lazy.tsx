@@ -1,7 +1,7 @@
 /** Lazy loading of components and of the messages that they need. */
 import { type ComponentType, useEffect, useReducer, useState } from 'react'
 import { getAllMessages, loadAllMessages } from '../locales/index.ts'
-import { MessagesContext, useMessages } from './messages.ts'
+import { MessagesContext, useOpeningMessages } from './messages.ts'
 
 /** The loader of every lazy component, in order of registration. */
 const loaders: (() => Promise<void>)[] = []
@@ -22,7 +22,7 @@ export function lazy<Props extends object>(
   }
   if (prefetch) loaders.push(loadComponent)
   return function Lazy(props: Props) {
-    const { language, later: loading } = useMessages()
+    const { language, later: loading } = useOpeningMessages()
     const messages = getAllMessages(language)
     const isLoaded = Component !== null && messages !== null
     const [attempt, setAttempt] = useState(0)

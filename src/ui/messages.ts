@@ -1,15 +1,28 @@
-/** The React context and hook that give components the messages of the current language. */
-import { createContext, useContext } from 'react'
-import type { Messages } from '../locales/index.ts'
+/** The React context and hooks that give components the messages of the current language. */
+import { createContext, use, useContext } from 'react'
+import { loadAllMessages, type Messages, type OpeningMessages } from '../locales/index.ts'
+import type { Language } from '../locales/language.ts'
 
-/**
- * The shell provides the messages of the opening page; each lazy component provides the full set to its
- * subtree.
- */
-export const MessagesContext = createContext<Messages | null>(null)
+/** The shell provides the messages of the opening page; each lazy component provides all of them to its subtree. */
+export const MessagesContext = createContext<OpeningMessages | Messages | null>(null)
 
-export function useMessages(): Messages {
+/** Returns the messages that load with the page. The components of the first paint use this hook. */
+export function useOpeningMessages(): OpeningMessages {
   const messages = useContext(MessagesContext)
   if (messages === null) throw new Error('no messages are provided here')
   return messages
+}
+
+const isComplete = (messages: OpeningMessages): messages is Messages => 'errors' in messages
+
+/** `use` needs the same promise in every render. */
+const requests: Partial<Record<Language, Promise<Messages>>> = {}
+
+/** Returns all messages. Outside a lazy component, rendering waits until they have loaded. */
+export function useMessages(): Messages {
+  const messages = useOpeningMessages()
+  if (isComplete(messages)) return messages
+  const request = requests[messages.language] ?? loadAllMessages(messages.language)
+  requests[messages.language] = request
+  return use(request)
 }

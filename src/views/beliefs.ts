@@ -1,6 +1,6 @@
 /** Lists, names and describes the belief states that the views show. */
 
-import type { Messages } from '../locales/index.ts'
+import type { OpeningMessages } from '../locales/index.ts'
 import type { Run } from '../session/session.ts'
 import type { Pair } from '../session/view-state.ts'
 import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../sim/core/belief.ts'
@@ -25,7 +25,11 @@ export function beliefName(belief: number): Belief {
 }
 
 /** Describes briefly what an observer believes about a member. */
-export function describeBelief({ frame }: Run, { observer, subject }: Pair, { views }: Messages): string {
+export function describeBelief(
+  { frame }: Run,
+  { observer, subject }: Pair,
+  { views }: OpeningMessages,
+): string {
   if (frame.up[observer] !== 1) return views.cell.ended(observer)
   if (observer === subject) return views.cell.self(observer, null)
   return views.believes[beliefName(frame.beliefs[observer * frame.nodes + subject] as number)](
@@ -35,7 +39,7 @@ export function describeBelief({ frame }: Run, { observer, subject }: Pair, { vi
 }
 
 /** Describes in one sentence an observer's belief about a member, its evidence, and the actual state. */
-export function describeCell(run: Run, { observer, subject }: Pair, t: Messages): string {
+export function describeCell(run: Run, { observer, subject }: Pair, t: OpeningMessages): string {
   const { frame, protocol } = run
   const { cell, believes } = t.views
   if (frame.up[observer] !== 1) return cell.ended(observer)

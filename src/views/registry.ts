@@ -1,7 +1,7 @@
 /** The registry of views. */
 
 import type { ComponentType } from 'react'
-import type { Messages } from '../locales/index.ts'
+import type { OpeningMessages } from '../locales/index.ts'
 import type { Run, RunProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
 import { lazy } from '../ui/lazy.tsx'
@@ -90,7 +90,7 @@ export function viewsFor(has: Capabilities): readonly View[] {
 export function whyUnsupported(
   name: string,
   has: Capabilities,
-  views: Messages['views'],
+  views: OpeningMessages['views'],
 ): string | undefined {
   const need = unmetNeed(name, has)
   return need && views[REASONS[need]](views.names[name] ?? name)

@@ -28,10 +28,10 @@ test('component styles take precedence over element defaults @smoke', async ({ p
   await expect(page.getByRole('button', { name: 'Next round' })).not.toHaveCSS('color', inherited)
 })
 
-test('a click made before the lazy chunks have loaded takes effect afterwards', async ({ page }) => {
+test('a click made before the lazy chunks have loaded takes effect afterwards @smoke', async ({ page }) => {
   let isHeld = true
   const held: (() => void)[] = []
-  await page.route(/assets\/playground-.*\.js/, async (route) => {
+  await page.route(/assets\/(playground|en-lazy)-.*\.js/, async (route) => {
     if (isHeld) await new Promise<void>((letGo) => held.push(letGo))
     await route.continue()
   })

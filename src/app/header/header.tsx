@@ -1,7 +1,7 @@
 /** The page's header: title, scenario summary, size presets, navigation, Share and the page menu. */
 
 import { type ReactNode, useEffect, useId } from 'react'
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../locales/label.ts'
 import { LANGUAGE_NAMES, LANGUAGE_TAGS, LANGUAGES } from '../../locales/language.ts'
 import type { Run } from '../../session/session.ts'
@@ -10,7 +10,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/lazy.tsx'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -33,7 +33,7 @@ interface Props {
 
 /** The header of every page. Only the playground has the controls of the run. */
 export function Header({ run, openSettings, openHelp }: Props) {
-  const t = useMessages()
+  const t = useOpeningMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const narrow = useMedia(NARROW)
   const replay = useRun(run, (state) => state.replay)
@@ -76,7 +76,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
 
 /** The links to the three pages. A lesson runs in the playground but belongs to Lessons. */
 function Navigation() {
-  const { pages, header } = useMessages()
+  const { pages, header } = useOpeningMessages()
   const current = useStore(route, ({ page, lesson }) => (lesson === null ? page : 'lessons'))
   return (
     <nav className="navigation" aria-label={header.pages}>
@@ -104,7 +104,7 @@ interface PageMenuProps {
 
 /** The menu for language, theme and help. */
 function PageMenu({ run, openHelp, children }: PageMenuProps) {
-  const { language, header } = useMessages()
+  const { language, header } = useOpeningMessages()
   const [{ theme }, prefer] = usePreferences()
   const id = useId()
   useEffect(() => route.watch(() => document.getElementById(id)?.hidePopover()), [id])
@@ -178,7 +178,7 @@ const PHONE_SIZES = [5, 12, 64, 1024]
 
 /** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
 function SizePresets({ run }: { readonly run: Run }) {
-  const t = useMessages()
+  const t = useOpeningMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const sizes = useMedia(NARROW) ? PHONE_SIZES : SIZES
   return (
@@ -203,7 +203,7 @@ function SizePresets({ run }: { readonly run: Run }) {
 }
 
 /** Summarises a scenario in one line: node count, real system or protocol and gossip mode, and seed. */
-function describeScenario(scenario: Scenario, t: Messages): string {
+function describeScenario(scenario: Scenario, t: OpeningMessages): string {
   const protocol = DECLARATIONS.find(({ name }) => name === scenario.protocol)
   const choices = (protocol ? parametersOf(protocol) : []).filter(({ kind }) => kind === 'choice')
   // The last choice apart from the topology is the gossip mode. The others are shown only if they differ from

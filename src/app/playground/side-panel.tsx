@@ -5,7 +5,7 @@ import type { Run } from '../../session/session.ts'
 import { isRunFragment } from '../../session/share/link.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/lazy.tsx'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useRun } from '../../views/use-run.ts'
 import { runFragment } from '../route.ts'
 
@@ -24,7 +24,7 @@ interface Props {
 
 /** Shows a lesson, or else what is open: a run or an incident. On a phone it can be expanded. */
 export function SidePanel({ run, lesson, learn }: Props) {
-  const { panel } = useMessages()
+  const { panel } = useOpeningMessages()
   const [isExpanded, setExpanded] = useState(false)
   const replay = useRun(run, (state) => state.replay)
   // After an import the findings matter most, and the collapsed sheet has no room for them.

@@ -1,6 +1,6 @@
 /** The member lists of a simulated run. A round sample holds everyone's entry for one member, and one whole list. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RoundSample } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
@@ -12,7 +12,7 @@ import { isTimestamp } from '../presenters/stamps.ts'
 import { contactsOf, countByBelief } from '../samples/counts.ts'
 
 /** Returns the member lists at the cursor, from whichever recording the run has. */
-export function memberListsOf(run: Run, t: Messages): MemberLists {
+export function memberListsOf(run: Run, t: OpeningMessages): MemberLists {
   const lists = readMemberLists(run, t)
   if (!run.samples) return lists
   const sample = run.samples.current
@@ -85,7 +85,7 @@ function failedFirst(members: readonly number[], list: Uint8Array): readonly num
 }
 
 /** Sums up entries by belief, as in "4,094 alive and 2 stale". */
-export function describeBeliefCounts(beliefs: Uint8Array, t: Messages): string {
+export function describeBeliefCounts(beliefs: Uint8Array, t: OpeningMessages): string {
   const { number, list } = t.format
   return list(
     countByBelief(beliefs).flatMap((count, belief) =>
@@ -101,7 +101,7 @@ const MAX_CONTACTS = 8
 function describeContacts(
   sample: RoundSample,
   node: number,
-  { largeCluster, lists, format }: Messages,
+  { largeCluster, lists, format }: OpeningMessages,
 ): string {
   const contacts = contactsOf(sample, node)
   const kinds = (['sentTo', 'lostTo', 'receivedFrom'] as const).filter((kind) => contacts[kind].length > 0)

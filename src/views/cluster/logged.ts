@@ -1,6 +1,6 @@
 /** Adapts a real cluster's logs to the read model. They hold some beliefs, few actual states and no messages. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import type { Run } from '../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
@@ -11,7 +11,7 @@ import { bandsOf } from '../presenters/gauges.ts'
 import { LOGGED } from './capabilities.ts'
 import { type Accusation, type ActualState, type Cluster, WHOLE_NETWORK } from './cluster.ts'
 
-export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: Messages): Cluster | null {
+export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: OpeningMessages): Cluster | null {
   if (replay === null) return null
   const { frame, order, shortNames, states } = replay
   const { count, selected, playing } = replay.store.get()

@@ -1,7 +1,7 @@
 /** Reads whichever recording a run has, through its adapter. */
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { useRun, useViewState } from '../use-run.ts'
 import type { Cluster } from './cluster.ts'
@@ -9,14 +9,14 @@ import { readLoggedCluster } from './logged.ts'
 import { readSampledCluster } from './sampled.ts'
 import { readTracedCluster } from './traced.ts'
 
-const READERS: Readonly<Record<Run['kind'], (run: Run, t: Messages) => Cluster | null>> = {
+const READERS: Readonly<Record<Run['kind'], (run: Run, t: OpeningMessages) => Cluster | null>> = {
   trace: readTracedCluster,
   samples: readSampledCluster,
   incident: readLoggedCluster,
 }
 
 /** Reading is cheap: what costs more than a lookup is a method. Null while there is nothing to show. */
-export function readCluster(run: Run, t: Messages): Cluster | null {
+export function readCluster(run: Run, t: OpeningMessages): Cluster | null {
   return READERS[run.kind](run, t)
 }
 
@@ -25,7 +25,7 @@ export function useCluster(run: Run): Cluster | null {
   useRefresh(run)
   useRun(run, (state) => state)
   useViewState(run, (viewState) => viewState)
-  return readCluster(run, useMessages())
+  return readCluster(run, useOpeningMessages())
 }
 
 /** Everything that a cluster is read from. An action in the past rewrites a round's words. */

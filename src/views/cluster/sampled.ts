@@ -1,6 +1,6 @@
 /** Adapts a large cluster's round samples to the read model. They hold only the beliefs about the focus member. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RoundSample, RoundSamples } from '../../session/samples/round-samples.ts'
 import { timeoutRoundsOf } from '../../session/samples/scale-up.ts'
@@ -30,7 +30,7 @@ import {
 import { memberListsOf } from './lists.ts'
 import { describeTrouble, followingGauge, simulatedParts } from './simulated.ts'
 
-export function readSampledCluster(run: Run, t: Messages): Cluster | null {
+export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null {
   const { samples, frame, protocol } = run
   const sample = samples?.current
   if (!samples || !sample || sample.up.length !== frame.nodes) return null
@@ -86,7 +86,7 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
 }
 
 /** Describes the sample on screen, also while the next round's messages are in flight. */
-function describeFocus({ frame, protocol }: Run, sample: RoundSample, t: Messages): string {
+function describeFocus({ frame, protocol }: Run, sample: RoundSample, t: OpeningMessages): string {
   if (!detectsFailures(protocol))
     return t.narration.informed(countHolders(sample, newestStamp(sample)), countUpIn(sample))
   const counts = sampleCounts(sample)
@@ -205,7 +205,13 @@ function messageAt({ from, to, isLost, isNews }: Call, sentTick: number, progres
 }
 
 /** Describes a node's actual state and its entry for the focus member. */
-function describeNode(run: Run, sample: RoundSample, lists: MemberLists, node: number, t: Messages): string {
+function describeNode(
+  run: Run,
+  sample: RoundSample,
+  lists: MemberLists,
+  node: number,
+  t: OpeningMessages,
+): string {
   const state = `${nodeName(node)}: ${describeNodeState(run, node, t)}`
   if (sample.up[node] !== 1) return state
   if (presenterFor(run.protocol).follows) return `${state} · ${lists.row(node, sample.member).state}`

@@ -1,6 +1,6 @@
 /** What a full trace and round samples have in common: the nodes' actual states, and the faults in force. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { LEFT, NOT_YET } from '../../sim/core/event.ts'
@@ -23,7 +23,7 @@ import {
   WHOLE_NETWORK,
 } from './cluster.ts'
 
-export function simulatedParts(run: Run, t: Messages) {
+export function simulatedParts(run: Run, t: OpeningMessages) {
   const { frame, protocol, viewState } = run
   return {
     size: frame.nodes,
@@ -94,7 +94,7 @@ export function describeTrouble(
   { node, truth, believers, detected, suspicious, observers }: DetectionCounts,
   { reason, frozen }: Frame,
   nextMs: number | null,
-  { narration }: Messages,
+  { narration }: OpeningMessages,
 ): string | null {
   const isDown = truth === 'down'
   if (isDown && reason[node] === NOT_YET) return narration.notJoined(node)
@@ -109,7 +109,7 @@ export function describeTrouble(
 const DIAL_ROUNDS = 4
 
 /** While an update is followed, the distance is the round in which it arrived. */
-export function followingGauge(run: Run, t: Messages, gauge: Gauge, spread: Spread): Gauge {
+export function followingGauge(run: Run, t: OpeningMessages, gauge: Gauge, spread: Spread): Gauge {
   let latest = 0
   for (let node = 0; node < run.frame.nodes; node++) latest = Math.max(latest, spread.round(node) ?? 0)
   const rounds = DIAL_ROUNDS * Math.max(1, Math.ceil(latest / DIAL_ROUNDS))

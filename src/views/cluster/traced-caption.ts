@@ -3,7 +3,7 @@
  * status.
  */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -25,7 +25,7 @@ export interface GraphCaption {
   readonly text: string
 }
 
-export function graphCaption(run: Run, t: Messages): GraphCaption {
+export function graphCaption(run: Run, t: OpeningMessages): GraphCaption {
   const merge = mergeOf(run, t)
   if (merge) return { phase: null, text: mergeInWords(merge, t) }
   const { lastMove, cursorTick } = run.player.store.get()
@@ -33,7 +33,7 @@ export function graphCaption(run: Run, t: Messages): GraphCaption {
   return phase ?? { phase: null, text: focusInWords(run, t) }
 }
 
-function mergeInWords(merge: Merge, { narration }: Messages): string {
+function mergeInWords(merge: Merge, { narration }: OpeningMessages): string {
   const { flight, kind, isLost, rows, merged, changes, changed } = merge
   const { from, to } = flight
   if (isLost) return narration.lost(from, to, merged.frame.up[to] !== 1)
@@ -61,7 +61,7 @@ function mergeInWords(merge: Merge, { narration }: Messages): string {
 }
 
 /** What the tick that is being drawn is about; null if nothing happens in it. */
-function phaseOf(run: Run, { narration }: Messages): GraphCaption | null {
+function phaseOf(run: Run, { narration }: OpeningMessages): GraphCaption | null {
   const { trace, shownTick, frame, protocol } = run
   const now = Math.floor(shownTick)
   const senders = new Set<number>()
@@ -98,7 +98,7 @@ function phaseOf(run: Run, { narration }: Messages): GraphCaption | null {
     : { phase: 'send', text: narration.sending(flights.length) }
 }
 
-function focusInWords(run: Run, t: Messages): string {
+function focusInWords(run: Run, t: OpeningMessages): string {
   const { frame, protocol } = run
   const { narration } = t
   if (frame.tick === 0) return narration.start

@@ -1,6 +1,6 @@
 /** Adapts a full trace to the read model. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
@@ -21,7 +21,7 @@ import { followingGauge, simulatedParts } from './simulated.ts'
 import { graphCaption } from './traced-caption.ts'
 import { tracedMessages } from './traced-messages.ts'
 
-export function readTracedCluster(run: Run, t: Messages): Cluster {
+export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
   const { frame, protocol, trace } = run
   const { nodes, beliefs, stamps } = frame
   const presenter = presenterFor(protocol)
@@ -86,7 +86,7 @@ function spreadOf(origin: number, { infections }: FollowedSpread, ticksPerRound:
 }
 
 /** Describes a node's actual state and the others' beliefs about it, or one observer's belief. */
-function describeNode(run: Run, node: number, t: Messages): string {
+function describeNode(run: Run, node: number, t: OpeningMessages): string {
   const { observer } = run.viewState.get()
   const name = nodeName(node)
   // A tooltip may still be about the cluster before this one.

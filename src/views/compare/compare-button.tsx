@@ -3,7 +3,7 @@ import './compare-button.css'
 import type { Run } from '../../session/session.ts'
 import { COMPARE, setComparing } from '../../session/view-state.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useCapabilities } from '../cluster/capabilities.ts'
 import { whyUnsupported } from '../registry.ts'
 import { useViewState } from '../use-run.ts'
@@ -27,7 +27,7 @@ interface Props {
 }
 
 export function CompareButton({ run, explain }: Props) {
-  const { views } = useMessages()
+  const { views } = useOpeningMessages()
   const isOn = useComparing(run)
   const reason = whyUnsupported(COMPARE, useCapabilities(run), views)
   const toggle = (): unknown => (isOn ? stopComparing(run) : setComparing(run.viewState, true))

@@ -2,7 +2,7 @@
 import type { MouseEvent } from 'react'
 import type { Run } from '../../session/session.ts'
 import { ARRANGEMENTS } from '../../session/view-state.ts'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function GraphFoot({ run, cluster, zoom }: Props) {
-  const t = useMessages()
+  const t = useOpeningMessages()
   const { arrange: words } = t.picture
   const arrange = useViewState(run, (viewState) => viewState.arrange)
   // Only a step by message is announced.

@@ -15,7 +15,7 @@ import {
 } from 'react'
 import type { RunProps } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { useCluster } from '../cluster/read.ts'
 import { ComparedRunContext } from '../compared-run.ts'
@@ -35,7 +35,7 @@ import { useZoom } from './use-zoom.ts'
 const MAX_DESCRIBED_NODES = 32
 
 export function GraphView({ run }: RunProps) {
-  const t = useMessages()
+  const t = useOpeningMessages()
   const cluster = useCluster(run)
   const { size = 0, selected = null } = cluster ?? {}
   const stage = useRef<HTMLDivElement>(null)

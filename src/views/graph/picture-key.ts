@@ -1,5 +1,5 @@
 /** Says in a sentence or two how to read the graph. */
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { layoutFor } from './stage.ts'
@@ -8,7 +8,7 @@ import { layoutFor } from './stage.ts'
 export function pictureKey(
   cluster: Cluster,
   arrange: Arrangement,
-  { picture }: Messages,
+  { picture }: OpeningMessages,
 ): readonly [string, string?] {
   const { gauge, spread, lists, focus } = cluster
   const hasTimeout = gauge.circles.some(({ isTimeout, label }) => isTimeout && label)

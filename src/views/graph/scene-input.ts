@@ -1,5 +1,5 @@
 /** What the graph's layers draw from. */
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import { type Point, type Size, scaled } from '../../ui/draw/geometry.ts'
@@ -12,7 +12,7 @@ import type { Staging } from './stage.ts'
 
 /** What the page adds to the cluster. */
 export interface SceneContext {
-  readonly t: Messages
+  readonly t: OpeningMessages
   /** The other run, in a comparison. */
   readonly compared: ComparedRun | null
   /** What the pointer is over. */

@@ -1,5 +1,5 @@
 /** Words and times for what the logs say. */
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import {
@@ -52,7 +52,7 @@ export function fullName({ incident }: Replay, member: number): string {
   return incident.members[member]?.name ?? ''
 }
 
-export function describeEvent({ shortNames }: Replay, event: LoggedEvent, t: Messages): string {
+export function describeEvent({ shortNames }: Replay, event: LoggedEvent, t: OpeningMessages): string {
   const name = (member: number | null = null): string | null =>
     member === null ? null : (shortNames[member] ?? null)
   const accuser = name(event.accuser)
@@ -67,7 +67,12 @@ export function describeEvent({ shortNames }: Replay, event: LoggedEvent, t: Mes
 }
 
 /** Describes what an observer last logged about a member, with full names. */
-export function describeLoggedCell(replay: Replay, observer: number, subject: number, t: Messages): string {
+export function describeLoggedCell(
+  replay: Replay,
+  observer: number,
+  subject: number,
+  t: OpeningMessages,
+): string {
   const { matrix, beliefs } = t.replay
   if (observer === subject) return matrix.self(fullName(replay, observer))
   const event = replay.incident.events[replay.frame.evidence(observer, subject) ?? -1]
@@ -80,7 +85,7 @@ export function describeLoggedCell(replay: Replay, observer: number, subject: nu
 }
 
 /** Describes a member: its full name, its actual state, and how many other logs hold each belief. */
-export function describeMember(replay: Replay, member: number, t: Messages): string {
+export function describeMember(replay: Replay, member: number, t: OpeningMessages): string {
   const { frame } = replay
   const { beliefs, states, member: words } = t.replay
   const held = frame.witnesses(member).map((observer) => frame.belief(observer, member))

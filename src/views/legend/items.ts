@@ -3,7 +3,7 @@
  * so the legend stands still while the picture moves. The page and exported pictures share the list.
  */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import { UNKNOWN } from '../../sim/core/belief.ts'
@@ -41,7 +41,7 @@ export interface LegendItem {
 
 type Items = readonly (LegendItem | false | undefined)[]
 
-export function legendItems(run: Run, t: Messages): LegendItem[] {
+export function legendItems(run: Run, t: OpeningMessages): LegendItem[] {
   const signs = legendOf(supportedViews(run))
   if (signs === null) return []
   const killed: LegendItem = {
@@ -72,7 +72,7 @@ function isFollowing(run: Run): boolean {
   return capabilitiesOf(run).hasMemberLists && followedIn(run) !== null
 }
 
-function linkItems(run: Run, t: Messages): Items {
+function linkItems(run: Run, t: OpeningMessages): Items {
   const { legend } = t.picture
   const { observer } = run.viewState.get()
   const detects = detectsFailures(run.protocol)
@@ -101,7 +101,7 @@ function linkItems(run: Run, t: Messages): Items {
 }
 
 /** On the dial, a node's colour is its belief about the focus member. */
-function dialItems(run: Run, t: Messages): Items {
+function dialItems(run: Run, t: OpeningMessages): Items {
   if (!detectsFailures(run.protocol) || isFollowing(run)) return []
   const dot = (belief: number): LegendSymbol => {
     const ink = VERDICT_INKS[belief] ?? 'follow'
@@ -110,7 +110,7 @@ function dialItems(run: Run, t: Messages): Items {
   return beliefItems(run, t, dot)
 }
 
-function beliefItems(run: Run, t: Messages, symbolOf: (belief: number) => LegendSymbol): Items {
+function beliefItems(run: Run, t: OpeningMessages, symbolOf: (belief: number) => LegendSymbol): Items {
   const { stateText } = readMemberLists(run, t)
   return beliefsShown(run.protocol).map((belief) => {
     const item = { name: beliefName(belief), sign: symbolOf(belief), text: stateText(belief) }
@@ -118,7 +118,7 @@ function beliefItems(run: Run, t: Messages, symbolOf: (belief: number) => Legend
   })
 }
 
-function messageItems(run: Run, t: Messages): Items {
+function messageItems(run: Run, t: OpeningMessages): Items {
   const { protocol, schedule } = run
   const { legend } = t.picture
   const news = { name: 'news', sign: arrowSymbol(PLAIN_ARROW, 'follow'), text: legend.news }
@@ -142,7 +142,7 @@ function messageItems(run: Run, t: Messages): Items {
 }
 
 /** The signs in the lists, and in the rings. */
-function detailItems(run: Run, t: Messages, isDial: boolean): Items {
+function detailItems(run: Run, t: OpeningMessages, isDial: boolean): Items {
   const { table } = readMemberLists(run, t)
   if (isDial || isFollowing(run)) return []
   const symbol = table?.symbol
@@ -158,7 +158,7 @@ function detailItems(run: Run, t: Messages, isDial: boolean): Items {
   ]
 }
 
-function stateItems(t: Messages, states: readonly (keyof typeof STATE_SYMBOLS)[]): Items {
+function stateItems(t: OpeningMessages, states: readonly (keyof typeof STATE_SYMBOLS)[]): Items {
   return states.map((state) => ({
     name: `state ${state}`,
     sign: STATE_SYMBOLS[state],

@@ -7,7 +7,7 @@ import { setLegendItemHidden } from '../../session/view-state.ts'
 import { labelWidth } from '../../ui/draw/label-width.ts'
 import { patchShapes } from '../../ui/draw/svg-layer.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { legendOf, useSupportedViews } from '../registry.ts'
 import { useRefresh } from '../use-refresh.ts'
@@ -17,7 +17,7 @@ import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */
 export function Legend({ run }: { readonly run: Run }) {
-  const t = useMessages()
+  const t = useOpeningMessages()
   useRefresh(run)
   const muted = useViewState(run, (viewState) => viewState.muted)
   if (useSupportedViews(run, legendOf) === null) return null
@@ -51,7 +51,7 @@ function countFitting(entries: readonly Entry[], width: number): number {
 
 /** The first entries in one row, and the rest behind a button. */
 export function LegendRow({ entries }: { readonly entries: readonly Entry[] }) {
-  const { legend, views } = useMessages()
+  const { legend, views } = useOpeningMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()
   const count = useMemo(() => (width === 0 ? MAX_IN_ROW : countFitting(entries, width)), [entries, width])

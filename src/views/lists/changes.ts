@@ -1,6 +1,6 @@
 /** Which rows of the member lists have changed, and which entries of a message are new to its receiver. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { MessageEntry } from '../../sim/core/round-details.ts'
@@ -38,7 +38,7 @@ export function changesBetween(before: MemberLists, now: MemberLists, ownRow = f
 const roundStartFrame = createFrameReader()
 
 /** What has changed in the round that is drawn; at the end of a round, in that whole round. */
-export function changesInRound(run: Run, t: Messages, now: MemberLists): RowChanges {
+export function changesInRound(run: Run, t: OpeningMessages, now: MemberLists): RowChanges {
   const { trace } = run
   const round = Math.ceil(now.frame.tick / trace.ticksPerRound) - 1
   if (round < 0 || trace.missing({ from: round, to: round + 1 }) !== null) return NO_CHANGES

@@ -1,6 +1,6 @@
 /** Reads the merge shown when stepping by message: the message, and the lists of its sender and receiver. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
@@ -37,7 +37,7 @@ export function isSteppingMessages({ player }: Pick<Run, 'player'>): boolean {
 }
 
 /** The merge that the cursor stands right after; null unless it was stepped there by message. */
-export function mergeOf(run: Run, t: Messages): Merge | null {
+export function mergeOf(run: Run, t: OpeningMessages): Merge | null {
   const { trace, protocol } = run
   const arrival = isSteppingMessages(run) ? arrivalAt(trace, run.player.store.get().cursorTick) : null
   if (arrival === null) return null

@@ -1,6 +1,6 @@
 /** Reads a frame's member lists, in the columns of the protocol's presenter. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
@@ -14,7 +14,7 @@ import { idsUpTo, type MemberListRow, type MemberLists, NOT_LISTED, type StampAg
 export type { Headings, MemberListRow, MemberLists } from './member-lists.ts'
 
 /** The member lists of a frame, by default the one that is drawn. */
-export function readMemberLists(run: Run, t: Messages, frame: Frame = run.frame): MemberLists {
+export function readMemberLists(run: Run, t: OpeningMessages, frame: Frame = run.frame): MemberLists {
   const source = { run, frame, t }
   const presenter = presenterFor(run.protocol)
   if (presenter.table) return tableLists(source, presenter.table(source))

@@ -2,7 +2,7 @@
  * How a protocol's `table` is put into words and figures. The graph, the panels and the Table and Spread views
  * all read a presenter, so a new kind of table needs one and no view of its own.
  */
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { Series } from '../../ui/chart/series.tsx'
@@ -11,7 +11,7 @@ import type { MessageRow, TableText } from '../lists/member-lists.ts'
 export interface TableSource {
   readonly run: Run
   readonly frame: Frame
-  readonly t: Messages
+  readonly t: OpeningMessages
 }
 
 export interface TablePresenter extends TableText {

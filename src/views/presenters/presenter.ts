@@ -1,7 +1,7 @@
 /** What a protocol tells the views about itself. `defaults.ts` has what it need not repeat. */
 
 import type { ComponentType } from 'react'
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
@@ -33,9 +33,9 @@ export interface Presenter {
   /** The protocol to suggest for a comparison. */
   readonly rival: string
   /** How a row differs from the plain one in a large cluster, whose samples hold no notes. */
-  sampledCells?(stamp: number, t: Messages): Partial<MemberListRow>
+  sampledCells?(stamp: number, t: OpeningMessages): Partial<MemberListRow>
   /** Says if and when the sides of a healed partition will meet again; null if they will do so at once. */
-  describeApart(apart: Apart, t: Messages): string | null
+  describeApart(apart: Apart, t: OpeningMessages): string | null
 }
 
 /** A partition that has healed, while its sides still hold each other for failed. */

@@ -1,6 +1,6 @@
 /** Formats stamps (a protocol's timestamps, heartbeats or incarnation numbers) and computes their age. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
@@ -13,7 +13,7 @@ export function isTimestamp({ stamp }: StampKind): boolean {
 }
 
 /** The word for the protocol's stamps, for use in a sentence. */
-export function stampName({ stamp }: StampKind, { stamps }: Messages): string {
+export function stampName({ stamp }: StampKind, { stamps }: OpeningMessages): string {
   return stamps[stamp].name
 }
 
@@ -21,14 +21,18 @@ export function stampName({ stamp }: StampKind, { stamps }: Messages): string {
 const LONGEST_PLAIN = 1e7
 
 /** Formats a stamp as a bare number, for a table. */
-export function formatStamp(protocol: StampKind, stamp: number, { format }: Messages): string {
+export function formatStamp(protocol: StampKind, stamp: number, { format }: OpeningMessages): string {
   const number = isTimestamp(protocol) ? stamp / 1000 : stamp
   if (Math.abs(number) >= LONGEST_PLAIN) return format.brief(number)
   return isTimestamp(protocol) ? format.hundredths(number) : String(number)
 }
 
 /** Formats a stamp with its kind, for use in a sentence. */
-export function describeStamp({ stamp: kind }: StampKind, stamp: number, { stamps }: Messages): string {
+export function describeStamp(
+  { stamp: kind }: StampKind,
+  stamp: number,
+  { stamps }: OpeningMessages,
+): string {
   return stamps[kind].of(stamp)
 }
 

@@ -1,6 +1,6 @@
 /** Explains a large cluster's state: how the focus member's failure was detected, and what divides the nodes. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import {
   CONVERGED_FRACTION,
@@ -114,7 +114,7 @@ export function isJoining({ activeFaults, timeBase }: FaultSchedule, sample: Rou
 type Source = Pick<Run, 'schedule' | 'protocol' | 'frame'> & { readonly samples: Pick<RoundSamples, 'at'> }
 
 /** Returns what the picture does not show by itself. The sentences change seldom enough to be read aloud. */
-export function describeStatus(source: Source, now: RoundSample, t: Messages): readonly string[] {
+export function describeStatus(source: Source, now: RoundSample, t: OpeningMessages): readonly string[] {
   const { schedule, protocol, samples } = source
   const { largeCluster } = t
   if (presenterFor(protocol).follows)
@@ -125,7 +125,11 @@ export function describeStatus(source: Source, now: RoundSample, t: Messages): r
   return [...describeDetection(source, now, t), ...describePartition(source, now, t)]
 }
 
-function describeDetection(source: Source, now: RoundSample, { largeCluster, format }: Messages): string[] {
+function describeDetection(
+  source: Source,
+  now: RoundSample,
+  { largeCluster, format }: OpeningMessages,
+): string[] {
   const { schedule, protocol, frame, samples } = source
   const { observers, unaware, declaredDead } = sampleCounts(now)
   if (now.up[now.member] === 0 && unaware === observers) return [largeCluster.neverKnown(now.member)]
@@ -147,7 +151,11 @@ function describeDetection(source: Source, now: RoundSample, { largeCluster, for
   return lines
 }
 
-function describePartition({ schedule, protocol, frame }: Source, now: RoundSample, t: Messages): string[] {
+function describePartition(
+  { schedule, protocol, frame }: Source,
+  now: RoundSample,
+  t: OpeningMessages,
+): string[] {
   const { largeCluster } = t
   const { params } = schedule.scenario
   const status = partitionStatus(schedule, now)

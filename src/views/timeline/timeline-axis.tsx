@@ -1,7 +1,7 @@
 /** The timeline's axis, in rounds and seconds. */
 import './timeline.css'
 import { memo } from 'react'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { axisTicks } from './time-scale.ts'
 
 interface Props {
@@ -16,7 +16,7 @@ const HALF_LABEL_PX = 40
 
 /** The rounds below the timeline, with seconds beside them. */
 export const TimelineAxis = memo(function TimelineAxis({ spanRounds, roundMs, width }: Props) {
-  const { time } = useMessages()
+  const { time } = useOpeningMessages()
   if (width === 0) return null
   const rounds = axisTicks(spanRounds, width, SPACING_PX)
   const stepPx = ((rounds[1] ?? spanRounds) / spanRounds) * width

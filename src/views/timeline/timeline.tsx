@@ -4,7 +4,7 @@ import { useMemo } from 'react'
 import type { RunProps } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { lazy } from '../../ui/lazy.tsx'
-import { useMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { furthestTickShown } from '../events/seen-events.ts'
@@ -23,7 +23,7 @@ const SCHEDULE_LOOKAHEAD = 3
 /** Shows how far the run has been simulated, what happened, and where the cursor is. */
 export function Timeline({ run }: RunProps) {
   useRefresh(run)
-  const { transport } = useMessages()
+  const { transport } = useOpeningMessages()
   const timeBase = runTimeBase(run)
   const { tick } = run.frame
   const [ref, width] = useWidth<HTMLDivElement>()

@@ -3,7 +3,7 @@
 import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
-import { useMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import { useRun } from '../../../views/use-run.ts'
 import './run-tools.css'
@@ -14,7 +14,7 @@ const BranchesButton = lazy(async () => (await import('../transport/branches-but
 
 /** Causes faults, and undoes those that are in force. */
 export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): void }) {
-  const { breaking } = useMessages()
+  const { breaking } = useOpeningMessages()
   if (!useCapabilities(run).takesFaults) return null
   return (
     <div className="run-tools">

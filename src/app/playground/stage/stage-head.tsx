@@ -6,7 +6,7 @@ import type { Run } from '../../../session/session.ts'
 import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
-import { useMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { NARROW, useMedia, WIDE } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
@@ -49,7 +49,7 @@ function publishInset(head: HTMLDivElement): () => void {
 }
 
 export function StageHead({ run, openBreaking }: Props) {
-  const { views, dismiss } = useMessages()
+  const { views, dismiss } = useOpeningMessages()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const comparing = useComparing(run)
   const beside = useSupportedViews(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)

@@ -4,7 +4,7 @@ import { useCallback, useMemo, useRef, useState } from 'react'
 import type { RunProps } from '../../../session/session.ts'
 import { COMPARE, showView } from '../../../session/view-state.ts'
 import { lazy } from '../../../ui/lazy.tsx'
-import { useMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia, WIDE } from '../../../ui/use-media.ts'
 import { useCapabilities } from '../../../views/cluster/capabilities.ts'
@@ -72,7 +72,7 @@ interface PaneProps extends RunProps {
 
 /** Holds one view. A hidden view is unmounted or idle. */
 function Pane({ run, view, place, selected, visible }: PaneProps) {
-  const { views } = useMessages()
+  const { views } = useOpeningMessages()
   const { name, Component, scrolls, keepMounted } = view
   // Another kind of recording has other members, so a view starts afresh with it.
   const kind = useRun(run, () => run.kind)

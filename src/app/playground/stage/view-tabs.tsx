@@ -4,7 +4,7 @@ import './view-tabs.css'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { Icon } from '../../../ui/icon.tsx'
-import { useMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import type { Capabilities } from '../../../views/cluster/capabilities.ts'
 import { COMPARED_VIEWS, isUnsupported, VIEWS, whyUnsupported } from '../../../views/registry.ts'
 
@@ -38,7 +38,7 @@ function tabId(place: 'first' | 'second', view: string): string {
 /** The tabs that select a view. */
 export function ViewTabs({ place, view, comparing, has, choose, children }: Props) {
   const names = (comparing ? COMPARED_VIEWS : VIEWS).map(({ name }) => name)
-  const { views } = useMessages()
+  const { views } = useOpeningMessages()
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {

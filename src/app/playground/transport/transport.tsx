@@ -6,7 +6,7 @@ import type { RunProps } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
-import { useMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { runTimeBase } from '../../../views/actual-state.ts'
 import { isSteppingMessages } from '../../../views/lists/merge.ts'
@@ -43,7 +43,7 @@ export function TransportBar({
   position,
   children,
 }: BarProps) {
-  const { transport } = useMessages()
+  const { transport } = useOpeningMessages()
   const { controls } = run
   const playing = useStore(controls.store, (state) => state.playing)
   const speed = useStore(controls.store, () => controls.speed)
@@ -109,7 +109,7 @@ export function TransportBar({
 
 /** A simulated run's controls, which step by round or by message. */
 export function Transport({ run }: RunProps) {
-  const { transport } = useMessages()
+  const { transport } = useOpeningMessages()
   const reached = usePlayer(run, (state) => state.reachedPerSecond)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
   const byMessage = usePlayer(run, () => isSteppingMessages(run))
@@ -167,7 +167,7 @@ const KillButton = lazy(async () => (await import('./kill-button.tsx')).KillButt
  */
 function Position({ run }: RunProps) {
   useRefresh(run)
-  const { transport } = useMessages()
+  const { transport } = useOpeningMessages()
   const playing = usePlayer(run, (state) => state.playing)
   // Show the destination only during a long seek. A short one ends before it could be read.
   const destination = usePlayer(run, (state) => (state.computing ? state.destinationTick : null))
@@ -198,7 +198,7 @@ const MoreMenuItems = lazy(async () => (await import('./more-menu-items.tsx')).M
 
 /** The menu of less common playback controls. */
 function MoreMenu({ run }: RunProps) {
-  const { ways, recording: recordingWords } = useMessages().transport
+  const { ways, recording: recordingWords } = useOpeningMessages().transport
   const id = useId()
   // The content stays mounted once opened, because recording continues while the menu is closed.
   const [opened, setOpened] = useState(false)
@@ -224,7 +224,7 @@ function MoreMenu({ run }: RunProps) {
 
 /** A thin progress bar, shown when computing or replaying rounds takes a while. */
 export function ProgressBar({ run }: RunProps) {
-  const { computing: label } = useMessages().transport
+  const { computing: label } = useOpeningMessages().transport
   const computing = usePlayer(run, (state) => state.computing)
   return computing ? <progress className="computing" aria-label={label} /> : null
 }
