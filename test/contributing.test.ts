@@ -1,15 +1,14 @@
 /** The protocol and fault examples in CONTRIBUTING.md run as written. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { root } from '../scripts/project.mjs'
 import { LIVE, STALE } from '../src/sim/core/belief.ts'
 import type { Fault } from '../src/sim/core/fault.ts'
 import type { Protocol } from '../src/sim/core/protocol.ts'
 import { readScenario } from '../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../src/sim/engine/traced/local-engine.ts'
-import { readDocument } from './tidy/documents.ts'
-import { root } from './tidy/source.ts'
 
 const IMPORTS = `
 import { LIVE, STALE } from '../../src/sim/core/belief.ts'
@@ -26,7 +25,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 /** Loads the example that declares a name. The document omits its imports. */
 async function load<Example>(name: string, wrap = (code: string) => code): Promise<Example> {
-  const examples = [...readDocument('CONTRIBUTING.md').matchAll(/```ts\n(.*?)```/gs)].map(
+  const examples = [...readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8').matchAll(/```ts\n(.*?)```/gs)].map(
     ([, code = '']) => code,
   )
   const path = join(folder, `${name}.ts`)

@@ -1,6 +1,8 @@
 /** A static file server for the built page. */
 import { once } from 'node:events'
+// biome-ignore lint/style/noRestrictedImports: `serve` listens for the browser.
 import { createServer, type Server } from 'node:http'
+// biome-ignore lint/style/noRestrictedImports: `serve` listens for the browser.
 import type { AddressInfo } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import compression from '@polka/compression'

@@ -19,6 +19,7 @@ export function createClock({ roundMs, ticksPerRound }: TimeBase): RealClock {
   const wakeAt = (tick: number, action: () => void): void => {
     clearTimeout(timer)
     const waitMs = Math.ceil((tick * roundMs) / ticksPerRound - ms())
+    // biome-ignore lint/style/noRestrictedGlobals: real members live in real time.
     timer = setTimeout(
       () => {
         if (tickAt(ms()) >= tick) action()
@@ -33,17 +34,21 @@ export function createClock({ roundMs, ticksPerRound }: TimeBase): RealClock {
 
 /** Returns a function that gives the milliseconds elapsed since this call. */
 export function createStopwatch(): () => number {
+  // biome-ignore lint/style/noRestrictedGlobals: real members live in real time.
   const startMs = performance.now()
+  // biome-ignore lint/style/noRestrictedGlobals: real members live in real time.
   return () => performance.now() - startMs
 }
 
 /** Calls `action` after `ms` milliseconds. Returns a function that cancels. */
 export function after(ms: number, action: () => void): () => void {
+  // biome-ignore lint/style/noRestrictedGlobals: real members live in real time.
   const timer = setTimeout(action, ms)
   return () => clearTimeout(timer)
 }
 
 /** Returns the Unix time in milliseconds, which differs between successive processes on one machine. */
 export function epochMs(): number {
+  // biome-ignore lint/style/noRestrictedGlobals: real members live in real time.
   return Date.now()
 }

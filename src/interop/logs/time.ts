@@ -75,6 +75,7 @@ function timeAt(
   const date = DATES.find((pattern) => pattern.test(before))?.exec(before)?.groups
   const { year = '2000', month: written = '1', day = '1' } = date ?? {}
   const month = MONTHS.indexOf(written) + 1 || Number(written)
+  // biome-ignore lint/style/noRestrictedGlobals: calendar arithmetic, not the current time.
   const midnight = new Date(Date.UTC(Number(year), month - 1, Number(day)))
   if (midnight.getUTCMonth() !== month - 1 || hour > 23) return null
   const zoneMinutes = zone === undefined ? undefined : minutesEast(zone)
@@ -118,13 +119,17 @@ export function completeTime({ ms, missing }: LogTime, nearbyMs: number, follows
   const backShare = follows ? 0.1 : 0.5
   if (missing & bitOf('date')) return ms + Math.ceil((nearbyMs - ms) / DAY_MS - backShare) * DAY_MS
   const earliestMs = nearbyMs - backShare * 365 * DAY_MS
+  // biome-ignore lint/style/noRestrictedGlobals: calendar arithmetic, not the current time.
   const year = new Date(earliestMs).getUTCFullYear()
+  // biome-ignore lint/style/noRestrictedGlobals: calendar arithmetic, not the current time.
   const moved = new Date(ms).setUTCFullYear(year)
+  // biome-ignore lint/style/noRestrictedGlobals: calendar arithmetic, not the current time.
   return moved >= earliestMs ? moved : new Date(ms).setUTCFullYear(year + 1)
 }
 
 /** Rewrites seconds, milliseconds, microseconds or nanoseconds since 1970 as ISO 8601. Other text is returned as it is. */
 export function spellEpoch(value: string): string {
   const [, seconds, rest = ''] = /^(\d{10})\.?(\d{0,9})$/.exec(value) ?? []
+  // biome-ignore lint/style/noRestrictedGlobals: calendar arithmetic, not the current time.
   return seconds ? new Date(Number(seconds + rest.slice(0, 3).padEnd(3, '0'))).toISOString() : value
 }

@@ -16,9 +16,11 @@ const GRACE_MS = 1000
  * Calls `onTimeout` if, after a `feed`, neither `feed` nor `stop` is called for one to two times `timeoutMs`.
  */
 export function createWatchdog(timeoutMs: number, onTimeout: () => void): Watchdog {
+  // biome-ignore lint/style/noRestrictedGlobals: only real time shows that a worker hangs.
   let timer: ReturnType<typeof setTimeout> | undefined
   let fed = false
   const checkAfter = (waitMs: number, warned: boolean): void => {
+    // biome-ignore lint/style/noRestrictedGlobals: only real time shows that a worker hangs.
     timer = setTimeout(() => check(warned), waitMs)
   }
   const check = (warned: boolean): void => {
@@ -47,5 +49,6 @@ const BEAT_MS = 5000
 /** Sends a heartbeat now and periodically, for a watchdog in another thread. */
 export function startHeartbeat(send: () => void): void {
   send()
+  // biome-ignore lint/style/noRestrictedGlobals: only real time shows that a worker hangs.
   setTimeout(() => startHeartbeat(send), BEAT_MS)
 }

@@ -1,0 +1,164 @@
+/**
+ * Which folder of src may import which. Biome checks cycles, but restricts imports only by their spelling, in which
+ * `../faults/` may be one of several folders.
+ */
+import { readdirSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+import { parseSync } from 'vite'
+import { expect, test } from 'vitest'
+import { inProject } from '../scripts/project.mjs'
+
+/** The simulator without its engine and its interpreter. */
+const MODEL = ['sim/core', 'sim/protocols', 'sim/faults', 'sim/trace']
+
+/** The folders, packages and package scopes that each folder may import, besides itself. */
+const ALLOWED: Readonly<Record<string, readonly string[]>> = {
+  'sim/core': [],
+  'sim/protocols': ['sim/core'],
+  'sim/faults': ['sim/core'],
+  'sim/trace': ['sim/core'],
+  // Data and predicates only: a lesson runs a scenario and reads its results from a trace.
+  lessons: ['sim/core', 'sim/trace'],
+  // Exercises are marked by the protocols' own functions.
+  'lessons/exercises': ['sim/core', 'sim/protocols', 'sim/trace', 'lessons', 'locales'],
+  'sim/invariants': [...MODEL, 'sim/engine', 'sim/script'],
+  'sim/engine': ['sim/core', 'sim/protocols', 'sim/faults', 'sim/script'],
+  session: [...MODEL, 'sim/engine', 'sim/script', 'gifenc', 'mediabunny'],
+  // A user's script can access only what is passed to it.
+  'sim/script': ['sim/core', 'acorn'],
+  experiments: ['sim/invariants', ...MODEL, 'sim/engine', 'sim/script'],
+  // The reader of files, which the page, the command and the library share.
+  formats: [...MODEL, 'session', 'experiments', 'locales', 'jsonc-parser'],
+  // Nodes that join real clusters also run in the terminal.
+  interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack'],
+  // The page reads configuration files too, so this part may not use Node.
+  'interop/config': ['sim/core', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
+  // And logs.
+  'interop/logs': ['sim/core', 'sim/trace', 'sim/engine', 'locales'],
+  cli: [
+    'sim/core',
+    'sim/protocols',
+    'sim/trace',
+    'sim/engine',
+    'sim/script',
+    'session',
+    'experiments',
+    'sim/invariants',
+    'formats',
+    'interop/config',
+    'interop/logs',
+    'interop',
+    'lessons',
+    'lessons/exercises',
+    'locales',
+    'node:',
+    'commander',
+    'tinypool',
+    'sirv',
+    '@polka',
+  ],
+  // It runs in Node and in browsers, so it imports neither Node's modules nor React.
+  library: ['sim/core', 'sim/trace', 'sim/engine', 'session', 'experiments', 'formats', 'sim/invariants'],
+  'index.ts': ['sim/core', 'experiments', 'sim/invariants', 'library'],
+  element: ['session', 'app'],
+  locales: ['sim/core'],
+  // The building blocks of pictures and of the UI, which do not depend on a run.
+  'ui/draw': ['locales', 'react'],
+  ui: ['locales', 'react'],
+  'ui/chart': ['ui/draw', 'ui', 'locales', 'react', 'd3'],
+  views: [
+    'sim/core',
+    'sim/trace',
+    'session',
+    'sim/script',
+    'ui/chart',
+    'ui/draw',
+    'ui',
+    'locales',
+    'react',
+    'd3',
+    '@codemirror',
+    '@lezer',
+  ],
+  // Everything but the engine: the shell never sees a thread.
+  app: [
+    ...MODEL,
+    'lessons',
+    'lessons/exercises',
+    'session',
+    'experiments',
+    'formats',
+    'interop/config',
+    'interop/logs',
+    'sim/invariants',
+    'ui/chart',
+    'ui/draw',
+    'ui',
+    'views',
+    'locales',
+    'sim/script',
+    'react',
+    'react-dom',
+    'lean-qr',
+  ],
+  // Only this connects the shell to the threads.
+  'main.tsx': ['app', 'sim/engine'],
+}
+
+/** Returns the row of the table that a path belongs to. A nested folder may have a row of its own. */
+function rowOf(path: string): string {
+  const [root, top = '', nested] = path.split('/')
+  if (root !== 'src') return path
+  return `${top}/${nested}` in ALLOWED ? `${top}/${nested}` : top
+}
+
+/** Returns the name that the table has for an imported file or package. */
+function nameOf(path: string, specifier: string): string {
+  if (specifier.startsWith('.')) return rowOf(posix.join(posix.dirname(path), specifier))
+  return specifier.startsWith('node:') ? 'node:' : specifier.replace(/\/.*/, '')
+}
+
+function readFile(path: string) {
+  const text = readFileSync(inProject(path), 'utf8')
+  const { staticImports, staticExports, dynamicImports } = parseSync(path, text).module
+  const requests = [...staticImports, ...staticExports.flatMap(({ entries }) => entries)]
+  const dynamic = dynamicImports.flatMap(
+    ({ start, end }) => /^import\(\s*'([^']+)',?\s*\)$/.exec(text.slice(start, end))?.[1] ?? [],
+  )
+  const specifiers = [...requests.flatMap(({ moduleRequest }) => moduleRequest?.value ?? []), ...dynamic]
+  return {
+    path,
+    row: rowOf(path),
+    imports: specifiers.map((specifier) => nameOf(path, specifier)),
+    hidesImports: [...text.matchAll(/\bimport(\(|\.meta\.glob\b)/g)].length > dynamic.length,
+  }
+}
+
+const files = readdirSync(inProject('src'), { recursive: true, encoding: 'utf8' })
+  .filter((name) => /\.(tsx?|mjs)$/.test(name))
+  .map((name) => readFile(`src/${name.replaceAll('\\', '/')}`))
+
+test('every folder imports only what the table allows', () => {
+  const forbidden = files.flatMap(({ path, row, imports }) =>
+    imports
+      .filter((name) => name !== row && !ALLOWED[row]?.includes(name))
+      .map((name) => `${path} imports ${name}`),
+  )
+  expect(forbidden).toEqual([])
+})
+
+test('the table has a row for every folder, and no other', () => {
+  expect(new Set(files.map(({ row }) => row))).toEqual(new Set(Object.keys(ALLOWED)))
+})
+
+test.each(Object.entries(ALLOWED))(
+  'the row of %s names only folders that exist and packages that it uses',
+  (row, allowed) => {
+    const used = files.filter((file) => file.row === row).flatMap(({ imports }) => imports)
+    expect(allowed.filter((name) => !(name in ALLOWED) && !used.includes(name))).toEqual([])
+  },
+)
+
+test('no import hides from these checks in a glob, a computed path or an import() type', () => {
+  expect(files.filter(({ hidesImports }) => hidesImports).map(({ path }) => path)).toEqual([])
+})
