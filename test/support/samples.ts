@@ -1,7 +1,7 @@
 import { enLazy } from '../../src/locales/en-lazy.ts'
-import type { RoundSample } from '../../src/session/samples/round-samples.ts'
 import { ABSENT, LIVE } from '../../src/sim/core/belief.ts'
 import { scenarioDeclaration } from '../../src/sim/core/custom-protocol.ts'
+import type { RoundSample } from '../../src/sim/core/round-sample.ts'
 import { scheduleOf } from '../../src/sim/core/schedule.ts'
 import { createLargeClusterEngine } from '../../src/sim/engine/fast/large-cluster.ts'
 import { readRoundSample } from '../../src/sim/engine/fast/round-sample.ts'

@@ -1,17 +1,7 @@
 /** What the views read of a large cluster: one sample per round, of all beliefs about the focus member. */
 import type { Result } from '../../sim/core/result.ts'
+import type { BlockPosition, RoundSample } from '../../sim/core/round-sample.ts'
 import type { GossipMode, SpreadTheory } from '../../sim/core/spread-theory.ts'
-import type { BlockPosition } from '../../sim/engine/fast/belief-blocks.ts'
-import type { RoundSample } from '../../sim/engine/fast/round-sample.ts'
-
-export {
-  type BeliefBlocks,
-  BLOCK_KINDS,
-  type BlockPosition,
-  blockSide,
-  OBSERVER_DOWN,
-} from '../../sim/engine/fast/belief-blocks.ts'
-export type { RoundSample } from '../../sim/engine/fast/round-sample.ts'
 
 /** Above this live fraction the nodes know each other, and the remaining suspicions hardly affect a spread. */
 export const CONVERGED_FRACTION = 0.99

@@ -1,5 +1,6 @@
 /** One copy of a large cluster in its workers. It has no checkpoints, so it can only run forward. */
 import type { InputError } from '../../sim/core/result.ts'
+import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { scheduleOf } from '../../sim/core/schedule.ts'
 import { shardName } from '../../sim/core/shards.ts'
@@ -8,7 +9,6 @@ import type { SampleRequest } from '../../sim/engine/workers/large-cluster/clust
 import type { ClusterWorkers } from '../../sim/engine/workers/large-cluster/cluster-workers.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
 import { recordKey } from '../equality.ts'
-import type { RoundSample } from './round-samples.ts'
 
 export type StartWorkers = (shards: number) => ClusterWorkers
 

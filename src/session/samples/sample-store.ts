@@ -1,7 +1,8 @@
 /** The stored samples of a large cluster, by round. */
+
+import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { sameScenario } from '../equality.ts'
-import type { RoundSample } from './round-samples.ts'
 
 export interface SampleStore {
   /** The last round that has been computed. Its sample may have been evicted. */

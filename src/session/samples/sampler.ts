@@ -4,6 +4,7 @@
  * node's list, comes from a second cluster that replays the scenario and is then discarded.
  */
 import { err, type InputError, ok, type Result } from '../../sim/core/result.ts'
+import type { BlockPosition, RoundSample } from '../../sim/core/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { scheduleOf } from '../../sim/core/schedule.ts'
 import type { GossipMode, SpreadTheory } from '../../sim/core/spread-theory.ts'
@@ -12,7 +13,7 @@ import { FAULTS } from '../../sim/faults/registry.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { processEventsOf, readNodeStates } from './process-events.ts'
-import type { BlockPosition, ReplayProgress, RoundSample, RoundSamples } from './round-samples.ts'
+import type { ReplayProgress, RoundSamples } from './round-samples.ts'
 import { type Runner, type StartWorkers, startRunner } from './runner.ts'
 import { createSampleStore, MAX_SAMPLES, type SampleStore } from './sample-store.ts'
 

@@ -2,6 +2,7 @@
  * Replays one hook call line by line. Nothing is recorded while the cluster runs: the caller supplies the
  * node's state before the call and its environment.
  */
+import type { CallId } from '../core/call-id.ts'
 import { type Diagnostic, unpackDiagnostic } from '../core/diagnostic.ts'
 import type { KeyWrite } from '../core/fault.ts'
 import type { Env, Message, Protocol } from '../core/protocol.ts'
@@ -26,6 +27,11 @@ export type Invocation =
 export interface ReplayedCall extends Recorded {
   /** The error that ended the program, if any. */
   readonly diagnostic: Diagnostic | null
+}
+
+/** A call and the lines that ran in it. */
+export interface FollowedCall extends ReplayedCall {
+  readonly call: CallId
 }
 
 /**

@@ -3,9 +3,9 @@
  * round samples and a real cluster's logs each have an adapter.
  */
 
-import type { BeliefBlocks, BlockPosition } from '../../session/samples/round-samples.ts'
 import type { Pair } from '../../session/view-state.ts'
 import { BELIEFS } from '../../sim/core/belief.ts'
+import type { BeliefBlocks, BlockPosition } from '../../sim/core/round-sample.ts'
 import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import type { RowChanges } from '../lists/changes.ts'
 import type { MemberLists, MessageRow } from '../lists/member-lists.ts'

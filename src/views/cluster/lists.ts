@@ -2,9 +2,9 @@
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import type { RoundSample } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import type { RoundSample } from '../../sim/core/round-sample.ts'
 import { beliefName } from '../beliefs.ts'
 import { type MemberLists, readMemberLists } from '../lists/rows.ts'
 import { presenterFor } from '../presenters/registry.ts'

@@ -2,8 +2,9 @@
  * Draws a large cluster's belief matrix, in which a cell stands for a block of pairs. Each belief gets a share
  * of the cell's pixels equal to its share of the pairs.
  */
-import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../session/samples/round-samples.ts'
+
 import { LIVE } from '../../sim/core/belief.ts'
+import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../sim/core/round-sample.ts'
 import type { Box } from '../../ui/draw/geometry.ts'
 import type { Palette } from '../../ui/draw/palette.ts'
 import { pixelsOf } from '../../ui/draw/pixels.ts'

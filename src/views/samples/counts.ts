@@ -1,6 +1,7 @@
 /** Counts the beliefs, stamps and messages in a large cluster's round sample. */
-import type { RoundSample } from '../../session/samples/round-samples.ts'
+
 import { ABSENT, BELIEFS } from '../../sim/core/belief.ts'
+import type { RoundSample } from '../../sim/core/round-sample.ts'
 import { type DetectionCounts, detectionFromCounts } from '../../sim/trace/queries/detection.ts'
 
 /** Charts count every sample on each redraw. */

@@ -2,11 +2,7 @@
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import {
-  CONVERGED_FRACTION,
-  type RoundSample,
-  type RoundSamples,
-} from '../../session/samples/round-samples.ts'
+import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/round-samples.ts'
 import { timeoutRoundsOf } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
@@ -14,6 +10,7 @@ import { isSuspectedOrFailed, SUSPECT } from '../../sim/core/belief.ts'
 import { LEFT } from '../../sim/core/event.ts'
 import { affectsTransport } from '../../sim/core/fault.ts'
 import { inMemberSet } from '../../sim/core/member-set.ts'
+import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { isTimestamp } from '../presenters/stamps.ts'

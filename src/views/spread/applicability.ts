@@ -3,12 +3,9 @@
  * send what they knew at the start of the round, and pick peers uniformly. Otherwise no band is drawn.
  */
 
-import {
-  CONVERGED_FRACTION,
-  type RoundSample,
-  type RoundSamples,
-} from '../../session/samples/round-samples.ts'
+import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/round-samples.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
+import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { EXCHANGES, type GossipMode, type SpreadTheory, spreadTheory } from '../../sim/core/spread-theory.ts'

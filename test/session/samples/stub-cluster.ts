@@ -1,6 +1,6 @@
 /** A session of eight nodes on round samples, whose workers enforce the request protocol and respond on demand. */
 import { expect, vi } from 'vitest'
-import type { RoundSample } from '../../../src/session/samples/round-samples.ts'
+import type { RoundSample } from '../../../src/sim/core/round-sample.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'

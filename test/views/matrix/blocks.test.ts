@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../src/session/samples/round-samples.ts'
 import { LIVE, STALE } from '../../../src/sim/core/belief.ts'
+import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../src/sim/core/round-sample.ts'
 import { cellsOfPairs, kindAt, liveShare } from '../../../src/views/matrix/blocks.ts'
 
 test("a block's pixels show each belief in proportion to its pairs", () => {

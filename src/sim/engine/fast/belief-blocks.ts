@@ -1,39 +1,17 @@
 /** Samples the belief matrix of a large cluster: counts per block of members, and one block in full. */
-import { BELIEFS } from '../../core/belief.ts'
+import {
+  type BeliefBlocks,
+  BLOCK_KINDS,
+  type BlockPosition,
+  blockSide,
+  OBSERVER_DOWN,
+} from '../../core/round-sample.ts'
 import type { FastEngine } from './fast-engine.ts'
-
-/** The value for an observer that is down; it follows the last belief. */
-export const OBSERVER_DOWN = BELIEFS.length
-export const BLOCK_KINDS = BELIEFS.length + 1
-
-/** A block's position in the matrix: observers in rows, members in columns. */
-export interface BlockPosition {
-  readonly row: number
-  readonly column: number
-}
-
-export interface BeliefBlocks {
-  /** Members per block, and blocks per row. */
-  readonly side: number
-  readonly across: number
-  /** Pairs sampled per block. */
-  readonly asked: number
-  /** The number of sampled pairs, by block (row-major) and then by belief. */
-  readonly counts: Uint8Array<ArrayBuffer>
-  /** The selected block, and the belief of each of its pairs (row-major). */
-  readonly place: BlockPosition
-  readonly pairs: Uint8Array<ArrayBuffer>
-}
 
 /** Reading all pairs of 10,000 nodes would take seconds. */
 const MAX_SAMPLED_PAIRS = 250_000
 /** Its square must fit in a byte. */
 const MAX_SAMPLES_PER_SIDE = 15
-
-/** Returns the members per block, chosen so that there are as many blocks per row as members per block. */
-export function blockSide(nodes: number): number {
-  return Math.ceil(Math.sqrt(nodes))
-}
 
 /** Samples evenly spaced pairs from every block, and reads the selected block in full. */
 export function sampleBeliefBlocks({ hosts }: Pick<FastEngine, 'hosts'>, place: BlockPosition): BeliefBlocks {

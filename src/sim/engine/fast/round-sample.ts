@@ -1,43 +1,9 @@
 /** Round samples: what every node of a large cluster believes about one member at the end of a round. */
 import { ABSENT, UNKNOWN } from '../../core/belief.ts'
+import type { RoundSample } from '../../core/round-sample.ts'
+import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../core/round-sample.ts'
 import { shardRange } from '../../core/shards.ts'
-import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from './belief-blocks.ts'
 import type { FastEngine } from './fast-engine.ts'
-
-/**
- * All beliefs about one member at the end of a round. Recording every pair would take megabytes per round.
- */
-export interface RoundSample {
-  readonly round: number
-  readonly member: number
-  /** By node: 1 if it is up. */
-  readonly up: Uint8Array<ArrayBuffer>
-  /** By observer: an index into BELIEFS. */
-  readonly beliefs: Uint8Array<ArrayBuffer>
-  /** By observer: an index into `stamps`. */
-  readonly has: Uint16Array<ArrayBuffer>
-  /** The distinct timestamps held for the member, ascending. The first is ABSENT. */
-  readonly stamps: readonly number[]
-  /** The round's messages as (sender, receiver) pairs, sorted by sender. */
-  readonly calls: Uint16Array<ArrayBuffer>
-  /** By message: 1 if it was dropped. */
-  readonly lost: Uint8Array<ArrayBuffer>
-  /** The node that was selected when the sample was taken, or null. */
-  readonly close: number | null
-  /** The selected node's belief about each member; null if none is selected or it is down. */
-  readonly list: Uint8Array<ArrayBuffer> | null
-  /** The timestamps in that list, by member; ABSENT where it has none. */
-  readonly listStamps?: Float64Array<ArrayBuffer>
-  /** The sampled belief matrix. It is slow to read, so it is present only on request. */
-  readonly blocks?: BeliefBlocks
-  /**
-   * The fraction of all beliefs that are live: 1 in a converged cluster without suspicions. With timestamps it
-   * is up to a round old, because a node counts only when it sends.
-   */
-  readonly live: number
-  /** How many nodes are spreading a rumour. Absent in other protocols. */
-  readonly spreaders?: number
-}
 
 /** The messages sent in a round: (sender, receiver) pairs, and whether each was dropped. */
 export interface RoundSends {

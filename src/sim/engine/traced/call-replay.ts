@@ -3,6 +3,7 @@
  * by line. Nothing is recorded in advance: the node's state is read just before the call.
  */
 
+import type { CallId } from '../../core/call-id.ts'
 import { scenarioDeclaration } from '../../core/custom-protocol.ts'
 import type { Env } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -17,19 +18,6 @@ import {
 import type { EngineRegistry } from '../registry.ts'
 import { type Checkpoint, createCheckpoints } from './checkpoint.ts'
 import { createLocalEngine, type LocalEngine } from './local-engine.ts'
-
-/**
- * Identifies a handler call by its trace event. `down` is the call that crashed the node, with the tick of
- * the down event.
- */
-export interface CallId {
-  readonly kind: 'up' | 'wake' | 'deliver' | 'down'
-  readonly node: number
-  readonly tick: number
-  /** The message being read, or −1. */
-  readonly from: number
-  readonly seq: number
-}
 
 export interface CallReplay {
   /**

@@ -1,18 +1,12 @@
 /** Lists the calls of the protocol's handlers: a node starts, wakes, reads a message or crashes. */
+import type { CallId } from '../../core/call-id.ts'
 import { CRASHED } from '../../core/event.ts'
 import { createRoundIndex, perTrace } from '../derived.ts'
 import { stepListener } from '../position.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
 
-export interface Call {
-  /** `down` stands for whichever call crashed the node. */
-  readonly kind: 'up' | 'wake' | 'deliver' | 'down'
-  readonly node: number
-  readonly tick: number
-  /** The message that was read, or −1. */
-  readonly from: number
-  readonly seq: number
+export interface Call extends CallId {
   /** The position right after it. */
   readonly position: number
 }

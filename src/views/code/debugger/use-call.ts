@@ -2,14 +2,10 @@
  * Hooks that find the handler call at the cursor, move between calls, and replay a call to record its steps.
  */
 import { useEffect, useRef, useState } from 'react'
-import {
-  type FollowedCall,
-  type Follower,
-  type ReplayedCall,
-  startFollower,
-} from '../../../session/follower.ts'
+import { type Follower, startFollower } from '../../../session/call-stepper.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
+import type { FollowedCall, ReplayedCall } from '../../../sim/script/replay-call.ts'
 import {
   type Call,
   callBefore,

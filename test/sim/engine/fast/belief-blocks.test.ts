@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest'
 import { BELIEFS, LIVE, STALE } from '../../../../src/sim/core/belief.ts'
-import {
-  BLOCK_KINDS,
-  OBSERVER_DOWN,
-  sampleBeliefBlocks,
-} from '../../../../src/sim/engine/fast/belief-blocks.ts'
+import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../../src/sim/core/round-sample.ts'
+import { sampleBeliefBlocks } from '../../../../src/sim/engine/fast/belief-blocks.ts'
 import { createLargeClusterEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { scenarioOf } from '../../../support/play.ts'

@@ -1,8 +1,9 @@
 import { describe, expect, test, vi } from 'vitest'
+import type { CallId } from '../../../../src/sim/core/call-id.ts'
 import { findProtocol } from '../../../../src/sim/core/protocol.ts'
 import { createRng, pickSome } from '../../../../src/sim/core/rng.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
-import { type CallId, createCallReplay, followRun } from '../../../../src/sim/engine/traced/call-replay.ts'
+import { createCallReplay, followRun } from '../../../../src/sim/engine/traced/call-replay.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
 import {
   createFollowerCalls,

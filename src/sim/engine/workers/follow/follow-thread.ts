@@ -3,11 +3,12 @@
  * cluster.
  */
 
+import type { CallId } from '../../../core/call-id.ts'
 import type { Scenario } from '../../../core/scenario.ts'
 import { compileProtocol } from '../../../script/compile-protocol.ts'
-import type { ReplayedCall } from '../../../script/replay-call.ts'
+import type { FollowedCall } from '../../../script/replay-call.ts'
 import { WORKER_REGISTRY } from '../../browser-registry.ts'
-import { type CallId, type FollowedRun, followRun } from '../../traced/call-replay.ts'
+import { type FollowedRun, followRun } from '../../traced/call-replay.ts'
 
 /** A request to step through one call of a script, which the scenario need not carry. */
 export interface FollowRequest {
@@ -16,11 +17,6 @@ export interface FollowRequest {
   readonly call: CallId
   /** If set, the target is the next call after `call` in which this line runs. */
   readonly line?: number
-}
-
-/** A call and the lines that ran in it. */
-export interface FollowedCall extends ReplayedCall {
-  readonly call: CallId
 }
 
 export type FollowerCalls = {

@@ -4,11 +4,12 @@
  */
 
 import type { Message } from '../../../core/protocol.ts'
+import type { BlockPosition, RoundSample } from '../../../core/round-sample.ts'
 import { isRecord, type Scenario } from '../../../core/scenario.ts'
 import { type GossipMode, type SpreadTheory, spreadTheory } from '../../../core/spread-theory.ts'
 import { PUSH_PULL, PUSH_PULL_REPLY } from '../../../protocols/swim/messages.ts'
 import { WORKER_REGISTRY } from '../../browser-registry.ts'
-import { type BlockPosition, sampleBeliefBlocks } from '../../fast/belief-blocks.ts'
+import { sampleBeliefBlocks } from '../../fast/belief-blocks.ts'
 import type { FastEngine, FastEngineOptions } from '../../fast/fast-engine.ts'
 import { createLargeClusterEngine, maxNodesThatFit } from '../../fast/large-cluster.ts'
 import {
@@ -16,7 +17,7 @@ import {
   type LargeClusterShard,
   type Neighbours,
 } from '../../fast/large-cluster-shard.ts'
-import { type RoundSample, type RoundSends, readRoundSample } from '../../fast/round-sample.ts'
+import { type RoundSends, readRoundSample } from '../../fast/round-sample.ts'
 import type { Thread } from '../thread-messages.ts'
 import { neighboursFromPorts, type ShardPorts } from './channels.ts'
 

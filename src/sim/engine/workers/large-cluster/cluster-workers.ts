@@ -2,8 +2,10 @@
  * The page's client for the workers of a large cluster: sends each request to every shard and joins the
  * responses.
  */
+
+import type { RoundSample } from '../../../core/round-sample.ts'
 import type { GossipMode, SpreadTheory } from '../../../core/spread-theory.ts'
-import { joinRoundSamples, type RoundSample } from '../../fast/round-sample.ts'
+import { joinRoundSamples } from '../../fast/round-sample.ts'
 import type { Thread } from '../thread-messages.ts'
 import { connectShards } from './channels.ts'
 import type {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { FollowRequest } from '../../../../../src/sim/engine/workers/follow/follow-thread.ts'
-import { startFollower } from '../../../../../src/sim/engine/workers/follow/follower.ts'
-import { turn, withDummyWorkers } from '../../../../support/dummy-worker.ts'
+import { startFollower } from '../../src/session/call-stepper.ts'
+import type { FollowRequest } from '../../src/sim/engine/workers/follow/follow-thread.ts'
+import { turn, withDummyWorkers } from '../support/dummy-worker.ts'
 
 const worker = withDummyWorkers()
 

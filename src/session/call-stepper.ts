@@ -1,8 +1,10 @@
 /** The page's client for the worker that steps through scripts. */
-import { connectWorker, type WorkerClient } from '../rpc.ts'
-import { startWorker } from '../start-worker.ts'
-import followScript from './follow.worker.ts?worker&url'
-import type { FollowedCall, FollowerCalls, FollowRequest } from './follow-thread.ts'
+
+import followScript from '../sim/engine/workers/follow/follow.worker.ts?worker&url'
+import type { FollowerCalls, FollowRequest } from '../sim/engine/workers/follow/follow-thread.ts'
+import { connectWorker, type WorkerClient } from '../sim/engine/workers/rpc.ts'
+import { startWorker } from '../sim/engine/workers/start-worker.ts'
+import type { FollowedCall } from '../sim/script/replay-call.ts'
 
 export interface Follower {
   /**
