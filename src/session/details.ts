@@ -47,6 +47,7 @@ const MAX_ROUNDS = 300
 export function createDetails(
   { nodes, ticksPerRound }: Trace,
   inspect: (round: number) => Promise<RoundDetails>,
+  onFetched: () => void,
 ): Details {
   const rounds = new Map<number, IndexedRound>()
   const unpacked = new WeakMap<MessageVersion, readonly MessageEntry[]>()
@@ -62,13 +63,15 @@ export function createDetails(
     const cutsBefore = cuts
     fetching = inspect(round).then(({ messages, timers }) => {
       fetching = null
+      if (cuts === cutsBefore) {
+        rounds.set(round, {
+          messages: groupBy(messages, ({ from, seq }) => messageKey(nodes, from, seq)),
+          timers: groupBy(timers, ({ observer, member }) => observer * nodes + member),
+        })
+        evictOldest(rounds, capacity)
+      }
       version++
-      if (cuts !== cutsBefore) return
-      rounds.set(round, {
-        messages: groupBy(messages, ({ from, seq }) => messageKey(nodes, from, seq)),
-        timers: groupBy(timers, ({ observer, member }) => observer * nodes + member),
-      })
-      evictOldest(rounds, capacity)
+      onFetched()
     })
     return null
   }

@@ -22,6 +22,8 @@ export interface RecorderOptions {
   readonly device: Device
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes: number | undefined
+  /** Called when the frame or the recording has changed. Both are mutated in place, so no store says so. */
+  announce(): void
 }
 
 export interface Recorder {
@@ -38,6 +40,7 @@ export function createRecorder({
   viewState,
   device,
   startWorkers,
+  announce,
   ...options
 }: RecorderOptions): Recorder {
   const onError = (error: InputError): void => store.set({ error })
@@ -59,6 +62,7 @@ export function createRecorder({
       if (!isShown()) return
       cursor.store.set({ settledRounds: recording.trace.rounds })
       store.set({ status: 'ready', failure: null })
+      announce()
     }
     const recording: Recording =
       recordingKindOf(scenario, options.registry) === 'samples'
@@ -68,6 +72,7 @@ export function createRecorder({
             startWorkers,
             view: () => sampleViewOf(scenario, cursor.store.get(), viewState.get()),
             onChange,
+            onDetails: announce,
             onFailure,
             onError,
             onLoadError: () => onFailure(null),
@@ -80,10 +85,11 @@ export function createRecorder({
               failed: () => onFailure(null),
             },
             onChange,
+            onDetails: announce,
           })
     return recording
   }
-  const cursor = createCursor(start(store.get().scenario), onError)
+  const cursor = createCursor(start(store.get().scenario), onError, announce)
   store.set({ kind: cursor.recording.kind })
   cursor.store.watch(() => cursor.recording.refresh())
   viewState.watch(() => {

@@ -77,6 +77,8 @@ export interface RecordingOptions {
   readonly listener: EngineListener
   /** Called whenever the trace has changed. */
   onChange(): void
+  /** Called when message contents and timers have arrived. */
+  onDetails(): void
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes: number | undefined
 }
@@ -137,7 +139,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
     return same
   }
 
-  const details = createDetails(trace, (round) => engine.inspect(round))
+  const details = createDetails(trace, (round) => engine.inspect(round), options.onDetails)
 
   return {
     kind: 'trace',

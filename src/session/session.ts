@@ -29,7 +29,7 @@ import { createScheduleCommands, type ScheduleCommands } from './schedule-comman
 import { isRunFragment, readFragment, type SharedRun } from './share/link.ts'
 import { createShareCommands, type ShareCommands } from './share/share-commands.ts'
 import { initialRunState, type RunState } from './state.ts'
-import { createStore, type Watched } from './store.ts'
+import { createCounter, createStore, type Watched } from './store.ts'
 import { createViewState, type ViewState, type ViewStateStore } from './view-state.ts'
 
 export interface Run extends BranchCommands, IncidentCommands, ScheduleCommands, ShareCommands {
@@ -39,6 +39,8 @@ export interface Run extends BranchCommands, IncidentCommands, ScheduleCommands,
   readonly loadRegistry: Registry
   readonly device: Device
   readonly store: Watched<RunState>
+  /** Counts every change of what the run shows: its stores, the frame, the recording and an incident's replay. */
+  readonly changes: Watched<number>
   /** Resolves when the cursor has reached the position in the link. */
   readonly opened: Promise<unknown>
   /** Moves the cursor of the recording that is shown: the open incident's replay, or else the player. */
@@ -112,6 +114,8 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const loadRegistry = withLargeClusters(registry, device)
   const store = createStore<RunState>({ ...initialRunState(scenario), error })
   const viewState = createViewState(options.viewState)
+  const changes = createCounter()
+  const announce = changes.increment
   const enqueue = createCommandQueue()
   const showError = (error: InputError): void => store.set({ error })
   const reportError = <T>(result: Result<T>): Result<T> => {
@@ -126,8 +130,10 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     startWorkers,
     device,
     budgetBytes,
+    announce,
   })
   const { cursor } = recorder
+  for (const each of [store, viewState, cursor.store]) each.watch(announce)
   const switcher = createBranchSwitcher({ store, viewState, recorder, registry })
   const parts = { registry, loadRegistry, store, viewState, recorder, switcher, enqueue, reportError }
   const { openShared, ...sharing } = createShareCommands(parts, device)
@@ -143,13 +149,14 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
 
   return {
     ...createBranchCommands(parts),
-    ...createIncidentCommands(parts),
+    ...createIncidentCommands(parts, announce),
     ...createScheduleCommands(parts),
     ...sharing,
     registry,
     loadRegistry,
     device,
     store,
+    changes,
     viewState,
     opened,
     player,

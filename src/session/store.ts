@@ -31,3 +31,9 @@ export function createStore<T extends object>(initial: T): Store<T> {
     },
   }
 }
+
+/** Counts the changes of something that is mutated in place, so that it can be watched. */
+export function createCounter(): Watched<number> & { increment(): void } {
+  const { get, set, watch } = createStore({ count: 0 })
+  return { get: () => get().count, watch, increment: () => set({ count: get().count + 1 }) }
+}

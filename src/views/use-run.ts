@@ -1,15 +1,26 @@
-/** Hooks that subscribe to a slice of a run's stores. A component re-renders only when its slice changes. */
+/** Hooks that subscribe to a run: to a slice of one of its stores, or to everything that it shows. */
 
 import type { PlayerState } from '../session/player/player-state.ts'
 import type { Run } from '../session/session.ts'
 import type { RunState } from '../session/state.ts'
 import type { ViewState } from '../session/view-state.ts'
 import type { FaultSchedule } from '../sim/core/schedule.ts'
+import { useVisible } from '../ui/painters.ts'
 import { useStore } from '../ui/use-store.ts'
+import { throttledChanges } from './throttle.ts'
 
 export interface NodeProps {
   readonly run: Run
   readonly node: number
+}
+
+/**
+ * Re-renders a visible component that reads the frame or the recording: a few times a second while the run
+ * moves, and as soon as it rests. Its children need not subscribe again.
+ */
+export function useChanges(run: Run): number {
+  const isVisible = useVisible()
+  return useStore(throttledChanges(run), (count) => (isVisible ? count : -1))
 }
 
 /** Selects from the run's state. */

@@ -4,7 +4,7 @@ import type { Run, RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useRun, useViewState } from '../../views/use-run.ts'
+import { useChanges, useRun, useViewState } from '../../views/use-run.ts'
 import { NodeList, NodePanel } from '../playground/node/node-panel.tsx'
 
 export interface LessonPanelProps {
@@ -40,6 +40,7 @@ export function SelectedNodePanel({ run }: RunProps) {
 
 /** The texts speak of tables, for which the graph may have no room. This shows the selected node's, or says how. */
 export function SelectedList({ run }: RunProps) {
+  useChanges(run)
   const { lessons } = useMessages()
   const selected = useViewState(run, (viewState) => viewState.selected)
   const hasLists = useRun(run, ({ replay }) => replay === null && detectsFailures(run.protocol))

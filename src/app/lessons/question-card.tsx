@@ -7,7 +7,7 @@ import { runOthers, withOtherSeeds } from '../../session/other-runs.ts'
 import type { Run } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useRefresh } from '../../views/use-refresh.ts'
+import { useChanges } from '../../views/use-run.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
 import { CurveGuess } from './guess/curve-guess.tsx'
 import { type GuessProps, LiveCount } from './guess/guess-parts.tsx'
@@ -28,7 +28,7 @@ interface Props {
 
 /** The question stays in place while the content below it changes with the phase. */
 export function QuestionCard({ run, question, texts, session, state }: Props) {
-  useRefresh(run)
+  useChanges(run)
   const messages = useMessages()
   const { lessons } = messages
   const { phase, inClass, isAway } = state

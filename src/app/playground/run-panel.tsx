@@ -10,8 +10,7 @@ import { Legend } from '../../views/legend/legend.tsx'
 import { ClusterSummary } from '../../views/panel/cluster-summary.tsx'
 import { MemberEntries } from '../../views/panel/member-entries.tsx'
 import { SampleStatus } from '../../views/panel/sample-summary.tsx'
-import { useRefresh } from '../../views/use-refresh.ts'
-import { useRun, useViewState } from '../../views/use-run.ts'
+import { useChanges, useRun, useViewState } from '../../views/use-run.ts'
 import { PLAYLIST, route } from '../route.ts'
 import { Guide } from './guide/guide.tsx'
 import { Intro, LessonOffer } from './guide/intro.tsx'
@@ -69,7 +68,7 @@ export function RunPanel({ run, guided, endGuide }: Props) {
  * own entry would say nothing. A large cluster records a whole list only for the selected node.
  */
 function DefaultList({ run }: RunProps) {
-  useRefresh(run)
+  useChanges(run)
   const selected = useViewState(run, (viewState) => viewState.selected)
   const { up } = run.frame
   if (run.samples || (selected !== null && up[selected] === 1)) return null
@@ -84,7 +83,7 @@ function DefaultList({ run }: RunProps) {
 
 /** What the survivors hold for a focus member that has failed. A selected node's own panel says that itself. */
 function FailedFocus({ run }: RunProps) {
-  useRefresh(run)
+  useChanges(run)
   const focus = focusMember(run)
   const isShown = !isRunning(run.frame, focus) && focus !== run.viewState.get().selected
   return isShown ? <MemberEntries run={run} member={focus} level={2} /> : null

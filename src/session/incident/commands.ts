@@ -17,7 +17,10 @@ export interface IncidentCommands {
 
 const MANY_EVENTS = 4000
 
-export function createIncidentCommands({ store, recorder, enqueue }: CommandContext): IncidentCommands {
+export function createIncidentCommands(
+  { store, recorder, enqueue }: CommandContext,
+  announce: () => void,
+): IncidentCommands {
   const show = (change: Partial<RunState>): void => {
     recorder.cursor.store.set({ playing: false })
     store.set({ ...change, error: null })
@@ -27,6 +30,7 @@ export function createIncidentCommands({ store, recorder, enqueue }: CommandCont
       enqueue(async () => {
         const { createReplay } = await import('./replay.ts')
         const replay = createReplay(incident, isCorrection ? store.get().replay : null)
+        replay.store.watch(announce)
         // Indexing many events and drawing them are two tasks, so that the page can respond in between.
         if (incident.events.length > MANY_EVENTS) await new Promise((resolve) => setTimeout(resolve))
         show({ ...(!isCorrection && closingIncident(store.get())), replay })

@@ -51,8 +51,12 @@ export interface Cursor {
   rewind(tick: number, seenTick: number): void
 }
 
-/** Creates a cursor at the start of a recording. */
-export function createCursor(first: Recording, onError: (error: InputError) => void): Cursor {
+/** Creates a cursor at the start of a recording. `onMove` is called when the drawn frame has moved. */
+export function createCursor(
+  first: Recording,
+  onError: (error: InputError) => void,
+  onMove: () => void,
+): Cursor {
   const store = createStore(INITIAL_PLAYER_STATE)
   const busy = createBusyTracker(() => store.set({ computing: false }))
   let recording = first
@@ -81,6 +85,7 @@ export function createCursor(first: Recording, onError: (error: InputError) => v
   }
 
   const put = ({ cursorTick, shownTick, playing, backward }: Playback): void => {
+    const drawnTick = frame.tick
     shown = isInMemory(shownTick) ? shownTick : cursorTick
     see(cursorTick)
     recording.trace.seek(frame, shown)
@@ -88,6 +93,7 @@ export function createCursor(first: Recording, onError: (error: InputError) => v
     // paused.
     const isHeld = !backward && cursorTick >= store.get().lastTick
     store.set({ cursorTick, shownTick: Math.floor(shown), playing: playing && !isHeld, backward })
+    if (frame.tick !== drawnTick) onMove()
   }
   const moveTo = async (
     tick: number,

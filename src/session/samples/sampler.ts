@@ -38,6 +38,8 @@ export interface SamplerOptions {
   block(): BlockPosition | null
   /** Called when a sample has been stored. */
   onChange(): void
+  /** Called when the theory has arrived, or a replay's progress has ended. */
+  onDetails(): void
   /** The main cluster has stopped. The stored samples remain, and the next new round starts it again. */
   onFailure(error: InputError): void
   /** A replay has failed. The main cluster goes on. */
@@ -91,12 +93,16 @@ export function createSampler(options: SamplerOptions): Sampler {
   let reading = 0
   let timer: { readonly id: ReturnType<typeof setTimeout>; readonly starts: boolean } | null = null
   let isDisposed = false
-  const theories = createTheories(nodes, startWorkers, () => version++)
+  const detailsChanged = (): void => {
+    version++
+    options.onDetails()
+  }
+  const theories = createTheories(nodes, startWorkers, detailsChanged)
 
   const stop = (role: Role): void => {
     runners[role]?.dispose()
     runners[role] = null
-    version++
+    detailsChanged()
   }
   const fail = (role: Role, error: InputError): void => {
     failedFor[role] = view().member

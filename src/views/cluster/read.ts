@@ -2,8 +2,7 @@
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
-import { useRefresh } from '../use-refresh.ts'
-import { useRun, useViewState } from '../use-run.ts'
+import { useChanges, useRun, useViewState } from '../use-run.ts'
 import type { Cluster } from './cluster.ts'
 import { readLoggedCluster } from './logged.ts'
 import { readSampledCluster } from './sampled.ts'
@@ -22,24 +21,13 @@ export function readCluster(run: Run, t: OpeningMessages): Cluster | null {
 
 /** Reads the cluster again a few times a second while it changes, and at once when the run's or the view state does. */
 export function useCluster(run: Run): Cluster | null {
-  useRefresh(run)
+  useChanges(run)
   useRun(run, (state) => state)
   useViewState(run, (viewState) => viewState)
   return readCluster(run, useOpeningMessages())
 }
 
-/** Everything that a cluster is read from. An action in the past rewrites a round's words. */
+/** Changes whenever anything does that a cluster is read from. */
 export function clusterSources(run: Run): readonly unknown[] {
-  const { trace, shownTick, details, samples, replay } = run
-  const words = trace.wordsOf(Math.floor(shownTick / trace.ticksPerRound))
-  const stores = [run.store, run.player.store].map((store) => store.get())
-  return [
-    ...stores,
-    shownTick,
-    words,
-    details.version,
-    samples?.version,
-    samples?.current,
-    replay?.store.get(),
-  ]
+  return [run, run.changes.get()]
 }

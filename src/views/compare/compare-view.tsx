@@ -6,8 +6,7 @@ import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { shownView } from '../registry.ts'
 import { extraMarks } from '../timeline/marks.ts'
-import { useRefresh } from '../use-refresh.ts'
-import { useRun, useViewState } from '../use-run.ts'
+import { useChanges, useRun, useViewState } from '../use-run.ts'
 import { ChangePicker } from './change-picker.tsx'
 import { stopComparing } from './compare-button.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
@@ -97,8 +96,8 @@ export function CompareView({ run }: RunProps) {
 
 /** Says when and how the runs diverge, and marks that point on the timeline. */
 function DivergenceSummary({ run, otherRun }: RunProps & { readonly otherRun: Run }) {
-  useRefresh(run)
-  useRefresh(otherRun)
+  useChanges(run)
+  useChanges(otherRun)
   const messages = useMessages()
   const { compare, transport, news } = messages
   const failed = useRun(otherRun, (state) => state.status === 'failed')

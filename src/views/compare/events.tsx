@@ -8,11 +8,11 @@ import { useSharedRounds } from '../linked-views.ts'
 import { timelineSpan } from '../timeline/time-scale.ts'
 import { TimelineAxis } from '../timeline/timeline-axis.tsx'
 import { TimelineMarks } from '../timeline/timeline-marks.tsx'
-import { useRefresh } from '../use-refresh.ts'
+import { useChanges } from '../use-run.ts'
 
 /** Shows one side's events, on a timeline and as a list. */
 export function ComparedEvents({ run }: RunProps) {
-  useRefresh(run)
+  useChanges(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { roundMs } = runTimeBase(run)
   const needed = timelineSpan(Math.ceil(furthestTickShown(run) / run.trace.ticksPerRound))

@@ -9,7 +9,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { experimentRequest } from '../experiment-request.ts'
 import { roundsToReach, spreadCurve } from '../spread/curve.ts'
-import { useRefresh } from '../use-refresh.ts'
+import { useChanges } from '../use-run.ts'
 import { areInSync } from './divergence.ts'
 
 interface Props {
@@ -27,8 +27,8 @@ const TIMES: readonly RunMetric[] = ['noticingFirst', 'noticing', 'declaring']
  * seeds.
  */
 export function MetricsTable({ run, otherRun, comparison }: Props) {
-  useRefresh(run)
-  useRefresh(otherRun)
+  useChanges(run)
+  useChanges(otherRun)
   const { compare, format, time } = useMessages()
   const { roundMs } = runTimeBase(run)
   // Figures per round mislead when the rounds differ in length.

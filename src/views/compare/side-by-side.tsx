@@ -11,7 +11,7 @@ import { type ComparedRun, ComparedRunContext } from '../compared-run.ts'
 import { OpenMenuContext, useOpenMenu } from '../context-menu.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from '../linked-views.ts'
 import { type View, whyUnsupported } from '../registry.ts'
-import { useRefresh } from '../use-refresh.ts'
+import { useChanges } from '../use-run.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
 
 interface Props {
@@ -65,7 +65,7 @@ interface SideProps extends Omit<Props, 'otherRun'> {
 /** One half of the comparison, with badges where the other run differs. */
 export function Side({ heading, view, run, other, linked, style }: SideProps) {
   // The other run may reach the cursor later.
-  useRefresh(other ?? run)
+  useChanges(other ?? run)
   const { compare, views } = useMessages()
   const { sign } = compare
   const reason = whyUnsupported(view.name, useCapabilities(run), views)

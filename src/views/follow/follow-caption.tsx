@@ -5,12 +5,11 @@ import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useCapabilities } from '../cluster/capabilities.ts'
 import { readFollowedUpdate } from '../cluster/followed-update.ts'
-import { useRefresh } from '../use-refresh.ts'
-import { useViewState } from '../use-run.ts'
+import { useChanges, useViewState } from '../use-run.ts'
 
 /** The banner that names the followed update and says how far it has spread. */
 export function FollowCaption({ run }: RunProps) {
-  useRefresh(run)
+  useChanges(run)
   const t = useMessages()
   const { hasMemberLists } = useCapabilities(run)
   const { selected } = useViewState(run, (viewState) => viewState)

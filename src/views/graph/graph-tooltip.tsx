@@ -1,15 +1,12 @@
 /** The graph's tooltip, which describes the node under the pointer or with the keyboard's focus. */
 import { type RefObject, useEffect, useState } from 'react'
-import type { Run } from '../../session/session.ts'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
 import { ViewTooltip } from '../tooltip.tsx'
-import { useRefresh } from '../use-refresh.ts'
 import { OUTLINE_REACH } from './layout/list-placement.ts'
 import type { GraphRenderer } from './renderer.ts'
 import { radiusOf } from './scene-input.ts'
 
 interface Props {
-  readonly run: Run
   readonly stage: RefObject<HTMLElement | null>
   readonly renderer: RefObject<GraphRenderer | null>
 }
@@ -20,8 +17,7 @@ type Spot = Point | HTMLElement
 /** A dot is described from this far away, in pixels. */
 const MIN_REACH = 7
 
-export function GraphTooltip({ run, stage, renderer }: Props) {
-  useRefresh(run)
+export function GraphTooltip({ stage, renderer }: Props) {
   const [spot, setSpot] = useState<Spot | null>(null)
   useEffect(() => {
     const over = new AbortController()

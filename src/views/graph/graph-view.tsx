@@ -115,7 +115,7 @@ export function GraphView({ run }: RunProps) {
               renderer={renderer}
             />
           ))}
-        <GraphTooltip run={run} stage={stage} renderer={renderer} />
+        <GraphTooltip stage={stage} renderer={renderer} />
         {cutting && <PartitionLayer cutting={cutting} renderer={renderer} />}
       </div>
       {useVisible() && <div className="graph-slot" ref={offerSlot} />}

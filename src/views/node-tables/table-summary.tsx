@@ -2,11 +2,9 @@
 import type { RunProps } from '../../session/session.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useRefresh } from '../use-refresh.ts'
 import { presenterOf } from './registry.ts'
 
 export function TableSummary({ run }: RunProps) {
-  useRefresh(run)
   const t = useMessages()
   const { truth } = t.views
   const { frame } = run

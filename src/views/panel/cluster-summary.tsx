@@ -24,7 +24,7 @@ import { useCapabilities } from '../cluster/capabilities.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { hasMeaningfulAge, isTimestamp, stampAges } from '../presenters/stamps.ts'
 import { actualSides } from '../sides.ts'
-import { useRefresh } from '../use-refresh.ts'
+import { useChanges } from '../use-run.ts'
 import { SampleSummary } from './sample-summary.tsx'
 import './cluster-summary.css'
 
@@ -42,6 +42,7 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
 }
 
 export function ClusterSummary({ run }: RunProps) {
+  useChanges(run)
   const { hasMemberLists, hasAllPairs } = useCapabilities(run)
   if (!hasMemberLists) return <TableSummary run={run} />
   return hasAllPairs ? <TraceSummary run={run} /> : <SampleSummary run={run} />
@@ -49,7 +50,6 @@ export function ClusterSummary({ run }: RunProps) {
 
 /** Shows convergence, undetected failures and false positives for the whole cluster. */
 function TraceSummary({ run }: RunProps) {
-  useRefresh(run)
   const { format, views } = useMessages()
   const { truth } = views
   const { frame, protocol } = run

@@ -7,10 +7,10 @@ import { detectorPropertiesOf } from '../../sim/trace/queries/detector-propertie
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
-import { useRefresh } from '../use-refresh.ts'
+import { useChanges } from '../use-run.ts'
 
 export function DetectorProperties({ run }: RunProps) {
-  useRefresh(run)
+  useChanges(run)
   const { properties: t, format } = useMessages()
   const { hasCrashes, undetected, firstMistake } = detectorPropertiesOf(run.events, run.frame)
   if (!hasCrashes && firstMistake === null) return null

@@ -10,7 +10,6 @@ import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { capabilitiesOf } from '../cluster/capabilities.ts'
 import { memberListsOf } from '../cluster/lists.ts'
-import { useRefresh } from '../use-refresh.ts'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 
 interface Props {
@@ -22,7 +21,6 @@ interface Props {
 
 /** What each of the other nodes holds for a member, and how long is left until that times out. */
 export function MemberEntries({ run, member, level }: Props) {
-  useRefresh(run)
   const t = useMessages()
   const { entries } = t.node
   const { frame } = run

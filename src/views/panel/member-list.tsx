@@ -8,7 +8,6 @@ import { useMessages } from '../../ui/messages.ts'
 import { focusMember } from '../cluster/focus.ts'
 import { memberListsOf } from '../cluster/lists.ts'
 import { describeStamp } from '../presenters/stamps.ts'
-import { useRefresh } from '../use-refresh.ts'
 import { useViewState } from '../use-run.ts'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 
@@ -19,7 +18,6 @@ interface Props {
 
 /** Shows a node's whole member list. Clicking a member's name follows the spread of the stamp held for it. */
 export function MemberList({ run, observer }: Props) {
-  useRefresh(run)
   const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run

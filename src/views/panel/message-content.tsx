@@ -11,7 +11,7 @@ import { runTimeBase } from '../actual-state.ts'
 import { recentFlights } from '../cluster/traced-messages.ts'
 import { messageRows } from '../lists/changes.ts'
 import { readMemberLists } from '../lists/rows.ts'
-import { useRefresh } from '../use-refresh.ts'
+import { useChanges } from '../use-run.ts'
 
 interface Props {
   readonly run: Run
@@ -22,7 +22,7 @@ interface Props {
 
 /** What an in-flight message carries, beside what its receiver holds now. */
 export function MessageContent({ run, from, seq }: Props) {
-  useRefresh(run)
+  useChanges(run)
   const t = useMessages()
   const { protocol, frame } = run
   const flight = recentFlights(run).find((one) => one.from === from && one.seq === seq)

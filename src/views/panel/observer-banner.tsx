@@ -6,7 +6,7 @@ import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { capabilitiesOf } from '../cluster/capabilities.ts'
-import { useRefresh } from '../use-refresh.ts'
+import { useChanges } from '../use-run.ts'
 
 interface Props {
   readonly run: Run
@@ -18,7 +18,7 @@ interface Props {
  * state.
  */
 export function ObserverBanner({ run, observer }: Props) {
-  useRefresh(run)
+  useChanges(run)
   const { observer: t, views } = useMessages()
   const { frame } = run
   const close = (

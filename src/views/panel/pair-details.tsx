@@ -11,7 +11,6 @@ import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { runTimeBase } from '../actual-state.ts'
 import { describeCell } from '../beliefs.ts'
-import { useRefresh } from '../use-refresh.ts'
 
 interface Props {
   readonly run: Run
@@ -20,7 +19,6 @@ interface Props {
 
 /** Shows what an observer believes about a member, and the chain of messages that brought the stamp. */
 export function PairDetails({ run, pair }: Props) {
-  useRefresh(run)
   const t = useMessages()
   const { answer } = t
   const { observer, subject } = pair

@@ -6,14 +6,12 @@ import { clockAt } from '../../sim/core/clock.ts'
 import { longestUnacked } from '../../sim/trace/queries/acks.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
-import { useRefresh } from '../use-refresh.ts'
 
 /**
  * Shows the member believed alive whose last ack is the oldest. SWIM detects failures by acks, not by stamp
  * age.
  */
 export function LastAcked({ run }: RunProps) {
-  useRefresh(run)
   const { views, format } = useMessages()
   const { frame, trace, protocol } = run
   const ack = protocol.messageKinds.findIndex(({ name }) => name === 'ack')

@@ -5,7 +5,6 @@ import type { PhiRules } from '../../sim/core/phi.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { useRefresh } from '../use-refresh.ts'
 import { type NodeProps, useRun } from '../use-run.ts'
 import { phiPath } from './phi-path.ts'
 import { phiDuring, phiRules, silencesIn } from './phi-values.ts'
@@ -24,7 +23,6 @@ export function PhiPanel({ run, node }: NodeProps) {
 
 /** Draws one curve per observer over the recent rounds. */
 function PhiCurve({ run, node, rules }: NodeProps & { readonly rules: PhiRules }) {
-  useRefresh(run)
   const t = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
   const { frame, trace } = run

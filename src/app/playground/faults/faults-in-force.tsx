@@ -7,7 +7,7 @@ import { labelWidth } from '../../../ui/draw/label-width.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { useWidth } from '../../../ui/use-width.ts'
-import { useRefresh } from '../../../views/use-refresh.ts'
+import { useChanges } from '../../../views/use-run.ts'
 import { type FaultInForce, faultsInForce } from './in-force.ts'
 
 /** A chip's padding and gaps. */
@@ -19,7 +19,7 @@ function widthOf(faults: readonly FaultInForce[]): number {
 
 /** Shows a chip for each fault or, if they do not fit, a button that lists them. */
 export function FaultsInForce({ run }: RunProps) {
-  useRefresh(run)
+  useChanges(run)
   const t = useMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()

@@ -9,7 +9,7 @@ import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { messagesInFlight } from '../../../views/messages-in-flight.ts'
 import { NumberField } from '../../../views/number-field.tsx'
-import { useRefresh } from '../../../views/use-refresh.ts'
+import { useChanges } from '../../../views/use-run.ts'
 import type { FaultContext, InjectionTarget } from './fault-choices.ts'
 import { MAX_LISTED } from './fault-field.tsx'
 
@@ -25,7 +25,7 @@ const KINDS = ['node', 'link', 'message', 'cluster'] as const
 /** Picks a fault's target without a pointer. */
 export function TargetPicker({ run, context, target, choose }: Props) {
   // The in-flight messages change while the run plays.
-  useRefresh(run)
+  useChanges(run)
   const t = useMessages()
   const { pick } = t.acting
   const id = useId()

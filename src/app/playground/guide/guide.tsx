@@ -5,8 +5,7 @@ import type { Run } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { useRefresh } from '../../../views/use-refresh.ts'
-import { usePlayer } from '../../../views/use-run.ts'
+import { useChanges, usePlayer } from '../../../views/use-run.ts'
 import { guideStepOf } from './next-step.ts'
 
 interface Props {
@@ -16,7 +15,7 @@ interface Props {
 
 /** Shows a new user the next step, and sets a data attribute so that CSS highlights its control. */
 export function Guide({ run, close }: Props) {
-  useRefresh(run)
+  useChanges(run)
   const { guide, dismiss, format } = useMessages()
   const playing = usePlayer(run, (state) => state.playing)
   const now = guideStepOf(run)

@@ -21,8 +21,7 @@ import { MemberList } from '../../../views/panel/member-list.tsx'
 import { PairDetails } from '../../../views/panel/pair-details.tsx'
 import { presenterFor } from '../../../views/presenters/registry.ts'
 import { stampName } from '../../../views/presenters/stamps.ts'
-import { useRefresh } from '../../../views/use-refresh.ts'
-import { type NodeProps, useViewState } from '../../../views/use-run.ts'
+import { type NodeProps, useChanges, useViewState } from '../../../views/use-run.ts'
 import { toggleFollow } from '../commands.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
 import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
@@ -31,7 +30,7 @@ import '../../../views/panel/panel-head.css'
 
 /** Shows a node's state, actions and member list. The children follow the actions. */
 export function NodePanel({ run, node, children }: NodeProps & { readonly children?: ReactNode }) {
-  useRefresh(run)
+  useChanges(run)
   const t = useMessages()
   const pair = useViewState(run, (viewState) => viewState.pair)
   const { frame } = run
@@ -84,7 +83,6 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
 
 /** What a node holds, under a heading: its member list, or its table. A node that is down holds nothing. */
 export function NodeList({ run, node, level = 2 }: NodeProps & { readonly level?: number }) {
-  useRefresh(run)
   const { lists, members } = useMessages()
   if (run.frame.up[node] !== 1) return null
   if (run.protocol.table) return <TablePanel run={run} node={node} level={level} />

@@ -2,12 +2,12 @@
 import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { focusMember } from '../../../views/cluster/focus.ts'
-import { useRefresh } from '../../../views/use-refresh.ts'
+import { useChanges } from '../../../views/use-run.ts'
 import { killOrRestart } from '../commands.ts'
 
 /** Kills or restarts the focus member. */
 export function KillButton({ run }: RunProps) {
-  useRefresh(run)
+  useChanges(run)
   const { transport } = useMessages()
   const node = focusMember(run)
   return (

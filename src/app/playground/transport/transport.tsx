@@ -11,8 +11,7 @@ import { useStore } from '../../../ui/use-store.ts'
 import { runTimeBase } from '../../../views/actual-state.ts'
 import { isSteppingMessages } from '../../../views/lists/merge.ts'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
-import { useRefresh } from '../../../views/use-refresh.ts'
-import { usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
+import { useChanges, usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
 import { togglePlay } from '../commands.ts'
 import '../../../ui/menu.css'
 import './transport.css'
@@ -166,7 +165,7 @@ const KillButton = lazy(async () => (await import('./kill-button.tsx')).KillButt
  * Shows the round and the virtual time. It is not announced during playback, which would never stop talking.
  */
 function Position({ run }: RunProps) {
-  useRefresh(run)
+  useChanges(run)
   const { transport } = useOpeningMessages()
   const playing = usePlayer(run, (state) => state.playing)
   // Show the destination only during a long seek. A short one ends before it could be read.

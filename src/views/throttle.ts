@@ -1,0 +1,43 @@
+/** A run changes on every frame. Text follows it only a few times a second, so as not to slow the animation. */
+import type { Run } from '../session/session.ts'
+import { createCounter, type Watched } from '../session/store.ts'
+import { addPainter } from '../ui/painters.ts'
+
+const INTERVAL_MS = 125
+/** Large clusters refresh less often, because their tables are long. */
+const LARGE_INTERVAL_MS = 300
+const MANY_NODES = 32
+
+const throttles = new WeakMap<Run, Watched<number>>()
+
+/** Returns `run.changes`, throttled. All components share it, so they show the same moment. */
+export function throttledChanges(run: Run): Watched<number> {
+  const throttled = throttles.get(run) ?? createThrottle(run)
+  throttles.set(run, throttled)
+  return throttled
+}
+
+/** Changes are passed on by a painter, because the frame is only sure to match the cursor once it is drawn. */
+function createThrottle(run: Run): Watched<number> {
+  const throttled = createCounter()
+  let removePainter: (() => void) | null = null
+  let hasJustChanged = false
+  let lastMs = Number.NEGATIVE_INFINITY
+
+  const flush = (): void => {
+    const isBusy = hasJustChanged || run.controls.store.get().playing || run.player.store.get().computing
+    hasJustChanged = false
+    const intervalMs = run.trace.nodes > MANY_NODES ? LARGE_INTERVAL_MS : INTERVAL_MS
+    const nowMs = performance.now()
+    if (isBusy && nowMs - lastMs < intervalMs) return
+    lastMs = nowMs
+    removePainter?.()
+    removePainter = null
+    throttled.increment()
+  }
+  run.changes.watch(() => {
+    hasJustChanged = true
+    removePainter ??= addPainter(flush)
+  })
+  return throttled
+}
