@@ -9,8 +9,6 @@ export interface BranchCommands {
   load(raw: unknown): Promise<Result<Scenario>>
   /** Like `load`, but if the scenario shares its past with the current one, the cursor stays within that past. */
   continueWith(scenario: Scenario): Promise<Result<Scenario>>
-  /** Returns to the start and keeps the scheduled actions. Restarts the engine if it has failed. */
-  reset(): Promise<void>
   /** Returns to the branch that the last reset or load replaced. */
   restore(): Promise<void>
   /** Switches to a branch, at the position where it was left. */
@@ -37,13 +35,6 @@ export function createBranchCommands(parts: CommandContext): BranchCommands {
       return enqueue(async () => reportError(await switcher.openScenario(read.value)))
     },
     continueWith: (scenario) => enqueue(async () => reportError(await switcher.continueWith(scenario))),
-    reset: () =>
-      enqueue(async () => {
-        const { status, scenario, replay } = store.get()
-        if (replay) replay.seek(0)
-        else if (status === 'failed') reportError(await switcher.openScenario(scenario))
-        else await recorder.cursor.moveTo(0)
-      }),
     restore: () =>
       enqueue(async () => {
         const { previous } = store.get()

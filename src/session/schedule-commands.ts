@@ -21,10 +21,6 @@ export interface ScheduleCommands {
   reviseBy(editsOf: (scenario: Scenario) => readonly ActionEdit[]): Promise<Result<Scenario>>
   /** Sets the comparison run, or removes it with null. */
   compare(twin: object | null): Promise<void>
-  /** Undoes the last action, comparison or branch switch. */
-  undo(): Promise<void>
-  /** Reverses the last undo, unless the run was changed since. */
-  redo(): Promise<void>
 }
 
 /** Stands in for an index that matches no action. */
@@ -59,13 +55,5 @@ export function createScheduleCommands(parts: CommandContext): ScheduleCommands 
     revise: (edits) => enqueue(() => revise(edits)),
     reviseBy: (editsOf) => enqueue(() => revise(editsOf(store.get().scenario))),
     compare: (twin) => enqueue(async () => editor.compare(twin)),
-    undo() {
-      cursor.cancelSeek()
-      return enqueue(editor.undo)
-    },
-    redo() {
-      cursor.cancelSeek()
-      return enqueue(editor.redo)
-    },
   }
 }

@@ -16,7 +16,9 @@ import { type BranchCommands, createBranchCommands } from './branch-commands.ts'
 import { createBranchSwitcher } from './branch-switcher.ts'
 import { createCommandQueue } from './command-queue.ts'
 import type { Details } from './details.ts'
+import { createRunHistory, type History, queueHistory } from './history.ts'
 import { createIncidentCommands, type IncidentCommands } from './incident/commands.ts'
+import { withIncidents } from './incident/history.ts'
 import type { Replay } from './incident/replay.ts'
 import type { Controls } from './player/controls.ts'
 import { createPlayer, type Player } from './player/player.ts'
@@ -32,7 +34,7 @@ import { initialRunState, type RunState } from './state.ts'
 import { createCounter, createStore, type Watched } from './store.ts'
 import { createViewState, type ViewState, type ViewStateStore } from './view-state.ts'
 
-export interface Run extends BranchCommands, IncidentCommands, ScheduleCommands, ShareCommands {
+export interface Run extends BranchCommands, History, IncidentCommands, ScheduleCommands, ShareCommands {
   /** The protocols, faults and node count of a run with a full trace, as in a lesson or a comparison. */
   readonly registry: Registry
   /** What `load`, links and files accept: large clusters too. */
@@ -149,6 +151,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
 
   return {
     ...createBranchCommands(parts),
+    ...queueHistory(parts, withIncidents(parts, createRunHistory(parts))),
     ...createIncidentCommands(parts, announce),
     ...createScheduleCommands(parts),
     ...sharing,

@@ -76,12 +76,11 @@ export function withTwinCommands(first: Run, twin: Run): Run {
     revise: revised,
     reviseBy: (editsOf) => revised(editsOf(twin.store.get().scenario)),
     compare: first.compare,
-    undo: first.undo,
-    redo: first.redo,
   }
-  // The main run owns the only cursor.
+  // The main run owns the only history and the only cursor.
+  const { undo, redo } = first
   const { runToEvent, backToEvent } = first.player
   const seek = (tick: number): Promise<void> => first.player.seek(Math.ceil(tick * scaleNow()))
   const player = { ...twin.player, runToEvent, backToEvent, seek }
-  return Object.assign(Object.create(twin), { ...commands, player })
+  return Object.assign(Object.create(twin), { ...commands, undo, redo, player })
 }
