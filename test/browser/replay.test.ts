@@ -41,7 +41,7 @@ test('logs replay by event in the graph, matrix, timeline and list, with their n
   await member.click()
   await expect(page.getByRole('heading', { name: LONG, exact: true })).toBeVisible()
   await page.getByRole('button', { name: /marks .* dead/ }).click()
-  await expect(page.locator('.logged-events .log-line')).toContainText('10.0.0.2 <b>bold</b>')
+  await expect(page.locator('.event-log .log-line')).toContainText('10.0.0.2 <b>bold</b>')
   expect(await violations(page)).toEqual([])
 
   await showView(page, 'matrix')

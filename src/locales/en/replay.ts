@@ -92,8 +92,7 @@ export const enReplay = ({ number, plural }: Format) => ({
   list: {
     member: 'Member',
     allMembers: 'All members',
-    kind: 'Kind of event',
-    kinds: { all: 'All events', beliefs: 'Beliefs', signals: 'Warnings and notes' },
+    kinds: { beliefs: 'Beliefs', signals: 'Warnings and notes' },
     range: (first: number, last: number, total: number): string =>
       `${number(first)}–${number(last)} of ${number(total)}`,
     earlier: 'Earlier',

@@ -73,8 +73,7 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
   list: {
     member: '成员',
     allMembers: '全部成员',
-    kind: '事件类型',
-    kinds: { all: '全部事件', beliefs: '状态判断', signals: '警告与提示' },
+    kinds: { beliefs: '状态判断', signals: '警告与提示' },
     range: (first, last, total) => `第 ${number(first)}–${number(last)} 个，共 ${number(total)} 个`,
     earlier: '更早',
     later: '更晚',

@@ -1,12 +1,14 @@
 /** The events of one run in a comparison. */
 import type { RunProps } from '../../session/session.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { runTimeBase } from '../actual-state.ts'
+import { simulatedTrack } from '../cluster/track.ts'
 import { EventLog } from '../events/event-log.tsx'
 import { furthestTickShown } from '../events/seen-events.ts'
 import { useSharedRounds } from '../linked-views.ts'
 import { timelineSpan } from '../timeline/time-scale.ts'
-import { TimelineAxis } from '../timeline/timeline-axis.tsx'
+import { TimelineAxis } from '../timeline/timeline.tsx'
 import { TimelineMarks } from '../timeline/timeline-marks.tsx'
 import { useChanges } from '../use-run.ts'
 
@@ -16,13 +18,13 @@ export function ComparedEvents({ run }: RunProps) {
   const [ref, width] = useWidth<HTMLDivElement>()
   const { roundMs } = runTimeBase(run)
   const needed = timelineSpan(Math.ceil(furthestTickShown(run) / run.trace.ticksPerRound))
-  const spanRounds = useSharedRounds('events', needed, roundMs)
+  const track = simulatedTrack(run, useMessages(), useSharedRounds('events', needed, roundMs))
   return (
     <div className="compared-events">
       <div className="timeline-place" ref={ref}>
         <div className="timeline">
-          <TimelineMarks run={run} spanRounds={spanRounds} width={width} />
-          <TimelineAxis spanRounds={spanRounds} roundMs={roundMs} width={width} />
+          <TimelineMarks run={run} track={track} width={width} />
+          <TimelineAxis track={track} width={width} />
         </div>
       </div>
       <div className="event-log">

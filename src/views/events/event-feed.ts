@@ -1,5 +1,5 @@
 /** The feed of the event log: a run's events and faults, and the sentences that describe them. */
-import { useMemo } from 'react'
+import { useMemo, useRef } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import { MAX_NODES } from '../../session/samples/limits.ts'
@@ -17,12 +17,15 @@ import { mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { exitReasonKey, runTimeBase } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'
-import { useSchedule } from '../use-run.ts'
+import { useCluster } from '../cluster/read.ts'
+import { areSame } from '../graph/stage.ts'
 import { createPartitionCheck } from './partition-check.ts'
-import { useSeenEvents } from './seen-events.ts'
+import { describedEvents, furthestTickShown } from './seen-events.ts'
 
 export interface EventFeed {
-  /** In tick order, up to the furthest tick shown. */
+  /** In tick order, up to the furthest tick shown. Events simulated beyond it stay hidden. */
+  readonly events: readonly ClusterEvent[]
+  /** The same, with the faults that began and ended. */
   readonly items: readonly LogEvent[]
   /** Groups items into log lines. */
   lines(items: readonly LogEvent[]): readonly EventGroup[]
@@ -30,26 +33,39 @@ export interface EventFeed {
   describe(line: EventGroup): string
 }
 
-/**
- * Returns the feed so far, refreshed a few times a second. The timeline does not use it, because its lanes
- * show the faults.
- */
+/** Returns the feed so far. It keeps its identity until it has other items. */
 export function useEventFeed(run: Run): EventFeed {
+  useCluster(run)
   const t = useMessages()
-  const { events, horizonTick } = useSeenEvents(run)
-  const schedule = useSchedule(run)
-  const faults = useMemo(() => scheduledEventsOf(schedule), [schedule])
-  const begun = faults.filter(({ tick }) => tick < horizonTick)
-  const isCutOff = createPartitionCheck(run)
-  const describe = (line: EventGroup): string => {
-    const [item] = line
-    const passing = line.filter(isMinorEvent)
-    if (isSome(passing)) return describeTransientEvents(passing, passing.every(isCutOff), t)
-    if (!('activeFault' in item)) return describeEvent(item, t)
-    const what = actionLabel(t.faultMessages, item.activeFault.action, runTimeBase(run))
-    return item.kind === 'fault-begun' ? what : t.happened.over(what)
-  }
-  return { items: mergeFaultEvents(begun, events), lines: (items) => groupEvents(items, isCutOff), describe }
+  const { schedule } = run
+  const horizonTick = furthestTickShown(run)
+  const scheduled = useMemo(() => scheduledEventsOf(schedule), [schedule])
+  const faults = useSameItems(scheduled.filter(({ tick }) => tick < horizonTick))
+  const seen = useSameItems(run.events.filter(({ tick }) => tick < horizonTick))
+  return useMemo(() => {
+    const events = describedEvents(run, seen)
+    const isCutOff = createPartitionCheck({ schedule, events })
+    return {
+      events,
+      items: mergeFaultEvents(faults, events),
+      lines: (items) => groupEvents(items, isCutOff),
+      describe(line) {
+        const [item] = line
+        const passing = line.filter(isMinorEvent)
+        if (isSome(passing)) return describeTransientEvents(passing, passing.every(isCutOff), t)
+        if (!('activeFault' in item)) return describeEvent(item, t)
+        const what = actionLabel(t.faultMessages, item.activeFault.action, runTimeBase(run))
+        return item.kind === 'fault-begun' ? what : t.happened.over(what)
+      },
+    }
+  }, [run, schedule, faults, seen, t])
+}
+
+/** Returns the array of an earlier render if it has the same items. */
+function useSameItems<Item>(items: readonly Item[]): readonly Item[] {
+  const kept = useRef(items)
+  if (!areSame(kept.current, items)) kept.current = items
+  return kept.current
 }
 
 function isSome<Item>(items: readonly Item[]): items is readonly [Item, ...Item[]] {

@@ -1,14 +1,13 @@
 /** Categorises events, picks their icons, and filters them for the event log. */
 
+import type { Messages } from '../../locales/index.ts'
 import { type EventGroup, groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { faultAffects } from '../../sim/trace/queries/fault-events.ts'
 import type { IconName } from '../../ui/icon.tsx'
+import type { EventFilter } from '../cluster/events.ts'
 import { faultIcon } from '../fault-icon.ts'
 
-/** The categories that the log can be filtered by. */
-export const EVENT_CATEGORIES = ['deaths', 'noticed', 'alarms', 'agreed', 'faults'] as const
-
-export type EventCategory = (typeof EVENT_CATEGORIES)[number]
+type EventCategory = keyof Messages['eventLog']['kinds']
 
 const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, IconName>> = {
   down: 'cross',
@@ -54,51 +53,27 @@ export function eventCategory(item: LogEvent): EventCategory {
   }
 }
 
-/** Selects events of the given categories and, unless `node` is null, about that node. */
-export interface EventLogFilter {
-  readonly groups: ReadonlySet<EventCategory>
-  readonly node: number | null
-}
-
 /** Whether an event passes the filter. Cluster-wide events match every node. */
-export function matchesFilter(item: LogEvent, { groups, node }: EventLogFilter): boolean {
-  if (!groups.has(eventCategory(item))) return false
+export function matchesFilter(item: LogEvent, { categories, node }: EventFilter): boolean {
+  if (!categories.has(eventCategory(item))) return false
   if (node === null || item.kind === 'agreed') return true
   if ('activeFault' in item) return faultAffects(item.activeFault, node)
   if ('tied' in item && item.tied?.includes(node)) return true
   return item.node === node || ('observer' in item && item.observer === node)
 }
 
-/** The part of the log that is shown at a tick. */
-export interface EventPage {
-  /** The lines before the tick, newest first. */
-  readonly latest: readonly EventGroup[]
-  /** The number of older lines left out. */
-  readonly older: number
-  /** The number of events after the tick, and the first of them. */
-  readonly ahead: number
-  readonly next: LogEvent | null
-}
-
-/** Returns up to `limit` matching lines before `tick`, with counts of the rest. */
-export function eventPage(
+/** Returns the matching lines, and how many lie before `tick`. The later events are not grouped. */
+export function filterLines(
   events: readonly LogEvent[],
   tick: number,
-  filter: EventLogFilter,
-  limit: number,
+  filter: EventFilter,
   toLines: (items: readonly LogEvent[]) => readonly EventGroup[] = groupEvents,
-): EventPage {
-  const firstAhead = events.findIndex((item) => item.tick >= tick)
-  const now = firstAhead < 0 ? events.length : firstAhead
-  const ahead = events.slice(now).filter((item) => matchesFilter(item, filter))
-  const lines = toLines(events.slice(0, now)).flatMap((line): readonly EventGroup[] => {
-    const [first, ...more] = line.filter((item) => matchesFilter(item, filter))
+): { readonly lines: readonly EventGroup[]; readonly reached: number } {
+  const matches = (item: LogEvent): boolean => matchesFilter(item, filter)
+  const past = toLines(events.filter((item) => item.tick < tick)).flatMap((line): EventGroup[] => {
+    const [first, ...more] = line.filter(matches)
     return first === undefined ? [] : [[first, ...more]]
   })
-  return {
-    latest: lines.slice(-limit).reverse(),
-    older: Math.max(0, lines.length - limit),
-    ahead: ahead.length,
-    next: ahead[0] ?? null,
-  }
+  const ahead = events.filter((item) => item.tick >= tick && matches(item))
+  return { lines: [...past, ...ahead.map((item): EventGroup => [item])], reached: past.length }
 }

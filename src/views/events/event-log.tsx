@@ -1,192 +1,189 @@
-/** The event log: a filterable list of what happened, newest first. */
-import { useState } from 'react'
-import { nodeName } from '../../locales/node-name.ts'
-import type { Run, RunProps } from '../../session/session.ts'
-import { clockAt, roundOf } from '../../sim/core/clock.ts'
-import type { EventGroup, LogEvent } from '../../sim/trace/queries/event-groups.ts'
+/** The event log: a filterable list of what happened. Each line links to its moment. */
+import './event-log.css'
+import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { RunProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { Names } from '../../ui/names.tsx'
-import { runTimeBase } from '../actual-state.ts'
-import { type EventFeed, useEventFeed } from './event-feed.ts'
-import {
-  EVENT_CATEGORIES,
-  type EventCategory,
-  type EventLogFilter,
-  eventIcon,
-  eventPage,
-} from './event-filter.ts'
-import './event-log.css'
+import type { EventFilter, EventList, Events } from '../cluster/events.ts'
+import { useEvents } from '../cluster/read-events.ts'
+import { eventRows } from './event-row.tsx'
 
-/** The number of lines shown at first, and added on each request. */
-const PAGE_SIZE = 40
-
-/** A shorter log is quicker to read than to filter. */
-const MIN_LINES_TO_FILTER = 4
-
-const EVERYTHING: EventLogFilter = { groups: new Set(EVENT_CATEGORIES), node: null }
-
-/** The event list under its heading. Renders nothing until the cursor has passed an event. */
+/** The event log under its heading. Renders nothing until the cursor has passed an event. */
 export function EventLogSection({ run }: RunProps) {
-  const { events } = useMessages().views
-  const feed = useEventFeed(run)
-  if (!hasEvents(feed, run)) return null
+  const { heading } = useMessages().views.events
+  const events = useEvents(run)
+  if (events.isEmpty()) return null
   return (
     <section className="event-log">
-      <h2>{events.heading}</h2>
-      <EventList run={run} feed={feed} />
+      <h2>{heading}</h2>
+      <FilteredEvents events={events} />
     </section>
   )
 }
 
-/** The event list alone, for a view that would otherwise be blank. */
+/** The event log alone, for a place that would otherwise be blank. */
 export function EventLog({ run }: RunProps) {
   const { eventLog } = useMessages()
-  const feed = useEventFeed(run)
-  return hasEvents(feed, run) ? <EventList run={run} feed={feed} /> : <p className="note">{eventLog.none}</p>
+  const events = useEvents(run)
+  return events.isEmpty() ? <p className="note">{eventLog.none}</p> : <FilteredEvents events={events} />
 }
 
-function hasEvents({ items: [first] }: EventFeed, { frame }: Run): boolean {
-  return first !== undefined && first.tick < frame.tick
-}
+/** A shorter log is quicker to read than to filter. */
+const MIN_LINES_TO_FILTER = 4
 
-/** The events up to the cursor, newest first. Each one links to its moment. */
-function EventList({ run, feed: { items, lines, describe } }: RunProps & { readonly feed: EventFeed }) {
-  const { eventLog } = useMessages()
-  const [filter, setFilter] = useState(EVERYTHING)
-  const [pages, setPages] = useState(1)
-  const { latest, older, ahead, next } = eventPage(items, run.frame.tick, filter, pages * PAGE_SIZE, lines)
-  const hasFilters = filter !== EVERYTHING || latest.length + ahead >= MIN_LINES_TO_FILTER
-  const change = (nextFilter: EventLogFilter): void => {
-    setFilter(nextFilter)
-    setPages(1)
+function FilteredEvents({ events }: { readonly events: Events }) {
+  const all = Object.keys(events.categories)
+  const [categories, setCategories] = useState<ReadonlySet<string>>(new Set(all))
+  const ownSelection = useState<number | null>(null)
+  const [node, setNode] = events.selection ?? ownSelection
+  const filter = useMemo(() => ({ categories, node }), [categories, node])
+  const [wasFiltered, setFiltered] = useState(false)
+  const change = (next: EventFilter): void => {
+    setCategories(next.categories)
+    setNode(next.node)
+    setFiltered(true)
   }
-  const goTo = (item: LogEvent): void => void run.player.seek(item.tick + 1)
+  const list = events.list(filter)
+  const hasFilters = events.isComplete || wasFiltered || list.length >= MIN_LINES_TO_FILTER
+  const Lines = events.isComplete ? AllLines : LatestLines
   return (
     <>
-      {hasFilters && <EventFilterBar nodes={filterableNodes(run, items)} filter={filter} change={change} />}
-      {next !== null && (
-        <button type="button" className="quiet ahead" title={eventLog.aheadTitle} onClick={() => goTo(next)}>
-          <Icon name="up" /> {eventLog.ahead(ahead)}
+      {hasFilters && <FilterBar events={events} filter={filter} change={change} />}
+      {list.length === 0 && <p className="note">{events.words.none}</p>}
+      {/* Another filter starts again at the cursor. */}
+      <Lines key={[node, ...categories].join()} list={list} />
+    </>
+  )
+}
+
+interface FilterBarProps {
+  readonly events: Events
+  readonly filter: EventFilter
+  change(filter: EventFilter): void
+}
+
+function FilterBar({ events: { categories, members, words }, filter, change }: FilterBarProps) {
+  const { eventLog } = useMessages()
+  const toggle = (category: string): void => {
+    const shown = new Set(filter.categories)
+    if (!shown.delete(category)) shown.add(category)
+    change({ ...filter, categories: shown })
+  }
+  // A real cluster can have thousands of members.
+  const options = useMemo(
+    () =>
+      [...members].map(([member, name]) => (
+        <option key={member} value={member} translate="no">
+          {name}
+        </option>
+      )),
+    [members],
+  )
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: the filter is not a form.
+    <div className="event-filter" role="group" aria-label={eventLog.filter}>
+      {Object.entries(categories).map(([category, label]) => (
+        <button
+          key={category}
+          type="button"
+          className="filter"
+          aria-pressed={filter.categories.has(category)}
+          onClick={() => toggle(category)}
+        >
+          {label}
+        </button>
+      ))}
+      <select
+        aria-label={words.member}
+        value={filter.node ?? ''}
+        onChange={({ target }) =>
+          change({ ...filter, node: target.value === '' ? null : Number(target.value) })
+        }
+      >
+        <option value="">{words.allMembers}</option>
+        {options}
+      </select>
+    </div>
+  )
+}
+
+/** The number of latest lines shown at first, and added on each request. */
+const LATEST_LINES = 40
+
+/** The lines up to the cursor, newest first. The later ones are only counted. */
+function LatestLines({ list }: { readonly list: EventList }) {
+  const { eventLog } = useMessages()
+  const [limit, setLimit] = useState(LATEST_LINES)
+  const { length, reached } = list
+  return (
+    <>
+      {reached < length && (
+        <button
+          type="button"
+          className="quiet ahead"
+          title={eventLog.aheadTitle}
+          onClick={() => list.line(reached).go()}
+        >
+          <Icon name="up" /> {eventLog.ahead(length - reached)}
         </button>
       )}
-      {latest.length + ahead === 0 && <p className="note">{eventLog.noneSuch}</p>}
-      <ol>
-        {latest.map((line) => (
-          <EventRow key={eventKey(line[0])} run={run} line={line} describe={describe} goTo={goTo} />
-        ))}
-      </ol>
-      {older > 0 && (
-        <button type="button" className="quiet" onClick={() => setPages(pages + 1)}>
-          {eventLog.older(older)}
+      <ol>{eventRows(list, reached - limit, reached).reverse()}</ol>
+      {reached > limit && (
+        <button type="button" className="quiet" onClick={() => setLimit(limit + LATEST_LINES)}>
+          {eventLog.older(reached - limit)}
         </button>
       )}
     </>
   )
 }
 
-/** A list of thousands would be useless, so a large cluster offers the nodes that have events. */
-function filterableNodes({ kind, frame }: Run, items: readonly LogEvent[]): readonly number[] {
-  if (kind === 'trace') return [...frame.up.keys()]
-  return [...new Set(items.flatMap((item) => ('node' in item ? item.node : [])))].sort((a, b) => a - b)
-}
+const PAGE_LINES = 50
+/** The next event stays in sight below the current one. */
+const LOOKAHEAD_PX = 56
 
-interface EventFilterBarProps {
-  readonly nodes: readonly number[]
-  readonly filter: EventLogFilter
-  change(filter: EventLogFilter): void
-}
-
-/** Filters the log by event category and by node. */
-function EventFilterBar({ nodes, filter, change }: EventFilterBarProps) {
-  const { eventLog } = useMessages()
-  const toggle = (group: EventCategory): void => {
-    const groups = new Set(filter.groups)
-    if (!groups.delete(group)) groups.add(group)
-    change({ ...filter, groups })
-  }
-  return (
-    // biome-ignore lint/a11y/useSemanticElements: the filter is not a form.
-    <div className="event-filter" role="group" aria-label={eventLog.filter}>
-      {EVENT_CATEGORIES.map((group) => (
-        <button
-          key={group}
-          type="button"
-          className="filter"
-          aria-pressed={filter.groups.has(group)}
-          onClick={() => toggle(group)}
-        >
-          {eventLog.kinds[group]}
-        </button>
-      ))}
-      <select
-        aria-label={eventLog.node}
-        value={filter.node ?? ''}
-        onChange={(event) =>
-          change({ ...filter, node: event.target.value === '' ? null : Number(event.target.value) })
-        }
-      >
-        <option value="">{eventLog.everyNode}</option>
-        {nodes.map((node) => (
-          <option key={node} value={node} translate="no">
-            {nodeName(node)}
-          </option>
-        ))}
-      </select>
-    </div>
-  )
-}
-
-interface EventRowProps {
-  readonly run: Run
-  readonly line: EventGroup
-  describe(line: EventGroup): string
-  goTo(item: LogEvent): void
-}
-
-/** An expanded line lists at most this many events, since they are all alike. */
-const MAX_ITEMS = 100
-
-/** One log line. A click seeks to its event or, if the line groups several, expands it. */
-function EventRow({ run, line, describe, goTo }: EventRowProps) {
-  const { format, eventLog, transport } = useMessages()
-  const [open, setOpen] = useState(false)
-  const [item] = line
-  const timeBase = runTimeBase(run)
-  const round = transport.round(roundOf(item.tick, timeBase))
-  const seconds = format.roughly(clockAt(item.tick, timeBase))
-  const several = line.length > 1
-  return (
-    <li className={item.kind}>
+/** All lines in order of time, on the cursor's page. A page that the user turns to stays until the cursor moves. */
+function AllLines({ list }: { readonly list: EventList }) {
+  const words = useMessages().replay.list
+  const { length, reached } = list
+  const current = Math.max(0, reached - 1)
+  const [turned, setTurned] = useState<{ reached: number; first: number } | null>(null)
+  const first = turned?.reached === reached ? turned.first : current - (current % PAGE_LINES)
+  const end = Math.min(first + PAGE_LINES, length)
+  const box = useRef<HTMLOListElement>(null)
+  useLayoutEffect(() => {
+    // Only the list scrolls: `scrollIntoView` would also move the panel and the page.
+    if (!box.current) return
+    const item = box.current.children[current - first]
+    const top = item instanceof HTMLElement ? item.offsetTop : 0
+    const lowest = top + (item?.clientHeight ?? 0) + LOOKAHEAD_PX - box.current.clientHeight
+    box.current.scrollTop = Math.min(Math.max(box.current.scrollTop, lowest), top)
+  }, [current, first])
+  const pageButton = (label: string, to: number) => {
+    const exists = to >= 0 && to < length
+    return (
       <button
         type="button"
-        className="bare"
-        title={several ? undefined : eventLog.seek(round, seconds)}
-        aria-expanded={several ? open : undefined}
-        onClick={() => (several ? setOpen(!open) : goTo(item))}
+        className="quiet"
+        // A disabled button would drop the focus on the last page.
+        aria-disabled={!exists}
+        onClick={() => exists && setTurned({ reached, first: to })}
       >
-        <Icon name={several && open ? 'up' : eventIcon(item)} />
-        <span className="what">
-          <Names>{describe(line)}</Names>
-        </span>
-        <span className="when">
-          {round} <small>{seconds}</small>
-        </span>
+        {label}
       </button>
-      {several && open && (
-        <ol>
-          {line.slice(0, MAX_ITEMS).map((one) => (
-            <EventRow key={eventKey(one)} run={run} line={[one]} describe={describe} goTo={goTo} />
-          ))}
-          {line.length > MAX_ITEMS && <li className="note">{eventLog.more(line.length - MAX_ITEMS)}</li>}
-        </ol>
+    )
+  }
+  return (
+    <>
+      <ol className="event-page" ref={box}>
+        {eventRows(list, first, end)}
+      </ol>
+      {length > PAGE_LINES && (
+        <div className="event-pages">
+          {pageButton(words.earlier, first - PAGE_LINES)}
+          <span className="note">{words.range(first + 1, end, length)}</span>
+          {pageButton(words.later, first + PAGE_LINES)}
+        </div>
       )}
-    </li>
+    </>
   )
-}
-
-/** Returns a unique React key for an event. */
-function eventKey(item: LogEvent): string {
-  if ('activeFault' in item) return `${item.kind} ${item.index}`
-  return Object.values(item).join(' ')
 }

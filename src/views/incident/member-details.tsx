@@ -1,6 +1,6 @@
 /** The selected member of an incident: its full name, and what each log last said about it. */
 import '../panel/panel-head.css'
-import './events.css'
+import './member-details.css'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { beliefName } from '../beliefs.ts'

@@ -1,37 +1,24 @@
 /** The legend of the views. */
 import './legend.css'
 import '../../ui/menu.css'
-import { useId, useLayoutEffect, useMemo, useRef } from 'react'
-import type { Run } from '../../session/session.ts'
+import { useId, useLayoutEffect, useRef } from 'react'
+import type { RunProps } from '../../session/session.ts'
 import { setLegendItemHidden } from '../../session/view-state.ts'
 import { labelWidth } from '../../ui/draw/label-width.ts'
 import { patchShapes } from '../../ui/draw/svg-layer.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { legendOf, useSupportedViews } from '../registry.ts'
-import { useRefresh } from '../use-refresh.ts'
-import { useViewState } from '../use-run.ts'
-import { type LegendItem, legendItems } from './items.ts'
+import { readLegend } from '../cluster/legend.ts'
+import { useCluster } from '../cluster/read.ts'
+import type { LegendItem } from './items.ts'
 import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */
-export function Legend({ run }: { readonly run: Run }) {
-  const t = useOpeningMessages()
-  useRefresh(run)
-  const muted = useViewState(run, (viewState) => viewState.muted)
-  if (useSupportedViews(run, legendOf) === null) return null
-  const entries = legendItems(run, t).map(({ name, sign, text, hides }) => {
-    const isShown = !muted.includes(name)
-    const toggle = () => setLegendItemHidden(run.viewState, name, isShown)
-    return { name, sign, text, ...(hides && { isShown, toggle }) }
-  })
-  return <LegendRow entries={entries} />
-}
-
-interface Entry extends Omit<LegendItem, 'hides'> {
-  readonly isShown?: boolean
-  toggle?(): void
+export function Legend({ run }: RunProps) {
+  useCluster(run)
+  const entries = readLegend(run, useOpeningMessages())
+  return entries.length > 0 && <LegendRow run={run} entries={entries} />
 }
 
 const MAX_IN_ROW = 5
@@ -40,7 +27,7 @@ const SYMBOL_PX = 36
 const BUTTON_PX = 72
 
 /** Returns how many entries fit in one row. */
-function countFitting(entries: readonly Entry[], width: number): number {
+function countFitting(entries: readonly LegendItem[], width: number): number {
   const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16
   let left = width - BUTTON_PX * scale
   return entries.slice(0, MAX_IN_ROW).filter(({ text }) => {
@@ -50,12 +37,13 @@ function countFitting(entries: readonly Entry[], width: number): number {
 }
 
 /** The first entries in one row, and the rest behind a button. */
-export function LegendRow({ entries }: { readonly entries: readonly Entry[] }) {
+function LegendRow({ run, entries }: RunProps & { readonly entries: readonly LegendItem[] }) {
   const { legend, views } = useOpeningMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()
-  const count = useMemo(() => (width === 0 ? MAX_IN_ROW : countFitting(entries, width)), [entries, width])
-  const items = entries.map(({ name, sign, text, isShown, toggle }) => {
+  const count = width === 0 ? MAX_IN_ROW : countFitting(entries, width)
+  const items = entries.map(({ name, sign, text, hides }) => {
+    const isShown = !run.viewState.get().muted.includes(name)
     const content = (
       <>
         <SignMark sign={sign} /> <span>{text}</span>
@@ -63,13 +51,13 @@ export function LegendRow({ entries }: { readonly entries: readonly Entry[] }) {
     )
     return (
       <li key={name} className={name}>
-        {toggle ? (
+        {hides ? (
           <button
             type="button"
             className="bare sign-button"
             title={views.filter.title}
             aria-pressed={isShown}
-            onClick={toggle}
+            onClick={() => setLegendItemHidden(run.viewState, name, isShown)}
           >
             <span className="unseen">{views.filter.show}</span> {content}
           </button>
@@ -96,7 +84,7 @@ export function LegendRow({ entries }: { readonly entries: readonly Entry[] }) {
   )
 }
 
-export function SignMark({ sign }: { readonly sign: LegendSymbol }) {
+function SignMark({ sign }: { readonly sign: LegendSymbol }) {
   const svg = useRef<SVGSVGElement>(null)
   useLayoutEffect(() => {
     if (svg.current) patchShapes(svg.current, sign({ x: SYMBOL_SIZE / 2, y: SYMBOL_SIZE / 2 }, 1))

@@ -1,7 +1,7 @@
 /** The lanes below the timeline, which show the scheduled actions as editable bars. */
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
 import { actionLabel } from '../../locales/label.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import { type ActiveFault, activeFaultsOf } from '../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../sim/core/clock.ts'
 import { labelWidth } from '../../ui/draw/label-width.ts'
@@ -9,18 +9,18 @@ import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { NARROW, SHORT, useMedia } from '../../ui/use-media.ts'
 import { runTimeBase } from '../actual-state.ts'
+import type { TrackProps } from '../cluster/track.ts'
 import { useOpenMenu } from '../context-menu.ts'
 import { useSchedule } from '../use-run.ts'
 import { LaneBar } from './lane-bar.tsx'
 import { createLaneEdits, createLaneKeys, type LaneKeys } from './lane-edits.ts'
 import { type LaneItem, layoutLanes, type PlacedBar, type PlacedGroup } from './lane-layout.ts'
 import { isResizable } from './scheduled-action.ts'
-import type { TrackProps } from './timeline-marks.tsx'
 import { type Reschedule, useReschedule } from './use-reschedule.ts'
 import './lanes.css'
 
 /** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
-export function Lanes({ run, spanRounds, width }: TrackProps) {
+export function Lanes({ run, track, width }: RunProps & TrackProps) {
   const t = useMessages()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)
@@ -31,7 +31,7 @@ export function Lanes({ run, spanRounds, width }: TrackProps) {
   const [all, setAll] = useState(false)
   const [current, setCurrent] = useState<number | null>(null)
   const { ticksPerRound } = run.trace
-  const lastTick = spanRounds * ticksPerRound
+  const lastTick = track.span
   const pxPerTick = width / lastTick
   const reschedule = useReschedule(edits, { pxPerTick, ticksPerRound, lastTick })
   const lanes = useLanes(run, keys, { width, pxPerTick, all }, reschedule.nextOf)

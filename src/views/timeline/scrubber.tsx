@@ -2,20 +2,16 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import type { Controls } from '../../session/player/controls.ts'
 import { addPainter } from '../../ui/painters.ts'
+import type { TrackProps } from '../cluster/track.ts'
 import './timeline.css'
 
-interface Props {
+interface Props extends TrackProps {
   readonly controls: Controls
-  /** The position at the track's right end. */
-  readonly span: number
-  readonly width: number
-  readonly label: string
-  /** The cursor's position in words. */
-  readonly text: string
 }
 
 /** The cursor's slider. Drag it, or step with the arrow keys. */
-export function Scrubber({ controls, span, width, label, text }: Props) {
+export function Scrubber({ controls, track, width }: Props) {
+  const { span } = track
   const seeker = useMemo(() => createSeeker(controls), [controls])
   const input = useRef<HTMLInputElement>(null)
   const past = useRef<HTMLDivElement>(null)
@@ -57,8 +53,8 @@ export function Scrubber({ controls, span, width, label, text }: Props) {
         max={Math.ceil(span)}
         step={1}
         defaultValue={0}
-        aria-label={label}
-        aria-valuetext={text}
+        aria-label={track.label}
+        aria-valuetext={track.describe()}
         onKeyDown={moveByKey}
         onChange={(event) => drag(event.target.valueAsNumber)}
       />

@@ -17,3 +17,31 @@ export function timelineSpan(rounds: number): number {
 export function axisTicks(spanRounds: number, width: number, spacing: number, from = 0): readonly number[] {
   return ticks(from, from + spanRounds, Math.max(2, Math.floor(width / spacing))).filter(Number.isInteger)
 }
+
+export interface AxisLabel {
+  readonly x: number
+  readonly text: string
+  /** Set if the label is aligned to an end of the axis, so that it stays inside. */
+  readonly edge?: 'start' | 'end'
+}
+
+const SPACING_PX = 150
+const HALF_LABEL_PX = 40
+
+/** Returns the labels of an axis in rounds. */
+export function roundLabels(
+  spanRounds: number,
+  width: number,
+  label: (round: number) => string,
+): AxisLabel[] {
+  const rounds = axisTicks(spanRounds, width, SPACING_PX)
+  const stepPx = ((rounds[1] ?? spanRounds) / spanRounds) * width
+  return rounds.flatMap((round): AxisLabel[] => {
+    const x = (round / spanRounds) * width
+    const text = label(round)
+    if (round === 0) return [{ x, text, edge: 'start' }]
+    if (width - x >= HALF_LABEL_PX) return [{ x, text }]
+    // A right-aligned label needs the space of one and a half.
+    return stepPx < SPACING_PX ? [] : [{ x, text, edge: 'end' }]
+  })
+}

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { activeFaultsOf } from '../../../src/sim/core/active-fault.ts'
 import { DEAD, LIVE, STALE } from '../../../src/sim/core/belief.ts'
 import type { Action } from '../../../src/sim/core/scenario.ts'
@@ -6,13 +7,8 @@ import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import type { ClusterEvent } from '../../../src/sim/trace/queries/cluster-event.ts'
 import type { EventGroup, LogEvent } from '../../../src/sim/trace/queries/event-groups.ts'
 import { faultEventsOf } from '../../../src/sim/trace/queries/fault-events.ts'
-import {
-  EVENT_CATEGORIES,
-  type EventLogFilter,
-  eventCategory,
-  eventIcon,
-  eventPage,
-} from '../../../src/views/events/event-filter.ts'
+import type { EventFilter } from '../../../src/views/cluster/events.ts'
+import { eventCategory, eventIcon, filterLines } from '../../../src/views/events/event-filter.ts'
 
 const events: readonly ClusterEvent[] = [
   { kind: 'agreed', tick: 5, untilTick: 9 },
@@ -23,26 +19,26 @@ const events: readonly ClusterEvent[] = [
   { kind: 'recovered', tick: 24, node: 2, observer: 3, to: LIVE },
   { kind: 'all-noticed', tick: 30, node: 3, to: STALE, stages: 5, wrongly: false },
 ]
-const all: EventLogFilter = { groups: new Set(EVENT_CATEGORIES), node: null }
+const all: EventFilter = { categories: new Set(Object.keys(enLazy.eventLog.kinds)), node: null }
 const ticks = (lines: readonly EventGroup[]) =>
   lines.flatMap((line) => line.map(({ tick }: LogEvent) => tick))
 
 describe('an excerpt of the event log', () => {
-  test('lists the events before the cursor, newest first, and counts those ahead', () => {
-    const { latest, older, ahead, next } = eventPage(events, 23, all, 3)
-    expect(ticks(latest)).toEqual([22, 20, 10])
-    expect([older, ahead, next?.tick]).toEqual([1, 3, 23])
-    expect(eventPage(events, 99, all, 99)).toMatchObject({ ahead: 0, next: null, older: 0 })
+  test('groups the events before the cursor, but not those ahead', () => {
+    const { lines, reached } = filterLines(events, 23, all)
+    expect(lines.map((line) => ticks([line]))).toEqual([[5], [10], [20], [22], [23], [24], [30]])
+    expect(reached).toBe(4)
+    expect(filterLines(events, 99, all)).toMatchObject({ lines: { length: 6 }, reached: 6 })
   })
 
   test('holds only the selected groups and node', () => {
-    const alarms = eventPage(events, 99, { groups: new Set(['alarms'] as const), node: null }, 99)
-    expect(alarms.latest.map((line) => line.map(({ tick }) => tick))).toEqual([[24], [22, 23]])
-    const ofTwo = eventPage(events, 99, { ...all, node: 2 }, 99)
-    expect(ticks(ofTwo.latest), 'what concerns all concerns n2 too').toEqual([24, 22, 23, 5])
-    const ofOne = eventPage(events, 99, { ...all, node: 1 }, 99)
-    expect(ticks(ofOne.latest), 'as an observer').toEqual([20, 5])
-    expect(ticks(eventPage(events, 99, { groups: new Set(), node: null }, 99).latest)).toEqual([])
+    const alarms = filterLines(events, 99, { categories: new Set(['alarms']), node: null })
+    expect(alarms.lines.map((line) => line.map(({ tick }) => tick))).toEqual([[22, 23], [24]])
+    const ofTwo = filterLines(events, 99, { ...all, node: 2 })
+    expect(ticks(ofTwo.lines), 'what concerns all concerns n2 too').toEqual([5, 22, 23, 24])
+    const ofOne = filterLines(events, 99, { ...all, node: 1 })
+    expect(ticks(ofOne.lines), 'as an observer').toEqual([5, 20])
+    expect(ticks(filterLines(events, 99, { categories: new Set(), node: null }).lines)).toEqual([])
   })
 
   test('counts a wrong declaration of death as a false positive', () => {
@@ -65,8 +61,8 @@ describe('an excerpt of the event log', () => {
     const faults = faultEventsOf(activeFaultsOf(actions, FAULTS))
     expect(faults.map(eventCategory)).toEqual(['faults', 'faults', 'faults'])
     expect(faults.map(eventIcon)).toEqual(['slow', 'split', 'check'])
-    expect(ticks(eventPage(faults, 99, { ...all, node: 2 }, 99).latest)).toEqual([9, 6, 5])
-    expect(ticks(eventPage(faults, 99, { ...all, node: 3 }, 99).latest)).toEqual([6])
-    expect(eventPage(faults, 99, { ...all, groups: new Set(['deaths'] as const) }, 99).latest).toEqual([])
+    expect(ticks(filterLines(faults, 99, { ...all, node: 2 }).lines)).toEqual([5, 6, 9])
+    expect(ticks(filterLines(faults, 99, { ...all, node: 3 }).lines)).toEqual([6])
+    expect(filterLines(faults, 99, { ...all, categories: new Set(['deaths']) }).lines).toEqual([])
   })
 })

@@ -4,9 +4,10 @@ import type { Messages } from '../../../src/locales/index.ts'
 import { zhLazy } from '../../../src/locales/zh-lazy.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { withTies } from '../../../src/sim/trace/queries/event-log.ts'
-import { EVENT_CATEGORIES, matchesFilter } from '../../../src/views/events/event-filter.ts'
-import { EventLogSection } from '../../../src/views/events/event-log.tsx'
+import { matchesFilter } from '../../../src/views/events/event-filter.ts'
+import { EventLog, EventLogSection } from '../../../src/views/events/event-log.tsx'
 import { timelineMarks } from '../../../src/views/timeline/marks.ts'
+import { incidentOf, OUTAGE } from '../../support/incidents.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, textsOf } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
@@ -37,6 +38,25 @@ test('only a long log has filters', async () => {
   expect(markupOf(<EventLogSection run={run} />, enLazy)).not.toContain('Filter events')
   await drawAt(run, 61)
   expect(markupOf(<EventLogSection run={run} />, enLazy)).toContain('Filter events')
+})
+
+test('the newest lines come first, and the earlier and later ones are counted', async () => {
+  const actions = Array.from({ length: 50 }, (_, at) => ({
+    at: at + 1,
+    kind: at % 2 ? 'restart' : 'kill',
+    node: 1,
+  }))
+  const run = openLocalRun(scenarioOf({ nodes: 3, actions }))
+  await drawAt(run, 51)
+  expect(sentences(run, enLazy)[0]).toBe('n1 restarted')
+  await drawAt(run, 46)
+  const count = (isCounted) => run.events.filter(({ tick }) => isCounted(tick)).length
+  expect(sentences(run, enLazy)).toHaveLength(40)
+  expect(sentences(run, enLazy).slice(0, 2)).toEqual(['n1 was killed', 'n1 restarted'])
+  expect(textsOf(<EventLog run={run} />, enLazy, /<button[^>]*"quiet.*?>(.*?)<\/button>/g)).toEqual([
+    `${count((tick) => tick >= 46 && tick < 51)} later`,
+    `${count((tick) => tick < 46) - 40} earlier`,
+  ])
 })
 
 test('a node joins once, and restarts after that', async () => {
@@ -85,7 +105,7 @@ describe('when all survivors time out in one tick', () => {
   test('the filter finds the event under each of them', async () => {
     const { trace, events } = await runWithKill(450)
     const ties = withTies(trace, events).filter(({ kind }) => kind === 'first-noticed')
-    expect(ties.map((tie) => matchesFilter(tie, { groups: new Set(EVENT_CATEGORIES), node: 9 }))).toEqual([
+    expect(ties.map((tie) => matchesFilter(tie, { categories: new Set(['noticed']), node: 9 }))).toEqual([
       true,
     ])
   })
@@ -108,4 +128,48 @@ describe('when all survivors time out in one tick', () => {
 test('a node that is alone in being first is named', async () => {
   const run = await runWithKill(800, 'heartbeats')
   expect(sentences(run, enLazy).join()).toMatch(/n\d+ is the first to mark n3 stale/)
+})
+
+describe('the log of an incident', () => {
+  async function open(incident): Promise<Run> {
+    const run = openLocalRun(scenarioOf({ nodes: 2 }))
+    await run.openIncident(incident)
+    return run
+  }
+
+  test('has one line per logged suspicion, even where a simulation would group them', async () => {
+    const run = await open(
+      incidentOf(
+        ['a', 'b', 'c'],
+        [
+          [10, 0, 'suspect', 2],
+          [10, 1, 'suspect', 2],
+          [10, 0, 'suspect', 2],
+          [11, 0, 'suspect', 1],
+        ],
+      ),
+    )
+    expect(sentences(run, enLazy)).toEqual(['a suspects c', 'b suspects c', 'a suspects c', 'a suspects b'])
+  })
+
+  test('shows the source of the current event only, and dims the later ones', async () => {
+    const run = await open(OUTAGE)
+    const log = <EventLog run={run} />
+    expect(textsOf(log, enLazy, /<samp.*?>(.*?)<\/samp>/g)).toEqual(['line 2'])
+    expect(markupOf(log, enLazy).match(/event-line later/g)).toHaveLength(3)
+  })
+
+  test('lists only the events of the selected member', async () => {
+    const run = await open(OUTAGE)
+    run.replay?.select(1)
+    expect(sentences(run, enLazy)).toEqual(['b marks c dead'])
+  })
+
+  test('turns to the page of the cursor', async () => {
+    const rows = Array.from({ length: 120 }, (_, second) => [second, 0, 'suspect', 1] as const)
+    const run = await open(incidentOf(['a', 'b'], rows))
+    run.replay?.showEvent(100)
+    expect(sentences(run, enLazy)).toHaveLength(20)
+    expect(markupOf(<EventLog run={run} />, enLazy)).toContain('101–120 of 120')
+  })
 })

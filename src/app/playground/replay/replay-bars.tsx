@@ -4,11 +4,12 @@ import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
+import { signOf } from '../../../views/cluster/logged-events.ts'
+import { EventMark, LogLineText } from '../../../views/events/event-row.tsx'
 import { describeEvent } from '../../../views/incident/describe.ts'
-import { EventMark, LogLineText } from '../../../views/incident/event-item.tsx'
 import { type ReplayProps, useReplay } from '../../../views/incident/use-replay.ts'
+import { Legend } from '../../../views/legend/legend.tsx'
 import { route } from '../../route.ts'
-import { ReplayLegend } from './replay-legend.tsx'
 
 type PartProps = RunProps & ReplayProps
 
@@ -39,12 +40,13 @@ export function ReplayFoot({ run, replay }: PartProps) {
     <div className="replay-foot">
       <div className="current-event">
         <p className="what" aria-live={playing ? 'off' : 'polite'}>
-          {event && <EventMark event={event} />} {event ? describeEvent(replay, event, t) : t.replay.start}
+          {event && <EventMark sign={signOf(event)} />}{' '}
+          {event ? describeEvent(replay, event, t) : t.replay.start}
         </p>
-        {event && <LogLineText event={event} />}
+        {event && <LogLineText line={event.line} />}
       </div>
       <div className="stage-foot">
-        <ReplayLegend run={run} replay={replay} />
+        <Legend run={run} />
       </div>
     </div>
   )

@@ -3,11 +3,11 @@ import '../../../ui/form.css'
 import { useId } from 'react'
 import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { LoggedEventList } from '../../../views/incident/event-list.tsx'
+import { EventLog } from '../../../views/events/event-log.tsx'
 import { MemberDetails } from '../../../views/incident/member-details.tsx'
 import { type ReplayProps, useReplay } from '../../../views/incident/use-replay.ts'
+import { Legend } from '../../../views/legend/legend.tsx'
 import { IncidentPanel } from '../logs/incident-panel.tsx'
-import { ReplayLegend } from './replay-legend.tsx'
 
 const PANELS = ['findings', 'events'] as const
 
@@ -40,11 +40,14 @@ export function ReplayPanel({ run, replay }: RunProps & ReplayProps) {
 
 /** A lesson shows this below its question, without the findings that would answer it. */
 export function ReplayEvents({ run, replay }: RunProps & ReplayProps) {
+  const { panel } = useMessages().replay
   return (
     <>
       <MemberDetails replay={replay} />
-      <LoggedEventList replay={replay} />
-      <ReplayLegend run={run} replay={replay} />
+      <section className="event-log" aria-label={panel.events}>
+        <EventLog run={run} />
+      </section>
+      <Legend run={run} />
     </>
   )
 }

@@ -2,8 +2,8 @@
 import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { loggedClock } from '../../../views/incident/describe.ts'
-import { LoggedTimeline } from '../../../views/incident/logged-timeline.tsx'
 import { type ReplayProps, useReplay } from '../../../views/incident/use-replay.ts'
+import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { TransportBar } from '../transport/transport.tsx'
 
 export function ReplayTransport({ run, replay }: RunProps & ReplayProps) {
@@ -28,7 +28,7 @@ export function ReplayTransport({ run, replay }: RunProps & ReplayProps) {
         </button>
       }
     >
-      <LoggedTimeline replay={replay} />
+      <Timeline run={run} />
     </TransportBar>
   )
 }

@@ -1,26 +1,32 @@
-/** The legend's entries for an incident, drawn with the views' own shapes. */
-import type { Messages } from '../../locales/index.ts'
+/** The legend's items for whichever recording a run has. Real logs have signs of their own. */
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
+import type { Run } from '../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
-import type { Accusation, ActualState } from '../cluster/cluster.ts'
-import { reportOf } from '../cluster/logged.ts'
 import { accusationArrow } from '../graph/layers/accusations.ts'
 import { addIdleBody } from '../graph/layers/body.ts'
-import type { LegendSymbol } from '../legend/symbols.ts'
+import { STROKES } from '../incident/lanes.ts'
+import { type LegendItem, legendItems } from '../legend/items.ts'
+import { drawn, type LegendSymbol } from '../legend/symbols.ts'
 import { cellStyle, styleShapes } from '../matrix/cell-style.ts'
-import { STROKES } from './lanes.ts'
+import { shownView, supportedViews } from '../registry.ts'
+import type { Accusation, ActualState } from './cluster.ts'
+import { reportOf } from './logged.ts'
 
-type LegendItem = readonly [text: string, sign: LegendSymbol]
+export function readLegend(run: Run, t: OpeningMessages): LegendItem[] {
+  if (!run.replay) return legendItems(run, t)
+  const viewState = supportedViews(run)
+  return loggedLegend(run.replay, [shownView(viewState).name, viewState.beside], t)
+}
 
-/** Returns the entries for the named views, the main one first. */
-export function loggedLegend(replay: Replay, views: readonly (string | null)[], t: Messages): LegendItem[] {
+/** Returns the items for the named views, the main one first. */
+function loggedLegend(replay: Replay, views: readonly (string | null)[], t: OpeningMessages): LegendItem[] {
   const { beliefs, states, legend } = t.replay
   const belief = views[0] === 'matrix' ? cellSymbol : strokeSymbol
-  const kinds = new Set<string>(replay.incident.events.map(({ kind }) => kind))
-  const hasSignals = replay.incident.events.some((event) => reportOf(event)?.kind === 'signal')
+  const kinds = kindsIn(replay)
   const hasGraph = views.includes('graph')
-  const items: (LegendItem | false)[] = [
+  const items: (readonly [text: string, sign: LegendSymbol] | false)[] = [
     [beliefs.live, belief(LIVE)],
     [beliefs.suspect, belief(SUSPECT)],
     [beliefs.dead, belief(DEAD)],
@@ -31,11 +37,23 @@ export function loggedLegend(replay: Replay, views: readonly (string | null)[], 
     hasGraph && kinds.has('paused') && [states.paused, bodySymbol('paused')],
     hasGraph && kinds.has('stopped') && [states.stopped, bodySymbol('left')],
     hasGraph && [legend.arrow, arrowSymbol('suspect')],
-    hasGraph && hasSignals && [legend.signal, arrowSymbol('signal')],
+    hasGraph && kinds.has('signal') && [legend.signal, arrowSymbol('signal')],
     views.includes('space-time') && [legend.signal, signalSymbol],
     replay.axis.afterGaps.length > 0 && [legend.gap, gapSymbol],
   ]
-  return items.filter((item) => item !== false)
+  // Two views can have a symbol each for one text.
+  return items.filter((item) => item !== false).map(([text, sign], at) => ({ name: String(at), text, sign }))
+}
+
+const knownKinds = new WeakMap<Replay, ReadonlySet<string>>()
+
+/** Returns the kinds of events in the logs, and of the arrows that they draw. */
+function kindsIn(replay: Replay): ReadonlySet<string> {
+  const kinds =
+    knownKinds.get(replay) ??
+    new Set(replay.incident.events.flatMap((event) => [event.kind, reportOf(event)?.kind ?? event.kind]))
+  knownKinds.set(replay, kinds)
+  return kinds
 }
 
 function cellSymbol(belief: number): LegendSymbol {
@@ -77,7 +95,4 @@ const signalSymbol: LegendSymbol = ({ x, y }) => [
   },
 ]
 
-const gapSymbol: LegendSymbol = ({ x, y }) => {
-  const points = [x - 4, y + 7, x, y - 7, x, y + 7, x + 4, y - 7]
-  return [{ shape: 'strokes', points, ink: 'soft', width: 1.25, opacity: 1, dash: [] }]
-}
+const gapSymbol = drawn((pen) => pen.strokes([-4, 7, 0, -7, 0, 7, 4, -7], 'soft', 1.25))
