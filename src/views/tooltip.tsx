@@ -21,7 +21,7 @@ const GAP_PX = 6
  */
 export function ViewTooltip({ x, top, bottom, children: text }: Props) {
   const tip = useRef<HTMLDivElement>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the text determines the width.
+  // Whatever is rendered may have another size.
   useLayoutEffect(() => {
     const box = tip.current
     const container = box?.offsetParent
@@ -30,7 +30,7 @@ export function ViewTooltip({ x, top, bottom, children: text }: Props) {
     const left = Math.max(0, Math.min(x - box.offsetWidth / 2, container.clientWidth - box.offsetWidth - 1))
     const above = top - box.offsetHeight - GAP_PX
     box.style.transform = `translate(${Math.round(left)}px, ${Math.round(above < 0 ? bottom + GAP_PX : above)}px)`
-  }, [x, top, bottom, text])
+  })
   return (
     <div className="tip" ref={tip} aria-hidden="true">
       {text}

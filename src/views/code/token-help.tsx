@@ -22,17 +22,23 @@ export function LineGlossary({ line, params }: Props) {
     <details className="code-line-help">
       <summary>{messages.codeView.namesOnLine}</summary>
       {meanings.length === 0 && <p className="note">{messages.codeView.noNames}</p>}
-      <dl className="code-names">
-        {meanings.map(({ written, means }) => (
-          <div key={written}>
-            <dt>
-              <code translate="no">{written}</code>
-            </dt>
-            <dd>{means}</dd>
-          </div>
-        ))}
-      </dl>
+      <ReferenceList entries={meanings} />
     </details>
+  )
+}
+
+export function ReferenceList({ entries }: { readonly entries: readonly ReferenceEntry[] }) {
+  return (
+    <dl className="code-names">
+      {entries.map(({ written, means }) => (
+        <div key={written}>
+          <dt>
+            <code translate="no">{written}</code>
+          </dt>
+          <dd>{means}</dd>
+        </div>
+      ))}
+    </dl>
   )
 }
 

@@ -1,6 +1,6 @@
 /** Splits a line of a script or of the Go listing into tokens, to highlight and explain them. */
 
-export type TokenKind = 'keyword' | 'function' | 'number' | 'string' | 'comment' | 'word' | 'plain'
+type TokenKind = 'keyword' | 'function' | 'number' | 'string' | 'comment' | 'word' | 'plain'
 
 export interface Token {
   readonly kind: TokenKind

@@ -1,6 +1,6 @@
 /** The script debugger: steps through the nodes' handler calls line by line and describes each step. */
 
-import { useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
 import type { LineStep } from '../../../sim/script/line-recorder.ts'
@@ -16,7 +16,7 @@ import { LineGlossary } from '../token-help.tsx'
 import { describeCall, formatScriptValue } from './format-value.ts'
 import { ORIGINAL } from './go-original.ts'
 import { Listing } from './listing.tsx'
-import { useScrollIntoView } from './scroll-into-view.ts'
+import { scrollIntoView } from './scroll-into-view.ts'
 import { stepEffects } from './step-effects.ts'
 import { CallBar, StepBar } from './toolbars.tsx'
 import { useCall, useCallReplay } from './use-call.ts'
@@ -45,11 +45,21 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
   const [showsOriginal, showOriginal] = useState(false)
   const followed = calls.call === null ? null : (shown?.followed ?? null)
   const steps = followed?.steps ?? []
-  const line = steps[stepper.at]?.line ?? 1
+  const step = steps[stepper.at]
+  const line = step?.line ?? 1
   const withOriginal = hasOriginal && showsOriginal
   const lines = useRef<HTMLDivElement>(null)
   const aside = useRef<HTMLDivElement>(null)
-  useScrollIntoView(aside, '.current-member', steps[stepper.at])
+  useEffect(() => {
+    if (!step) return
+    scrollIntoView(lines.current, '[aria-current]')
+    scrollIntoView(aside.current, '.current-member')
+  }, [step])
+  const toggleOriginal = (): void => {
+    showOriginal(!showsOriginal)
+    // The Go functions move the current line once they are rendered.
+    requestAnimationFrame(() => scrollIntoView(lines.current, '[aria-current]'))
+  }
   /** Replaying a distant call takes a moment. */
   const isLoading = calls.call !== null && shown?.call.position !== calls.call.position
   return (
@@ -59,12 +69,7 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
           {hasDraft ? codeView.continueEditing : codeView.edit}
         </button>
         {hasOriginal && (
-          <button
-            type="button"
-            className="quiet"
-            aria-pressed={showsOriginal}
-            onClick={() => showOriginal(!showsOriginal)}
-          >
+          <button type="button" className="quiet" aria-pressed={showsOriginal} onClick={toggleOriginal}>
             {codeView.original}
           </button>
         )}

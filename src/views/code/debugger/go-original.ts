@@ -13,7 +13,7 @@ export interface OriginalPart {
 }
 
 /** The original's bugs. Their descriptions are in `locales`. */
-export type OriginalBug = 'neverStamped' | 'wrongKey' | 'nobodyAlive'
+type OriginalBug = 'neverStamped' | 'wrongKey' | 'nobodyAlive'
 
 const TYPES = `type MemberList struct {
 	Members map[string]int64

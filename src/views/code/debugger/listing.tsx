@@ -8,7 +8,6 @@ import { useMessages } from '../../../ui/messages.ts'
 import { useTokenTooltip } from '../token-help.tsx'
 import { CodeLine, HighlightedCode } from './code-line.tsx'
 import type { OriginalPart } from './go-original.ts'
-import { useScrollIntoView } from './scroll-into-view.ts'
 import type { Stepper } from './use-stepper.ts'
 import './go-original.css'
 
@@ -35,7 +34,6 @@ export function Listing({ text, params, steps, stepper, rule, original, ref }: P
   const blocks = useMemo(() => splitIntoBlocks(text), [text])
   const ran = useMemo(() => new Set(steps.map(({ line }) => line)), [steps])
   const step = steps[stepper.at] ?? null
-  useScrollIntoView(ref, '[aria-current]', `${step?.line} ${original.length}`)
   return (
     // biome-ignore lint/a11y/useSemanticElements: a code listing is not a form.
     <div
@@ -178,7 +176,7 @@ interface TextBlock {
   readonly lines: readonly TextLine[]
 }
 
-export interface TextLine {
+interface TextLine {
   /** 1-based. */
   readonly number: number
   /** The line's character offset in the source. */

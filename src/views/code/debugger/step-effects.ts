@@ -4,7 +4,7 @@ import type { LineStep, NamedValue } from '../../../sim/script/line-recorder.ts'
 import type { ReplayedCall } from '../../../sim/script/replay-call.ts'
 import type { Value } from '../../../sim/script/value.ts'
 
-export interface StepEffects {
+interface StepEffects {
   /** Assignments to local variables. */
   readonly localChanges: readonly Assignment[]
   /** Changes to the node's state. */

@@ -73,7 +73,7 @@ export function useCall(run: Run): CallNavigation {
 }
 
 /** A call and its recorded steps. `followed` is null if no script code ran. */
-export interface ShownCall {
+interface ShownCall {
   readonly scenario: Scenario
   readonly text: string
   readonly call: Call
@@ -102,10 +102,10 @@ export function useCallReplay(run: Run, text: string, call: Call | null): CallRe
     setFollower(started)
     return () => started.dispose()
   }, [])
-  const key = call && `${call.node} ${call.position}`
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the call, whose object identity changes.
+  const isOfRun = shown?.scenario === scenario && shown.text === text
+  const isReplayed = isOfRun && shown.call.position === call?.position && shown.call.node === call.node
   useEffect(() => {
-    if (follower === null || call === null) return
+    if (follower === null || call === null || isReplayed) return
     let isCurrent = true
     void follower.follow({ scenario, text, call }).then((followed) => {
       if (isCurrent) setShown({ scenario, text, call, followed })
@@ -113,9 +113,9 @@ export function useCallReplay(run: Run, text: string, call: Call | null): CallRe
     return () => {
       isCurrent = false
     }
-  }, [follower, scenario, text, key])
+  }, [follower, scenario, text, call, isReplayed])
   return {
-    shown: shown?.scenario === scenario && shown.text === text ? shown : null,
+    shown: isOfRun ? shown : null,
     find: async (after, line) =>
       follower?.follow({ scenario, text, line, call: { ...NO_CALL, ...after } }) ?? null,
   }

@@ -117,7 +117,7 @@ function parseDeclarationDraft({ stamp, messages, settings }: DeclarationDraft):
   })
 }
 
-export interface DeclarationEditor {
+interface DeclarationEditor {
   /** The declaration that the script is compiled against. */
   readonly protocol: Declaration
   /** The custom declaration to store in the run. Undefined for a built-in protocol. */

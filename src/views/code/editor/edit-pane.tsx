@@ -13,7 +13,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { useRun } from '../../use-run.ts'
 import { InlineCode } from '../inline-code.tsx'
 import { TasksButton } from '../tasks-button.tsx'
-import { LineGlossary } from '../token-help.tsx'
+import { LineGlossary, ReferenceList } from '../token-help.tsx'
 import { CodeEditor, type EditorCommands } from './code-editor.tsx'
 import { BLANK_SCRIPT, savedOrBlankScript } from './custom-script.ts'
 import { DeclarationForm, useDeclarationEditor } from './declaration-form.tsx'
@@ -38,12 +38,13 @@ interface Props {
 /** Edits, checks and runs the protocol's script. The draft persists when the user leaves the view. */
 export function EditPane({ run, draftKey, line, moveTo, close }: Props) {
   const { codeView } = useMessages()
-  const params = useRun(run, ({ scenario }) => scenario.params)
+  const scenario = useRun(run, (state) => state.scenario)
+  const { params } = scenario
   const declaration = useDeclarationEditor(run)
   const { protocol, declares } = declaration
   const editor = useRef<EditorCommands>(null)
   const [savedDraft] = useState(() => readDraft(draftKey))
-  const original = draftKey === protocol.name ? (protocolListingOf(draftKey)?.text ?? BLANK_SCRIPT) : draftKey
+  const original = scenario.code?.text ?? protocolListingOf(scenario.protocol)?.text ?? BLANK_SCRIPT
   const [text, setText] = useState(savedDraft ?? original)
   const change = (source: string): void => {
     setText(source)
@@ -57,7 +58,7 @@ export function EditPane({ run, draftKey, line, moveTo, close }: Props) {
     return compiled.ok ? [] : compiled.diagnostics
   }, [text, protocol])
   const done = (): void => {
-    settleDraft(protocol.name, draftKey, text)
+    settleDraft(scenario.protocol, draftKey, text)
     close()
   }
   return (
@@ -102,7 +103,7 @@ export function EditPane({ run, draftKey, line, moveTo, close }: Props) {
           text={text}
           original={original}
           savedDraft={savedDraft}
-          isCustom={protocol.name === CUSTOM_PROTOCOL}
+          isCustom={declares !== undefined}
           replace={(source) => editor.current?.replace(source)}
         />
         <p className="note">{codeView.editorKeys}</p>
@@ -142,16 +143,7 @@ function ApiReference({ kinds }: { readonly kinds: readonly string[] }) {
     <details>
       <summary>{codeView.reference}</summary>
       <p className="note">{codeView.referenceIntro(kinds.map((kind) => `'${kind}'`).join(', '))}</p>
-      <dl className="code-names">
-        {Object.entries(codeNames).map(([name, entry]) => (
-          <div key={name}>
-            <dt>
-              <code translate="no">{entry.written}</code>
-            </dt>
-            <dd>{entry.means}</dd>
-          </div>
-        ))}
-      </dl>
+      <ReferenceList entries={Object.values(codeNames)} />
     </details>
   )
 }

@@ -17,7 +17,7 @@ import { helpFor } from '../token-help.tsx'
 import { SCRIPT_KEYWORDS, tokenizeLine } from '../tokens.ts'
 
 /** What decides which names a script can use, and how they are explained. */
-export interface ScriptContext {
+interface ScriptContext {
   readonly protocol: Declaration
   readonly params: Params
   readonly messages: Messages
