@@ -55,7 +55,6 @@ const link = (ink: Ink, dash: readonly number[] = []): LegendSymbol =>
 
 export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
-  shaded: circle(6, 'follow', 'follow', 1),
   ring: all(arc(0, 0.7, 'live'), arc(0.72, 0.98, 'stale', [2, 1.5])),
   killed: cross(4.5, 'alarm'),
   link: link('soft'),

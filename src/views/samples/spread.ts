@@ -25,7 +25,7 @@ export function followedStamp(samples: History, followed: Followed | null): numb
   return first ? newestStamp(first) : null
 }
 
-export interface SampledSpread {
+interface SampledSpread {
   /** The last sample before any message carried the stamp. */
   readonly start: RoundSample
   /** How many nodes have it, by rounds since `start`. */

@@ -18,10 +18,10 @@ import { countHolders, newestStamp, sampleCounts } from './counts.ts'
 import { countUpIn, hasDiedOut } from './spread.ts'
 
 /** Longer lists of nodes are shown as a count. */
-export const MAX_NAMED = 3
+const MAX_NAMED = 3
 
 /** How the focus member's failure was detected. */
-export interface FailureDetection {
+interface FailureDetection {
   /** The last round at whose end the member was up. */
   readonly round: number
   /** How many nodes already suspected it then. */
@@ -60,7 +60,7 @@ function newSuspecters(before: RoundSample, sample: RoundSample): readonly numbe
   return nodes
 }
 
-export interface PartitionStatus {
+interface PartitionStatus {
   /** `cut`: nothing gets across. `apart`: healed, but the sides have not met again. */
   readonly kind: 'cut' | 'apart' | 'healed'
   readonly partition: ActiveFault
@@ -103,7 +103,7 @@ function isApart({ action }: ActiveFault, { up, member, beliefs }: RoundSample):
 }
 
 /** Whether the nodes are still getting to know each other, before any fault. */
-export function isJoining({ activeFaults, timeBase }: FaultSchedule, sample: RoundSample): boolean {
+function isJoining({ activeFaults, timeBase }: FaultSchedule, sample: RoundSample): boolean {
   const isUndisturbed = activeFaults.every(({ from }) => from >= sample.round * timeBase.ticksPerRound)
   return isUndisturbed && sample.live < CONVERGED_FRACTION && sampleCounts(sample).detected === 0
 }

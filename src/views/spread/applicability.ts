@@ -30,7 +30,7 @@ export interface TheoryApplicability {
   readonly lack: TheoryMismatch | null
 }
 
-export interface ApplicabilityOptions {
+interface ApplicabilityOptions {
   readonly scenario: Scenario
   readonly activeFaults: readonly ActiveFault[]
   readonly trace: Trace

@@ -59,7 +59,7 @@ export function CurveChart({ curve, nodes, theory, label, roundMs, width }: Prop
 }
 
 /** Returns the 5–95 % band, the mean, and the range of rounds in which nine runs in ten finish. */
-export function theorySeries(theory: SpreadTheory, last: number, { spread, format }: Messages): Series[] {
+function theorySeries(theory: SpreadTheory, last: number, { spread, format }: Messages): Series[] {
   const { nodes, expected, low, high, band } = theory
   const points = Array.from({ length: last + 1 }, (_, x) => ({ x, y: expected[x] ?? nodes }))
   const label = spread.ends(band.from, band.to, format.percent(band.coverage))

@@ -2,10 +2,8 @@
  * The table view, the graph's text alternative: each node's actual state and the others' beliefs about it.
  */
 
-import { memo } from 'react'
 import type { Messages } from '../../locales/index.ts'
-import { nodeName } from '../../locales/node-name.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { beliefName } from '../beliefs.ts'
@@ -13,7 +11,7 @@ import { type Cluster, countBeliefs } from '../cluster/cluster.ts'
 import { useCluster } from '../cluster/read.ts'
 import { elementCentre, useOpenMenu } from '../context-menu.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
-import type { StampAge } from '../lists/member-lists.ts'
+import type { MemberLists, StampAge } from '../lists/member-lists.ts'
 import '../../ui/table.css'
 import './table-view.css'
 
@@ -22,8 +20,8 @@ export function TableView({ run }: RunProps) {
   const t = useMessages()
   const cluster = useCluster(run)
   if (!cluster?.lists) return null
-  const { table, ageMs } = cluster.lists
-  const rowNames = table?.rowNames ?? []
+  const { lists } = cluster
+  const { table, ageMs } = lists
   return (
     <table className="twin nodes">
       <caption className="unseen">{table ? t.tables.caption : t.tableView.caption}</caption>
@@ -38,7 +36,7 @@ export function TableView({ run }: RunProps) {
               <span className="word">{t.beliefs[beliefName(belief)]}</span>
             </th>
           ))}
-          {rowNames.map((name) => (
+          {table?.rowNames.map((name) => (
             <th key={name} scope="col">
               {name}
             </th>
@@ -51,24 +49,9 @@ export function TableView({ run }: RunProps) {
         </tr>
       </thead>
       <tbody>
-        {cluster.order.map((node) => {
-          const isUp = ['running', 'paused'].includes(cluster.state(node))
-          const cells = rowNames.map((_, row) => (isUp ? table?.row(node, row).inWords : t.members.none))
-          return (
-            <TableRow
-              key={node}
-              run={run}
-              node={node}
-              isUp={isUp}
-              state={cluster.describeState(node)}
-              columns={cluster.beliefs}
-              counts={countBeliefs(cluster, node).join()}
-              cells={cells.join('\n')}
-              ages={ageMs && describeAges(cluster, node, ageMs, t)}
-              selected={cluster.selected === node}
-            />
-          )
-        })}
+        {cluster.order.map((node) => (
+          <TableRow key={node} run={run} cluster={cluster} lists={lists} node={node} />
+        ))}
       </tbody>
     </table>
   )
@@ -83,32 +66,18 @@ function describeAges({ order, observes }: Cluster, member: number, ageMs: Stamp
   return t.tableView.range(t.format.seconds(Math.min(...ages)), t.format.seconds(Math.max(...ages)))
 }
 
-interface TableRowProps {
-  readonly run: Run
+interface TableRowProps extends RunProps {
+  readonly cluster: Cluster
+  readonly lists: MemberLists
   readonly node: number
-  readonly isUp: boolean
-  readonly state: string
-  /** The beliefs that have a column. */
-  readonly columns: readonly number[]
-  /**
-   * The number of observers per belief, by index into BELIEFS. Joined into a string, so that `memo` can
-   * compare it.
-   */
-  readonly counts: string
-  /** The rows of the node's table, a line each; empty if the protocol has member lists. */
-  readonly cells: string
-  /** Null if a stamp's age means nothing in the protocol. */
-  readonly ages: string | null
-  readonly selected: boolean
 }
 
-/** One node's row. */
-const TableRow = memo(function TableRow(props: TableRowProps) {
-  const { run, node, isUp, state, columns, cells, ages, selected } = props
+function TableRow({ run, cluster, lists: { table, ageMs }, node }: TableRowProps) {
   const t = useMessages()
   const openMenu = useOpenMenu()
-  const { number } = t.format
-  const counts = props.counts.split(',').map(Number)
+  const counts = countBeliefs(cluster, node)
+  const selected = cluster.selected === node
+  const isUp = ['running', 'paused'].includes(cluster.state(node))
   const kind = isUp ? 'kill' : 'restart'
   const fault = t.faults[kind] as string
   return (
@@ -119,12 +88,12 @@ const TableRow = memo(function TableRow(props: TableRowProps) {
           className="member"
           aria-pressed={selected}
           aria-label={t.tableView.select(node)}
-          onClick={() => run.viewState.set({ selected: selected ? null : node })}
+          onClick={() => cluster.select(selected ? null : node)}
         >
-          {nodeName(node)}
+          {cluster.name(node)}
         </button>
       </th>
-      <td className="truth">{state}</td>
+      <td className="truth">{cluster.describeState(node)}</td>
       <td className="deeds">
         <button
           type="button"
@@ -147,17 +116,15 @@ const TableRow = memo(function TableRow(props: TableRowProps) {
           <Icon name="more" />
         </button>
       </td>
-      {columns.map((belief) => (
+      {cluster.beliefs.map((belief) => (
         <td key={belief} className={`figure ${counts[belief] === 0 ? 'zero' : beliefName(belief)}`}>
-          {number(counts[belief] as number)}
+          {t.format.number(counts[belief] as number)}
         </td>
       ))}
-      {cells !== '' &&
-        cells.split('\n').map((text, row) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a table's rows never reorder.
-          <td key={row}>{text}</td>
-        ))}
-      {ages !== null && <td className="figure wide">{ages}</td>}
+      {table?.rowNames.map((name, row) => (
+        <td key={name}>{isUp ? table.row(node, row).inWords : t.members.none}</td>
+      ))}
+      {ageMs && <td className="figure wide">{describeAges(cluster, node, ageMs, t)}</td>}
     </tr>
   )
-})
+}

@@ -10,7 +10,7 @@ export interface LaneItem {
   readonly label: number
 }
 
-export interface LaneConstraints {
+interface LaneConstraints {
   readonly width: number
   /** The maximum number of rows. */
   readonly rows: number
@@ -36,7 +36,7 @@ export interface PlacedGroup {
   readonly width: number
 }
 
-export interface LaneLayout {
+interface LaneLayout {
   readonly bars: readonly PlacedBar[]
   readonly groups: readonly PlacedGroup[]
   readonly rows: number

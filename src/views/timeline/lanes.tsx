@@ -48,7 +48,6 @@ export function Lanes({ run, track, width }: RunProps & TrackProps) {
     void edits.edit(key, null)
   }
   const tabbed = lanes.bars.some(({ bar }) => bar.key === current) ? current : lanes.bars[0]?.bar.key
-  const showAll = (isExpanded: boolean) => () => setAll(isExpanded)
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not a form.
     <div
@@ -81,12 +80,12 @@ export function Lanes({ run, track, width }: RunProps & TrackProps) {
             group={group}
             activeFaults={members}
             timeBase={runTimeBase(run)}
-            open={showAll(true)}
+            open={() => setAll(true)}
           />
         ))}
       </div>
       {all && (
-        <button type="button" className="quiet fewer-lanes" onClick={showAll(false)}>
+        <button type="button" className="quiet fewer-lanes" onClick={() => setAll(false)}>
           {t.acting.lanes.fewer} <Icon name="up" />
         </button>
       )}
@@ -193,32 +192,20 @@ function useLanes(
   }, [byKey, t, pxPerTick, width, minWidth, rows, scenario.params])
 
   /** The bar being dragged is drawn at its new position; the others stay in place. */
-  const shown = (key: number, activeFault: ActiveFault): ActiveFault => {
-    const next = nextOf(key)
-    if (next === undefined) return activeFault
-    const after = scenario.actions.map((action) => (action === activeFault.action ? next : action))
-    return activeFaultsOf(after, faults).find(({ action }) => action === next) ?? activeFault
+  const draw = (bar: PlacedBar): DrawnLanes['bars'][number] => {
+    const scheduled = byKey.get(bar.key) as ActiveFault
+    const next = nextOf(bar.key)
+    if (next === undefined) return { bar, activeFault: scheduled }
+    const actions = scenario.actions.map((action) => (action === scheduled.action ? next : action))
+    const activeFault = activeFaultsOf(actions, faults).find(({ action }) => action === next) ?? scheduled
+    const extent = extentOf(activeFault, pxPerTick, width)
+    const x = isResizable(activeFault) ? extent.x : extent.x - minWidth / 2
+    const length = Math.max(extent.width, minWidth)
+    return { bar: { ...bar, x, width: length, labelWidth: Math.max(bar.labelWidth, length) }, activeFault }
   }
-  const drawn = (bar: PlacedBar, activeFault: ActiveFault): PlacedBar => {
-    if (nextOf(bar.key) === undefined) return bar
-    const { x, width: wide } = extentOf(activeFault, pxPerTick, width)
-    const long = Math.max(wide, minWidth)
-    return {
-      ...bar,
-      x: isResizable(activeFault) ? x : x - minWidth / 2,
-      width: long,
-      labelWidth: Math.max(bar.labelWidth, long),
-    }
-  }
-  const inTime = [...lanes.bars].sort((a, b) => a.x - b.x)
   return {
     rows: lanes.rows,
-    bars: inTime.flatMap((bar) => {
-      const scheduled = byKey.get(bar.key)
-      if (!scheduled) return []
-      const activeFault = shown(bar.key, scheduled)
-      return { bar: drawn(bar, activeFault), activeFault }
-    }),
+    bars: [...lanes.bars].sort((a, b) => a.x - b.x).map(draw),
     groups: lanes.groups.map((group) => ({
       group,
       members: group.keys.flatMap((key) => byKey.get(key) ?? []),

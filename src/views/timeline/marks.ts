@@ -35,7 +35,6 @@ export function timelineMarks(events: readonly ClusterEvent[], t: Messages): Tim
 
 type MarkContent = Omit<TimelineMark, 'key' | 'tick'>
 
-/** The mark for a line that groups several false positives. */
 function falsePositivesMark(items: readonly LogEvent[], { transport }: Messages): MarkContent | null {
   const nodes = new Set(items.flatMap((item) => (item.kind === 'false-alarm' ? [item.node] : [])))
   const [node] = nodes
@@ -44,7 +43,8 @@ function falsePositivesMark(items: readonly LogEvent[], { transport }: Messages)
   return { look: 'stale', icon: 'alarm', text, rank: FALSE_POSITIVE_RANK }
 }
 
-function eventMark(item: LogEvent, { ends, happened, transport, views }: Messages): MarkContent | null {
+function eventMark(item: LogEvent, t: Messages): MarkContent | null {
+  const { ends, happened, transport, views } = t
   switch (item.kind) {
     case 'down': {
       const text = transport.ended(item.node, ends[exitReasonKey(item.reason)])
@@ -62,10 +62,9 @@ function eventMark(item: LogEvent, { ends, happened, transport, views }: Message
       // The removal of a member that all had already marked stale needs no mark.
       if (item.kind === 'all-declared' && item.to !== DEAD) return null
       const text = transport.allNoticed(item.node, item.to === null ? null : beliefName(item.to))
-      const content = item.wrongly
-        ? ({ look: 'stale', icon: 'alarm' } as const)
-        : ({ look: 'ok', icon: 'check' } as const)
-      return { ...content, text, rank: item.to === SUSPECT ? 3 : 2 }
+      const rank = item.to === SUSPECT ? 3 : 2
+      if (item.wrongly) return { look: 'stale', icon: 'alarm', text, rank }
+      return { look: 'ok', icon: 'check', text, rank }
     }
     case 'first-noticed':
     case 'declared': {
@@ -81,12 +80,7 @@ function eventMark(item: LogEvent, { ends, happened, transport, views }: Message
       return { look: 'stale', icon: 'eye', text, rank: 3 }
     }
     case 'false-alarm':
-      return {
-        look: 'stale',
-        icon: 'alarm',
-        text: transport.falseAlarm(item.node),
-        rank: FALSE_POSITIVE_RANK,
-      }
+      return falsePositivesMark([item], t)
     case 'agreed':
       return { look: 'ok', icon: 'check', text: transport.agreed, rank: 3 }
     default:

@@ -6,7 +6,7 @@ import type { LaneEdits } from './lane-edits.ts'
 import { type Grip, rescheduledAction } from './scheduled-action.ts'
 
 /** A bar's new position, not yet applied to the run. */
-export interface BarDraft {
+interface BarDraft {
   readonly key: number
   readonly next: Action
 }
@@ -18,7 +18,7 @@ export interface BarGrab {
   readonly grip: Grip
 }
 
-export interface LaneScale {
+interface LaneScale {
   readonly pxPerTick: number
   readonly ticksPerRound: number
   readonly lastTick: number
