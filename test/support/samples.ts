@@ -8,7 +8,7 @@ import { readRoundSample } from '../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
 import { emptyFrame } from '../../src/sim/trace/frame.ts'
-import { describeStatus } from '../../src/views/samples/status.ts'
+import { describeStatus } from '../../src/views/cluster/samples/status.ts'
 import { scenarioOf } from './play.ts'
 
 /** Returns a sample of healthy nodes, with some fields replaced. */

@@ -7,9 +7,7 @@ import type { Followed } from '../../session/view-state.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { type Infection, spreadOf } from '../../sim/trace/queries/infection.ts'
 import { describeFollowed, describeInfectionPath, describeSpread } from '../follow/describe-spread.ts'
-import { countHolders } from '../samples/counts.ts'
-import { countUpIn, followedIn, followedStamp, sampledSpread } from '../samples/spread.ts'
-import { type TheoryApplicability, theoryForSamples, theoryForSpread } from '../spread/applicability.ts'
+import { type TheoryApplicability, theoryForSpread } from '../spread/applicability.ts'
 import {
   describeAgainstTheory,
   describeCurve,
@@ -17,6 +15,8 @@ import {
   type SpreadCurve,
   spreadCurve,
 } from '../spread/curve.ts'
+import { countHolders } from './samples/counts.ts'
+import { countUpIn, followedIn, followedStamp, sampledSpread, theoryForSamples } from './samples/spread.ts'
 
 export interface FollowedUpdate {
   readonly heading: string

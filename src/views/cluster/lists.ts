@@ -9,7 +9,7 @@ import { beliefName } from '../beliefs.ts'
 import { type MemberLists, readMemberLists } from '../lists/rows.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { isTimestamp } from '../presenters/stamps.ts'
-import { contactsOf, countByBelief } from '../samples/counts.ts'
+import { contactsOf, countByBelief } from './samples/counts.ts'
 
 /** Returns the member lists at the cursor, from whichever recording the run has. */
 export function memberListsOf(run: Run, t: OpeningMessages): MemberLists {

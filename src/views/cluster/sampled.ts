@@ -16,9 +16,6 @@ import { NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeStamp } from '../presenters/stamps.ts'
-import { countHolders, newestStamp, sampleCounts, stampIndexIn } from '../samples/counts.ts'
-import { countUpIn, followedIn, followedStamp } from '../samples/spread.ts'
-import { describeStatus, detectionIn, partitionStatus } from '../samples/status.ts'
 import { SAMPLED } from './capabilities.ts'
 import {
   type Cluster,
@@ -29,6 +26,9 @@ import {
   type Spread,
 } from './cluster.ts'
 import { memberListsOf } from './lists.ts'
+import { countHolders, newestStamp, sampleCounts, stampIndexIn } from './samples/counts.ts'
+import { countUpIn, followedIn, followedStamp } from './samples/spread.ts'
+import { describeStatus, detectionIn, partitionStatus } from './samples/status.ts'
 import { describeTrouble, followingGauge, simulatedParts } from './simulated.ts'
 
 export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null {

@@ -10,12 +10,12 @@ import { UNKNOWN } from '../../sim/core/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { beliefName, beliefsShown } from '../beliefs.ts'
 import { capabilitiesOf } from '../cluster/capabilities.ts'
+import { followedIn } from '../cluster/samples/spread.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
 import { VERDICT_INKS } from '../graph/layers/body.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { legendOf, supportedViews } from '../registry.ts'
-import { followedIn } from '../samples/spread.ts'
 import {
   arrowSymbol,
   beliefSymbol,

@@ -3,11 +3,8 @@
  * send what they knew at the start of the round, and pick peers uniformly. Otherwise no band is drawn.
  */
 
-import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/round-samples.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
-import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { EXCHANGES, type GossipMode, type SpreadTheory, spreadTheory } from '../../sim/core/spread-theory.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { convergedCountAt } from '../../sim/trace/queries/convergence.ts'
@@ -53,25 +50,6 @@ export function theoryForSpread(options: ApplicabilityOptions): TheoryApplicabil
   return { theory: spreadTheory(nodes, exchange, fanout), lack: null }
 }
 
-/**
- * The same for a large cluster, for the rounds after the sample `start`. While the model is being computed, there
- * is neither a model nor a reason.
- */
-export function theoryForSamples(
-  { scenario, activeFaults, timeBase }: FaultSchedule,
-  samples: Pick<RoundSamples, 'theory'>,
-  start: RoundSample,
-  rounds: number,
-): TheoryApplicability {
-  const madeTick = start.round * timeBase.ticksPerRound
-  const tick = madeTick + rounds * timeBase.ticksPerRound
-  const isFaulty = start.up.includes(0) || isDisturbed({ activeFaults, events: [], madeTick, tick })
-  const mismatch = gossipModeMismatch(scenario) ?? (isFaulty ? 'disturbed' : null)
-  if (mismatch !== null) return { theory: null, lack: mismatch }
-  if (start.live <= CONVERGED_FRACTION) return { theory: null, lack: 'notConverged' }
-  return { theory: samples.theory(gossipModeOf(scenario, scenario.nodes)), lack: null }
-}
-
 /** Returns the model for a converged, fault-free cluster, or the reason why none applies. */
 export function theoryForScenario(scenario: Scenario): TheoryApplicability {
   const mismatch = gossipModeMismatch(scenario) ?? (scenario.actions.length > 0 ? 'disturbed' : null)
@@ -81,13 +59,13 @@ export function theoryForScenario(scenario: Scenario): TheoryApplicability {
 }
 
 /** Returns the scenario's exchange direction and fanout. */
-function gossipModeOf({ params }: Scenario, nodes: number): GossipMode {
+export function gossipModeOf({ params }: Scenario, nodes: number): GossipMode {
   const exchange = EXCHANGES.find((each) => each === params.exchange) ?? 'push'
   return { exchange, fanout: params.spread === 'broadcast' ? nodes - 1 : Number(params.fanout) }
 }
 
 /** Returns the assumption that the scenario's gossip settings violate, or null. */
-function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | null {
+export function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | null {
   if (!presenterFor({ name: protocol }).isEpidemic) return 'protocol'
   if (params.topology !== 'full') return 'topology'
   if (params.stagger === true) return 'stagger'
@@ -102,7 +80,7 @@ function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | nu
 }
 
 /** Whether a fault was active or a member was suspected during the spread. */
-function isDisturbed({
+export function isDisturbed({
   activeFaults,
   events,
   madeTick,

@@ -24,9 +24,10 @@ export function TrafficSection({ rounds, roundMs, width }: Props) {
   const { spread } = useMessages()
   const x = useHistoryAxis(rounds, roundMs)
   const perSecond = useOtherRoundMs(roundMs) !== roundMs
+  const scale = perSecond ? 1000 / roundMs : 1
   const labels = perSecond ? spread.perSecond : spread
   const perNode = (one: RoundStats, amount: (typeof AMOUNTS)[number]): number =>
-    one.up && Math.round((one[amount] / one.up) * (perSecond ? 1000 / roundMs : 1) * 100) / 100
+    one.up === 0 ? 0 : Math.round((one[amount] / one.up) * scale * 100) / 100
   const max = {
     messages: useSharedExtent('messages', Math.max(1, ...rounds.map((one) => perNode(one, 'messages')))),
     bytes: useSharedExtent('bytes', Math.max(1, ...rounds.map((one) => perNode(one, 'bytes')))),

@@ -94,7 +94,7 @@ function TableRow({ run, cluster, lists: { table, ageMs }, node }: TableRowProps
         </button>
       </th>
       <td className="truth">{cluster.describeState(node)}</td>
-      <td className="deeds">
+      <td className="row-actions">
         <button
           type="button"
           className="small"

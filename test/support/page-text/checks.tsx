@@ -204,7 +204,7 @@ const counts: TextCheck = {
     textsOf(
       <TableView run={run} />,
       t,
-      /<tr.*?<th scope="row"[^>]*>(.*?)<\/th>.*?<\/td><td class="deeds">.*?<\/td>(.*?)(?:<td class="figure wide">|<\/tr>)/g,
+      /<tr.*?<th scope="row"[^>]*>(.*?)<\/th>.*?<\/td><td class="row-actions">.*?<\/td>(.*?)(?:<td class="figure wide">|<\/tr>)/g,
     ).map((row) => row.replace(' = ', ' ')),
   should: (witness, run) =>
     witness.nodes.map((node) => {

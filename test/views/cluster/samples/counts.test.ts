@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest'
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
-import { contactsOf, countHolders, newestStamp, sampleCounts } from '../../../src/views/samples/counts.ts'
-import { sampleOf } from '../../support/samples.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import {
+  contactsOf,
+  countHolders,
+  newestStamp,
+  sampleCounts,
+} from '../../../../src/views/cluster/samples/counts.ts'
+import { sampleOf } from '../../../support/samples.ts'
 
 test('a sample counts who has an update and who suspects the member, without the nodes that are down', () => {
   const sample = sampleOf(5, {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { sampleCounts } from '../../../src/views/samples/counts.ts'
-import { detectionIn, partitionStatus } from '../../../src/views/samples/status.ts'
-import { sampleRounds } from '../../support/samples.ts'
+import { sampleCounts } from '../../../../src/views/cluster/samples/counts.ts'
+import { detectionIn, partitionStatus } from '../../../../src/views/cluster/samples/status.ts'
+import { sampleRounds } from '../../../support/samples.ts'
 
 const NODES = 32
 const MEMBER = 20

@@ -1,9 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
-import { countHolders, newestStamp } from '../../../src/views/samples/counts.ts'
-import { followedStamp, hasDiedOut, sampledSpread } from '../../../src/views/samples/spread.ts'
-import { theoryForSamples } from '../../../src/views/spread/applicability.ts'
-import { sampleRounds } from '../../support/samples.ts'
+import { spreadTheory } from '../../../../src/sim/core/spread-theory.ts'
+import { countHolders, newestStamp } from '../../../../src/views/cluster/samples/counts.ts'
+import {
+  followedStamp,
+  hasDiedOut,
+  sampledSpread,
+  theoryForSamples,
+} from '../../../../src/views/cluster/samples/spread.ts'
+import { sampleRounds } from '../../../support/samples.ts'
 
 const NODES = 64
 const MEMBER = 40

@@ -1,8 +1,8 @@
 /** Counts the beliefs, stamps and messages in a large cluster's round sample. */
 
-import { ABSENT, BELIEFS } from '../../sim/core/belief.ts'
-import type { RoundSample } from '../../sim/core/round-sample.ts'
-import { type DetectionCounts, detectionFromCounts } from '../../sim/trace/queries/detection.ts'
+import { ABSENT, BELIEFS } from '../../../sim/core/belief.ts'
+import type { RoundSample } from '../../../sim/core/round-sample.ts'
+import { type DetectionCounts, detectionFromCounts } from '../../../sim/trace/queries/detection.ts'
 
 /** Charts count every sample on each redraw. */
 const detections = new WeakMap<RoundSample, DetectionCounts>()

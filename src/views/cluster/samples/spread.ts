@@ -1,10 +1,16 @@
-import type { RoundSamples } from '../../session/samples/round-samples.ts'
-import type { Run } from '../../session/session.ts'
-import type { Followed } from '../../session/view-state.ts'
-import { ABSENT } from '../../sim/core/belief.ts'
-import type { RoundSample } from '../../sim/core/round-sample.ts'
-import type { FaultSchedule } from '../../sim/core/schedule.ts'
-import { presenterFor } from '../presenters/registry.ts'
+import { CONVERGED_FRACTION, type RoundSamples } from '../../../session/samples/round-samples.ts'
+import type { Run } from '../../../session/session.ts'
+import type { Followed } from '../../../session/view-state.ts'
+import { ABSENT } from '../../../sim/core/belief.ts'
+import type { RoundSample } from '../../../sim/core/round-sample.ts'
+import type { FaultSchedule } from '../../../sim/core/schedule.ts'
+import { presenterFor } from '../../presenters/registry.ts'
+import {
+  gossipModeMismatch,
+  gossipModeOf,
+  isDisturbed,
+  type TheoryApplicability,
+} from '../../spread/applicability.ts'
 import { countHolders, newestStamp, sampleCounts } from './counts.ts'
 
 type History = Pick<RoundSamples, 'current' | 'history'>
@@ -46,6 +52,25 @@ export function sampledSpread(samples: History, followed: Followed): SampledSpre
   const counts = since.map((sample, round) => (round === 0 ? 1 : countHolders(sample, stamp)))
   const full = since.findIndex((sample, round) => counts[round] === countUpIn(sample))
   return { start, counts, full: full < 0 ? null : full }
+}
+
+/**
+ * Returns the epidemic model for the rounds after the sample `start`. While the model is being computed, there
+ * is neither a model nor a reason.
+ */
+export function theoryForSamples(
+  { scenario, activeFaults, timeBase }: FaultSchedule,
+  samples: Pick<RoundSamples, 'theory'>,
+  start: RoundSample,
+  rounds: number,
+): TheoryApplicability {
+  const madeTick = start.round * timeBase.ticksPerRound
+  const tick = madeTick + rounds * timeBase.ticksPerRound
+  const isFaulty = start.up.includes(0) || isDisturbed({ activeFaults, events: [], madeTick, tick })
+  const mismatch = gossipModeMismatch(scenario) ?? (isFaulty ? 'disturbed' : null)
+  if (mismatch !== null) return { theory: null, lack: mismatch }
+  if (start.live <= CONVERGED_FRACTION) return { theory: null, lack: 'notConverged' }
+  return { theory: samples.theory(gossipModeOf(scenario, scenario.nodes)), lack: null }
 }
 
 export function countUpIn(sample: RoundSample): number {
