@@ -6,17 +6,15 @@ import { createContext, useContext, useEffect, useMemo } from 'react'
 import type { Run } from '../session/session.ts'
 import { createStore, type Store } from '../session/store.ts'
 import { useStore } from '../ui/use-store.ts'
-import type { MatrixSort } from './matrix/input.ts'
-import type { DiagramViewport } from './space-time/layout.ts'
+import type { MatrixSort } from './matrix/axes.ts'
 
 interface ViewOptions {
   /** How the matrix is sorted. */
   readonly sort: MatrixSort
-  /**
-   * The visible range of the space-time diagram, in the primary run's ticks. Null while it follows the
-   * cursor.
-   */
-  readonly pane: DiagramViewport | null
+  /** The time that the space–time diagram shows; null while it follows the cursor. */
+  readonly time: { readonly fromMs: number; readonly spanMs: number } | null
+  /** How far its lanes are scrolled, in pixels. */
+  readonly scroll: number
   readonly allLanes: boolean
 }
 
@@ -36,7 +34,7 @@ export const LinkedViewContext = createContext<LinkedView | null>(null)
 
 /** Creates the shared state for both sides of a comparison. */
 export function createLinkedViews(first: Run | null = null): readonly [LinkedView, LinkedView] {
-  const choices = createStore<ViewOptions>({ sort: 'id', pane: null, allLanes: false })
+  const choices = createStore<ViewOptions>({ sort: 'id', time: null, scroll: 0, allLanes: false })
   const extents = createStore<Extents>({})
   return [
     { choices, extents, first, side: 'here' },
@@ -45,7 +43,7 @@ export function createLinkedViews(first: Run | null = null): readonly [LinkedVie
 }
 
 /** Returns the store of view options, which is shared in a comparison. */
-export function useViewOptionsStore(): Store<ViewOptions> {
+export function useViewOptions(): Store<ViewOptions> {
   const common = useContext(LinkedViewContext)
   const own = useMemo(() => createLinkedViews()[0].choices, [])
   return common?.choices ?? own

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
 import { enLazy } from '../../src/locales/en-lazy.ts'
+import { nodeName } from '../../src/locales/node-name.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { scheduleOf } from '../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
@@ -14,15 +15,16 @@ import { outagesAt } from '../../src/sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../src/sim/trace/queries/round-stats.ts'
 import { sceneSvg } from '../../src/ui/draw/svg.ts'
 import { MessagesContext } from '../../src/ui/messages.ts'
-import { diagramContent } from '../../src/views/space-time/content.ts'
-import { diagramLayout } from '../../src/views/space-time/layout.ts'
-import { laneMarks } from '../../src/views/space-time/marks.ts'
-import { dynamicLayerScene, staticLayerScene } from '../../src/views/space-time/scene.ts'
+import { laneMarks } from '../../src/views/cluster/traced-marks.ts'
+import { traceWindow, withFollowed } from '../../src/views/cluster/traced-window.ts'
+import { diagramLayout, laneLayout } from '../../src/views/space-time/layout.ts'
+import { dynamicLayer, staticLayer } from '../../src/views/space-time/scene.ts'
 import { theoryForSpread } from '../../src/views/spread/applicability.ts'
 import { describeApplicability, describeCurve, spreadCurve } from '../../src/views/spread/curve.ts'
 import { CurveChart } from '../../src/views/spread/curve-chart.tsx'
 import { BelievedSection, TrafficSection } from '../../src/views/spread/history-sections.tsx'
 import { OutagesSection } from '../../src/views/spread/outages-section.tsx'
+import { axisTicks } from '../../src/views/timeline/time-scale.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { expectGolden } from './golden-file.ts'
 
@@ -106,39 +108,32 @@ function spaceTimeOf(sight: Sight): string {
   const { scenario, cursorTick, rounds } = sight
   const { trace, events } = playSight(sight)
   const size = { width: 900, height: 320 }
-  const spanTicks = rounds * trace.ticksPerRound
-  const plane = diagramLayout({ fromTick: 0, spanTicks, scroll: 0, allLanes: false }, scenario.nodes, size, 1)
+  const range = { fromTick: 0, spanTicks: rounds * trace.ticksPerRound }
+  const order = [...Array(scenario.nodes).keys()]
+  const lanes = laneLayout({ order, name: nodeName, size, textScale: 1, minLaneHeight: 13, scroll: 0 })
   const { flightRounds } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
-  const content = diagramContent({ trace, events, fromTick: 0, toTick: spanTicks, flightRounds })
-  const names = Array.from({ length: scenario.nodes }, (_, node) => `n${node}`)
+  const plain = traceWindow(trace, events, range, flightRounds)
+  const intervals = infectionIntervalsOf(trace, sight.member, sight.stamp, range.spanTicks)
+  const width = lanes.right - lanes.left
+  const labels = axisTicks(rounds, width, 140).map((round) => ({
+    x: (round / rounds) * width,
+    text: enLazy.time.axisLabel(round, scenario.params.roundMs),
+  }))
   const round = Math.floor(rounds / 2)
   const selected = { round, order: lanesOf(trace, round).steps.length >> 1 }
-  const horizonTick = cursorTick + 10
-  const common = { plane, names, textScale: 1, selected: sight.member }
-  const infectionIntervals = infectionIntervalsOf(
-    trace,
-    sight.member,
-    sight.stamp,
-    trace.rounds * trace.ticksPerRound,
-  )
   const pictures = [null, causalConeOf(trace, selected, { from: 0, to: rounds })].map((cone) => {
-    const below = staticLayerScene({
-      ...common,
-      content,
-      infectionIntervals,
+    const diagram = {
+      layout: diagramLayout(lanes, range),
+      window: withFollowed({ ...plain, marks: laneMarks(plain) }, intervals),
+      axis: { labels, gaps: [] },
+      hasGrid: false,
+      cursorTick,
+      horizonTick: cursorTick + 10,
+      marked: sight.member,
       selectedStep: cone && selected,
       cone,
-    })
-    const above = dynamicLayerScene({
-      ...common,
-      marks: laneMarks(content),
-      ticksPerRound: trace.ticksPerRound,
-      cursorTick,
-      horizonTick,
-      selectedStep: cone && selected,
-      roundName: (round) => enLazy.time.axisLabel(round, scenario.params.roundMs),
-    })
-    return sceneSvg([...below, ...above], palette, size)
+    }
+    return sceneSvg([...staticLayer(diagram), ...dynamicLayer(diagram)], palette, size)
   })
   return pictures.join('\n')
 }

@@ -7,11 +7,13 @@ import type { Run } from '../../src/session/session.ts'
 import { selectPair, setLegendItemHidden } from '../../src/session/view-state.ts'
 import { sceneSvg } from '../../src/ui/draw/svg.ts'
 import { wholePicture } from '../../src/views/graph/scene.ts'
-import { matrixGeometry } from '../../src/views/matrix/geometry.ts'
-import { readMatrix } from '../../src/views/matrix/input.ts'
-import { matrixScene } from '../../src/views/matrix/scene.ts'
+import { positionOf } from '../../src/views/matrix/axes.ts'
+import { fittedLayout } from '../../src/views/matrix/geometry.ts'
+import { matrixScene } from '../../src/views/matrix/picture.ts'
+import { pairPicture } from '../../src/views/matrix/scene.ts'
 import { drawGraph } from '../support/graph.ts'
 import { lightPalette } from '../support/light-palette.ts'
+import { readMatrix } from '../support/matrix.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import { expectGolden } from './golden-file.ts'
@@ -88,16 +90,10 @@ async function graphOf(run: Run): Promise<string> {
 
 function matrixOf(run: Run): string {
   const { nodes } = run.trace
-  const geometry = matrixGeometry(nodes, { ...size, scale: 1, textScale: 1, coarse: nodes > 12 })
-  const cell = { observer: 1, subject: 2 }
-  const options = {
-    sort: 'side',
-    active: cell,
-    lensCentre: cell,
-    focused: true,
-    otherRun: null,
-  } as const
-  return sceneSvg(matrixScene(readMatrix(run, options, geometry)), palette, size)
+  const matrix = readMatrix(run, 'side')
+  const active = positionOf(matrix.axes, { observer: 1, subject: 2 })
+  const layout = fittedLayout(nodes, { ...size, scale: 1, textScale: 1, coarse: nodes > 12 }, active)
+  return sceneSvg(matrixScene(pairPicture({ ...matrix, layout, active, isFocused: true })), palette, size)
 }
 
 describe.each(pictures)('the picture of $name', ({ name, scenario, tick, choose }) => {

@@ -5,7 +5,6 @@
 
 import type { Pair } from '../../session/view-state.ts'
 import { BELIEFS } from '../../sim/core/belief.ts'
-import type { BeliefBlocks, BlockPosition } from '../../sim/core/round-sample.ts'
 import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import type { RowChanges } from '../lists/changes.ts'
 import type { MemberLists, MessageRow } from '../lists/member-lists.ts'
@@ -120,9 +119,6 @@ export interface Overview {
   history(rounds: number): FocusHistory
   /** What the picture does not show by itself, in sentences that change seldom enough to be read aloud. */
   status(): readonly string[]
-  /** A sample of all pairs in blocks, one of them pair by pair. It is taken while a block is selected. */
-  readonly blocks: BeliefBlocks | undefined
-  selectBlock(block: BlockPosition | null): void
 }
 
 export interface FocusHistory {
@@ -161,6 +157,16 @@ export interface ShownMessage {
   readonly isStream: boolean
   /** Null while the content is being fetched, or if it is not recorded. */
   rows(): readonly MessageRow[] | null
+}
+
+/** Whether a node has no process, and so no member list. A paused one keeps both. */
+export function isDown({ observes, state }: Cluster, node: number): boolean {
+  return !observes(node) && state(node) !== 'paused'
+}
+
+/** The selected member, or else the one that the event at the cursor is about. */
+export function markedMember({ selected, event, focus }: Cluster): number | null {
+  return selected ?? (event ? focus : null)
 }
 
 /** Counts the other observers that hold each belief about a member, by index into BELIEFS. */

@@ -6,11 +6,11 @@ import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
 import { accusationArrow } from '../graph/layers/accusations.ts'
 import { addIdleBody } from '../graph/layers/body.ts'
-import { STROKES } from '../incident/lanes.ts'
 import { type LegendItem, legendItems } from '../legend/items.ts'
 import { drawn, type LegendSymbol } from '../legend/symbols.ts'
 import { cellStyle, styleShapes } from '../matrix/cell-style.ts'
 import { shownView, supportedViews } from '../registry.ts'
+import { spanShapes } from '../space-time/spans.ts'
 import type { Accusation, ActualState } from './cluster.ts'
 import { reportOf } from './logged.ts'
 
@@ -61,16 +61,7 @@ function cellSymbol(belief: number): LegendSymbol {
 }
 
 function strokeSymbol(belief: number): LegendSymbol {
-  const [, ...strokes] = STROKES.find(([each]) => each === belief) ?? []
-  return ({ x, y }) =>
-    strokes.map(([ink, width, dash]) => ({
-      shape: 'strokes',
-      points: [x - 8, y, x + 8, y],
-      ink,
-      width,
-      opacity: 1,
-      dash,
-    }))
+  return ({ x, y }) => spanShapes(belief, [x - 8, y, x + 8, y])
 }
 
 function bodySymbol(state: Exclude<ActualState, 'running'>): LegendSymbol {

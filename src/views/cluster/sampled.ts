@@ -76,8 +76,6 @@ export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null
       counts: countsIn(sample),
       history: (rounds) => focusHistory(run.schedule, samples, sample, rounds),
       status: () => describeStatus({ samples, schedule: run.schedule, protocol, frame }, sample, t),
-      blocks: sample.blocks,
-      selectBlock: samples.selectBlock,
     },
     describe: (node) => describeNode(run, sample, lists, node, t),
     describePair: ({ observer, subject }) =>

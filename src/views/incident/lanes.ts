@@ -2,26 +2,14 @@
 import { stopsObserver } from '../../session/incident/logged-frame.ts'
 import { BELIEFS, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { type Incident, isLoggedBelief } from '../../sim/trace/incident.ts'
-import type { Ink } from '../../ui/draw/shape.ts'
 import { drawnBelief } from './describe.ts'
 
-export interface Lane {
+interface Lane {
   /** Each state lasts from its event until the next. Before the first, nothing is known. */
   readonly changes: { readonly event: number; readonly belief: number }[]
   /** The signals about the member, and those in its own log that name nobody. */
   readonly signals: number[]
 }
-
-type Stroke = readonly [ink: Ink, width: number, dash: readonly number[]]
-
-/** From back to front, so that a short failure is not hidden by its neighbours. */
-export const STROKES: readonly (readonly [belief: number, ...strokes: Stroke[]])[] = [
-  [UNKNOWN, ['bodyEdge', 1.5, [1.5, 3]]],
-  [LIVE, ['live', 4, []]],
-  [SUSPECT, ['suspect', 10, [3, 2]]],
-  [REMOVED, ['removed', 10, []], ['paper', 7, []]],
-  [DEAD, ['dead', 10, []], ['paper', 8, [0, 7, 2, 0]]],
-]
 
 const WORST_FIRST = [DEAD, REMOVED, SUSPECT, LIVE]
 

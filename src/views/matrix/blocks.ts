@@ -1,111 +1,107 @@
-/**
- * Draws a large cluster's belief matrix, in which a cell stands for a block of pairs. Each belief gets a share
- * of the cell's pixels equal to its share of the pairs.
- */
-
-import { LIVE } from '../../sim/core/belief.ts'
+/** Draws a large cluster's matrix as two squares: all pairs in blocks, and one block pair by pair. */
+import type { Messages } from '../../locales/index.ts'
 import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../sim/core/round-sample.ts'
-import type { Box } from '../../ui/draw/geometry.ts'
-import type { Palette } from '../../ui/draw/palette.ts'
-import { pixelsOf } from '../../ui/draw/pixels.ts'
-import type { Scene } from '../../ui/draw/shape.ts'
-import { cellStyle, EMPTY_CELL, styleShapes } from './cell-style.ts'
-import { createSprites } from './sprites.ts'
+import { createPen } from '../../ui/draw/pen.ts'
+import { outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import type { Surface } from '../../ui/draw/use-surface.ts'
+import { type Blocks, blockRange } from '../cluster/pairs.ts'
+import { cellStyle, EMPTY_CELL } from './cell-style.ts'
+import { boxOf, FIRST_CELL, type Grid, wholePixels } from './geometry.ts'
+import type { Cells, MatrixPicture } from './picture.ts'
 
-/** Belief counts for a square of `across` by `across` cells. */
-export interface Cells {
-  readonly across: number
-  /** Indexed by cell, row by row, and then by belief. */
-  readonly counts: Uint8Array
-}
+type Words = Messages['largeCluster']['blocks']
 
-/** Converts the selected block to one cell per pair. */
-export function cellsOfPairs({ side, pairs }: Pick<BeliefBlocks, 'side' | 'pairs'>): Cells {
-  const counts = new Uint8Array(pairs.length * BLOCK_KINDS)
-  pairs.forEach((kind, pair) => {
-    counts[pair * BLOCK_KINDS + kind] = 1
-  })
-  return { across: side, counts }
-}
-
-/** Returns the belief that a pixel shows; `share` is the pixel's position within the cell, from 0 to 1. */
-export function kindAt({ counts }: Cells, cell: number, share: number): number {
-  const first = cell * BLOCK_KINDS
-  let all = 0
-  for (let kind = 0; kind < BLOCK_KINDS; kind++) all += counts[first + kind] as number
-  let left = share * all
-  for (let kind = 0; kind < BLOCK_KINDS; kind++) {
-    left -= counts[first + kind] as number
-    if (left < 0) return kind
+export function blockPicture(
+  { nodes, side, sample }: Blocks,
+  hidden: ReadonlySet<number>,
+  surface: Surface,
+  words: Words,
+): MatrixPicture {
+  const grid = square(surface, 0, Math.ceil(nodes / side))
+  const blank = { grid, lens: null, extent: null, cells: [], marks: [], uprightNames: [] }
+  if (!sample) return blank
+  const closeUp = square(surface, 1, side)
+  const { textScale } = surface.palette
+  const everyone = blockRange(0, nodes, nodes)
+  const observers = blockRange(sample.place.row, side, nodes)
+  const members = blockRange(sample.place.column, side, nodes)
+  const { x, y } = boxOf(grid, sample.place)
+  const frame = { x: x - 1, y: y - 1, width: grid.cell + 2, height: grid.cell + 2 }
+  return {
+    ...blank,
+    cells: [
+      { grid, styleAt: blockStyles(sample, hidden) },
+      { grid: closeUp, styleAt: (row, column) => styleOf(sample.pairs[row * side + column], hidden) },
+    ],
+    marks: [
+      ...axisShapes(grid, { title: words.overview, rows: everyone, columns: everyone }, words, textScale),
+      ...axisShapes(closeUp, { title: words.detail, rows: observers, columns: members }, words, textScale),
+      outlinedRect(frame, 'paper', 5),
+      outlinedRect(frame, 'ink', 2),
+    ],
   }
-  return OBSERVER_DOWN
 }
 
-/** Stepping by the golden ratio scatters the pixels evenly and never repeats. */
-const GOLDEN = 0.618034
-
-const styleOf = (kind: number, hidden: ReadonlySet<number>): number =>
-  kind === OBSERVER_DOWN || hidden.has(kind) ? EMPTY_CELL : cellStyle(kind, 0)
-
-/** A square of cells on screen. Its cells must be whole device pixels. */
-export interface CellSquare {
-  readonly cells: Cells
-  readonly box: Box
-  /** The beliefs that the legend has hidden. */
-  readonly hidden: ReadonlySet<number>
+function styleOf(kind: number | undefined, hidden: ReadonlySet<number>): number {
+  return kind === undefined || kind === OBSERVER_DOWN || hidden.has(kind) ? EMPTY_CELL : cellStyle(kind, 0)
 }
 
-export function paintCells(
-  context: CanvasRenderingContext2D,
-  { cells, box, hidden }: CellSquare,
-  palette: Palette,
-  density: number,
-): void {
-  const { across, counts } = cells
-  const cell = Math.round((box.width * density) / across)
-  const sheet = createSprites()
-  sheet.renew(palette, cell, density)
-  const sprites = Array.from({ length: BLOCK_KINDS }, (_, kind) =>
-    pixelsOf(cell, (sprite) => sheet.draw(sprite, styleOf(kind, hidden), 0, 0)),
-  )
-  const width = across * cell
-  const image = context.createImageData(width, width)
-  const pixels = new Uint32Array(image.data.buffer)
-  for (let at = 0; at < across * across; at++) {
-    const first = Math.floor(at / across) * cell * width + (at % across) * cell
-    const kind = kindAt(cells, at, 0)
-    // Nearly all cells have one belief only.
-    const isMixed = counts.subarray(at * BLOCK_KINDS + kind + 1, (at + 1) * BLOCK_KINDS).some(Boolean)
-    for (let y = 0, dot = 0; y < cell; y++)
-      for (let x = 0; x < cell; x++, dot++) {
-        const sprite = sprites[isMixed ? kindAt(cells, at, (dot * GOLDEN) % 1) : kind] as Uint32Array
-        pixels[first + y * width + x] = sprite[dot] as number
-      }
+export function blockStyles(
+  { across, counts }: Pick<BeliefBlocks, 'across' | 'counts'>,
+  hidden: ReadonlySet<number>,
+): Cells['styleAt'] {
+  return (row, column) => {
+    const start = (row * across + column) * BLOCK_KINDS
+    const byKind = [...counts.subarray(start, start + BLOCK_KINDS)]
+    const kinds = [...byKind.keys()].filter((kind) => byKind[kind] !== 0)
+    if (kinds.length <= 1) return styleOf(kinds[0], hidden)
+    return byKind.flatMap((count, kind) => new Array<number>(count).fill(styleOf(kind, hidden)))
   }
-  context.putImageData(image, Math.round(box.x * density), Math.round(box.y * density))
 }
 
-/** Returns the cells as shapes, for export. A cell with several beliefs is drawn as four quarters. */
-export function cellShapes({ cells, box, hidden }: CellSquare): Scene {
-  const { across } = cells
-  const size = box.width / across
-  return Array.from({ length: across * across }, (_, at) => {
-    const [x, y] = [box.x + (at % across) * size, box.y + Math.floor(at / across) * size]
-    const styles = [1, 3, 5, 7].map((eighths) => styleOf(kindAt(cells, at, eighths / 8), hidden))
-    if (styles[0] === styles[3]) return styleShapes(styles[0] as number, x, y, size)
-    return styles.flatMap((style, i) =>
-      styleShapes(style, x + ((i % 2) * size) / 2, y + ((i >> 1) * size) / 2, size / 2),
-    )
-  }).flat()
+/** Room for the labels, in units of the text scale. */
+const LABELS = { left: 52, top: 44, right: 12, bottom: 8 }
+
+/** Places the first or the second square, side by side or one above the other. */
+function square(
+  { width, height, scale, palette: { textScale } }: Surface,
+  index: number,
+  cells: number,
+): Grid {
+  const isWide = width >= height
+  const half = isWide ? { width: width / 2, height } : { width, height: height / 2 }
+  const roomAcross = half.width - (LABELS.left + LABELS.right) * textScale
+  const roomDown = half.height - (LABELS.top + LABELS.bottom) * textScale
+  const cell = wholePixels(Math.min(roomAcross, roomDown) / cells, scale)
+  const x = (isWide ? index * half.width : 0) + LABELS.left * textScale + (roomAcross - cells * cell) / 2
+  const y = (isWide ? 0 : index * half.height) + LABELS.top * textScale
+  return { x: Math.round(x), y: Math.round(y), cell, first: FIRST_CELL, rows: cells, columns: cells }
 }
 
-/** Returns the share of sampled pairs in which the member is believed alive. */
-export function liveShare({ counts }: Pick<Cells, 'counts'>): number {
-  let [live, all] = [0, 0]
-  counts.forEach((count, at) => {
-    if (at % BLOCK_KINDS === OBSERVER_DOWN) return
-    all += count
-    if (at % BLOCK_KINDS === LIVE) live += count
-  })
-  return all === 0 ? 0 : live / all
+interface SquareLabels {
+  readonly title: string
+  /** The first and the last node. */
+  readonly rows: readonly [string, string]
+  readonly columns: readonly [string, string]
+}
+
+function axisShapes(
+  grid: Grid,
+  { title, rows, columns }: SquareLabels,
+  words: Words,
+  textScale: number,
+): Scene {
+  const shapes: Shape[] = []
+  const pen = createPen(shapes, grid, textScale)
+  const length = (grid.rows * grid.cell) / textScale
+  const style = { size: 12, ink: 'soft' } as const
+  pen.rect({ x: 0, y: 0, width: length, height: length }, { ink: 'line' })
+  pen.text(title, length / 2, -30, { size: 13, bold: true, anchor: 'middle', maxWidth: length + LABELS.left })
+  pen.text(columns[0], 0, -10, style)
+  pen.text(words.member, length / 2, -10, { ...style, anchor: 'middle' })
+  pen.text(columns[1], length, -10, { ...style, anchor: 'end' })
+  pen.text(rows[0], -4, 7, { ...style, anchor: 'end' })
+  pen.text(words.observer, -4, length / 2, { ...style, anchor: 'end', maxWidth: LABELS.left - 4 })
+  pen.text(rows[1], -4, length - 7, { ...style, anchor: 'end' })
+  return shapes
 }

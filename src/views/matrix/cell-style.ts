@@ -14,7 +14,6 @@ export const SHADES = 6
 export const SELF_CELL = BELIEFS.length * SHADES
 /** The style of an empty cell: the observer is down, or the belief is hidden in the legend. */
 export const EMPTY_CELL = SELF_CELL + 1
-export const STYLE_COUNT = EMPTY_CELL + 1
 
 /** Returns a belief's style. `age` is a fraction of the time until the next state change. */
 export function cellStyle(belief: number, age: number): number {
@@ -43,6 +42,11 @@ const INKS: Readonly<Record<number, Ink>> = {
 
 export function beliefInk(belief: number): Ink {
   return INKS[belief] as Ink
+}
+
+/** Whether a cell is too small for shapes. */
+export function isTinyCell(cellPx: number): boolean {
+  return cellPx < 7
 }
 
 /** Returns the shapes of a cell with its top-left corner at (x, y). */

@@ -1,101 +1,106 @@
 /** Keyboard, pointer and screen reader access to the canvas matrix. */
-import type { KeyboardEvent, PointerEvent } from 'react'
-import { nodeName } from '../../locales/node-name.ts'
-import type { Pair } from '../../session/view-state.ts'
+import type { KeyboardEvent, PointerEvent, Ref } from 'react'
+import { clamp, type Point, type Size } from '../../ui/draw/geometry.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { type Axes, pairAt } from './axes.ts'
 import type { CellPosition } from './geometry.ts'
 
 interface Props {
-  readonly nodes: number
-  /** Defaults to a row for each node. */
-  readonly rows?: number
-  /** Defaults to the observer's name in a simulation. */
-  readonly rowName?: string
-  /** The keyboard's cell: its position in display order, its nodes and its description. */
-  readonly spot: CellPosition
-  readonly pair: Pair
+  readonly ref: Ref<HTMLDivElement>
+  readonly axes: Axes
+  /** The size of a matrix that scrolls. The canvas beneath stays in place and paints the part in view. */
+  readonly extent: Size | undefined
+  /** The keyboard's cell: its position, its observer's name and its description. */
+  readonly cursor: CellPosition
+  readonly rowName: string
   readonly text: string
-  readonly asked: boolean
-  move(spot: CellPosition): void
-  ask(spot: CellPosition): void
-  focus?(focused: boolean): void
-  /** Reports the pointer's position in the matrix, or null when it leaves. */
-  point(at: { readonly x: number; readonly y: number } | null, clicked: boolean): void
+  readonly isSelected: boolean
+  onMove(position: CellPosition): void
+  onSelect(): void
+  onFocus(hasFocus: boolean): void
+  /** Reports the pointer's position on the canvas, or null when it leaves. */
+  onPoint(at: Point | null, isClick: boolean): void
+  onScroll(offset: Point): void
 }
 
-const MOVES: Readonly<Record<string, (spot: CellPosition, last: number, all: boolean) => CellPosition>> = {
+/** With Control, Home and End also go to the first or the last row. */
+const MOVES: Readonly<Record<string, (from: CellPosition, control: boolean) => CellPosition>> = {
   ArrowLeft: ({ row, column }) => ({ row, column: column - 1 }),
   ArrowRight: ({ row, column }) => ({ row, column: column + 1 }),
   ArrowUp: ({ row, column }) => ({ row: row - 1, column }),
   ArrowDown: ({ row, column }) => ({ row: row + 1, column }),
-  Home: ({ row }, _last, all) => ({ row: all ? 0 : row, column: 0 }),
-  End: ({ row }, last, all) => ({ row: all ? last : row, column: last }),
+  Home: ({ row }, control) => ({ row: control ? 0 : row, column: 0 }),
+  End: ({ row }, control) => ({ row: control ? Infinity : row, column: Infinity }),
 }
 
 /**
  * An ARIA grid over the canvas. Only the active cell and its row are in the DOM, because there can be 65,536
  * cells.
  */
-export function MatrixGrid({
-  nodes,
-  rows = nodes,
-  rowName,
-  spot,
-  pair,
-  text,
-  asked,
-  move,
-  ask,
-  focus,
-  point,
-}: Props) {
+export function MatrixGrid({ ref, axes, cursor, ...props }: Props) {
   const { matrix } = useMessages()
-  const id = `cell-${pair.observer}-${pair.subject}`
+  const { rows, columns } = axes
+  const { observer, subject } = pairAt(axes, cursor)
+  const id = `cell-${observer}-${subject}`
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.metaKey) return
-    if (event.key === 'Enter' || event.key === ' ') ask(spot)
-    else {
-      const next = MOVES[event.key]?.(spot, nodes - 1, event.ctrlKey)
-      if (next === undefined) return
-      const clampIndex = (at: number): number => Math.min(Math.max(at, 0), nodes - 1)
-      move({ row: Math.min(clampIndex(next.row), rows - 1), column: clampIndex(next.column) })
-    }
+    const next = MOVES[event.key]?.(cursor, event.ctrlKey)
+    if (next)
+      props.onMove({
+        row: clamp(next.row, 0, rows.length - 1),
+        column: clamp(next.column, 0, columns.length - 1),
+      })
+    else if (event.key === 'Enter' || event.key === ' ') props.onSelect()
+    else return
     event.preventDefault()
   }
-  const pointTo = (event: PointerEvent<HTMLElement>, clicked: boolean): void => {
-    const box = event.currentTarget.getBoundingClientRect()
-    point({ x: event.clientX - box.left, y: event.clientY - box.top }, clicked)
+  const point = ({ currentTarget, clientX, clientY }: PointerEvent<HTMLElement>, isClick: boolean): void => {
+    const { left, top } = currentTarget.getBoundingClientRect()
+    const at = { x: clientX - left, y: clientY - top }
+    const isOnScrollbar = at.x >= currentTarget.clientWidth || at.y >= currentTarget.clientHeight
+    props.onPoint(isOnScrollbar ? null : at, isClick)
   }
   return (
     // biome-ignore lint/a11y/useSemanticElements: a table of all cells would be too large, and could not be painted.
     <div
+      ref={ref}
       className="matrix-grid"
       data-walked
       role="grid"
       tabIndex={0}
       aria-label={matrix.label}
-      aria-rowcount={rows}
-      aria-colcount={nodes + 1}
+      aria-rowcount={rows.length}
+      aria-colcount={columns.length + 1}
       aria-activedescendant={id}
       onKeyDown={onKeyDown}
-      onFocus={() => focus?.(true)}
-      onBlur={() => focus?.(false)}
-      onPointerMove={(event) => pointTo(event, false)}
-      onPointerLeave={() => point(null, false)}
-      onPointerUp={(event) => pointTo(event, true)}
+      onFocus={() => props.onFocus(true)}
+      onBlur={() => props.onFocus(false)}
+      onPointerMove={(event) => point(event, false)}
+      onPointerLeave={() => props.onPoint(null, false)}
+      onPointerUp={(event) => point(event, true)}
+      onScroll={({ currentTarget }) =>
+        props.onScroll({ x: currentTarget.scrollLeft, y: currentTarget.scrollTop })
+      }
     >
+      <div style={props.extent} />
       {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
       {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
-      <div role="row" className="unseen" aria-rowindex={spot.row + 1}>
+      <div role="row" className="unseen" aria-rowindex={cursor.row + 1}>
         {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
         {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
         <span role="rowheader" aria-colindex={1}>
-          {rowName ?? nodeName(pair.observer)}
+          {props.rowName}
         </span>
         {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
         {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
-        <span role="gridcell" id={id} key={id} aria-colindex={spot.column + 2} aria-selected={asked}>
-          {text}
+        <span
+          role="gridcell"
+          id={id}
+          key={id}
+          aria-colindex={cursor.column + 2}
+          aria-selected={props.isSelected}
+        >
+          {props.text}
         </span>
       </div>
     </div>

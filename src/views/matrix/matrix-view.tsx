@@ -1,126 +1,185 @@
-/**
- * The belief matrix view: a row per observer, a column per member, and in each cell a belief and its stamp's
- * age.
- */
+/** The belief matrix view: a row per observer, a column per member, and in each cell a belief. */
 
-import { type RefObject, useCallback, useContext, useEffect, useId, useRef, useState } from 'react'
-import type { Run, RunProps } from '../../session/session.ts'
-import { type Pair, selectPair } from '../../session/view-state.ts'
-import { registerPictureSource } from '../../ui/draw/picture-source.ts'
-import { useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
+import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
+import { nodeName } from '../../locales/node-name.ts'
+import type { RunProps } from '../../session/session.ts'
+import type { Pair } from '../../session/view-state.ts'
+import { clamp, type Point } from '../../ui/draw/geometry.ts'
+import { useSurface } from '../../ui/draw/use-surface.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { usePainter, useVisible } from '../../ui/painters.ts'
+import { useVisible } from '../../ui/painters.ts'
+import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { describeBelief } from '../beliefs.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { type Cluster, isDown, markedMember } from '../cluster/cluster.ts'
+import { type Pairs, readPairs } from '../cluster/pairs.ts'
 import { useCluster } from '../cluster/read.ts'
 import { ComparedRunContext } from '../compared-run.ts'
-import { useViewOptionsStore } from '../linked-views.ts'
+import { useViewOptions } from '../linked-views.ts'
 import { type TooltipAnchor, ViewTooltip } from '../tooltip.tsx'
-import { useViewState } from '../use-run.ts'
-import { BlockMatrix } from './block-matrix.tsx'
-import { type CellPosition, cellAt, cellInLens, lensOver, type MatrixGeometry } from './geometry.ts'
-import { type MatrixOptions, type MatrixSort, SORTS } from './input.ts'
+import { usePictureSource } from '../use-picture-source.ts'
+import { type MatrixSort, pairAt, positionOf, SORTS, sortAxes } from './axes.ts'
+import { blockPicture } from './blocks.ts'
+import {
+  boxOf,
+  type CellPosition,
+  cellAt,
+  FIRST_CELL,
+  fittedLayout,
+  type Grid,
+  scrollingLayout,
+} from './geometry.ts'
 import { MatrixGrid } from './matrix-grid.tsx'
-import { createMatrixRenderer, type MatrixRenderer } from './renderer.ts'
-import { ScrollingMatrix } from './scrolling-matrix.tsx'
+import { type MatrixPicture, matrixScene, paintMatrix } from './picture.ts'
+import { pairPicture } from './scene.ts'
 import '../../ui/form.css'
 import './matrix.css'
 
-const FIRST: Pair = { observer: 0, subject: 0 }
-
-/**
- * Shows what each observer (row) believes about each member (column). Without all pairs the cells are blocks of
- * sampled ones, and long names need a matrix that scrolls.
- */
 export function MatrixView({ run }: RunProps) {
+  const other = useContext(ComparedRunContext)?.run
   const cluster = useCluster(run)
-  if (!cluster?.hasAllPairs) return <BlockMatrix run={run} cluster={cluster} />
-  if (!cluster.hasShortNames) return <ScrollingMatrix cluster={cluster} />
-  // Remount when the number of nodes changes.
-  return <FittedMatrix key={cluster.size} run={run} cluster={cluster} />
+  // The other run of a comparison may reach the cursor later.
+  useCluster(other ?? run)
+  const pairs = readPairs(run, cluster, useMessages(), other)
+  return pairs && <Matrix cluster={cluster} pairs={pairs} />
 }
 
-function FittedMatrix({ run, cluster }: RunProps & { readonly cluster: Cluster }) {
-  const t = useMessages()
-  const asked = useViewState(run, (viewState) => viewState.pair)
-  const choices = useViewOptionsStore()
-  const sort = useStore(choices, (all) => all.sort)
-  const [cursor, setCursor] = useState(FIRST)
-  const [hovered, setHovered] = useState<Pair | null>(null)
-  const [lensAt, setLensAt] = useState<Pair | null>(null)
-  const [focused, setFocused] = useState(false)
-  const stage = useRef<HTMLDivElement>(null)
-  const cells = useRef<HTMLCanvasElement>(null)
-  const marks = useRef<HTMLCanvasElement>(null)
-  const active = hovered ?? (focused ? cursor : null)
-  const lensCentre = lensAt ?? active ?? asked
-  const otherRun = useContext(ComparedRunContext)?.run ?? null
-  const options = useRef<MatrixOptions>({ sort, active, lensCentre, focused, otherRun })
-  options.current = { sort, active, lensCentre, focused: focused && hovered === null, otherRun }
-  const matrix = useMatrix(run, { stage, cells, marks }, options)
+interface Props {
+  /** Null while a large cluster's round is being computed. */
+  readonly cluster: Cluster | null
+  readonly pairs: Pairs
+}
 
-  const pairAt = ({ row, column }: CellPosition): Pair => {
-    const order = matrix.current?.order
-    return { observer: order?.[row] ?? row, subject: order?.[column] ?? column }
+function Matrix({ cluster, pairs }: Props) {
+  const t = useMessages()
+  const visible = useVisible()
+  const coarse = useMedia('(pointer: coarse)')
+  const options = useViewOptions()
+  const sort = useStore(options, (all) => all.sort)
+  const stage = useRef<HTMLDivElement>(null)
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const scroller = useRef<HTMLDivElement>(null)
+  const surface = useSurface(stage)
+  // These are pairs rather than positions, so that they stay with their nodes when the order changes.
+  const [reached, setReached] = useState<Pair | null>(null)
+  const [hovered, setHovered] = useState<Pair | null>(null)
+  const [magnified, setMagnified] = useState<Pair | null>(null)
+  const [hasFocus, setHasFocus] = useState(false)
+  const [scroll, setScroll] = useState<Point>({ x: 0, y: 0 })
+
+  const { entries, blocks } = pairs
+  const axes = sortAxes(pairs, sort, (node) => cluster !== null && isDown(cluster, node))
+  const cursor = positionOf(axes, reached) ?? blocks?.initial ?? FIRST_CELL
+  const cursorPair = pairAt(axes, cursor)
+  const active = positionOf(axes, hovered) ?? (hasFocus ? cursor : null)
+  const described = active ? pairAt(axes, active) : entries?.selected
+
+  const draw = (): MatrixPicture | null => {
+    if (!surface || !visible) return null
+    if (blocks) return blockPicture(blocks, pairs.hidden, surface, t.largeCluster.blocks)
+    if (!cluster) return null
+    const viewport = { ...surface, textScale: surface.palette.textScale, coarse }
+    const layout = cluster.hasShortNames
+      ? fittedLayout(cluster.size, viewport, positionOf(axes, magnified ?? described))
+      : scrollingLayout(axes.columns.map(cluster.name), axes.rows.length, viewport, scroll)
+    return pairPicture({ cluster, pairs, axes, layout, active, isFocused: hasFocus && !hovered })
   }
-  const spotOf = ({ observer, subject }: Pair): CellPosition => {
-    const order = matrix.current?.order
-    return { row: order?.indexOf(observer) ?? observer, column: order?.indexOf(subject) ?? subject }
+  const picture = draw()
+  useLayoutEffect(() => {
+    if (canvas.current && picture && surface) paintMatrix(canvas.current, picture, surface)
+  })
+  usePictureSource(canvas, () => {
+    if (!picture || !surface) return null
+    const caption = blocks && { caption: pairs.lead }
+    return { scene: matrixScene(picture), palette: surface.palette, size: surface, ...caption }
+  })
+
+  const selectBlock = blocks?.select
+  useEffect(() => {
+    if (!visible || !selectBlock) return
+    selectBlock({ row: cursor.row, column: cursor.column })
+    return () => selectBlock(null)
+  }, [visible, selectBlock, cursor.row, cursor.column])
+
+  // A matrix that scrolls follows the marked member, and the writer of each event unless a member is selected.
+  const markedColumn = axes.columns.indexOf((cluster && markedMember(cluster)) ?? -1)
+  const markedRow = cluster?.selected === null ? axes.rows.indexOf(cluster.event?.observer ?? -1) : -1
+  const { x = 0, y = 0, cell = 0 } = picture?.grid ?? {}
+  useEffect(() => {
+    reveal(scroller.current, { x, y, cell }, { row: markedRow, column: markedColumn })
+  }, [x, y, cell, markedRow, markedColumn])
+
+  const move = (position: CellPosition): void => {
+    setHovered(null)
+    setReached(pairAt(axes, position))
+    setMagnified(pairAt(axes, position))
+    reveal(scroller.current, { x, y, cell }, position)
   }
-  const togglePair = (pair: Pair): void => selectPair(run.viewState, isSame(pair, asked) ? null : pair)
-  const point = (to: { readonly x: number; readonly y: number } | null, clicked: boolean): void => {
-    const geometry = matrix.current?.geometry
-    const lens = geometry && lensOver(geometry, lensCentre && spotOf(lensCentre))
-    const inLens = to && lens && cellInLens(lens, to.x, to.y)
-    const spot = inLens ?? (to && geometry && cellAt(geometry, to.x, to.y)) ?? null
-    setHovered(spot && pairAt(spot))
-    if (spot === null) return
+  const point = (at: Point | null, isClick: boolean): void => {
+    const inLens = at && picture?.lens && cellAt(picture.lens, at)
+    const position = inLens ?? (at && picture && cellAt(picture.grid, at))
+    if (!position) {
+      setHovered(null)
+      return
+    }
+    const pair = pairAt(axes, position)
+    // Each render repaints, so one is spared while the pointer stays in a cell or only passes over blocks.
+    const isNew = pair.observer !== hovered?.observer || pair.subject !== hovered.subject
+    if (isNew && !blocks) setHovered(pair)
     // The lens stays put while the pointer is inside it.
-    if (!inLens) setLensAt(pairAt(spot))
-    if (!clicked) return
-    setCursor(pairAt(spot))
-    togglePair(pairAt(spot))
+    if (isNew && !blocks && !inLens) setMagnified(pair)
+    if (!isClick) return
+    setReached(pair)
+    pairs.toggle(pair)
   }
-  const shown = active ?? asked
-  const lead = cluster.lists?.ageMs ? t.matrix.leadAges : t.matrix.lead
-  const anchor = active && matrix.current && cellAnchor(matrix.current.geometry, spotOf(active))
+
   return (
-    <div className="matrix">
+    <div className={cluster?.hasShortNames === false ? 'matrix long-names' : 'matrix'}>
       <div className="matrix-head">
-        <SortControl sort={sort} change={(next) => choices.set({ sort: next })} />
-        <p className="matrix-caption">{shown ? cluster.describePair(shown) : lead}</p>
+        {entries && <SortControl sort={sort} change={(next) => options.set({ sort: next })} />}
+        <p className="matrix-caption">{described ? pairs.describe(described) : pairs.lead}</p>
       </div>
       <div className="matrix-stage" ref={stage}>
-        <canvas ref={cells} />
-        <canvas ref={marks} />
+        <canvas ref={canvas} />
         <MatrixGrid
-          nodes={cluster.size}
-          spot={spotOf(cursor)}
-          pair={cursor}
-          text={cluster.describePair(cursor)}
-          asked={isSame(cursor, asked)}
-          move={(spot) => {
-            setHovered(null)
-            setLensAt(pairAt(spot))
-            setCursor(pairAt(spot))
-          }}
-          ask={(spot) => togglePair(pairAt(spot))}
-          focus={setFocused}
-          point={point}
+          ref={scroller}
+          axes={axes}
+          extent={picture?.extent ?? undefined}
+          cursor={cursor}
+          rowName={(cluster?.fullName ?? nodeName)(cursorPair.observer)}
+          text={pairs.describe(cursorPair)}
+          isSelected={pairs.isSelected(cursorPair)}
+          onMove={move}
+          onSelect={() => pairs.toggle(cursorPair)}
+          onFocus={setHasFocus}
+          onPoint={point}
+          onScroll={setScroll}
         />
-        {anchor && <ViewTooltip {...anchor}>{describeBelief(run, active, t)}</ViewTooltip>}
+        {entries && active && picture && (
+          <ViewTooltip {...anchorOf(picture.grid, active)}>
+            {entries.describeBriefly(pairAt(axes, active))}
+          </ViewTooltip>
+        )}
       </div>
     </div>
   )
 }
 
-function cellAnchor({ left, top, cell }: MatrixGeometry, { row, column }: CellPosition): TooltipAnchor {
-  return { x: left + (column + 0.5) * cell, top: top + row * cell, bottom: top + (row + 1) * cell }
+/** Scrolls as little as possible to show a cell. A row or a column of -1 leaves that axis alone. */
+function reveal(
+  box: HTMLElement | null,
+  grid: Pick<Grid, 'x' | 'y' | 'cell'>,
+  { row, column }: CellPosition,
+): void {
+  const { x, y, cell } = grid
+  if (!box) return
+  if (column >= 0)
+    box.scrollLeft = clamp(box.scrollLeft, x + (column + 1) * cell - box.clientWidth, column * cell)
+  if (row >= 0) box.scrollTop = clamp(box.scrollTop, y + (row + 1) * cell - box.clientHeight, row * cell)
 }
 
-function isSame(a: Pair, b: Pair | null): boolean {
-  return a.observer === b?.observer && a.subject === b.subject
+function anchorOf(grid: Grid, position: CellPosition): TooltipAnchor {
+  const { x, y, width, height } = boxOf(grid, position)
+  return { x: x + width / 2, top: y, bottom: y + height }
 }
 
 interface SortControlProps {
@@ -147,37 +206,4 @@ function SortControl({ sort, change }: SortControlProps) {
       </div>
     </div>
   )
-}
-
-export interface MatrixElements {
-  readonly stage: RefObject<HTMLDivElement | null>
-  readonly cells: RefObject<HTMLCanvasElement | null>
-  readonly marks: RefObject<HTMLCanvasElement | null>
-}
-
-/** Mounts a matrix renderer on the canvases, paints once per frame and tracks the container's size. */
-function useMatrix(
-  run: Run,
-  { stage, cells, marks }: MatrixElements,
-  options: RefObject<MatrixOptions>,
-): RefObject<MatrixRenderer | null> {
-  const matrix = useRef<MatrixRenderer | null>(null)
-  const visible = useVisible()
-  useEffect(() => {
-    if (!cells.current || !marks.current) return
-    matrix.current = createMatrixRenderer(run, cells.current, marks.current)
-    return () => {
-      matrix.current = null
-    }
-  }, [run, cells, marks])
-  useCanvasHost(stage, matrix)
-  useEffect(() => {
-    if (!visible || !cells.current) return
-    return registerPictureSource({ painted: () => matrix.current?.painted() ?? null, canvas: cells.current })
-  }, [visible, cells])
-  const paint = useCallback(() => {
-    matrix.current?.paint(options.current)
-  }, [options])
-  usePainter(paint)
-  return matrix
 }

@@ -1,195 +1,173 @@
 /**
- * Builds the matrix's scene as a pure function of the frame and the view options. Each cell shows an
- * observer's belief about a member and its stamp's age; the margins show the actual state.
+ * Draws the matrix pair by pair. Each cell shows an observer's belief about a member and its stamp's age; the
+ * margins show the actual state.
  */
 
-import { ABSENT, LIVE } from '../../sim/core/belief.ts'
-import { filledRect, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
-import { beliefDiffers } from '../belief-diff.ts'
+import { LIVE } from '../../sim/core/belief.ts'
+import { type Box, centreOf } from '../../ui/draw/geometry.ts'
+import { filledRect, line, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { type Cluster, isDown, markedMember } from '../cluster/cluster.ts'
+import type { Pairs } from '../cluster/pairs.ts'
 import { disc } from '../graph/layers/body.ts'
-import {
-  beliefInk,
-  beliefOfStyle,
-  cellStyle,
-  EMPTY_CELL,
-  opacityOfStyle,
-  SELF_CELL,
-  STYLE_COUNT,
-  styleShapes,
-} from './cell-style.ts'
-import { type CellPosition, type LensWindow, lensOver, type MatrixGeometry } from './geometry.ts'
-import type { MatrixInput } from './input.ts'
-import { marginShapes } from './margins.ts'
+import { addLeftSymbol } from '../graph/node-symbols.ts'
+import { type Axes, pairAt, positionOf } from './axes.ts'
+import { cellStyle, EMPTY_CELL, isTinyCell, SELF_CELL } from './cell-style.ts'
+import { boxOf, type CellPosition, cellsIn, type Grid, isInGrid, type MatrixLayout } from './geometry.ts'
+import { marginShapes, uprightNames } from './margins.ts'
+import { cellShapes, type MatrixPicture } from './picture.ts'
 
-/** Writes every cell's style to `styles`, row by row in display order. */
-export function fillStyles(
-  { frame, order, ageOf, muted }: Pick<MatrixInput, 'frame' | 'order' | 'ageOf' | 'muted'>,
-  styles: Uint8Array,
-): void {
-  const { nodes, up, beliefs, stamps } = frame
-  /** An entry that is no longer live has used up one timeout already. */
-  const ageInState = (pair: number, belief: number): number => {
-    if (stamps[pair] === ABSENT) return 0
-    return belief === LIVE ? ageOf(pair) : ageOf(pair) - 1
-  }
-  let at = 0
-  for (let row = 0; row < nodes; row++) {
-    const rowNode = order[row] as number
-    const isDown = up[rowNode] !== 1
-    for (let column = 0; column < nodes; column++) {
-      const subject = order[column] as number
-      const pair = rowNode * nodes + subject
-      const belief = beliefs[pair] as number
-      if (rowNode === subject) styles[at++] = SELF_CELL
-      else if (isDown || muted.has(belief)) styles[at++] = EMPTY_CELL
-      else styles[at++] = cellStyle(belief, ageInState(pair, belief))
-    }
+export interface MatrixInput {
+  readonly cluster: Cluster
+  readonly pairs: Pairs
+  readonly axes: Axes
+  readonly layout: MatrixLayout
+  /** The cell under the pointer or the keyboard's focus. */
+  readonly active: CellPosition | null
+  /** Whether it is the keyboard's. */
+  readonly isFocused: boolean
+}
+
+export function pairPicture(input: MatrixInput): MatrixPicture {
+  const { layout } = input
+  const { grid, lens } = layout
+  const marks = [
+    ...dimOtherRows(input),
+    ...marginShapes(input, grid),
+    ...sideBorders(input),
+    ...followedDots(input),
+    ...differences(input),
+    ...leftSymbols(input),
+    ...nodeOutlines(input),
+    ...cellOutline(grid, selectedCell(input), 3),
+    ...activeOutline(input),
+    ...(lens ? lensShapes(input, lens) : []),
+  ]
+  return {
+    ...layout,
+    cells: [{ grid, styleAt: cellStyles(input) }],
+    marks,
+    uprightNames: uprightNames(input),
   }
 }
 
-/** Returns the complete scene, cells and overlay. Runs of equal tiny cells become one shape. */
-export function matrixScene(input: MatrixInput): Scene {
-  const { frame, geometry } = input
-  const styles = new Uint8Array(frame.nodes * frame.nodes)
-  fillStyles(input, styles)
-  const { nodes, cell, left, top } = geometry
+export function cellStyles({ cluster, pairs, axes }: Pick<MatrixInput, 'cluster' | 'pairs' | 'axes'>) {
+  const isBlank = axes.rows.map((observer) => isDown(cluster, observer))
+  return (row: number, column: number): number => {
+    const observer = axes.rows[row] as number
+    const member = axes.columns[column] as number
+    if (observer === member) return SELF_CELL
+    const belief = cluster.belief(observer, member)
+    if (isBlank[row] || pairs.hidden.has(belief)) return EMPTY_CELL
+    const age = pairs.entries?.age(observer, member) ?? 0
+    // An entry that is no longer live has used up one timeout already.
+    return cellStyle(belief, belief === LIVE ? age : age - 1)
+  }
+}
+
+/** The cell that the user selected, or that the event at the cursor is about. */
+function selectedCell({ cluster: { event }, pairs, axes }: MatrixInput): CellPosition | null {
+  if (!event || event.subject === null) return positionOf(axes, pairs.entries?.selected)
+  return positionOf(axes, { observer: event.observer, subject: event.subject })
+}
+
+function rowsBox(grid: Grid, row: number, rows = 1): Box {
+  return boxOf(grid, { ...grid.first, row }, rows, grid.columns)
+}
+
+function grown({ x, y, width, height }: Box, by: number): Box {
+  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by }
+}
+
+/** While the cluster is viewed as one node, only its row stays bright. */
+function dimOtherRows({ pairs, axes, layout: { grid } }: MatrixInput): Scene {
+  const row = axes.rows.indexOf(pairs.entries?.observer ?? -1)
+  if (row < 0) return []
+  const others = [rowsBox(grid, 0, row), rowsBox(grid, row + 1, grid.rows - row - 1)]
+  return others.map((box) => filledRect(box, 'paper', 0.78))
+}
+
+function sideBorders({ axes, layout: { grid } }: MatrixInput): Scene {
+  const side = grid.rows * grid.cell
+  return axes.borders.flatMap((border) => {
+    const { x, y } = boxOf(grid, { row: border, column: border })
+    return [line(grid.x, y, grid.x + side, y, 'soft', 1.5), line(x, grid.y, x, grid.y + side, 'soft', 1.5)]
+  })
+}
+
+/** A dot for each observer that has the followed update. */
+function followedDots({ pairs, axes, layout: { grid } }: MatrixInput): Scene {
+  const radius = Math.max(1.5, grid.cell * 0.22)
+  const edge = grid.cell >= 12 ? 1.5 : 0.5
+  const cells = pairs.entries?.informed().flatMap((pair) => positionOf(axes, pair) ?? []) ?? []
+  return cells.map((position) => disc(centreOf(boxOf(grid, position)), radius, 'follow', 'paper', edge))
+}
+
+/** A small square in the corner of each cell that differs in the other run. */
+function differences({ pairs, axes, layout: { grid } }: MatrixInput): Scene {
+  const differs = pairs.entries?.differs
+  if (!differs) return []
+  const size = Math.max(2, grid.cell * 0.36)
+  return cellsIn(grid)
+    .filter((position) => differs(pairAt(axes, position)))
+    .map((position): Shape => {
+      const { x, y, width } = boxOf(grid, position)
+      const corner = { x: x + width - size, y, width: size, height: size }
+      return { ...outlinedRect(corner, 'paper', grid.cell >= 12 ? 1 : 0), fill: 'follow' }
+    })
+}
+
+/** An arrow in each cell whose member left, rather than was removed. */
+function leftSymbols({ cluster: { holdsLeft }, axes, layout: { grid } }: MatrixInput): Scene {
+  if (!holdsLeft) return []
   const shapes: Shape[] = []
-  for (let row = 0; row < nodes; row++)
-    for (let column = 0; column < nodes; ) {
-      const style = styles[row * nodes + column] as number
-      let end = column + 1
-      if (isTinyCell(cell)) while (end < nodes && styles[row * nodes + end] === style) end++
-      const [x, y] = [left + column * cell, top + row * cell]
-      shapes.push(
-        ...(isTinyCell(cell)
-          ? tinyShapes(style, x, y, (end - column) * cell, cell)
-          : styleShapes(style, x, y, cell)),
-      )
-      column = end
-    }
-  return [...shapes, ...matrixOverlayScene(input, styles)]
-}
-
-/** Whether a cell is too small for shapes. */
-export function isTinyCell(cellPx: number): boolean {
-  return cellPx < 7
-}
-
-function tinyShapes(style: number, x: number, y: number, width: number, height: number): Scene {
-  const belief = beliefOfStyle(style)
-  if (belief === null || style >= STYLE_COUNT) return []
-  return [filledRect({ x, y, width, height }, beliefInk(belief), opacityOfStyle(style))]
-}
-
-/** Returns the overlay: margins, highlights and the lens. */
-export function matrixOverlayScene(input: MatrixInput, styles: Uint8Array): Scene {
-  const { geometry, active, selectedCell, lensCentre, focused, order, observer } = input
-  const { left, top, cell, side, nodes } = geometry
-  const shapes: Shape[] = []
-  const row = observer === null ? -1 : order.indexOf(observer)
-  if (row >= 0) dimOtherRows(shapes, geometry, row)
-  shapes.push(...marginShapes(input))
-  const outline = (x: number, y: number, width: number, height: number, line: number): void => {
-    shapes.push(outlinedRect({ x, y, width, height }, 'ink', line))
+  for (const position of cellsIn(grid)) {
+    const { observer, subject } = pairAt(axes, position)
+    const { x, y } = centreOf(boxOf(grid, position))
+    if (observer !== subject && holdsLeft(observer, subject)) addLeftSymbol(shapes, x, y, grid.cell * 0.6)
   }
-  for (const border of input.borders) {
-    const x = left + border * cell
-    const y = top + border * cell
-    const look = { shape: 'line', ink: 'soft', width: 1.5, opacity: 1 } as const
-    shapes.push({ ...look, x1: left, x2: left + side, y1: y, y2: y })
-    shapes.push({ ...look, x1: x, x2: x, y1: top, y2: top + side })
-  }
-  addFollowed(shapes, input)
-  addDifferent(shapes, input)
-  const selectedRow = input.selected === null ? -1 : order.indexOf(input.selected)
-  // Outset the outline, so that it does not hide a thin row.
-  const out = isTinyCell(cell) ? 1.5 : 0
-  const outlineRow = (row: number, line: number): void =>
-    outline(left - out, top + row * cell - out, side + 2 * out, cell + 2 * out, line)
-  if (selectedRow >= 0 && observer === null) {
-    outlineRow(selectedRow, isTinyCell(cell) ? 1 : 1.5)
-    outline(left + selectedRow * cell - out, top - out, cell + 2 * out, side + 2 * out, 1)
-  }
-  if (row >= 0) outlineRow(row, 2)
-  if (selectedCell) outline(left + selectedCell.column * cell, top + selectedCell.row * cell, cell, cell, 3)
-  if (active) {
-    const grow = focused ? 2 : 0
-    const size = Math.max(cell, 4) + 2 * grow
-    outline(left + active.column * cell - grow, top + active.row * cell - grow, size, size, focused ? 3 : 1.5)
-  }
-  const lens = lensOver(geometry, lensCentre)
-  if (lens) addLens(shapes, input, styles, lens, nodes)
   return shapes
 }
 
-/** Dims all rows but one. */
-function dimOtherRows(shapes: Shape[], { left, top, cell, side, nodes }: MatrixGeometry, row: number): void {
-  const dim = (first: number, rows: number): Shape =>
-    filledRect({ x: left, y: top + first * cell, width: side, height: rows * cell }, 'paper', 0.78)
-  shapes.push(dim(0, row), dim(row + 1, nodes - row - 1))
-}
-
-/** Adds a dot for each observer that has the followed update. */
-function addFollowed(shapes: Shape[], { frame, order, followed, geometry }: MatrixInput): void {
-  if (followed === null) return
-  const { left, top, cell, nodes } = geometry
-  const column = order.indexOf(followed.member)
-  for (let row = 0; row < nodes; row++) {
-    const pair = (order[row] as number) * nodes + followed.member
-    if ((frame.stamps[pair] as number) < followed.stamp) continue
-    const [x, y] = [left + (column + 0.5) * cell, top + (row + 0.5) * cell]
-    const r = Math.max(1.5, cell * 0.22)
-    shapes.push(disc({ x, y }, r, 'follow', 'paper', cell >= 12 ? 1.5 : 0.5))
+/** Outlines the row of the node as which the cluster is viewed, or else the marked member's row and column. */
+function nodeOutlines({ cluster, pairs, axes, layout: { grid } }: MatrixInput): Scene {
+  const observer = pairs.entries?.observer ?? null
+  const node = observer ?? markedMember(cluster)
+  if (node === null) return []
+  const isTiny = isTinyCell(grid.cell)
+  const outline = (from: CellPosition, rows: number, columns: number, width: number): Scene => {
+    if (!isInGrid(grid, from)) return []
+    // The outline must not hide a thin row.
+    return [outlinedRect(grown(boxOf(grid, from, rows, columns), isTiny ? 1.5 : 0), 'ink', width)]
   }
+  const row = { ...grid.first, row: axes.rows.indexOf(node) }
+  const column = { ...grid.first, column: axes.columns.indexOf(node) }
+  if (observer !== null) return outline(row, 1, grid.columns, 2)
+  return [...outline(row, 1, grid.columns, isTiny ? 1 : 1.5), ...outline(column, grid.rows, 1, 1)]
 }
 
-/** Adds a small square to the corner of each cell that differs in the other run. */
-function addDifferent(shapes: Shape[], { frame, order, otherFrame, geometry }: MatrixInput): void {
-  if (otherFrame === null) return
-  const { left, top, cell, nodes } = geometry
-  const size = Math.max(2, cell * 0.36)
-  for (let row = 0; row < nodes; row++)
-    for (let column = 0; column < nodes; column++) {
-      if (!beliefDiffers(frame, otherFrame, order[row] as number, order[column] as number)) continue
-      const corner = { x: left + (column + 1) * cell - size, y: top + row * cell, width: size, height: size }
-      shapes.push({ ...outlinedRect(corner, 'paper', cell >= 12 ? 1 : 0), fill: 'follow' })
-    }
+function cellOutline(grid: Grid, position: CellPosition | null, width: number): Scene {
+  return position && isInGrid(grid, position) ? [outlinedRect(boxOf(grid, position), 'ink', width)] : []
 }
 
-/** Adds the lens, which magnifies the cells around the active one. */
-function addLens(
-  shapes: Shape[],
-  input: MatrixInput,
-  styles: Uint8Array,
-  lens: LensWindow,
-  nodes: number,
-): void {
-  const { x, y, cell, cells, firstRow, firstColumn } = lens
-  const { geometry, active, selectedCell } = input
-  const side = cells * cell
-  const frameOf = (left: number, top: number, size: number, line: number): Shape =>
-    outlinedRect({ x: left, y: top, width: size, height: size }, 'ink', line)
-  shapes.push(
-    frameOf(
-      geometry.left + firstColumn * geometry.cell,
-      geometry.top + firstRow * geometry.cell,
-      cells * geometry.cell,
-      1,
-    ),
-    ...marginShapes({ ...input, borders: [] }, lens),
-    { ...frameOf(x, y, side, 1.5), fill: 'paper' } as Shape,
-  )
-  for (let row = 0; row < cells; row++)
-    for (let column = 0; column < cells; column++) {
-      const style = styles[(firstRow + row) * nodes + firstColumn + column] as number
-      shapes.push(...styleShapes(style, x + column * cell, y + row * cell, cell))
-    }
-  const outline = (spot: CellPosition | null, line: number): void => {
-    if (spot === null) return
-    const [row, column] = [spot.row - firstRow, spot.column - firstColumn]
-    const isInside = row >= 0 && row < cells && column >= 0 && column < cells
-    if (isInside) shapes.push(frameOf(x + column * cell, y + row * cell, cell, line))
-  }
-  outline(selectedCell, 3)
-  outline(active, 2)
+function activeOutline({ active, isFocused, layout: { grid } }: MatrixInput): Scene {
+  if (!active || !isInGrid(grid, active)) return []
+  const size = Math.max(grid.cell, 4)
+  const box = { ...boxOf(grid, active), width: size, height: size }
+  return [isFocused ? outlinedRect(grown(box, 2), 'ink', 3) : outlinedRect(box, 'ink', 1.5)]
+}
+
+/** The lens on a backing, since it may cover the matrix, and a frame around the cells that it magnifies. */
+function lensShapes(input: MatrixInput, lens: Grid): Scene {
+  const { grid, margin } = input.layout
+  const box = boxOf(lens, lens.first, lens.rows, lens.columns)
+  const side = box.width + margin
+  return [
+    outlinedRect(boxOf(grid, lens.first, lens.rows, lens.columns), 'ink', 1),
+    filledRect({ x: box.x - margin, y: box.y - margin, width: side, height: side }, 'paper', 0.94),
+    ...marginShapes(input, lens),
+    { ...outlinedRect(box, 'ink', 1.5), fill: 'paper' },
+    ...cellShapes({ grid: lens, styleAt: cellStyles(input) }),
+    ...cellOutline(lens, selectedCell(input), 3),
+    ...cellOutline(lens, input.active, 2),
+  ]
 }

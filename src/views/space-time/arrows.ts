@@ -1,6 +1,6 @@
 /** Draws messages as arrows between lanes, batched by style because there can be thousands. */
-import type { Ink, Shape } from '../../ui/draw/shape.ts'
-import type { Arrow } from './content.ts'
+import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
+import type { Arrow } from '../cluster/history.ts'
 import type { DiagramLayout } from './layout.ts'
 
 export type ArrowStyle = 'faint' | 'plain' | 'lit' | 'follow' | 'past' | 'future'
@@ -35,39 +35,38 @@ function strokeFor(style: ArrowStyle, arrows: number): Stroke {
 const HEAD_LANE_PX = 7
 
 /**
- * Adds the visible arrows. A filled head brought an update, a hollow one nothing new, and a cross marks a
+ * Draws the visible arrows. A filled head brought an update, a hollow one nothing new, and a cross marks a
  * lost message.
  */
-export function addArrows(
-  shapes: Shape[],
+export function arrowShapes(
   arrows: readonly Arrow[],
-  plane: DiagramLayout,
+  layout: DiagramLayout,
   styleOf: (arrow: Arrow) => ArrowStyle,
-): void {
-  const groups = new Map<ArrowStyle, Arrow[]>()
-  for (const arrow of arrows) {
-    const [low, high] = [Math.min(arrow.from, arrow.to), Math.max(arrow.from, arrow.to)]
-    if (high < plane.firstLane || low > plane.lastLane) continue
-    const style = styleOf(arrow)
-    const group = groups.get(style)
-    if (group) group.push(arrow)
-    else groups.set(style, [arrow])
-  }
+): Scene {
+  const { top, bottom, laneHeight, yOf } = layout
+  const isAbove = (node: number): boolean => yOf(node) + laneHeight / 2 < top
+  const isBelow = (node: number): boolean => yOf(node) - laneHeight / 2 > bottom
+  const visible = arrows.filter(
+    ({ from, to }) => !(isAbove(from) && isAbove(to)) && !(isBelow(from) && isBelow(to)),
+  )
+  const styles = visible.map(styleOf)
+  const shapes: Shape[] = []
   for (const style of Object.keys(STROKES) as ArrowStyle[]) {
-    const group = groups.get(style)
-    if (group) addGroup(shapes, group, plane, strokeFor(style, arrows.length))
+    const group = visible.filter((_, at) => styles[at] === style)
+    if (group.length > 0) addGroup(shapes, group, layout, strokeFor(style, arrows.length))
   }
+  return shapes
 }
 
-function addGroup(shapes: Shape[], arrows: readonly Arrow[], plane: DiagramLayout, stroke: Stroke): void {
+function addGroup(shapes: Shape[], arrows: readonly Arrow[], layout: DiagramLayout, stroke: Stroke): void {
   const { ink, opacity } = stroke
   const lines: number[] = []
   const full: number[] = []
   const hollow: number[] = []
   const crosses: number[] = []
-  const head = plane.laneHeight < HEAD_LANE_PX ? 0 : Math.min(3, plane.laneHeight * 0.14) + stroke.width
+  const head = layout.laneHeight < HEAD_LANE_PX ? 0 : Math.min(3, layout.laneHeight * 0.14) + stroke.width
   for (const { from, to, sentTick, endTick, isStream, end } of arrows) {
-    const [x1, y1, x2, y2] = [plane.xOf(sentTick), plane.yOf(from), plane.xOf(endTick), plane.yOf(to)]
+    const [x1, y1, x2, y2] = [layout.xOf(sentTick), layout.yOf(from), layout.xOf(endTick), layout.yOf(to)]
     if (isStream) addRails(lines, x1, y1, x2, y2, stroke.width + RAIL_PX)
     else lines.push(x1, y1, x2, y2)
     if (end === 'lost') addCross(crosses, x2, y2, Math.max(2.5, head))

@@ -1,69 +1,8 @@
-/** The marks on a lane: a process starting or stopping, and its belief changes about other members. */
-
-import { nodeName } from '../../locales/node-name.ts'
-import { DEAD, isSuspectedOrFailed, LIVE, REMOVED, STALE, SUSPECT } from '../../sim/core/belief.ts'
-import { CRASHED, LEFT, QUIT } from '../../sim/core/event.ts'
-import { classifyBelief } from '../../sim/core/truth.ts'
-import type { BeliefEvent } from '../../sim/trace/queries/event-groups.ts'
-import type { Ink, Label, Shape } from '../../ui/draw/shape.ts'
-import { actualStateAt, type DiagramContent } from './content.ts'
+/** Draws the marks on the lanes as lettered boxes. */
+import type { Box } from '../../ui/draw/geometry.ts'
+import { filledRect, type Ink, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import type { EventMark } from '../cluster/history.ts'
 import type { DiagramLayout } from './layout.ts'
-
-export interface EventMark {
-  readonly node: number
-  readonly tick: number
-  /** The mark's symbol, explained in the view's legend. */
-  readonly letter: string
-  /** For a belief change, the member that it is about. */
-  readonly subject: number | null
-  readonly isFalseAlarm: boolean
-  readonly ink: Ink
-}
-
-/** The letter of each belief, and its ink. */
-export const BELIEF_SYMBOLS: Readonly<Record<number, { readonly letter: string; readonly ink: Ink }>> = {
-  [LIVE]: { letter: 'L', ink: 'live' },
-  [STALE]: { letter: 'S', ink: 'stale' },
-  [REMOVED]: { letter: 'R', ink: 'removed' },
-  [SUSPECT]: { letter: '?', ink: 'suspect' },
-  [DEAD]: { letter: 'D', ink: 'dead' },
-}
-
-/** Symbols by index into REASONS. The default is K, for killed. */
-const DOWN_LETTERS: Readonly<Record<number, string>> = { [CRASHED]: 'C', [LEFT]: 'X', [QUIT]: 'Q' }
-
-/**
- * Returns the marks for the content. First hearing of a member gets no mark, and suspicion across a partition
- * is not a false positive.
- */
-export function laneMarks(
-  content: DiagramContent,
-  isCutOff: (judgement: BeliefEvent) => boolean = () => false,
-): EventMark[] {
-  const event = { subject: null, isFalseAlarm: false }
-  const marks: EventMark[] = content.pauses.map(({ node, fromTick }) => ({
-    node,
-    tick: fromTick,
-    letter: 'F',
-    ink: 'soft',
-    ...event,
-  }))
-  for (const { step } of content.steps) {
-    const { node, tick, kind } = step
-    if (kind === 'down')
-      marks.push({ node, tick, letter: DOWN_LETTERS[step.reason] ?? 'K', ink: 'alarm', ...event })
-    if (kind === 'up' && tick > 0) marks.push({ node, tick, letter: 'U', ink: 'ink', ...event })
-    for (const { subject, from, to } of step.judged) {
-      const symbol = BELIEF_SYMBOLS[to]
-      if (!symbol || !(isSuspectedOrFailed(to) || isSuspectedOrFailed(from))) continue
-      const isFalseAlarm =
-        classifyBelief(actualStateAt(content, subject, tick), to) === 'false-alarm' &&
-        !isCutOff({ tick, observer: node, node: subject })
-      marks.push({ node, tick, subject, isFalseAlarm, ...symbol })
-    }
-  }
-  return marks.sort((a, b) => a.tick - b.tick)
-}
 
 /** Thinner lanes have no room for a letter. */
 const LETTER_LANE_PX = 11
@@ -80,48 +19,55 @@ interface Group {
   isFalseAlarm: boolean
 }
 
-/** Adds the marks before `beforeTick`. A lower `opacity` fades them while a step is selected. */
-export function addMarks(
-  shapes: Shape[],
+/** Draws the marks before `beforeTick`. A lower `opacity` fades them while a step is selected. */
+export function markShapes(
   marks: readonly EventMark[],
-  plane: DiagramLayout,
+  layout: DiagramLayout,
   beforeTick: number,
-  textScale: number,
   opacity: number,
-): void {
-  const { laneHeight } = plane
+): Scene {
+  const { laneHeight, textScale, left, right, shown, name, xOf, yOf } = layout
   const height = Math.min(17 * textScale, laneHeight - 1)
+  const visible = marks.filter(
+    ({ node, tick }) => tick < beforeTick && xOf(tick) >= left - 1 && xOf(tick) <= right && shown.has(node),
+  )
+  if (laneHeight < LETTER_LANE_PX) {
+    const side = Math.max(2, height)
+    const size = { width: Math.max(2, side * 0.3), height: side }
+    return visible.map(({ node, tick, ink }) =>
+      box({ x: xOf(tick), y: yOf(node) - side / 2, ...size }, ink, ink, opacity),
+    )
+  }
+
   const size = height * 0.78
-  const widthOf = (group: Group): number => size * WIDE_LETTER * textOf(group).length + 6
+  const widthOf = (group: Group): number => size * WIDE_LETTER * textOf(group, name).length + 6
   const latest = new Map<number, Group>()
   const groups: Group[] = []
-  for (const mark of marks) {
-    const { node, tick, ink } = mark
-    const x = plane.xOf(tick)
-    if (tick >= beforeTick || x < plane.left - 1 || x > plane.right) continue
-    if (node < plane.firstLane || node > plane.lastLane) continue
-    if (laneHeight < LETTER_LANE_PX) {
-      const side = Math.max(2, height)
-      shapes.push(box(x, plane.yOf(node) - side / 2, Math.max(2, side * 0.3), side, 'full', ink, opacity))
-      continue
-    }
-    const last = latest.get(node)
+  for (const mark of visible) {
+    const x = xOf(mark.tick)
+    const last = latest.get(mark.node)
     if (last && x < last.x + widthOf(last) + 2) join(last, mark)
     else {
       const group = { x, first: mark, count: 1, ...mark }
-      latest.set(node, group)
+      latest.set(mark.node, group)
       groups.push(group)
     }
   }
-  for (const group of groups) {
-    const { node, subject } = group.first
-    const y = plane.yOf(node)
-    const style = subject === null ? 'full' : 'outlined'
+  return groups.flatMap((group): Scene => {
+    const { x, ink, first } = group
+    const y = yOf(first.node)
+    const isOwn = first.subject === null
     // The box starts at the event, so that it reveals nothing early.
-    shapes.push(box(group.x, y - height / 2, widthOf(group), height, style, group.ink, opacity))
-    const colour = style === 'full' ? 'paper' : 'ink'
-    if (opacity === 1) shapes.push(letters(group.x + 3, y + size * 0.36, textOf(group), size, colour))
-  }
+    const frame = box(
+      { x, y: y - height / 2, width: widthOf(group), height },
+      ink,
+      isOwn ? ink : 'paper',
+      opacity,
+    )
+    if (opacity < 1) return [frame]
+    const style = { size, weight: 700, ink: isOwn ? 'paper' : 'ink', anchor: 'start' } as const
+    return [frame, { shape: 'label', x: x + 3, y: y + size * 0.36, text: textOf(group, name), ...style }]
+  })
 }
 
 function join(group: Group, { letter, ink, isFalseAlarm }: EventMark): void {
@@ -132,28 +78,15 @@ function join(group: Group, { letter, ink, isFalseAlarm }: EventMark): void {
 }
 
 /** A group's label, such as "S n4", "S ×3" or "×5 !". */
-function textOf({ first: { subject }, count, letter, isFalseAlarm }: Group): string {
-  const name = subject === null ? '' : nodeName(subject)
-  const who = count > 1 ? `×${count}` : name
+function textOf(
+  { first: { subject }, count, letter, isFalseAlarm }: Group,
+  name: DiagramLayout['name'],
+): string {
+  const who = count > 1 ? `×${count}` : subject !== null && name(subject)
   return [letter, who, isFalseAlarm && '!'].filter(Boolean).join(' ')
 }
 
-type BoxStyle = 'full' | 'outlined'
-
-function box(
-  x: number,
-  y: number,
-  width: number,
-  height: number,
-  style: BoxStyle,
-  ink: Ink,
-  opacity: number,
-): Shape {
-  const fill = style === 'full' || opacity < 1 ? ink : 'paper'
-  const edge = opacity < 1 ? null : ink
-  return { shape: 'rect', x, y, width, height, fill, opacity, ink: edge, line: 1.5 }
-}
-
-function letters(x: number, y: number, text: string, size: number, ink: Ink): Label {
-  return { shape: 'label', x, y, text, size, weight: 700, ink, anchor: 'start' }
+/** A faded box is a plain patch of its ink. */
+function box(place: Box, ink: Ink, fill: Ink, opacity: number): Shape {
+  return opacity < 1 ? filledRect(place, ink, opacity) : { ...outlinedRect(place, ink, 1.5), fill }
 }

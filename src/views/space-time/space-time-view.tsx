@@ -1,133 +1,112 @@
-/** The space-time diagram view and its toolbar. */
-
-import { useCallback, useContext, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { nodeName } from '../../locales/node-name.ts'
+/**
+ * The space–time view: a lane per node, and time running to the right. Where steps are recorded, messages are arrows,
+ * and the selected step has its causal past and future. Otherwise a lane shows what the others believed.
+ */
+import { useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import type { RunProps } from '../../session/session.ts'
-import { registerPictureSource } from '../../ui/draw/picture-source.ts'
-import { useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
+import { useSurface } from '../../ui/draw/use-surface.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { usePainter } from '../../ui/painters.ts'
-import { runTimeBase } from '../actual-state.ts'
-import { useCapabilities } from '../cluster/capabilities.ts'
-import { ComparedRunContext } from '../compared-run.ts'
-import { LoggedLanes } from '../incident/logged-lanes.tsx'
-import { usePrimaryRun } from '../linked-views.ts'
-import { useRun } from '../use-run.ts'
-import { ZOOM_STEP } from './layout.ts'
-import { createSpaceTimeRenderer, type SpaceTimeRenderer } from './renderer.ts'
+import { addPainter, useVisible } from '../../ui/painters.ts'
+import { type Cluster, markedMember } from '../cluster/cluster.ts'
+import type { History } from '../cluster/history.ts'
+import { useCluster } from '../cluster/read.ts'
+import { useHistory } from '../cluster/use-history.ts'
+import { usePictureSource } from '../use-picture-source.ts'
+import { createDiagramRenderer } from './renderer.ts'
 import { StepCaption, StepTable } from './step-details.tsx'
-import { type DiagramControls, useDiagramControls } from './use-controls.ts'
+import { type Commands, useCommands } from './use-commands.ts'
 import { useGestures } from './use-gestures.ts'
+import { useViewport, type Viewport } from './use-viewport.ts'
 import './space-time.css'
 
-/** Without messages to draw, the lanes show what the others believed about each member. */
 export function SpaceTimeView({ run }: RunProps) {
-  return useCapabilities(run).hasTrace ? <Diagram run={run} /> : <LoggedLanes run={run} />
+  const cluster = useCluster(run)
+  const history = useHistory(run)
+  return cluster && <SpaceTime cluster={cluster} history={history} />
 }
 
-/**
- * Shows a lane per node, time to the right and messages as arrows, with the causal past and future of the
- * selected step.
- */
-function Diagram({ run }: RunProps) {
-  const t = useMessages()
-  const nodes = useRun(run, (state) => state.scenario.nodes)
-  const branch = useRun(run, (state) => state.branch)
+function SpaceTime({ cluster, history }: { readonly cluster: Cluster; readonly history: History }) {
+  const { spaceTime } = useMessages()
+  const { steps } = history
   const stage = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
-  const picture = useRef<SpaceTimeRenderer | null>(null)
+  const keysId = useId()
   const [asTable, setAsTable] = useState(false)
-  const keys = useId()
-  const beside = useContext(ComparedRunContext)
-  const lead = usePrimaryRun(run)
-  const names = useMemo(() => Array.from({ length: nodes }, (_, node) => nodeName(node)), [nodes])
-  const stepChoices = useDiagramControls(run, picture)
-  const { options, select } = stepChoices
+  const surface = useSurface(stage)
+  const viewport = useViewport(history, cluster, surface)
+  const commands = useCommands(history, cluster, viewport)
+  const gestures = useGestures(stage, viewport, commands.click)
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the step does not exist in another branch or cluster.
-  useEffect(() => select(null), [branch, nodes])
-  useEffect(() => {
-    if (!canvas.current) return
-    const current = createSpaceTimeRenderer(run, canvas.current, lead, beside)
-    picture.current = current
-    const unregister = registerPictureSource({ painted: current.painted, canvas: canvas.current })
-    return () => {
-      unregister()
-      picture.current = null
+  const [renderer] = useState(createDiagramRenderer)
+  const paint = useEffectEvent(() => {
+    if (!canvas.current || !surface) return
+    const range = viewport.range()
+    const layout = viewport.layout()
+    const diagram = {
+      layout,
+      window: history.window(range),
+      axis: history.axis(range, layout.right - layout.left, layout.textScale),
+      hasGrid: !steps,
+      cursorTick: history.cursor(),
+      horizonTick: history.horizon(),
+      marked: markedMember(cluster),
+      selectedStep: commands.selected,
+      cone: steps && commands.selected ? steps.cone(commands.selected, range) : null,
     }
-  }, [run, lead, beside])
-  useCanvasHost(stage, picture)
-
-  const roundName = (round: number): string => t.time.axisLabel(round, runTimeBase(run).roundMs)
-  const painted = useRef({ choices: options, names, roundName })
-  painted.current = { choices: options, names, roundName }
-  const paint = useCallback(() => {
-    const { choices: now, names: labels, roundName: axisLabel } = painted.current
-    picture.current?.paint(now, labels, axisLabel)
-  }, [])
-  usePainter(paint)
-
-  const gestures = useGestures(stage, {
-    plane: () => (picture.current as SpaceTimeRenderer).plane(painted.current.choices),
-    pane: () => (picture.current as SpaceTimeRenderer).pane(painted.current.choices),
-    bounds: stepChoices.bounds,
-    move: stepChoices.move,
-    choose(x, y) {
-      select(picture.current?.stepAt(x, y, painted.current.choices) ?? null)
-    },
+    renderer.paint(canvas.current, diagram, surface)
   })
+  const visible = useVisible()
+  useEffect(() => (visible ? addPainter(paint) : undefined), [visible])
+  usePictureSource(canvas, renderer.painted)
 
+  const details = steps && { steps, range: viewport.range(), commands }
   return (
     <section className="space-time">
-      <SpaceTimeToolbar stepChoices={stepChoices} asTable={asTable} setAsTable={setAsTable} />
-      {asTable && <StepTable run={run} stepChoices={stepChoices} picture={picture} />}
+      <div className="space-time-tools">
+        <ViewportTools viewport={viewport} commands={commands} />
+        {steps && (
+          <Switch name={spaceTime.asTable} icon="grid" isOn={asTable} press={() => setAsTable(!asTable)} />
+        )}
+      </div>
+      {details && asTable && <StepTable history={history} cluster={cluster} {...details} />}
       {/* biome-ignore lint/a11y/useSemanticElements: a diagram is not a form. */}
       <div
         className={asTable ? 'space-time-stage hidden' : 'space-time-stage'}
         ref={stage}
-        data-walked
+        data-walked={steps && true}
         role="group"
-        aria-label={t.spaceTime.label}
-        aria-describedby={keys}
+        aria-label={history.label}
+        aria-describedby={keysId}
         tabIndex={asTable ? -1 : 0}
-        onKeyDown={stepChoices.onKeyDown}
+        onKeyDown={commands.onKeyDown}
         {...gestures}
       >
         <canvas ref={canvas} />
       </div>
-      <p className="unseen" id={keys}>
-        {t.spaceTime.keys}
+      <p className="unseen" id={keysId}>
+        {steps && spaceTime.keys}
       </p>
-      <StepCaption run={run} stepChoices={stepChoices} picture={picture} />
+      <div className="space-time-caption" aria-live="polite">
+        {details ? <StepCaption {...details} /> : <p className="note">{history.lead}</p>}
+      </div>
     </section>
   )
 }
 
-interface ToolbarProps {
-  readonly stepChoices: DiagramControls
-  readonly asTable: boolean
-  setAsTable(asTable: boolean): void
-}
-
 /** Buttons for everything that gestures can do. */
-function SpaceTimeToolbar({ stepChoices, asTable, setAsTable }: ToolbarProps) {
+function ViewportTools({ viewport, commands }: { readonly viewport: Viewport; readonly commands: Commands }) {
   const { spaceTime } = useMessages()
-  const { options, zoom, scrollPages, move, showAllLanes, bounds } = stepChoices
+  const { followsCursor, followCursor, allLanes, showAllLanes, pan } = viewport
+  const { left, right, maxScroll } = viewport.layout()
   const buttons = [
-    { name: spaceTime.earlier, icon: 'back', press: () => scrollPages(-0.5) },
-    { name: spaceTime.later, icon: 'step', press: () => scrollPages(0.5) },
-    { name: spaceTime.closer, icon: 'plus', press: () => zoom(ZOOM_STEP) },
-    { name: spaceTime.wider, icon: 'minus', press: () => zoom(1 / ZOOM_STEP) },
-  ] as const
-  const { allLanes } = options
-  const switches = [
-    { name: spaceTime.withCursor, icon: 'target', on: options.pane === null, press: () => move(null) },
-    { name: spaceTime.allLanes, icon: 'rows', on: allLanes, press: () => showAllLanes(!allLanes) },
-    { name: spaceTime.asTable, icon: 'grid', on: asTable, press: () => setAsTable(!asTable) },
+    { name: spaceTime.earlier, icon: 'back', press: () => pan((left - right) / 2, 0) },
+    { name: spaceTime.later, icon: 'step', press: () => pan((right - left) / 2, 0) },
+    { name: spaceTime.closer, icon: 'plus', press: commands.zoomIn },
+    { name: spaceTime.wider, icon: 'minus', press: commands.zoomOut },
   ] as const
   return (
-    <div className="space-time-tools">
+    <>
       {buttons.map(({ name, icon, press }) => (
         <button
           key={name}
@@ -140,13 +119,25 @@ function SpaceTimeToolbar({ stepChoices, asTable, setAsTable }: ToolbarProps) {
           <Icon name={icon} />
         </button>
       ))}
-      {switches
-        .filter(({ icon, on }) => icon !== 'rows' || on || bounds().maxScroll > 0)
-        .map(({ name, icon, on, press }) => (
-          <button key={name} type="button" className="quiet" aria-pressed={on} title={name} onClick={press}>
-            <Icon name={icon} /> <span className="word">{name}</span>
-          </button>
-        ))}
-    </div>
+      <Switch name={spaceTime.withCursor} icon="target" isOn={followsCursor} press={followCursor} />
+      {(allLanes || maxScroll > 0) && (
+        <Switch name={spaceTime.allLanes} icon="rows" isOn={allLanes} press={() => showAllLanes(!allLanes)} />
+      )}
+    </>
+  )
+}
+
+interface SwitchProps {
+  readonly name: string
+  readonly icon: 'target' | 'rows' | 'grid'
+  readonly isOn: boolean
+  press(): void
+}
+
+function Switch({ name, icon, isOn, press }: SwitchProps) {
+  return (
+    <button type="button" className="quiet" aria-pressed={isOn} title={name} onClick={press}>
+      <Icon name={icon} /> <span className="word">{name}</span>
+    </button>
   )
 }

@@ -8,10 +8,9 @@ import { runTimeBase } from '../../../src/views/actual-state.ts'
 import { describeCell } from '../../../src/views/beliefs.ts'
 import { Legend } from '../../../src/views/legend/legend.tsx'
 import { beliefOfStyle, EMPTY_CELL, SELF_CELL } from '../../../src/views/matrix/cell-style.ts'
-import { matrixGeometry } from '../../../src/views/matrix/geometry.ts'
-import { readMatrix } from '../../../src/views/matrix/input.ts'
-import { fillStyles } from '../../../src/views/matrix/scene.ts'
+import { cellStyles } from '../../../src/views/matrix/scene.ts'
 import { MemberList } from '../../../src/views/panel/member-list.tsx'
+import { readMatrix } from '../matrix.ts'
 import { endOf, type Witness } from '../witness.ts'
 import { canPass } from '../witness-sides.ts'
 import { plain, type TextCheck, textsOf } from './render.tsx'
@@ -64,18 +63,11 @@ const memberList: TextCheck = {
 const cells: TextCheck = {
   name: 'the cells of the matrix as they are painted',
   says(run) {
-    const { nodes } = run.frame
-    const styles = new Uint8Array(nodes * nodes)
-    const options = {
-      sort: 'id',
-      active: null,
-      lensCentre: null,
-      focused: false,
-      otherRun: null,
-    } as const
-    const viewport = { width: 600, height: 600, scale: 1, textScale: 1, coarse: false }
-    fillStyles(readMatrix(run, options, matrixGeometry(nodes, viewport)), styles)
-    return [...styles].map((style) => {
+    const matrix = readMatrix(run)
+    const styleAt = cellStyles(matrix)
+    const { rows, columns } = matrix.axes
+    const styles = rows.flatMap((_, row) => columns.map((_, column) => styleAt(row, column)))
+    return styles.map((style) => {
       if (style === SELF_CELL) return 'self'
       return style === EMPTY_CELL ? 'nothing' : (BELIEFS[beliefOfStyle(style) as number] as string)
     })

@@ -1,19 +1,32 @@
 import { expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { LIVE, STALE } from '../../../src/sim/core/belief.ts'
 import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../src/sim/core/round-sample.ts'
-import { cellsOfPairs, kindAt, liveShare } from '../../../src/views/matrix/blocks.ts'
+import { liveShare } from '../../../src/views/cluster/pairs.ts'
+import { blockPicture, blockStyles } from '../../../src/views/matrix/blocks.ts'
+import { cellStyle, EMPTY_CELL } from '../../../src/views/matrix/cell-style.ts'
+import { lightPalette } from '../../support/light-palette.ts'
 
-test("a block's pixels show each belief in proportion to its pairs", () => {
-  const counts = new Uint8Array(2 * BLOCK_KINDS)
-  counts[BLOCK_KINDS + LIVE] = 3
-  counts[BLOCK_KINDS + STALE] = 1
-  const shown = Array.from({ length: 16 }, (_, pixel) => kindAt({ across: 2, counts }, 1, pixel / 16))
-  expect([LIVE, STALE].map((kind) => shown.filter((each) => each === kind).length)).toEqual([12, 4])
-  expect(kindAt({ across: 2, counts }, 0, 0.5)).toBe(OBSERVER_DOWN)
+const [live, stale] = [cellStyle(LIVE, 0), cellStyle(STALE, 0)]
+const counts = new Uint8Array(4 * BLOCK_KINDS)
+counts[BLOCK_KINDS + LIVE] = 3
+counts[BLOCK_KINDS + STALE] = 1
+counts[2 * BLOCK_KINDS + OBSERVER_DOWN] = 4
+
+test('a block shows each belief in proportion to its pairs', () => {
+  const styleAt = blockStyles({ across: 2, counts }, new Set())
+  expect(styleAt(0, 1)).toEqual([live, live, live, stale])
+  expect([styleAt(0, 0), styleAt(1, 0)]).toEqual([EMPTY_CELL, EMPTY_CELL])
+  expect(liveShare(counts), 'without the observers that are down').toBe(3 / 4)
 })
 
 test('a pair in the close-up has its own cell', () => {
-  const cells = cellsOfPairs({ side: 2, pairs: Uint8Array.of(LIVE, STALE, OBSERVER_DOWN, LIVE) })
-  expect([0, 1, 2, 3].map((cell) => kindAt(cells, cell, 0.9))).toEqual([LIVE, STALE, OBSERVER_DOWN, LIVE])
-  expect(liveShare({ counts: Uint8Array.from(cells.counts) })).toBeCloseTo(2 / 3)
+  const place = { row: 0, column: 1 }
+  const pairs = Uint8Array.of(LIVE, STALE, OBSERVER_DOWN, LIVE)
+  const sample = { side: 2, across: 2, asked: 4, counts, place, pairs }
+  const blocks = { nodes: 4, side: 2, initial: place, sample, select: () => undefined }
+  const surface = { width: 800, height: 400, scale: 1, palette: lightPalette() }
+  const [, closeUp] = blockPicture(blocks, new Set(), surface, enLazy.largeCluster.blocks).cells
+  const styles = [0, 1].flatMap((row) => [0, 1].map((column) => closeUp?.styleAt(row, column)))
+  expect(styles).toEqual([live, stale, EMPTY_CELL, live])
 })

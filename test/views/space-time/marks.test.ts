@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { clusterEventsOf } from '../../../src/sim/trace/queries/event-log.ts'
+import { laneMarks } from '../../../src/views/cluster/traced-marks.ts'
+import { traceWindow } from '../../../src/views/cluster/traced-window.ts'
 import { createPartitionCheck } from '../../../src/views/events/partition-check.ts'
-import { diagramContent } from '../../../src/views/space-time/content.ts'
-import { laneMarks } from '../../../src/views/space-time/marks.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
 test('suspecting a node across a partition is not a false positive', () => {
@@ -15,7 +15,7 @@ test('suspecting a node across a partition is not a false positive', () => {
   })
   const trace = traceOf(scenario, play(scenario, 30))
   const events = clusterEventsOf(trace)
-  const content = diagramContent({ trace, events, fromTick: 0, toTick: 300, flightRounds: 2 })
+  const content = traceWindow(trace, events, { fromTick: 0, spanTicks: 300 }, 2)
   const alarms = (marks: ReturnType<typeof laneMarks>) => marks.filter(({ isFalseAlarm }) => isFalseAlarm)
   expect(alarms(laneMarks(content)).length).toBeGreaterThanOrEqual(8)
   const isCutOff = createPartitionCheck({ schedule: scheduleOf(scenario, FAULTS), events })

@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { BELIEFS, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { believedSidesOf } from '../../../src/sim/trace/queries/sides.ts'
+import { centreOf } from '../../../src/ui/draw/geometry.ts'
+import { sortAxes } from '../../../src/views/matrix/axes.ts'
 import {
   cellStyle,
   EMPTY_CELL,
@@ -12,15 +14,14 @@ import {
   styleShapes,
 } from '../../../src/views/matrix/cell-style.ts'
 import {
+  boxOf,
   cellAt,
-  cellInLens,
-  lensOver,
+  fittedLayout,
+  isInGrid,
   type MatrixViewport,
-  marginPx,
-  matrixGeometry,
+  scrollingLayout,
 } from '../../../src/views/matrix/geometry.ts'
-import { sideBorders, sortNodes } from '../../../src/views/matrix/input.ts'
-import { fillStyles } from '../../../src/views/matrix/scene.ts'
+import { cellStyles } from '../../../src/views/matrix/scene.ts'
 
 const rooms: fc.Arbitrary<MatrixViewport> = fc.record({
   width: fc.integer({ min: 200, max: 2000 }),
@@ -34,10 +35,12 @@ describe('the geometry of the matrix', () => {
   test('keeps all cells within bounds and aligned to device pixels', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, (nodes, room) => {
-        const { cell, left, top, side } = matrixGeometry(nodes, room)
+        const { grid, margin } = fittedLayout(nodes, room, null)
+        const { cell, x: left, y: top } = grid
+        const side = cell * nodes
         expect(Number.isInteger(Math.round(cell * room.scale * 1e6) / 1e6)).toBe(true)
-        expect(left).toBeGreaterThanOrEqual(marginPx(nodes, 12 * room.textScale))
-        expect(side).toBeCloseTo(cell * nodes)
+        expect(left).toBeGreaterThanOrEqual(margin)
+        expect([grid.rows, grid.columns]).toEqual([nodes, nodes])
         // A cell is at least one device pixel.
         if (cell * room.scale > 1) {
           expect(left + side).toBeLessThanOrEqual(room.width)
@@ -49,29 +52,25 @@ describe('the geometry of the matrix', () => {
 
   test('grows with the type of a presentation', () => {
     const room = { width: 1920, height: 780, scale: 1, coarse: false }
-    expect([1, 2].map((textScale) => matrixGeometry(5, { ...room, textScale }).side)).toEqual([280, 560])
+    expect([1, 2].map((textScale) => fittedLayout(5, { ...room, textScale }, null).grid.cell)).toEqual([
+      56, 112,
+    ])
   })
 
   test('finds every cell at its centre, in the matrix and in the lens', () => {
     let lenses = 0
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, fc.nat(), fc.nat(), (nodes, room, a, b) => {
-        const geometry = matrixGeometry(nodes, room)
         const spot = { row: a % nodes, column: b % nodes }
-        const { left, top, cell } = geometry
-        expect(cellAt(geometry, left + (spot.column + 0.5) * cell, top + (spot.row + 0.5) * cell)).toEqual(
-          spot,
-        )
-        expect(cellAt(geometry, left - 1, top)).toBe(null)
-        const lens = lensOver(geometry, spot)
+        const { grid, lens } = fittedLayout(nodes, room, spot)
+        expect(cellAt(grid, centreOf(boxOf(grid, spot)))).toEqual(spot)
+        expect(cellAt(grid, { x: grid.x - 1, y: grid.y })).toBe(null)
         if (lens === null) return
         lenses++
-        expect(lens.x + lens.cells * lens.cell).toBeLessThanOrEqual(
-          Math.max(room.width, left + geometry.side),
+        expect(lens.x + lens.columns * lens.cell).toBeLessThanOrEqual(
+          Math.max(room.width, grid.x + nodes * grid.cell),
         )
-        const x = lens.x + (spot.column - lens.firstColumn + 0.5) * lens.cell
-        const y = lens.y + (spot.row - lens.firstRow + 0.5) * lens.cell
-        expect(cellInLens(lens, x, y), 'it shows the cell that is looked at').toEqual(spot)
+        expect(cellAt(lens, centreOf(boxOf(lens, spot))), 'it shows the cell that is looked at').toEqual(spot)
       }),
     )
     expect(lenses).toBeGreaterThan(0)
@@ -79,9 +78,26 @@ describe('the geometry of the matrix', () => {
 
   test('has a lens when cells are too small to read or to tap', () => {
     const room = { width: 1000, height: 560, scale: 1, textScale: 1, coarse: false }
-    expect(matrixGeometry(12, room).lens).toBe(null)
-    expect(matrixGeometry(256, room).lens).toMatchObject({ cells: 11, over: false })
-    expect(matrixGeometry(12, { ...room, width: 390, height: 200, coarse: true }).lens).not.toBe(null)
+    expect(fittedLayout(12, room, null).lens).toBe(null)
+    expect(fittedLayout(256, room, null).lens).toMatchObject({ rows: 11 })
+    const phone = { ...room, width: 390, height: 200, coarse: true }
+    expect(fittedLayout(12, phone, { row: 0, column: 0 }).lens).not.toBe(null)
+  })
+
+  test('shows the last cell whole when long names are scrolled to their end', () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 300 }), rooms, (count, room) => {
+        const names = Array(count).fill('web-10')
+        const { extent } = scrollingLayout(names, count, room, { x: 0, y: 0 })
+        const end = { x: extent.width - room.width, y: extent.height - room.height }
+        const { grid } = scrollingLayout(names, count, room, end)
+        const last = { row: count - 1, column: count - 1 }
+        const { x, y, width, height } = boxOf(grid, last)
+        expect(isInGrid(grid, last)).toBe(true)
+        expect(x + width).toBeLessThanOrEqual(room.width)
+        expect(y + height).toBeLessThanOrEqual(room.height)
+      }),
+    )
   })
 })
 
@@ -110,15 +126,16 @@ describe('no two beliefs look alike without their colours', () => {
 })
 
 describe('a cell', () => {
-  const frame = emptyFrame(3)
-  frame.beliefs.set([LIVE, LIVE, STALE, LIVE, LIVE, LIVE, LIVE, LIVE, UNKNOWN])
-  frame.stamps.fill(0)
-  frame.up[2] = 0
-  const stylesOf = (change: Partial<Parameters<typeof fillStyles>[0]>) => {
-    const styles = new Uint8Array(9)
-    const input = { frame, order: new Int32Array([0, 1, 2]), muted: new Set<number>() }
-    fillStyles({ ...input, ageOf: (pair) => pair / 9, ...change }, styles)
-    return [...styles]
+  const beliefs = [LIVE, LIVE, STALE, LIVE, LIVE, LIVE, LIVE, LIVE, UNKNOWN]
+  const cluster = {
+    belief: (observer, member) => beliefs[observer * 3 + member],
+    observes: (node) => node !== 2,
+    state: (node) => (node === 2 ? 'killed' : 'running'),
+  }
+  const entries = { age: (observer, member) => (observer * 3 + member) / 9 }
+  const stylesOf = ({ hidden = new Set(), order = [0, 1, 2] }) => {
+    const styleAt = cellStyles({ cluster, pairs: { hidden, entries }, axes: { rows: order, columns: order } })
+    return [0, 1, 2].flatMap((row) => [0, 1, 2].map((column) => styleAt(row, column)))
   }
 
   test('shows belief and age, but nothing on the diagonal or for a failed observer', () => {
@@ -137,7 +154,7 @@ describe('a cell', () => {
   })
 
   test('is empty when its belief is filtered out', () => {
-    expect(stylesOf({ muted: new Set([LIVE]) }).slice(0, 6)).toEqual([
+    expect(stylesOf({ hidden: new Set([LIVE]) }).slice(0, 6)).toEqual([
       SELF_CELL,
       EMPTY_CELL,
       cellStyle(STALE, 0),
@@ -148,7 +165,7 @@ describe('a cell', () => {
   })
 
   test('is placed by the sort order', () => {
-    expect(stylesOf({ order: new Int32Array([1, 0, 2]) }).slice(0, 3)).toEqual([
+    expect(stylesOf({ order: [1, 0, 2] }).slice(0, 3)).toEqual([
       SELF_CELL,
       cellStyle(LIVE, 3 / 9),
       cellStyle(LIVE, 5 / 9),
@@ -171,17 +188,17 @@ describe('the nodes are sorted', () => {
     frame.beliefs[b * 5 + a] = STALE
   }
 
+  const ages = [0.3, 0.9, 0.31, 0.32, 0.05]
+  const nodes = [0, 1, 2, 3, 4]
+  const entries = { sides: () => believedSidesOf(frame), age: (_, member) => ages[member] }
+  const sorted = (sort) => sortAxes({ observers: nodes, members: nodes, entries }, sort, (node) => node === 1)
+
   test('by side, failed nodes last, with a border between sides', () => {
-    const order = sortNodes(frame, 'side', believedSidesOf(frame), () => 0)
-    expect([...order]).toEqual([0, 3, 2, 4, 1])
-    expect(sideBorders(believedSidesOf(frame), order)).toEqual([2, 4])
+    expect(sorted('side')).toEqual({ rows: [0, 3, 2, 4, 1], columns: [0, 3, 2, 4, 1], borders: [2, 4] })
   })
 
   test("by the age of the others' entries for them, in stable bands", () => {
-    const ages = [0.3, 0.9, 0.31, 0.32, 0.05]
-    expect([...sortNodes(frame, 'age', believedSidesOf(frame), (pair) => ages[pair % 5] as number)]).toEqual([
-      4, 0, 2, 3, 1,
-    ])
-    expect([...sortNodes(frame, 'id', believedSidesOf(frame), () => 0)]).toEqual([0, 1, 2, 3, 4])
+    expect(sorted('age')).toMatchObject({ rows: [4, 0, 2, 3, 1], borders: [] })
+    expect(sorted('id').rows).toEqual(nodes)
   })
 })

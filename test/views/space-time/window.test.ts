@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { originalSeq } from '../../../src/sim/trace/reader.ts'
-import { diagramContent } from '../../../src/views/space-time/content.ts'
+import { traceWindow } from '../../../src/views/cluster/traced-window.ts'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { some } from '../../support/some.ts'
 
@@ -23,8 +23,12 @@ test('a window of a run shows every message in flight in it, however long a faul
     },
   })
   const { flightRounds } = scheduleOf(scenario, FAULTS)
-  const span = { fromTick: FROM, toTick: TO, flightRounds }
-  const { arrows } = diagramContent({ trace: traceOf(scenario, chunks), events: [], ...span })
+  const { arrows } = traceWindow(
+    traceOf(scenario, chunks),
+    [],
+    { fromTick: FROM, spanTicks: TO - FROM },
+    flightRounds,
+  )
   const shown = arrows.map(({ from, seq, sentTick, endTick }) => `${from} ${seq}: ${sentTick} to ${endTick}`)
   expect(shown.sort()).toEqual([...some(expected)].sort())
   expect(arrows.filter(({ end }) => end === 'under-way')).toEqual([])
@@ -46,7 +50,7 @@ test('a delayed message and its duplicate are drawn to their new arrival times',
       ],
     })
     const trace = traceOf(scenario, play(scenario, 3))
-    const { arrows } = diagramContent({ trace, events: [], fromTick: 0, toTick: 30, flightRounds: 20 })
+    const { arrows } = traceWindow(trace, [], { fromTick: 0, spanTicks: 30 }, 20)
     return arrows.filter((one) => one.from === from && originalSeq(one.seq) === seq)
   }
   const delayed = { end: 'under-way', endTick: dueTick + 100 }

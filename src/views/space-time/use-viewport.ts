@@ -1,0 +1,92 @@
+/** The part of the history that is in view, and the commands that pan and zoom it. */
+import { useEffect } from 'react'
+import { clamp } from '../../ui/draw/geometry.ts'
+import type { Surface } from '../../ui/draw/use-surface.ts'
+import { useStore } from '../../ui/use-store.ts'
+import { type Cluster, markedMember } from '../cluster/cluster.ts'
+import type { History, TickRange } from '../cluster/history.ts'
+import { useViewOptions } from '../linked-views.ts'
+import { type DiagramLayout, diagramLayout, laneLayout } from './layout.ts'
+
+/** Its methods read the latest range, because the cursor and gestures move it between renders. */
+export interface Viewport {
+  readonly followsCursor: boolean
+  /** Whether all lanes are fitted, however thin. */
+  readonly allLanes: boolean
+  range(): TickRange
+  layout(): DiagramLayout
+  followCursor(): void
+  showAllLanes(all: boolean): void
+  /** Both in pixels. */
+  pan(across: number, down: number): void
+  /** A factor above 1 zooms in. */
+  zoom(factor: number, aroundTick: number): void
+  /** Pans as little as possible to show a tick, with a margin. */
+  reveal(tick: number): void
+}
+
+/** The thinnest lane whose name is legible, and the thinnest with room for a belief's stroke and the signals. */
+const STEP_LANE_PX = 13
+const BELIEF_LANE_PX = 22
+
+export function useViewport(history: History, cluster: Cluster, surface: Surface | null): Viewport {
+  const { order, name } = cluster
+  const options = useViewOptions()
+  const { time, scroll, allLanes } = useStore(options, (all) => all)
+  const size = surface ?? { width: 1, height: 1 }
+  const textScale = surface?.palette.textScale ?? 1
+  const legibleHeight = history.steps ? STEP_LANE_PX : BELIEF_LANE_PX
+  const lanes = laneLayout({
+    order,
+    name,
+    size,
+    textScale,
+    scroll,
+    minLaneHeight: allLanes ? 0 : legibleHeight,
+  })
+
+  // The marked member's lane scrolls into view, whichever view marked it.
+  const markedRow = order.indexOf(markedMember(cluster) ?? -1)
+  const { laneHeight, top, bottom } = lanes
+  useEffect(() => {
+    if (markedRow < 0) return
+    const y = markedRow * laneHeight
+    options.set({ scroll: clamp(options.get().scroll, y + laneHeight - (bottom - top), y) })
+  }, [options, markedRow, laneHeight, top, bottom])
+
+  const range = (): TickRange => {
+    const chosen = options.get().time
+    if (!chosen) return history.following(size.width)
+    return { fromTick: chosen.fromMs / history.msPerTick(), spanTicks: chosen.spanMs / history.msPerTick() }
+  }
+  const show = (wantedTick: number, spanTicks: number): void => {
+    const fromTick = clamp(wantedTick, 0, history.limits().endTick - spanTicks)
+    options.set({ time: { fromMs: fromTick * history.msPerTick(), spanMs: spanTicks * history.msPerTick() } })
+  }
+  return {
+    followsCursor: time === null,
+    allLanes,
+    range,
+    layout: () => diagramLayout(lanes, range()),
+    followCursor: () => options.set({ time: null }),
+    showAllLanes: (all) => options.set({ allLanes: all }),
+    pan(across, down) {
+      const { fromTick, spanTicks } = range()
+      if (across !== 0) show(fromTick + (across * spanTicks) / (lanes.right - lanes.left), spanTicks)
+      const scrolled = Math.min(options.get().scroll, lanes.maxScroll)
+      options.set({ scroll: clamp(scrolled + down, 0, lanes.maxScroll) })
+    },
+    zoom(factor, aroundTick) {
+      const { fromTick, spanTicks } = range()
+      const { minSpan, maxSpan } = history.limits()
+      const span = clamp(spanTicks / factor, minSpan, maxSpan)
+      show(aroundTick - ((aroundTick - fromTick) / spanTicks) * span, span)
+    },
+    reveal(tick) {
+      const { fromTick, spanTicks } = range()
+      const margin = spanTicks * 0.06
+      const wanted = Math.max(0, clamp(fromTick, tick + margin - spanTicks, tick - margin))
+      if (wanted !== fromTick) show(wanted, spanTicks)
+    },
+  }
+}

@@ -1,0 +1,13 @@
+import { enLazy } from '../../src/locales/en-lazy.ts'
+import type { Run } from '../../src/session/session.ts'
+import { type Cluster, isDown } from '../../src/views/cluster/cluster.ts'
+import { type Pairs, readPairs } from '../../src/views/cluster/pairs.ts'
+import { readCluster } from '../../src/views/cluster/read.ts'
+import { type MatrixSort, sortAxes } from '../../src/views/matrix/axes.ts'
+
+/** Reads a run as the matrix view does. */
+export function readMatrix(run: Run, sort: MatrixSort = 'id') {
+  const cluster = readCluster(run, enLazy) as Cluster
+  const pairs = readPairs(run, cluster, enLazy) as Pairs
+  return { cluster, pairs, axes: sortAxes(pairs, sort, (node) => isDown(cluster, node)) }
+}
