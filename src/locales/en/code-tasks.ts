@@ -78,6 +78,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
     roused: 'A node that resumes checks its list before it reads queued messages.',
     called: 'Each round a node contacts as many members as the fanout says.',
     linked: 'Every message is sent along a link of the topology.',
+    partial: 'A partial view never exceeds its size, and never holds its owner.',
     watched: 'Without repair, only a node’s k successors get its heartbeats or time it out.',
     carried: 'A full member list is sent over a stream.',
     aloof: 'No node contacts a member that it has removed.',

@@ -31,6 +31,7 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
         heartbeat: 'heartbeat',
         incarnation: 'incarnation',
         rumour: 'rumour',
+        age: 'age',
       },
       timeLeft: 'time left',
       localTime: 'local time',

@@ -19,6 +19,11 @@ export const enIntro = ({ number, duration }: Format) => {
     return `sends its ${what} to ${peers(params)}`
   }
   const undetected = 'Failures are not detected.'
+  const dropped: ByName<string> = {
+    blind: 'random entries',
+    healer: 'its oldest entries',
+    swapper: 'the entries that it last offered',
+  }
   const accounts: ByName<Account> = {
     timestamps: (params, timeout) =>
       `Every round, each node stamps its own entry with the time and ${exchanges('member list', params)}${params.spread === 'gossip' ? ': that is gossip' : ''}. For each member, the newer timestamp wins. A member whose timestamp is more than ${timeout} old is marked stale.`,
@@ -58,6 +63,8 @@ export const enIntro = ({ number, duration }: Format) => {
       `Every round, each node ${exchanges('replica', params)}. For each key, the newer version wins. A delete spreads as a tombstone, which is dropped after ${duration(Number(params.tombstoneMs))}. ${undetected}`,
     'push-sum': (params) =>
       `Each node starts with its own value as its sum, and a weight of 1. Every round it sends half of both to ${peers(params)}, which adds them to its own. Sum divided by weight tends to the mean of all values. ${undetected}`,
+    'peer-sampling': ({ viewSize, exchange, policy }) =>
+      `Each node knows at most ${number(Number(viewSize))} others: its partial view. Every round, it offers one of them a new entry for itself${Number(viewSize) < 4 ? '' : ' and part of its view'}${exchange === 'push' ? '' : ', and gets an offer back'}. Entries age with each exchange, and a view that is too long drops ${dropped[String(policy)]}. ${undetected}`,
   }
   return {
     heading: 'How this protocol works',

@@ -15,6 +15,7 @@ export const enProtocolNames: ByName<string> = {
   swim: 'SWIM',
   'anti-entropy': 'anti-entropy',
   'push-sum': 'push-sum',
+  'peer-sampling': 'peer sampling',
   own: 'My own protocol',
 }
 
@@ -49,6 +50,7 @@ export const enMessageKinds: ByName<string> = {
   entries: 'entries',
   digest: 'digest',
   share: 'share',
+  offer: 'offer',
 }
 
 /** By parameter name, then by choice. */
@@ -76,6 +78,8 @@ export const enChoices: ByName<ByName<string>> = {
     'grid-random': 'grid + random links',
     subnets: 'two subnets',
   },
+  policy: { blind: 'blind', healer: 'healer', swapper: 'swapper' },
+  overlay: { ring: 'ring lattice', star: 'star', random: 'random' },
   interest: {
     counter: 'stop by counter',
     coin: 'stop at random',
@@ -107,4 +111,5 @@ export const enStamps = ({ number, seconds }: Format) => ({
   heartbeat: { name: 'heartbeat', of: (count: number): string => `heartbeat ${number(count)}` },
   incarnation: { name: 'incarnation number', of: (count: number): string => `incarnation ${number(count)}` },
   rumour: { name: 'rumour', of: (count: number): string => `rumour ${number(count)}` },
+  age: { name: 'age', of: (age: number): string => `age ${number(age)}` },
 })

@@ -139,6 +139,14 @@ export const enProtocols: ByName<ProtocolText> = {
     watch:
       'Watch the estimates agree while the totals stay the same. Then drop an early message: they agree on a wrong value. This protocol does not detect failures.',
   },
+  'peer-sampling': {
+    sentence:
+      'Each node knows only a few members, its partial view, and exchanges part of that view with one of them every round.',
+    source:
+      'M. Jelasity, S. Voulgaris, R. Guerraoui, A.-M. Kermarrec, M. van Steen: Gossip-based Peer Sampling, 2007.',
+    watch:
+      'With 64 nodes, watch the ring melt into a random graph. Then kill some nodes, and compare how soon each policy drops the links to them. This protocol does not detect failures.',
+  },
   own: {
     sentence: 'You define its messages, parameters and script in the Code view.',
     watch: 'Do all nodes discover each other? What happens when a node is killed?',

@@ -106,6 +106,12 @@ export const enParameters: ByName<ParameterText> = {
     hint: 'After k useless contacts in a row, or with probability 1/k after each useless one.',
   },
   k: { label: 'k', hint: 'Higher: fewer nodes miss the rumour, but it takes more messages.' },
+  viewSize: { label: 'View size', hint: 'How many members a node knows at most. It offers half as many.' },
+  policy: {
+    label: 'Policy',
+    hint: 'What a full view drops: random entries (blind), the oldest (healer), or those just offered (swapper).',
+  },
+  overlay: { label: 'Starting overlay', hint: 'Who knows whom before the first round.' },
   tombstoneMs: {
     label: 'Keep tombstones for',
     hint: 'Counted from the delete. A replica that is out of reach for longer brings the key back.',

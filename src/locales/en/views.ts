@@ -1,5 +1,6 @@
 /** View names, table cells and the cluster status panel, in English. Loaded with the opening page. */
 import type { Belief } from '../../sim/core/belief.ts'
+import type { Declaration } from '../../sim/core/protocol.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 import type { ByName } from '../types.ts'
@@ -59,7 +60,7 @@ export const enViews = ({ number, percent, plural }: Format) => ({
     ended: (node: number): string => `${nodeName(node)} has ended and has no beliefs`,
     self: (node: number, stamp: string | null): string =>
       stamp === null ? `${nodeName(node)} itself` : `${nodeName(node)} itself, with ${stamp}`,
-    by: (stamp: string, age: string, counts: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour'): string =>
+    by: (stamp: string, age: string, counts: Declaration['stamp']): string =>
       counts === 'timestamp' ? `${stamp}, ${age} old` : `${stamp}, learned ${age} ago`,
     truth: (node: number, truth: string): string => `actual state of ${nodeName(node)}: ${truth}`,
     sentence: (believes: string, by: string | null, truth: string): string =>

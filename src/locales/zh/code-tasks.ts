@@ -70,6 +70,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     roused: '暂停后恢复的节点先检查自己的列表，再处理积压的消息。',
     called: '节点每轮联系的成员数与扇出相同。',
     linked: '每条消息都沿拓扑中的连接发送。',
+    partial: '局部视图不会超过规定的大小，也不会包含节点自己。',
     watched: '不修复环时，只有节点的 k 个后继接收它的心跳并判定它超时。',
     carried: '完整的成员列表通过流传输。',
     aloof: '没有节点联系自己已移除的成员。',

@@ -15,6 +15,7 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
     if (params.exchange === 'digest') return `与${peers(params)}比较${what}中的版本`
     return `把${what}发给${peers(params)}`
   }
+  const dropped: ByName<string> = { blind: '随机的条目', healer: '最老的条目', swapper: '上次发出的条目' }
   const undetected = '该协议不做故障检测。'
   return {
     heading: '协议的工作方式',
@@ -57,6 +58,8 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
         `每一轮，各节点${exchanges('副本', params)}。对每个键，保留较新的版本。删除以墓碑的形式传播，墓碑在 ${duration(Number(params.tombstoneMs))}后被丢弃。${undetected}`,
       'push-sum': (params) =>
         `各节点最初的和是自己的值，权重为 1。每一轮，它把两者的一半发给${peers(params)}，对方将其累加。和除以权重会趋近所有值的平均数。${undetected}`,
+      'peer-sampling': ({ viewSize, exchange, policy }) =>
+        `各节点最多知道 ${number(Number(viewSize))} 个其他节点，即它的局部视图。每一轮，它向其中一个发出提议，内含关于自己的新条目${Number(viewSize) < 4 ? '' : '和视图的一部分'}${exchange === 'push' ? '' : '，并收到对方的提议'}。条目的年龄随每次交换增长，视图过长时会丢弃${dropped[String(policy)]}。${undetected}`,
     },
     newHere: '初次使用？先看两分钟的课程：',
     lesson: 'Gossip 的传播速度',

@@ -16,6 +16,7 @@ export const zhProtocolNames: ByName<string> = {
   swim: 'SWIM',
   'anti-entropy': '反熵',
   'push-sum': 'push-sum',
+  'peer-sampling': '节点采样',
   own: '我的协议',
 }
 
@@ -50,6 +51,7 @@ export const zhMessageKinds: ByName<string> = {
   entries: '条目',
   digest: '摘要',
   share: '份额',
+  offer: '提议',
 }
 
 export const zhChoices: ByName<ByName<string>> = {
@@ -76,6 +78,8 @@ export const zhChoices: ByName<ByName<string>> = {
     'grid-random': '网格 + 随机连接',
     subnets: '两个子网',
   },
+  policy: { blind: '盲选', healer: '自愈', swapper: '交换' },
+  overlay: { ring: '环形格', star: '星形', random: '随机' },
   interest: {
     counter: '按计数停止',
     coin: '按概率停止',
@@ -106,4 +110,5 @@ export const zhStamps = ({ number, seconds }: Format): ReturnType<typeof enStamp
   heartbeat: { name: '心跳', of: (count) => `心跳 ${number(count)}` },
   incarnation: { name: 'incarnation 编号', of: (count) => `incarnation 编号 ${number(count)}` },
   rumour: { name: '谣言', of: (count) => `谣言 ${number(count)}` },
+  age: { name: '年龄', of: (age) => `年龄 ${number(age)}` },
 })

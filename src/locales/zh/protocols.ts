@@ -109,6 +109,13 @@ export const zhProtocols: ByName<ProtocolText> = {
     source: 'D. Kempe、A. Dobra、J. Gehrke：Gossip-Based Computation of Aggregate Information，2003。',
     watch: '观察估计值趋于一致，而总量保持不变。再丢弃一条早期消息：估计值会一致地偏离。此协议不检测故障。',
   },
+  'peer-sampling': {
+    sentence: '每个节点只知道少数几个成员，即它的局部视图。每一轮，它与其中一个成员交换视图的一部分。',
+    source:
+      'M. Jelasity、S. Voulgaris、R. Guerraoui、A.-M. Kermarrec、M. van Steen：Gossip-based Peer Sampling，2007。',
+    watch:
+      '用 64 个节点，观察环如何变成随机图。再终止一些节点，比较各策略多快丢弃指向它们的链接。此协议不检测故障。',
+  },
   own: {
     sentence: '它的消息、参数和代码都由你决定。请在“代码”视图中编写。',
     watch: '所有节点都能发现彼此吗？一个节点被终止后会怎样？',

@@ -78,6 +78,12 @@ export const zhParameters: ByName<ParameterText> = {
   feedback: { label: '反馈', hint: '接收方告知谣言是否为新消息。关闭后，每次联系都算无效。' },
   interest: { label: '停止传播', hint: '连续 k 次无效联系之后，或每次无效联系后以 1/k 的概率。' },
   k: { label: 'k', hint: '越大，收不到谣言的节点越少，但消息越多。' },
+  viewSize: { label: '视图大小', hint: '一个节点最多知道多少个成员。每次提议的条目数是它的一半。' },
+  policy: {
+    label: '策略',
+    hint: '视图满了之后丢弃什么：随机的条目（盲选）、最老的条目（自愈），或刚发出的条目（交换）。',
+  },
+  overlay: { label: '初始覆盖网', hint: '第一轮之前谁知道谁。' },
   tombstoneMs: { label: '墓碑保留时间', hint: '从删除时算起。失联更久的副本会让已删除的键复活。' },
   nodeTimeoutMs: {
     label: '节点超时（cluster-node-timeout）',

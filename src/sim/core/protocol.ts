@@ -26,8 +26,11 @@ export interface Preset {
 export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly name: string
   readonly parameters: Parameters
-  /** What its stamps are: clock readings, heartbeat counters, incarnation numbers or rumour ids. */
-  readonly stamp: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour'
+  /**
+   * What its stamps are: clock readings, heartbeat counters, incarnation numbers or rumour ids. The entries of a
+   * partial view have an age instead. It is no version of its member, so `Members` has it as a note.
+   */
+  readonly stamp: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour' | 'age'
   /** Whether each node detects failures independently, purely by the timeout `tFailMs`. */
   readonly bySilence?: true
   /** The beliefs that a node can hold about a known member, from most to least optimistic. */
@@ -102,6 +105,11 @@ export function findProtocol<Found extends Declaration>(
 /** Whether the protocol detects failures at all. If not, no detection results are shown. */
 export function detectsFailures({ beliefs }: Pick<Declaration, 'beliefs'>): boolean {
   return beliefs.some(isSuspectedOrFailed)
+}
+
+/** Whether nodes hold stamps of each other, whose spread can be followed. */
+export function hasStamps({ stamp, table }: Pick<Declaration, 'stamp' | 'table'>): boolean {
+  return table === undefined && stamp !== 'age'
 }
 
 /** Each node gossips to `fanout` others per round, and a member times out after `rounds` rounds. */

@@ -4,6 +4,7 @@ import { DATA_INVARIANTS } from './data.ts'
 import type { Invariant } from './invariant.ts'
 import { MESSAGE_INVARIANTS } from './messages.ts'
 import { NEIGHBOUR_INVARIANTS } from './neighbours.ts'
+import { PARTIAL_VIEW_INVARIANTS } from './partial-views.ts'
 import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from './real-systems.ts'
 import { TIMESTAMP_INVARIANTS } from './timestamps.ts'
 
@@ -16,4 +17,5 @@ export const INVARIANTS: readonly Invariant[] = [
   ...REAL_SYSTEM_INVARIANTS,
   ...AGREEMENT_INVARIANTS,
   ...DATA_INVARIANTS,
+  ...PARTIAL_VIEW_INVARIANTS,
 ]

@@ -6,6 +6,7 @@ import { allToAll, allToAllDeclaration } from './all-to-all.ts'
 import { antiEntropy, antiEntropyDeclaration } from './anti-entropy.ts'
 import { central, centralDeclaration } from './central.ts'
 import { heartbeats, heartbeatsDeclaration } from './heartbeats.ts'
+import { peerSampling, peerSamplingDeclaration } from './peer-sampling.ts'
 import { phi, phiDeclaration } from './phi.ts'
 import { pushSum, pushSumDeclaration } from './push-sum.ts'
 import { redis, redisDeclaration } from './redis.ts'
@@ -30,6 +31,7 @@ export const DECLARATIONS: readonly Declaration[] = [
   centralDeclaration,
   antiEntropyDeclaration,
   pushSumDeclaration,
+  peerSamplingDeclaration,
 ]
 
 /** The real system that a run models, or null. A run with the user's code models none. */
@@ -51,4 +53,5 @@ export const PROTOCOLS: readonly Protocol<any>[] = [
   central,
   antiEntropy,
   pushSum,
+  peerSampling,
 ]

@@ -64,6 +64,7 @@ export const SPECIAL_GLOBALS = {
 /** Names added after the language was published. Older scripts may use them for something of their own. */
 export const REDEFINABLE_NAMES: readonly string[] = [
   'neighbours',
+  'absent',
   ...LATER_PARAMETERS.keys(),
   // The parameters of rules edition 6.
   'tcpPackets',
@@ -91,6 +92,7 @@ export function predefinedNames(declaration: Declaration): ReadonlyMap<string, (
     ['nodes', ({ env }) => env.nodes],
     // A copy, so that the script cannot change the node's list.
     ['seeds', ({ env }) => [...env.seeds]],
+    ['absent', ({ env }) => [...env.absent]],
     ['ABSENT', () => ABSENT],
     ['Infinity', () => Number.POSITIVE_INFINITY],
   ])

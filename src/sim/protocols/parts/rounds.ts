@@ -1,4 +1,4 @@
-/** What the protocols with a node table share: they act once a round. */
+/** For protocols that have no timer but the round. */
 import type { Env, NodeState } from '../../core/protocol.ts'
 
 export interface RoundState extends NodeState {

@@ -7,6 +7,7 @@ import { ALL_TO_ALL } from './all-to-all.ts'
 import { ANTI_ENTROPY } from './anti-entropy.ts'
 import { CENTRAL } from './central.ts'
 import { HEARTBEATS } from './heartbeats.ts'
+import { PEER_SAMPLING } from './peer-sampling.ts'
 import { PHI } from './phi.ts'
 import { PUSH_SUM } from './push-sum.ts'
 import { REDIS } from './redis.ts'
@@ -74,6 +75,12 @@ export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
     rule: ['onWrite', 'onRound', 'onMessage', 'merge'],
   },
   { protocol: 'push-sum', text: PUSH_SUM, without: {} },
+  {
+    protocol: 'peer-sampling',
+    text: PEER_SAMPLING,
+    without: {},
+    rule: ['onRound', 'onMessage', 'sendOffer', 'trimView'],
+  },
 ]
 
 /** Returns a protocol's listing, if it has one. */
