@@ -61,7 +61,7 @@ export function resize(run: Run, nodes: number): Promise<unknown> {
 
 /** Follows a member's next stamp, or stops following that member. */
 export function toggleFollow(run: Run, member: number): void {
-  if (run.protocol.table) return
+  if (!capabilitiesOf(run).hasStamps) return
   const followed = run.viewState.get().followed?.member === member
   run.viewState.set({ followed: followed ? null : nextUpdateOf(run, run.frame, member) })
 }

@@ -1,5 +1,6 @@
 /** What a recording can tell. A view says which of these it needs, and never asks which recording it has. */
 import type { Run } from '../../session/session.ts'
+import { hasStamps } from '../../sim/core/protocol.ts'
 import { useRun } from '../use-run.ts'
 
 export interface Capabilities {
@@ -11,6 +12,8 @@ export interface Capabilities {
   readonly hasRounds: boolean
   /** Whether the nodes hold member lists, rather than a table of data. */
   readonly hasMemberLists: boolean
+  /** Whether their entries have stamps, whose spread can be followed. */
+  readonly hasStamps: boolean
   /** Whether names are as short as "n12", so that they fit inside a node. */
   readonly hasShortNames: boolean
   /** Whether the user can inject faults, which is not so in the past of a real cluster. */
@@ -22,10 +25,12 @@ const TRACED: Capabilities = {
   hasTrace: true,
   hasRounds: true,
   hasMemberLists: true,
+  hasStamps: true,
   hasShortNames: true,
   takesFaults: true,
 }
-const TRACED_TABLES: Capabilities = { ...TRACED, hasMemberLists: false }
+const WITHOUT_STAMPS: Capabilities = { ...TRACED, hasStamps: false }
+const TRACED_TABLES: Capabilities = { ...WITHOUT_STAMPS, hasMemberLists: false }
 export const SAMPLED: Capabilities = { ...TRACED, hasAllPairs: false, hasTrace: false }
 export const LOGGED: Capabilities = {
   ...TRACED,
@@ -35,8 +40,9 @@ export const LOGGED: Capabilities = {
   takesFaults: false,
 }
 
-export function tracedCapabilities({ table }: Run['protocol']): Capabilities {
-  return table ? TRACED_TABLES : TRACED
+export function tracedCapabilities(protocol: Run['protocol']): Capabilities {
+  if (protocol.table) return TRACED_TABLES
+  return hasStamps(protocol) ? TRACED : WITHOUT_STAMPS
 }
 
 export function capabilitiesOf({ kind, protocol }: Pick<Run, 'kind' | 'protocol'>): Capabilities {

@@ -6,14 +6,13 @@
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
-import { countUp, isRunning } from '../../sim/trace/frame.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
 import { detectionCountsOf } from '../../sim/trace/queries/detection.ts'
 import { isInFlight } from '../../sim/trace/queries/in-flight-message.ts'
-import { informedIn } from '../../sim/trace/queries/metrics.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import { type Merge, mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { describeStamp, hasMeaningfulAge } from '../presenters/stamps.ts'
 import type { Phase } from './cluster.ts'
 import { focusMember } from './focus.ts'
@@ -37,7 +36,7 @@ function mergeInWords(merge: Merge, { narration }: OpeningMessages): string {
   const { flight, kind, isLost, rows, merged, changes, changed } = merge
   const { from, to } = flight
   if (isLost) return narration.lost(from, to, merged.frame.up[to] !== 1)
-  if (merged.table) return merged.table.describeMerge(from, to, kind, changed)
+  if (merge.caption) return merge.caption
   if (merged.drains && rows !== null && rows.length > 0) {
     // A receiver may ignore a newer entry: one in a pull request, or one that is too old or too far ahead.
     const newer = rows.filter(({ isNew }) => isNew).map(({ member }) => member)
@@ -102,9 +101,9 @@ function focusInWords(run: Run, t: OpeningMessages): string {
   const { frame, protocol } = run
   const { narration } = t
   if (frame.tick === 0) return narration.start
+  const { describeStatus } = presenterFor(protocol)
+  if (describeStatus) return describeStatus({ run, frame, t })
   const lists = readMemberLists(run, t)
-  if (lists.table) return lists.table.status()
-  if (!detectsFailures(protocol)) return narration.informed(informedIn(frame), countUp(frame))
   const focus = focusMember(run)
   const others = [...frame.up.keys()].filter((node) => node !== focus && isRunning(frame, node))
   const counts = detectionCountsOf(frame, focus)

@@ -1,6 +1,7 @@
 /** The messages of a full trace that are in sight at the cursor, and which of them bring news. */
 import type { Run } from '../../session/session.ts'
 import { GONE } from '../../sim/core/event.ts'
+import { hasStamps } from '../../sim/core/protocol.ts'
 import { createRoundIndex, perKey } from '../../sim/trace/derived.ts'
 import {
   dueAt,
@@ -11,7 +12,7 @@ import {
 import { arrivalsOf, messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { messageKey, readEvents } from '../../sim/trace/reader.ts'
 import type { FollowedSpread } from '../follow/followed.ts'
-import { isNewTo, messageRows } from '../lists/changes.ts'
+import { messageRows } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { LOST_AT, type ShownMessage } from './cluster.ts'
 
@@ -44,10 +45,10 @@ export function tracedMessages(
   const bringsNews = (flight: InFlightMessage): boolean => {
     const key = messageKey(frame.nodes, flight.from, flight.seq)
     if (following) return following.bringers.has(key)
-    if (lists.table) return false
+    if (!hasStamps(run.protocol)) return false
     if (!hasContents) return updaters(trace, focus).of(round).has(key)
     return (
-      contentOf(flight)?.some((entry) => entry.member === focus && isNewTo(frame, flight.to, entry)) ?? false
+      contentOf(flight)?.some((entry) => entry.member === focus && lists.isNew(flight.to, entry)) ?? false
     )
   }
   const isUnread = unreadAt(run)

@@ -26,8 +26,9 @@ export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
   const { nodes, beliefs, stamps } = frame
   const presenter = presenterFor(protocol)
   const lists = readMemberLists(run, t)
-  // A node table has no stamps to follow, whatever a link or the protocol before it asked for.
-  const followed = lists.table ? null : (presenter.follows ?? run.viewState.get().followed)
+  const capabilities = tracedCapabilities(protocol)
+  // Without stamps there is nothing to follow, whatever a link or the protocol before it asked for.
+  const followed = capabilities.hasStamps ? (presenter.follows ?? run.viewState.get().followed) : null
   const following = followed && followedSpread(run, followed)
   const spread = followed && following && spreadOf(followed.member, following, trace.ticksPerRound)
   const focus = presenter.follows?.member ?? focusMember(run)
@@ -48,7 +49,7 @@ export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
   const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
 
   return {
-    ...tracedCapabilities(protocol),
+    ...capabilities,
     ...simulatedParts(run, t),
     moment: [trace, frame.tick, trace.wordsOf(round), run.schedule, run.details.version, focus, followed],
     focus,

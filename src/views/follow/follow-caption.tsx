@@ -11,9 +11,9 @@ import { useChanges, useViewState } from '../use-run.ts'
 export function FollowCaption({ run }: RunProps) {
   useChanges(run)
   const t = useMessages()
-  const { hasMemberLists } = useCapabilities(run)
+  const { hasStamps } = useCapabilities(run)
   const { selected } = useViewState(run, (viewState) => viewState)
-  const update = hasMemberLists ? readFollowedUpdate(run, t) : null
+  const update = hasStamps ? readFollowedUpdate(run, t) : null
   const heading = update?.heading ?? t.views.needsMembers(t.members.followTitle)
   return (
     <section className="follow-caption" aria-label={t.members.followTitle}>

@@ -15,5 +15,5 @@ export function pictureKey(
   if (layoutFor(cluster, arrange) === 'age')
     return hasTimeout ? [gauge.distanceKey, picture.beyond] : [gauge.distanceKey]
   if (spread) return [gauge.shadeKey, picture.tree]
-  return lists && !lists.table ? [gauge.shadeKey, picture.news(focus)] : [gauge.shadeKey]
+  return lists && cluster.hasStamps ? [gauge.shadeKey, picture.news(focus)] : [gauge.shadeKey]
 }

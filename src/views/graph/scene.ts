@@ -26,7 +26,7 @@ export interface GraphScene {
 const VEIL_OPACITY = 0.8
 
 export function graphScene(input: SceneInput): GraphScene {
-  const { cluster, layoutName, viewport, t } = input
+  const { cluster, layoutName, viewport } = input
   const tables = tableInputOf(input)
   const walls = wallsOf(input)
   const { dots, bodies } = nodeShapes(input, walls)
@@ -39,12 +39,11 @@ export function graphScene(input: SceneInput): GraphScene {
     ...accusationShapes(input),
   ]
   let groups: Group[] = []
-  const labelOf = cluster.lists?.table ? t.tables.of : t.lists.of
   for (const [node, body] of bodies) {
     const own = [...listShapes(input, tables, node), ...body]
     const texts = own.filter(isLabel)
     shapes.push(...own.filter((shape) => !isLabel(shape)))
-    if (texts.length > 0) groups.push({ kind: 'list', label: cluster.lists && labelOf(node), shapes: texts })
+    if (texts.length > 0) groups.push({ kind: 'list', label: cluster.lists?.title(node) ?? null, shapes: texts })
   }
   const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))
   const marks = [...(isDial ? dialLabels(input, taken()) : []), ...markShapes(input)]
@@ -87,7 +86,7 @@ function tableInputOf({ cluster, muted, level, t }: SceneInput): TableInput | nu
   const { lists, focus } = cluster
   if (lists === null) return null
   const changes = level === 'table' || cluster.merge ? cluster.changes() : NO_CHANGES
-  return { lists, changes, focus: lists.table ? null : focus, muted, more: t.lists.more }
+  return { lists, changes, focus: cluster.hasStamps ? focus : null, muted, more: t.lists.more }
 }
 
 /** Removes the text that boxes hide, so that it can be neither selected nor read aloud. */

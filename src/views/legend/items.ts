@@ -69,7 +69,7 @@ export function legendItems(run: Run, t: OpeningMessages): LegendItem[] {
 }
 
 function isFollowing(run: Run): boolean {
-  return capabilitiesOf(run).hasMemberLists && followedIn(run) !== null
+  return capabilitiesOf(run).hasStamps && followedIn(run) !== null
 }
 
 function linkItems(run: Run, t: OpeningMessages): Items {
@@ -135,7 +135,7 @@ function messageItems(run: Run, t: OpeningMessages): Items {
   })
   const streams = protocol.streams?.(params) === true
   return [
-    capabilitiesOf(run).hasMemberLists && news,
+    capabilitiesOf(run).hasStamps && news,
     ...kinds,
     streams && { name: 'stream', sign: LEGEND_SYMBOLS.stream, text: t.legend.stream },
   ]

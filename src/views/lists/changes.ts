@@ -1,11 +1,11 @@
-/** Which rows of the member lists have changed, and which entries of a message are new to its receiver. */
+/** Which rows of the member lists have changed, and which rows of a message are new to its receiver. */
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { ABSENT, UNKNOWN } from '../../sim/core/belief.ts'
+import { hasStamps } from '../../sim/core/protocol.ts'
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
-import type { Frame } from '../../sim/trace/frame.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import type { MessageRow } from './member-lists.ts'
 import { type MemberListRow, type MemberLists, readMemberLists } from './rows.ts'
@@ -20,18 +20,18 @@ export const NO_CHANGES: RowChanges = () => null
 /** A node's own row changes in every round without any merge, so it counts only when `ownRow` says so. */
 export function changesBetween(before: MemberLists, now: MemberLists, ownRow = false): RowChanges {
   const [old, current] = [before.frame, now.frame]
-  return (observer, member) => {
+  const isSame = (observer: number, member: number): boolean => {
+    const rowIn = (lists: MemberLists): MemberListRow => lists.row(observer, member)
+    if (now.table) return rowIn(before).value === rowIn(now).value && rowIn(before).detail === rowIn(now).detail
     const pair = observer * current.nodes + member
-    const isSame = now.table
-      ? `${Object.values(before.row(observer, member))}` === `${Object.values(now.row(observer, member))}`
-      : old.stamps[pair] === current.stamps[pair] &&
-        old.beliefs[pair] === current.beliefs[pair] &&
-        // Redis's value column is a note.
-        (now.drains || before.row(observer, member).value === now.row(observer, member).value)
+    if (observer === member && !ownRow) return true
+    if (old.stamps[pair] !== current.stamps[pair] || old.beliefs[pair] !== current.beliefs[pair]) return false
+    // The value may be a note, such as Redis's failure reports. The ages in a partial view all grow at once.
+    return now.drains || now.capacity !== null || rowIn(before).value === rowIn(now).value
+  }
+  return (observer, member) => {
     const isRestarted = old.sinceTick[observer] !== current.sinceTick[observer]
-    return isSame || isRestarted || (observer === member && !ownRow && !now.table)
-      ? null
-      : before.row(observer, member)
+    return isRestarted || isSame(observer, member) ? null : before.row(observer, member)
   }
 }
 
@@ -42,25 +42,11 @@ export function changesInRound(run: Run, t: OpeningMessages, now: MemberLists): 
   const { trace } = run
   const round = Math.ceil(now.frame.tick / trace.ticksPerRound) - 1
   if (round < 0 || trace.missing({ from: round, to: round + 1 }) !== null) return NO_CHANGES
-  // A table gets its starting values in the first tick, which is no change worth showing.
-  const start = Math.max(round * trace.ticksPerRound, now.table ? Math.min(1, now.frame.tick) : 0)
+  // A table or a partial view gets its starting values in the first tick, which is no change worth showing.
+  const firstTick = hasStamps(run.protocol) ? 0 : Math.min(1, now.frame.tick)
+  const start = Math.max(round * trace.ticksPerRound, firstTick)
   const before = readMemberLists(run, t, roundStartFrame(trace, start))
   return changesBetween(before, now, presenterFor(run.protocol).marksOwnRow)
-}
-
-/** At the same stamp, a worse state overrides a better one. */
-const SEVERITY: Readonly<Record<number, number>> = { [LIVE]: 0, [SUSPECT]: 1, [DEAD]: 2, [REMOVED]: 3 }
-
-/** Whether an entry of a message is newer than what its receiver holds in a frame. */
-export function isNewTo({ nodes, stamps, beliefs }: Frame, receiver: number, entry: MessageEntry): boolean {
-  const { member, stamp, belief } = entry
-  const pair = receiver * nodes + member
-  const [heldStamp, heldBelief] = [stamps[pair] as number, beliefs[pair] as number]
-  if (belief === UNKNOWN) return member !== receiver && stamp > heldStamp
-  if (heldBelief === UNKNOWN) return true
-  if (stamp !== ABSENT && stamp !== heldStamp)
-    return stamp > heldStamp && (member !== receiver || belief !== LIVE)
-  return (SEVERITY[belief] ?? 0) > (SEVERITY[heldBelief] ?? 0)
 }
 
 /** The rows of a message to `receiver`, by member. */
@@ -76,7 +62,7 @@ export function messageRows(
       const state = belief === UNKNOWN ? '' : lists.stateText(belief)
       const text = `${state} ${stamp === ABSENT ? '' : lists.stampText(stamp)}`.trim()
       // A node that is down has no list to which anything could be new.
-      const isNew = lists.frame.up[receiver] === 1 && isNewTo(lists.frame, receiver, entry)
+      const isNew = lists.frame.up[receiver] === 1 && lists.isNew(receiver, entry)
       return { member, text, isNew }
     })
     .sort((a, b) => a.member - b.member)

@@ -24,6 +24,7 @@ export interface MemberListRow {
 export interface Headings {
   readonly value: string
   readonly detail: string | null
+  /** Empty if the entries have no state to show. */
   readonly state: string
 }
 
@@ -32,6 +33,12 @@ export interface MemberLists {
   readonly headings: Headings
   /** The members that have a row. */
   readonly members: readonly number[]
+  /** Set if a list holds at most so many of them, and has no row for the others. */
+  readonly capacity: number | null
+  /** The heading of a node's list. */
+  title(node: number): string
+  /** Whether an entry of a message is newer than what its receiver holds. */
+  isNew(receiver: number, entry: MessageEntry): boolean
   /** Whether every live entry counts down to a timeout. */
   readonly drains: boolean
   /** Whether the rows include what a protocol records besides stamps and beliefs. A large cluster's do not. */
@@ -108,7 +115,6 @@ export interface TableText {
 export interface TableParts extends TableText {
   messageRows(receiver: number, entries: readonly MessageEntry[]): MessageRow[]
   describeNode(node: number): string
-  describeMerge(from: number, to: number, kind: string, changedRows: readonly number[]): string
 }
 
 /** Stands for the value of a member that is not listed. */

@@ -6,7 +6,8 @@ import type { Run } from '../../session/session.ts'
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
-import { arrivalAt, messagesSentBetween, sendPosition } from '../../sim/trace/queries/sent-messages.ts'
+import { arrivalAt, messagesSentBetween, sendingStep } from '../../sim/trace/queries/sent-messages.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { changesBetween, type MessageRow, messageRows, NO_CHANGES, type RowChanges } from './changes.ts'
 import { type MemberLists, readMemberLists } from './rows.ts'
 
@@ -26,6 +27,8 @@ export interface Merge {
   readonly changes: RowChanges
   /** The members whose rows it changed at the receiver. */
   readonly changed: readonly number[]
+  /** The presenter's sentence about a message that arrived, if it has one. */
+  readonly caption?: string
 }
 
 const [sentFrame, frameBefore, frameAfter] = [createFrameReader(), createFrameReader(), createFrameReader()]
@@ -53,10 +56,11 @@ export function mergeOf(run: Run, t: OpeningMessages): Merge | null {
 
   const old = readMemberLists(run, t, frameBefore(trace, before))
   const merged = readMemberLists(run, t, frameAfter(trace, after))
-  const sentAt = sendPosition(trace, flight)
+  const { sendsFirst, retell } = presenterFor(protocol)
+  const sentAt = sendingStep(trace, flight)?.[sendsFirst ? 'before' : 'after'] ?? null
   const entries = run.details.contentOf(flight, after)
   const changes = isLost ? NO_CHANGES : changesBetween(old, merged, true)
-  return {
+  const merge: Merge = {
     flight,
     isLost,
     isScripted: scriptForNode(run.schedule.scenario, from) !== undefined,
@@ -67,6 +71,7 @@ export function mergeOf(run: Run, t: OpeningMessages): Merge | null {
     rows: entries && messageRows(old, to, entries),
     changed: merged.members.filter((member) => changes(to, member) !== null),
   }
+  return retell?.(merge, old, t) ?? merge
 }
 
 /** The round in which a node's latest pause began, if that pause ends in this tick. */

@@ -2,7 +2,8 @@
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import type { MessageEntry } from '../../sim/core/round-details.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { beliefName } from '../beliefs.ts'
 import { tableLists } from '../node-tables/lists.ts'
@@ -38,10 +39,16 @@ export function readMemberLists(run: Run, t: OpeningMessages, frame: Frame = run
   const ageMs: StampAge = (observer, member) =>
     stamp(observer, member) === ABSENT ? null : ageOfPair(observer * nodes + member)
   const { headings, members = idsUpTo(nodes), drains = false, rule = null, remark = () => '' } = columns
+  const { capacity = null, title = t.lists.of } = columns
+  const heldBy = (observer: number): readonly number[] =>
+    members.filter((member) => beliefs[observer * nodes + member] !== UNKNOWN)
   return {
     frame,
     headings,
     members,
+    capacity,
+    title,
+    isNew: columns.isNew ?? ((receiver, entry) => isNewTo(frame, receiver, entry)),
     drains,
     rule,
     remark,
@@ -57,6 +64,21 @@ export function readMemberLists(run: Run, t: OpeningMessages, frame: Frame = run
       return columns.inWords?.(cells) ?? (drains ? cells.value : `${cells.state} ${cells.value}`)
     },
     covers: () => true,
-    wholeList: () => ({ members }),
+    wholeList: (observer) => ({ members: capacity === null ? members : heldBy(observer) }),
   }
+}
+
+/** At the same stamp, a worse state overrides a better one. */
+const SEVERITY: Readonly<Record<number, number>> = { [LIVE]: 0, [SUSPECT]: 1, [DEAD]: 2, [REMOVED]: 3 }
+
+/** Whether an entry of a message is newer than what its receiver holds in a frame. */
+export function isNewTo({ nodes, stamps, beliefs }: Frame, receiver: number, entry: MessageEntry): boolean {
+  const { member, stamp, belief } = entry
+  const pair = receiver * nodes + member
+  const [heldStamp, heldBelief] = [stamps[pair] as number, beliefs[pair] as number]
+  if (belief === UNKNOWN) return member !== receiver && stamp > heldStamp
+  if (heldBelief === UNKNOWN) return true
+  if (stamp !== ABSENT && stamp !== heldStamp)
+    return stamp > heldStamp && (member !== receiver || belief !== LIVE)
+  return (SEVERITY[belief] ?? 0) > (SEVERITY[heldBelief] ?? 0)
 }

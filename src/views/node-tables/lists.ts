@@ -11,6 +11,9 @@ export function tableLists({ run, frame, t }: TableSource, presenter: TablePrese
     frame,
     headings: { value: '', detail: null, state: '' },
     members: [...rowNames.keys()],
+    capacity: null,
+    title: t.tables.of,
+    isNew: () => false,
     drains: false,
     hasNotes: false,
     left: () => null,
@@ -40,10 +43,6 @@ export function tableLists({ run, frame, t }: TableSource, presenter: TablePrese
       describeNode(node) {
         const rows = rowNames.map((name, row) => [name, presenter.row(node, row).inWords] as const)
         return t.tables.node(node, describeNodeState(run, node, t), frame.up[node] === 1 ? rows : [])
-      },
-      describeMerge(from, to, kind, changed) {
-        const names = changed.map((row) => rowNames[row] as string)
-        return t.tables.received(from, to, kind, names)
       },
     },
   }

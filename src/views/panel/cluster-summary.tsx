@@ -24,13 +24,13 @@ import { useCapabilities } from '../cluster/capabilities.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { hasMeaningfulAge, isTimestamp, stampAges } from '../presenters/stamps.ts'
 import { actualSides } from '../sides.ts'
+
 import { useChanges } from '../use-run.ts'
+
 import { SampleSummary } from './sample-summary.tsx'
 import './cluster-summary.css'
 
 const DetectorProperties = lazy(async () => (await import('./detector-properties.tsx')).DetectorProperties)
-
-const TableSummary = lazy(async () => (await import('../node-tables/table-summary.tsx')).TableSummary)
 
 const ICONS: Readonly<Record<Condition, IconName>> = {
   converged: 'check',
@@ -43,8 +43,9 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
 
 export function ClusterSummary({ run }: RunProps) {
   useChanges(run)
-  const { hasMemberLists, hasAllPairs } = useCapabilities(run)
-  if (!hasMemberLists) return <TableSummary run={run} />
+  const { hasAllPairs } = useCapabilities(run)
+  const { Summary } = presenterFor(run.protocol)
+  if (Summary) return <Summary run={run} />
   return hasAllPairs ? <TraceSummary run={run} /> : <SampleSummary run={run} />
 }
 

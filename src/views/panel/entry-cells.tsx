@@ -40,7 +40,7 @@ export function EntryHeadings({ first, headings }: { readonly first: string; rea
             {headings.detail}
           </th>
         )}
-        <th scope="col">{headings.state}</th>
+        {headings.state && <th scope="col">{headings.state}</th>}
       </tr>
     </thead>
   )
@@ -55,11 +55,9 @@ interface CellsProps {
   readonly remark?: string
 }
 
-export function EntryCells({ row, headings, isSelf, isFocus, remark }: CellsProps) {
-  const { format } = useMessages()
-  const { belief, value, detail, state, left, leftMs } = row
-  const hasBar = belief === LIVE && left !== null
-  const hasRunOut = belief === STALE
+export function EntryCells(props: CellsProps) {
+  const { headings, row } = props
+  const { value, detail } = row
   return (
     <>
       <td className="figure" translate="no">
@@ -70,6 +68,17 @@ export function EntryCells({ row, headings, isSelf, isFocus, remark }: CellsProp
           {detail}
         </td>
       )}
+      {headings.state && <StateCell {...props} />}
+    </>
+  )
+}
+
+function StateCell({ row, isSelf, isFocus, remark }: CellsProps) {
+  const { format } = useMessages()
+  const { belief, state, left, leftMs } = row
+  const hasBar = belief === LIVE && left !== null
+  const hasRunOut = belief === STALE
+  return (
       <td className={`belief ${isSelf ? 'self' : beliefName(belief)}`}>
         {hasBar || hasRunOut ? (
           <span className="time-left">
@@ -90,6 +99,5 @@ export function EntryCells({ row, headings, isSelf, isFocus, remark }: CellsProp
         )}
         {remark && ` · ${remark}`}
       </td>
-    </>
   )
 }

@@ -4,6 +4,7 @@ import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { LIVE } from '../../sim/core/belief.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
@@ -25,12 +26,13 @@ export function MemberEntries({ run, member, level }: Props) {
   const { entries } = t.node
   const { frame } = run
   const lists = memberListsOf(run, t)
-  const others = [...frame.up.keys()].filter((node) => node !== member && frame.up[node] === 1)
+  const hasRow = (node: number): boolean => lists.capacity === null || lists.row(node, member).belief === LIVE
+  const others = [...frame.up.keys()].filter((node) => node !== member && frame.up[node] === 1 && hasRow(node))
   const [shown, more] = useFirstRows(run, others)
   if (!lists.covers(member)) return null
   const rows = shown.map((node) => ({ node, row: lists.row(node, member) }))
   const isAwaited =
-    capabilitiesOf(run).hasTrace && !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
+    capabilitiesOf(run).hasTrace && detectsFailures(run.protocol) && !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
   if (!lists.members.includes(member) || rows.length === 0) return null
   return (
     <section className="member-entries">

@@ -5,6 +5,8 @@ import type { OpeningMessages } from '../../locales/index.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
+import type { MessageEntry } from '../../sim/core/round-details.ts'
+import type { Merge } from '../lists/merge.ts'
 import type { Headings, MemberListRow, MemberLists } from '../lists/member-lists.ts'
 import type { TablePresenter, TableSource } from '../node-tables/presenter.ts'
 import type { NodeProps } from '../use-run.ts'
@@ -26,6 +28,14 @@ export interface Presenter {
   /** A section of its own in a node's panel, and a row in the cluster's summary. Both need a full trace. */
   readonly NodeSection?: ComponentType<NodeProps>
   readonly SummaryRow?: ComponentType<RunProps>
+  /** Replaces the cluster's summary, which compares beliefs with the truth. */
+  readonly Summary?: ComponentType<RunProps>
+  /** Replaces the caption about the focus member. */
+  describeStatus?(source: Source): string
+  /** Whether a message shows its sender's list as it was before the step that sent it, and not after. */
+  readonly sendsFirst?: true
+  /** Shows a merge in the protocol's own terms. `before` has the lists as the message found them. */
+  retell?(merge: Merge, before: MemberLists, t: Source['t']): Merge
   /** A line under a running node's actions. */
   describeHealth?(source: Source, node: number): string | null
   /** Whether the Code view offers the Go program that the protocol follows. */
@@ -56,6 +66,9 @@ export interface Columns {
   readonly headings: Headings
   readonly drains?: true
   readonly members?: readonly number[]
+  readonly capacity?: number
+  title?(node: number): string
+  isNew?(receiver: number, entry: MessageEntry): boolean
   timeout?(observer: number, member: number): Timeout
   cells?(observer: number, member: number, plain: MemberListRow): Partial<MemberListRow>
   stateText?(belief: number): string | undefined
@@ -110,6 +123,8 @@ export type NodePair = readonly [number, number]
 /** Which pairs of nodes the graph links, and the shape that they make when all is well. */
 export interface Wiring {
   readonly shape: 'mesh' | 'star' | 'ring' | 'line' | 'grid' | 'subnets'
+  /** Set if the links have a direction and keep changing. `shape` is then only how they start. */
+  readonly isOverlay?: true
   /** Null links every pair that has an entry. */
   pairs(): readonly NodePair[] | null
   /** Whether a node can call a member for which it has no entry. */

@@ -1,5 +1,6 @@
 /** The presenters, by protocol name. */
 import type { Declaration } from '../../sim/core/protocol.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { presentKeys } from '../node-tables/keys.ts'
 import { presentShares } from '../node-tables/shares.ts'
 import { allToAll, central, ring } from './baselines.ts'
@@ -11,8 +12,20 @@ import { redis } from './redis.ts'
 import { rumour } from './rumour.ts'
 import { swim } from './swim.ts'
 
+const TableSummary = lazy(async () => (await import('../node-tables/table-summary.tsx')).TableSummary)
+
 function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
-  return { table, gauge: (source) => progressGauge(source, table(source)) }
+  return {
+    table,
+    Summary: TableSummary,
+    gauge: (source) => progressGauge(source, table(source)),
+    describeStatus: (source) => table(source).status(),
+    retell(merge, before, t) {
+      const { flight, kind, changed } = merge
+      const names = changed.flatMap((row) => before.table?.rowNames[row] ?? [])
+      return { ...merge, caption: t.tables.received(flight.from, flight.to, kind, names) }
+    },
+  }
 }
 
 const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {

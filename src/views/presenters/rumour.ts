@@ -1,6 +1,8 @@
 /** Rumour mongering. There is one rumour, which starts at node 0, so a list has one row: what the node does with it. */
 
 import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/belief.ts'
+import { countUp } from '../../sim/trace/frame.ts'
+import { informedIn } from '../../sim/trace/queries/metrics.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { NOT_LISTED } from '../lists/member-lists.ts'
 import { stateGauge } from './gauges.ts'
@@ -16,9 +18,12 @@ export const rumour: Partial<Presenter> = {
   NodeSection: lazy(async () => (await import('./rumour-state.tsx')).RumourState),
   follows: { member: ORIGIN, stamp: 1 },
 
+  describeStatus: ({ frame, t }) => t.narration.informed(informedIn(frame), countUp(frame)),
+
   columns: ({ run, frame, t }) => ({
     headings: { value: t.lists.stamps.rumour, detail: t.lists.sent, state: t.lists.state },
     members: [ORIGIN],
+    title: t.members.held,
     cells(observer) {
       const note = (name: string): number => noteOf(run.protocol, frame, name, observer, observer) ?? 0
       const state = t.lists.phases[note('phase')] ?? ''

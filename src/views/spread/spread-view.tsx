@@ -27,7 +27,7 @@ export function SpreadView({ run }: RunProps) {
   const overview = cluster?.detectsFailures && cluster.overview
   return (
     <div className="spread" ref={ref}>
-      {cluster?.hasMemberLists && <CurveSection run={run} width={width} />}
+      {cluster?.hasStamps && <CurveSection run={run} width={width} />}
       {width > 0 && overview && (
         <FocusSection overview={overview} nodes={cluster.size} roundMs={roundMs} width={width} />
       )}

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { ABSENT, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { focusMember } from '../../../src/views/cluster/focus.ts'
-import { isNewTo } from '../../../src/views/lists/changes.ts'
+import { isNewTo } from '../../../src/views/lists/rows.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -6,7 +6,7 @@ import type { TimeBase } from '../../../sim/core/clock.ts'
 import { type Fault, suitsProtocol } from '../../../sim/core/fault.ts'
 import { formatMembers } from '../../../sim/core/member-set.ts'
 import type { Parameter, ParameterValue, Params } from '../../../sim/core/parameter.ts'
-import type { Declaration } from '../../../sim/core/protocol.ts'
+import { type Declaration, hasStamps } from '../../../sim/core/protocol.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { type Truth, truthAfter } from '../../../sim/core/truth.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
@@ -38,9 +38,9 @@ export function faultChoicesFor(target: InjectionTarget, context: FaultContext):
   })
 }
 
-/** Whether a fault's expected effect holds. For most faults it is about member lists, which node tables lack. */
-export function hasExpectedEffect(fault: Fault, { table }: FaultContext): boolean {
-  return !table || fault.table !== undefined
+/** Whether a fault's expected effect holds. For most faults it is about member lists with stamps. */
+export function hasExpectedEffect(fault: Fault, context: FaultContext): boolean {
+  return context.hasStamps || fault.table !== undefined
 }
 
 /** Whether a fault applies to a stream, which never duplicates or corrupts data. */
@@ -117,6 +117,7 @@ export interface FaultContext extends Pick<Declaration, 'table'> {
   readonly truths: readonly Truth[]
   /** Whether some messages travel by stream, so that a fault can target one transport. */
   readonly streams: boolean
+  readonly hasStamps: boolean
   /** Whether an operator can remove a member with a command. */
   readonly removes: boolean
   /** Whether a process can claim another's name or address. */
@@ -140,6 +141,7 @@ export function faultContextOf(run: Run): FaultContext {
     truths,
     inForce,
     table: run.protocol.table,
+    hasStamps: hasStamps(run.protocol),
     streams: run.protocol.streams?.(scenario.params) === true,
     removes: run.protocol.removes?.(scenario.params) === true,
     names: run.protocol.names?.(scenario.params) === true,

@@ -4,7 +4,6 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
-import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { workerName } from '../../../sim/core/shards.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
@@ -14,6 +13,7 @@ import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { describeNodeState } from '../../../views/actual-state.ts'
 import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
+import { memberListsOf } from '../../../views/cluster/lists.ts'
 import { elementCentre, useOpenMenu } from '../../../views/context-menu.ts'
 import { TablePanel } from '../../../views/node-tables/table-panel.tsx'
 import { MemberEntries } from '../../../views/panel/member-entries.tsx'
@@ -34,7 +34,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
   const t = useMessages()
   const pair = useViewState(run, (viewState) => viewState.pair)
   const { frame } = run
-  const { hasTrace, hasMemberLists } = capabilitiesOf(run)
+  const { hasTrace, hasMemberLists, hasStamps } = capabilitiesOf(run)
   const up = frame.up[node] === 1
   // A node that is down has no view of the cluster and produces no stamp to follow.
   const hasViewActions =
@@ -60,7 +60,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
       {health && <p className="note figure">{health}</p>}
       {hasViewActions && hasMemberLists && (
         <div className="view-actions">
-          <FollowNext run={run} node={node} up={up} />
+          {hasStamps && <FollowNext run={run} node={node} up={up} />}
           {hasTrace && <ObserverButton run={run} node={node} />}
         </div>
       )}
@@ -83,13 +83,13 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
 
 /** What a node holds, under a heading: its member list, or its table. A node that is down holds nothing. */
 export function NodeList({ run, node, level = 2 }: NodeProps & { readonly level?: number }) {
-  const { lists, members } = useMessages()
+  const t = useMessages()
   if (run.frame.up[node] !== 1) return null
   if (run.protocol.table) return <TablePanel run={run} node={node} level={level} />
   return (
     <>
       <h3 aria-level={level}>
-        <Names>{(detectsFailures(run.protocol) ? lists.of : members.held)(node)}</Names>
+        <Names>{memberListsOf(run, t).title(node)}</Names>
       </h3>
       <MemberList run={run} observer={node} />
     </>

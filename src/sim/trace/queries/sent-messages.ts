@@ -96,10 +96,8 @@ function applyChanges(
   return all
 }
 
-/**
- * The position right after the step in which a message was sent; null if its round is no longer in memory.
- */
-export function sendPosition(trace: Trace, { from, seq, sentTick }: InFlightMessage): number | null {
+/** The positions around the step in which a message was sent; null if its round is no longer in memory. */
+export function sendingStep(trace: Trace, { from, seq, sentTick }: InFlightMessage): Pick<Arrival, 'before' | 'after'> | null {
   const round = Math.floor(sentTick / trace.ticksPerRound)
   if (trace.missing({ from: round, to: round + 1 }) !== null) return null
   let steps = 0
@@ -112,7 +110,8 @@ export function sendPosition(trace: Trace, { from, seq, sentTick }: InFlightMess
       if (sender === from && number === seq % MANUAL_COPY) sentIn = steps
     },
   })
-  return sentIn === 0 ? null : sentTick + sentIn / steps
+  if (sentIn === 0) return null
+  return { before: sentTick + (sentIn - 1) / steps, after: sentTick + sentIn / steps }
 }
 
 // Finds the steps in which messages are delivered or lost.

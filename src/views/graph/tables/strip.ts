@@ -15,10 +15,10 @@ export const LINE_HEIGHT = 17
 /** With more members, bars would be too thin to tell apart. */
 const MAX_MEMBERS = 64
 
-/** The strip's size at scale 1; null if the list is too long for one. A list of one row needs no bars. */
-export function stripSize({ members, table }: MemberLists): Size | null {
+/** The strip's size at scale 1; null if the list is too long for one. A list of one row needs no bars, and a partial view would be mostly gaps. */
+export function stripSize({ members, table, capacity }: MemberLists): Size | null {
   if (table) return { width: MIN_WIDTH, height: 2 * LINE_HEIGHT }
-  if (members.length > MAX_MEMBERS || members.length === 1) return null
+  if (members.length > MAX_MEMBERS || members.length === 1 || capacity !== null) return null
   return { width: Math.max(MIN_WIDTH, members.length * MIN_PITCH), height: BAR_HEIGHT + LINE_HEIGHT + 2 }
 }
 

@@ -35,23 +35,27 @@ const STATE_WIDTH = 58
 /** A longer list shows its most relevant rows; the panel has all of them. */
 const MAX_ROWS = 24
 
+function valueWidthOf({ headings, capacity }: MemberLists): number {
+  if (capacity !== null) return 52
+  return headings.detail === null ? 88 : 70
+}
+
 /** The columns for a protocol's lists. `wide` leaves room for an old state beside the new one. */
 export function tableFormat(lists: MemberLists, maxHeight: number, wide = false): TableFormat {
   const { headings, members, frame, table } = lists
   const fitting = Math.floor((maxHeight - HEAD_HEIGHT - FOOT_HEIGHT) / ROW_HEIGHT)
-  const lines = Math.min(members.length, MAX_ROWS, Math.max(4, fitting))
+  const lines = Math.min(lists.capacity ?? members.length, members.length, MAX_ROWS, Math.max(4, fitting))
   const hasDetail = headings.detail !== null
   const [nameWidth, valueWidth, detailWidth] = table?.widths ?? [
     10 * nodeName(frame.nodes - 1).length + 5,
-    hasDetail ? 70 : 88,
+    valueWidthOf(lists),
     hasDetail ? COLUMN_GAP + DETAIL_WIDTH : 0,
   ]
   const valueLeft = PADDING + nameWidth
   const valueRight = valueLeft + valueWidth
   const detailRight = valueRight + detailWidth
-  // A node table has no states.
-  const stateLeft = table ? detailRight : detailRight + COLUMN_GAP
-  let stateWidth = table ? 0 : STATE_WIDTH
+  const stateLeft = headings.state ? detailRight + COLUMN_GAP : detailRight
+  let stateWidth = headings.state ? STATE_WIDTH : 0
   if (wide) stateWidth = 2 * stateWidth + ARROW_WIDTH
   const size = {
     width: stateLeft + stateWidth + PADDING,
@@ -78,11 +82,15 @@ export function excerpt<Item>(
 export interface TableInput {
   readonly lists: MemberLists
   readonly changes: RowChanges
-  /** Null for a node table, whose rows are not members. */
+  /** Null if no member's entry stands out. */
   readonly focus: number | null
   readonly muted: Muted
   /** The line for the rows that do not fit. */
   more(count: number): string
+}
+
+function rowsOf(lists: MemberLists, observer: number): readonly number[] {
+  return lists.wholeList(observer)?.members ?? lists.members
 }
 
 /** The members that an observer's table shows. */
@@ -92,7 +100,7 @@ export function membersShown(
   lines: number,
 ): readonly number[] {
   const { nodes, beliefs } = lists.frame
-  return excerpt(lists.members, lines, (member) => {
+  return excerpt(rowsOf(lists, observer), lines, (member) => {
     if (member === focus || member === observer) return 3
     const belief = beliefs[observer * nodes + member]
     if (belief !== LIVE) return belief === UNKNOWN ? -1 : 2
@@ -128,7 +136,7 @@ export function drawTable(
   pen.text(state, format.stateLeft, y, { ...heading, anchor: 'start', maxWidth: format.stateWidth + 4 })
   for (const [line, member] of members.entries())
     drawRow(pen, input, format, lineY(line), lists.row(observer, member), changes(observer, member))
-  const hidden = lists.members.length - members.length
+  const hidden = rowsOf(lists, observer).length - members.length
   if (hidden > 0)
     pen.text(input.more(hidden), PADDING, lineY(members.length), { size: SMALL_TEXT, ink: 'soft' })
 }
@@ -172,7 +180,7 @@ function drawRow(
   })
   drawChange(pen, old?.value, row.value, { right: valueRight, width: valueRight - valueLeft, y }, 'ink')
   pen.text(row.detail, detailRight, y, { size: TEXT_SIZE - 1, anchor: 'end', maxWidth: DETAIL_WIDTH })
-  if (muted.beliefs.has(row.belief)) return
+  if (stateWidth === 0 || muted.beliefs.has(row.belief)) return
 
   const bar = (top: number, height: number, fill: Ink): void => {
     const track = { x: stateLeft, y: top, width: STATE_WIDTH, height }
