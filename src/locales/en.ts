@@ -3,6 +3,7 @@
 import { enNode, enSwim } from './en/details.ts'
 import { enGraph } from './en/graph.ts'
 import { enLargeCluster } from './en/large-cluster.ts'
+import { enOverlay } from './en/overlay.ts'
 import { enPicture } from './en/picture.ts'
 import { enChoices, enMessageKinds, enProtocolNames, enStamps } from './en/protocol-names.ts'
 import { enReplay } from './en/replay.ts'
@@ -21,6 +22,7 @@ export const en = {
   ...enGraph(format),
   picture: enPicture(format),
   tables: enTables(format),
+  overlay: enOverlay(format),
   protocolNames: enProtocolNames,
   choices: enChoices,
   messageKinds: enMessageKinds,

@@ -5,6 +5,7 @@ import { createFormat } from './format.ts'
 import { zhNode, zhSwim } from './zh/details.ts'
 import { zhGraph } from './zh/graph.ts'
 import { zhLargeCluster } from './zh/large-cluster.ts'
+import { zhOverlay } from './zh/overlay.ts'
 import { zhPicture } from './zh/picture.ts'
 import { zhChoices, zhMessageKinds, zhProtocolNames, zhStamps } from './zh/protocol-names.ts'
 import { zhReplay } from './zh/replay.ts'
@@ -21,6 +22,7 @@ export const zh: OpeningMessages = {
   ...zhGraph(format),
   picture: zhPicture(format),
   tables: zhTables(format),
+  overlay: zhOverlay(format),
   protocolNames: zhProtocolNames,
   choices: zhChoices,
   messageKinds: zhMessageKinds,

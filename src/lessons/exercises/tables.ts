@@ -9,7 +9,7 @@ import type { Env } from '../../sim/core/protocol.ts'
 import type { Rng } from '../../sim/core/rng.ts'
 import { freshCounters, mergeCounter, sweepCounters } from '../../sim/protocols/parts/counters.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
-import { arrivalsOf, messagesSentBetween, sendPosition } from '../../sim/trace/queries/sent-messages.ts'
+import { arrivalsOf, messagesSentBetween, sendingStep } from '../../sim/trace/queries/sent-messages.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
 import { type Blank, between, type Drawn, type Exercise, numberBlank, oneOf } from './exercise.ts'
 
@@ -282,7 +282,7 @@ function deliveriesIn(trace: Trace, fromRound: number): readonly Delivery[] {
       const isFirst = now > lastTick
       lastTick = now
       const flight = flights.find((one) => one.from === from && one.seq === seq)
-      const sentAt = isFirst && !isLost && flight ? sendPosition(trace, flight) : null
+      const sentAt = isFirst && !isLost && flight ? (sendingStep(trace, flight)?.after ?? null) : null
       if (sentAt === null) continue
       const list = tableOf(from, sentAt).map((entry) => entry?.counter ?? null)
       const table = tableOf(to, before)

@@ -64,7 +64,7 @@ export const enNode = ({ number, plural }: Format) => ({
     actions: 'Actions',
   },
   members: {
-    held: (node: number): string => `What ${nodeName(node)} knows`,
+    held: (node: number): string => `${nodeName(node)}’s copy of n0’s rumour`,
     caption: (observer: number, time: string): string => `what ${nodeName(observer)} believes at ${time}`,
     member: 'member',
     none: '–',

@@ -52,7 +52,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     actions: '操作',
   },
   members: {
-    held: (node) => `${nodeName(node)} 所知的内容`,
+    held: (node) => `${nodeName(node)} 持有的 n0 的谣言`,
     caption: (observer, time) => `${nodeName(observer)} 在 ${time}时的判断`,
     member: '成员',
     none: '–',

@@ -2,6 +2,7 @@
 import type { Params } from '../../sim/core/parameter.ts'
 import type { enIntro } from '../en/intro.ts'
 import type { Format } from '../format.ts'
+import type { ByName } from '../types.ts'
 
 export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro> => {
   const peers = ({ spread, topology = 'full', fanout = 1 }: Params): string => {

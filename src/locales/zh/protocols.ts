@@ -114,7 +114,7 @@ export const zhProtocols: ByName<ProtocolText> = {
     source:
       'M. Jelasity、S. Voulgaris、R. Guerraoui、A.-M. Kermarrec、M. van Steen：Gossip-based Peer Sampling，2007。',
     watch:
-      '用 64 个节点，观察环如何变成随机图。再终止一些节点，比较各策略多快丢弃指向它们的链接。此协议不检测故障。',
+      '用 64 个节点，观察环如何变成随机图。再终止一些节点，比较各策略多快丢弃指向它们的连线。此协议不检测故障。',
   },
   own: {
     sentence: '它的消息、参数和代码都由你决定。请在“代码”视图中编写。',

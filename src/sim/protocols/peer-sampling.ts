@@ -41,10 +41,10 @@ const AGE_BITS = 16
 
 const PARAMETERS = [
   number('viewSize', { unit: 'count', default: 8, minimum: 2, maximum: 64 }),
-  // With small views, the healer's overlay can fall apart without any fault.
-  choice('policy', ['blind', 'healer', 'swapper'], { default: 'swapper' }),
   choice('exchange', ['push', 'push-pull'], { default: 'push-pull' }),
   choice('overlay', ['ring', 'star', 'random'], { default: 'ring' }),
+  // With small views, the healer's overlay can fall apart without any fault.
+  choice('policy', ['blind', 'healer', 'swapper'], { default: 'swapper' }),
   // The paper's exchanges are atomic. With this timing few of them overlap, which would unbalance the swapper.
   { ...TICKS_PER_ROUND, default: 50 },
   { ...STAGGER, default: true },

@@ -6,9 +6,7 @@
 import type { Pair } from '../../session/view-state.ts'
 import { BELIEFS } from '../../sim/core/belief.ts'
 import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
-import type { RowChanges } from '../lists/changes.ts'
-import type { MemberLists, MessageRow } from '../lists/member-lists.ts'
-import type { Merge } from '../lists/merge.ts'
+import type { MemberLists, Merge, MessageRow, RowChanges } from '../lists/member-lists.ts'
 import type { Gauge, NodePair, Wiring } from '../presenters/presenter.ts'
 import type { Capabilities } from './capabilities.ts'
 

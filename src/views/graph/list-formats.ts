@@ -19,6 +19,8 @@ export const NUMBER_SIZE = 13
 export const NOTE_SIZE: Size = { width: 110, height: 2 * LINE_HEIGHT }
 
 export const NUMBER_HEIGHT = LINE_HEIGHT - 2
+const COUNT_SIZE: Size = { width: 30, height: NUMBER_HEIGHT }
+const MAX_LABELLED_IN_OVERLAY = 16
 /** A larger cluster has no room for a second line beside each node. */
 const MAX_NODES_WITH_TWO_LINES = 16
 
@@ -39,6 +41,7 @@ export function listFormats(
   const numberSize = (node: number): Size => {
     if (!cluster.hasShortNames)
       return { width: textWidth(cluster.name(node), NUMBER_SIZE, true), height: LINE_HEIGHT }
+    if (lists?.capacity) return COUNT_SIZE
     return { width: isWord ? 78 : 54, height: (namesFocus(cluster, layoutName) ? 2 : 1) * NUMBER_HEIGHT }
   }
   const levels: ListSizes[] = [{ level: 'number', sizeOf: numberSize }]
@@ -51,6 +54,11 @@ export function listFormats(
   // The other layouts are about one entry, and change shape too often for whole lists.
   if (lists === null || isWord || layoutName !== 'links') return { ...options, table: null, gone: [] }
 
+  // An overlay's nodes keep moving, and its level must not change with them. In a crowd, labels would hide the links.
+  const isOverlay = cluster.wiring.isOverlay === true && viewport.zoom.k === 1
+  if (isOverlay && cluster.size > MAX_LABELLED_IN_OVERLAY)
+    return { ...options, lists: [], table: null, gone: [] }
+
   /** A node keeps the room for its list until it has been given up, so that a kill itself moves nothing. */
   const isGone = (node: number): boolean => {
     const own = layout.links.filter(({ a, b }) => a === node || b === node)
@@ -62,5 +70,5 @@ export function listFormats(
   const strip = stripSize(lists)
   if (strip) levels.unshift({ level: 'strip', sizeOf: sized(strip) })
   levels.unshift({ level: 'table', sizeOf: sized(table.size) })
-  return { ...options, table, gone }
+  return { ...options, omits: options.omits || isOverlay, table, gone }
 }

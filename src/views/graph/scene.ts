@@ -43,7 +43,8 @@ export function graphScene(input: SceneInput): GraphScene {
     const own = [...listShapes(input, tables, node), ...body]
     const texts = own.filter(isLabel)
     shapes.push(...own.filter((shape) => !isLabel(shape)))
-    if (texts.length > 0) groups.push({ kind: 'list', label: cluster.lists?.title(node) ?? null, shapes: texts })
+    if (texts.length > 0)
+      groups.push({ kind: 'list', label: cluster.lists?.title(node) ?? null, shapes: texts })
   }
   const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))
   const marks = [...(isDial ? dialLabels(input, taken()) : []), ...markShapes(input)]

@@ -7,6 +7,7 @@ import { distance, type Point } from '../../ui/draw/geometry.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createLinkLayout, createSeatedLayout } from './layout/by-links.ts'
+import { createOverlayLayout } from './layout/by-overlay.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
 import { fitLayout, type Geometry } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
@@ -15,7 +16,8 @@ import { project, unproject, type Viewport } from './layout/projection.ts'
 import { type ListFormats, listFormats } from './list-formats.ts'
 
 const LAYOUTS = {
-  links: createLinkLayout,
+  links: (cluster: Cluster) =>
+    cluster.wiring.isOverlay ? createOverlayLayout(cluster) : createLinkLayout(cluster),
   seats: createSeatedLayout,
   tree: createTreeLayout,
   age: createAgeLayout,

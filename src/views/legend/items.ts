@@ -76,7 +76,13 @@ function linkItems(run: Run, t: OpeningMessages): Items {
   const { legend } = t.picture
   const { observer } = run.viewState.get()
   const detects = detectsFailures(run.protocol)
-  const isMesh = presenterFor(run.protocol).wiring({ run, frame: run.frame, t }).shape === 'mesh'
+  const { shape, isOverlay } = presenterFor(run.protocol).wiring({ run, frame: run.frame, t })
+  if (isOverlay)
+    return [
+      { name: 'link', sign: LEGEND_SYMBOLS.arrow, text: t.overlay.link },
+      { name: 'dead link', sign: LEGEND_SYMBOLS.deadLink, text: t.overlay.deadLink },
+    ]
+  const isMesh = shape === 'mesh'
   const { drains, rule } = readMemberLists(run, t)
   const hasLinks = !isMesh || !isFollowing(run)
   return [

@@ -59,6 +59,11 @@ export const LEGEND_SYMBOLS = {
   killed: cross(4.5, 'alarm'),
   link: link('soft'),
   weakLink: link('stale', [4, 2.5]),
+  arrow: all(
+    link('soft'),
+    drawn((pen) => pen.triangle({ x: 5, y: -2.5 }, { x: 0.89, y: -0.45 }, 8, 'soft')),
+  ),
+  deadLink: link('alarm', [4, 3]),
   told: link('follow'),
   bar: drawn((pen) => {
     pen.strokes([-5, 7, -5, -7, 0, 7, 0, -7, 5, 7, 5, -7], 'mute', 4)

@@ -7,13 +7,10 @@ import { hasStamps } from '../../sim/core/protocol.ts'
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import type { MessageRow } from './member-lists.ts'
+import type { MessageRow, RowChanges } from './member-lists.ts'
 import { type MemberListRow, type MemberLists, readMemberLists } from './rows.ts'
 
 export type { MessageRow }
-
-/** Returns the row as it was before, or null if it has not changed. */
-export type RowChanges = (observer: number, member: number) => MemberListRow | null
 
 export const NO_CHANGES: RowChanges = () => null
 
@@ -22,7 +19,8 @@ export function changesBetween(before: MemberLists, now: MemberLists, ownRow = f
   const [old, current] = [before.frame, now.frame]
   const isSame = (observer: number, member: number): boolean => {
     const rowIn = (lists: MemberLists): MemberListRow => lists.row(observer, member)
-    if (now.table) return rowIn(before).value === rowIn(now).value && rowIn(before).detail === rowIn(now).detail
+    if (now.table)
+      return rowIn(before).value === rowIn(now).value && rowIn(before).detail === rowIn(now).detail
     const pair = observer * current.nodes + member
     if (observer === member && !ownRow) return true
     if (old.stamps[pair] !== current.stamps[pair] || old.beliefs[pair] !== current.beliefs[pair]) return false

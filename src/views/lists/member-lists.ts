@@ -1,6 +1,7 @@
 /** Member lists as rows of text and bars. The graph and the panel share them. */
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 
 /** What one node holds for one member. */
 export interface MemberListRow {
@@ -86,6 +87,30 @@ export interface MessageRow {
   readonly text: string
   /** Whether it is newer than what the receiver holds. */
   readonly isNew: boolean
+}
+
+/** Returns the row as it was before, or null if it has not changed. */
+export type RowChanges = (observer: number, member: number) => MemberListRow | null
+
+/** One message, with the lists of its sender and receiver. */
+export interface Merge {
+  readonly flight: InFlightMessage
+  readonly kind: string
+  readonly isLost: boolean
+  /** The lists when the message was sent; null if that round is no longer in memory. */
+  readonly sent: MemberLists | null
+  /** Null while the content is being fetched. */
+  readonly rows: readonly MessageRow[] | null
+  /** Whether a script sent it, in which case it may carry more than its rows. */
+  readonly isScripted: boolean
+  /** The lists after the step. */
+  readonly merged: MemberLists
+  /** What the step changed. */
+  readonly changes: RowChanges
+  /** The members whose rows the receiver has taken from it. */
+  readonly changed: readonly number[]
+  /** The presenter's sentence about a message that arrived, if it has one. */
+  readonly caption?: string
 }
 
 export interface TableRow {

@@ -5,31 +5,11 @@ import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
-import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { arrivalAt, messagesSentBetween, sendingStep } from '../../sim/trace/queries/sent-messages.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { changesBetween, type MessageRow, messageRows, NO_CHANGES, type RowChanges } from './changes.ts'
-import { type MemberLists, readMemberLists } from './rows.ts'
-
-export interface Merge {
-  readonly flight: InFlightMessage
-  readonly kind: string
-  readonly isLost: boolean
-  /** The lists when the message was sent; null if that round is no longer in memory. */
-  readonly sent: MemberLists | null
-  /** Null while the content is being fetched. */
-  readonly rows: readonly MessageRow[] | null
-  /** Whether a script sent it, in which case it may carry more than its rows. */
-  readonly isScripted: boolean
-  /** The lists after the step. */
-  readonly merged: MemberLists
-  /** What the step changed. */
-  readonly changes: RowChanges
-  /** The members whose rows it changed at the receiver. */
-  readonly changed: readonly number[]
-  /** The presenter's sentence about a message that arrived, if it has one. */
-  readonly caption?: string
-}
+import { changesBetween, messageRows, NO_CHANGES } from './changes.ts'
+import type { Merge } from './member-lists.ts'
+import { readMemberLists } from './rows.ts'
 
 const [sentFrame, frameBefore, frameAfter] = [createFrameReader(), createFrameReader(), createFrameReader()]
 

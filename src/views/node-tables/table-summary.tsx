@@ -2,14 +2,17 @@
 import type { RunProps } from '../../session/session.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { presenterOf } from './registry.ts'
+import type { TablePresenter, TableSource } from './presenter.ts'
 
-export function TableSummary({ run }: RunProps) {
+interface Props extends RunProps {
+  present(source: TableSource): TablePresenter
+}
+
+export function TableSummary({ run, present }: Props) {
   const t = useMessages()
   const { truth } = t.views
   const { frame } = run
-  const presenter = presenterOf(run, t)
-  if (!presenter) return null
+  const presenter = present({ run, frame, t })
   const paused = frame.frozen.filter(Boolean).length
   // No node has started before the first tick.
   const figures = frame.tick > 0 ? presenter.figures() : []

@@ -79,25 +79,25 @@ function StateCell({ row, isSelf, isFocus, remark }: CellsProps) {
   const hasBar = belief === LIVE && left !== null
   const hasRunOut = belief === STALE
   return (
-      <td className={`belief ${isSelf ? 'self' : beliefName(belief)}`}>
-        {hasBar || hasRunOut ? (
-          <span className="time-left">
-            <span className={isFocus ? 'bar focus' : 'bar'} aria-hidden="true">
-              <span style={{ transform: `scaleX(${hasBar ? left : 0})` }} />
-            </span>
-            <span className={hasBar ? 'unseen' : 'left'}>{state}</span>
-            {hasBar && leftMs !== null && (
-              <span className="left" translate="no">
-                {` ${format.seconds(leftMs)}`}
-              </span>
-            )}
+    <td className={`belief ${isSelf ? 'self' : beliefName(belief)}`}>
+      {hasBar || hasRunOut ? (
+        <span className="time-left">
+          <span className={isFocus ? 'bar focus' : 'bar'} aria-hidden="true">
+            <span style={{ transform: `scaleX(${hasBar ? left : 0})` }} />
           </span>
-        ) : (
-          <>
-            {!isSelf && <BeliefMark belief={beliefName(belief)} />} {state}
-          </>
-        )}
-        {remark && ` · ${remark}`}
-      </td>
+          <span className={hasBar ? 'unseen' : 'left'}>{state}</span>
+          {hasBar && leftMs !== null && (
+            <span className="left" translate="no">
+              {` ${format.seconds(leftMs)}`}
+            </span>
+          )}
+        </span>
+      ) : (
+        <>
+          {!isSelf && <BeliefMark belief={beliefName(belief)} />} {state}
+        </>
+      )}
+      {remark && ` · ${remark}`}
+    </td>
   )
 }

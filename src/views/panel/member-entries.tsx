@@ -27,12 +27,17 @@ export function MemberEntries({ run, member, level }: Props) {
   const { frame } = run
   const lists = memberListsOf(run, t)
   const hasRow = (node: number): boolean => lists.capacity === null || lists.row(node, member).belief === LIVE
-  const others = [...frame.up.keys()].filter((node) => node !== member && frame.up[node] === 1 && hasRow(node))
+  const others = [...frame.up.keys()].filter(
+    (node) => node !== member && frame.up[node] === 1 && hasRow(node),
+  )
   const [shown, more] = useFirstRows(run, others)
   if (!lists.covers(member)) return null
   const rows = shown.map((node) => ({ node, row: lists.row(node, member) }))
   const isAwaited =
-    capabilitiesOf(run).hasTrace && detectsFailures(run.protocol) && !isRunning(frame, member) && rows.some(({ row }) => row.belief === LIVE)
+    capabilitiesOf(run).hasTrace &&
+    detectsFailures(run.protocol) &&
+    !isRunning(frame, member) &&
+    rows.some(({ row }) => row.belief === LIVE)
   if (!lists.members.includes(member) || rows.length === 0) return null
   return (
     <section className="member-entries">

@@ -4,6 +4,7 @@ import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
+import { hasStamps } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { focusMember } from '../cluster/focus.ts'
 import { memberListsOf } from '../cluster/lists.ts'
@@ -21,7 +22,7 @@ export function MemberList({ run, observer }: Props) {
   const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run
-  const focus = focusMember(run)
+  const focus = hasStamps(protocol) ? focusMember(run) : null
   const lists = memberListsOf(run, t)
   const list = lists.wholeList(observer)
   const [members, more] = useFirstRows(run, list?.members ?? lists.members)

@@ -43,7 +43,8 @@ export function ObserverBanner({ run, observer }: Props) {
         <strong>
           <Icon name="eye" /> {t.heading(observer)}
         </strong>{' '}
-        {up ? detectsFailures(run.protocol) && t.mistaken(mistaken) : t.ended} {up && <span className="explains">{t.text}</span>}
+        {up ? detectsFailures(run.protocol) && t.mistaken(mistaken) : t.ended}{' '}
+        {up && <span className="explains">{t.text}</span>}
       </p>
       {close}
     </section>

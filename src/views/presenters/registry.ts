@@ -1,4 +1,5 @@
 /** The presenters, by protocol name. */
+import { createElement } from 'react'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { presentKeys } from '../node-tables/keys.ts'
@@ -6,6 +7,7 @@ import { presentShares } from '../node-tables/shares.ts'
 import { allToAll, central, ring } from './baselines.ts'
 import { DEFAULT_PRESENTER } from './defaults.ts'
 import { progressGauge } from './gauges.ts'
+import { peerSampling } from './peer-sampling/presenter.ts'
 import { phi } from './phi.ts'
 import type { Presenter } from './presenter.ts'
 import { redis } from './redis.ts'
@@ -17,7 +19,7 @@ const TableSummary = lazy(async () => (await import('../node-tables/table-summar
 function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
   return {
     table,
-    Summary: TableSummary,
+    Summary: ({ run }) => createElement(TableSummary, { run, present: table }),
     gauge: (source) => progressGauge(source, table(source)),
     describeStatus: (source) => table(source).status(),
     retell(merge, before, t) {
@@ -40,6 +42,7 @@ const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
   central,
   'anti-entropy': ofTable(presentKeys),
   'push-sum': ofTable(presentShares),
+  'peer-sampling': peerSampling,
 }
 
 export function presenterFor({ name }: Pick<Declaration, 'name'>): Presenter {

@@ -4,6 +4,7 @@ import { describe, expect } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { ABSENT, DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { phiOf, scaledPhi } from '../../../src/sim/core/phi.ts'
+import { hasStamps } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { contains } from '../../../src/ui/draw/geometry.ts'
 import { recentFlights } from '../../../src/views/cluster/traced-messages.ts'
@@ -192,8 +193,9 @@ function checkCards({ input, scene }, run) {
 }
 
 describe('every number and bar on the graph is that of the frame, forwards and backwards', () => {
-  // node-tables.test.ts does the same for the protocols that have no member lists.
-  for (const { name } of LOCAL_REGISTRY.protocols.filter(({ table }) => !table))
+  // node-tables.test.ts does the same for the protocols that have no member lists, and
+  // presenters/peer-sampling.test.tsx for partial views.
+  for (const { name } of LOCAL_REGISTRY.protocols.filter(hasStamps))
     invariant(
       `with ${name}`,
       share(60),

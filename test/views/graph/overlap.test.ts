@@ -19,6 +19,7 @@ const SETUPS = {
   central: { protocol: 'central', params: { tFailMs: 1000 } },
   ring: { protocol: 'ring', params: { tFailMs: 1000 } },
   'push-sum': { protocol: 'push-sum' },
+  'peer sampling': { protocol: 'peer-sampling' },
   'a line': { params: { topology: 'line' } },
   'a grid': { params: { topology: 'grid' } },
   subnets: { params: { topology: 'subnets' } },

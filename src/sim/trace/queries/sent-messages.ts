@@ -97,7 +97,10 @@ function applyChanges(
 }
 
 /** The positions around the step in which a message was sent; null if its round is no longer in memory. */
-export function sendingStep(trace: Trace, { from, seq, sentTick }: InFlightMessage): Pick<Arrival, 'before' | 'after'> | null {
+export function sendingStep(
+  trace: Trace,
+  { from, seq, sentTick }: InFlightMessage,
+): Pick<Arrival, 'before' | 'after'> | null {
   const round = Math.floor(sentTick / trace.ticksPerRound)
   if (trace.missing({ from: round, to: round + 1 }) !== null) return null
   let steps = 0

@@ -6,6 +6,7 @@ import type { NodePair } from '../../presenters/presenter.ts'
 import { type Link, MAX_FULLY_LINKED, trustOf } from '../layout/links.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 import { accusationsIn } from './accusations.ts'
+import { overlayLinks, overlayShapes } from './overlay.ts'
 
 export const WEAK_DASH = [5, 4]
 /** Of the links inside a large mesh, about this many are drawn. */
@@ -15,6 +16,7 @@ const MAX_SAMPLED = 90
 export function drawnLinks(input: SceneInput): readonly Link[] {
   const { cluster, layout, layoutName, observer } = input
   if (layoutName !== 'links') return []
+  if (cluster.wiring.isOverlay) return overlayLinks(input)
   if (observer !== null) {
     const others = cluster.order.filter((node) => node !== observer)
     return others
@@ -63,8 +65,8 @@ export function linkShapes(input: SceneInput): Shape[] {
   const accused = new Set(accusationsIn(cluster).map(({ from, to }) => from * cluster.size + to))
   const isAccused = (a: number, b: number): boolean =>
     accused.has(a * cluster.size + b) || accused.has(b * cluster.size + a)
-  const links = drawnLinks(input)
-  for (const link of links) {
+  const isOverlay = cluster.wiring.isOverlay && layoutName === 'links'
+  for (const link of isOverlay ? [] : drawnLinks(input)) {
     const { a, b, bond } = link
     if (bond !== 1 && isAccused(a, b)) continue
     if (bond !== 1) pairs.weak.push([a, b])
@@ -95,7 +97,7 @@ export function linkShapes(input: SceneInput): Shape[] {
     )
   }
   if (pointed?.kind === 'link') shapes.push(strokes([[pointed.from, pointed.to]], 'ink', 2.5, 1))
-  return shapes.filter(({ points }) => points.length > 0)
+  return [...(isOverlay ? overlayShapes(input) : []), ...shapes.filter(({ points }) => points.length > 0)]
 }
 
 /** Returns the tellings through which a node got the update. */

@@ -8,7 +8,7 @@ import { createPen, type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { NO_CHANGES } from '../../lists/changes.ts'
-import type { Merge } from '../../lists/merge.ts'
+import type { Merge } from '../../lists/member-lists.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawMessageRow } from '../tables/card.ts'
 import {
@@ -49,7 +49,7 @@ export function mergeScene({ viewport, t }: SceneInput, input: TableInput, merge
   const receiver = tableFormat(merged, maxHeight, showsStates && !merged.drains)
   const sender = tableFormat(merged, maxHeight)
   const relevance = (member: number): number => {
-    if (changed.includes(member)) return 3
+    if (changes(to, member)) return 3
     if (member === input.focus) return 2
     return rows.some((row) => row.member === member) ? 1 : 0
   }

@@ -44,7 +44,7 @@ const SCALES = [1, 0.9, 0.8]
 /** Up to this many lists are placed one by one. More would change places with every move. */
 const MAX_PLACED = 32
 export interface FitOptions {
-  /** The levels on offer, the most detailed first. The last is `number`. */
+  /** The levels on offer, the most detailed first. The last is `number`; with none, the nodes are dots. */
   readonly lists: readonly ListSizes[]
   /** The order in which nodes get room for their lists. */
   readonly priority: readonly number[]

@@ -1,0 +1,54 @@
+/** Peer sampling's picture and panel, in English. */
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+/** A sentence names this many members, and counts more. */
+const MAX_NAMED = 4
+
+export const enOverlay = ({ number, plural, list }: Format) => {
+  const count = (amount: number, one: string, other: string): string =>
+    `${number(amount)} ${plural(amount, one, other)}`
+  const named = (members: readonly number[]): string => {
+    if (members.length === 0) return 'nothing'
+    return members.length > MAX_NAMED
+      ? count(members.length, 'entry', 'entries')
+      : list(members.map(nodeName))
+  }
+  return {
+    viewOf: (node: number): string => `${nodeName(node)}’s partial view`,
+    shadeKey: 'The more purple a node, the more views hold it.',
+    distanceKey: 'The further in a node, the more views hold it.',
+    heldBy: (views: number): string => `in ${count(views, 'view', 'views')}`,
+    link: 'arrow: to a member of its view',
+    deadLink: 'link to a dead node',
+    inDegrees: (least: number, most: number): string =>
+      `Each running node is in ${least === most ? '' : `${number(least)} to `}${count(most, 'view', 'views')}.`,
+    deadLinks: (dead: number, links: number): string =>
+      `${number(dead)} of ${count(links, 'link', 'links')} still ${plural(dead, 'leads', 'lead')} to a dead node.`,
+    fates: { heading: 'result', sent: 'sent', added: 'added', kept: 'kept', dropped: 'dropped' },
+    merged: (
+      from: number,
+      to: number,
+      kind: string,
+      added: readonly number[],
+      dropped: readonly number[],
+    ): string =>
+      `${nodeName(to)} merges ${nodeName(from)}’s ${kind}: it adds ${named(added)}, and drops ${named(dropped)}.`,
+    heading: 'Overlay',
+    thisRun: 'this run',
+    randomGraph: 'random graph',
+    connected: 'Connected',
+    yes: 'yes',
+    parts: (sizes: readonly number[]): string =>
+      sizes.length === 1 ? 'yes' : `no: ${number(sizes.length)} parts`,
+    deadShare: 'Links to dead nodes',
+    deviation: 'In-degree, std. dev.',
+    clustering: 'Clustering',
+    pathLength: 'Mean path length',
+    distribution: 'Distribution of the in-degree',
+    inDegree: 'in-degree: views that hold a node',
+    nodes: 'nodes',
+    bar: (nodes: number, degree: number): string =>
+      `${count(nodes, 'node is', 'nodes are')} in ${count(degree, 'view', 'views')}`,
+  }
+}

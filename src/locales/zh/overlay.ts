@@ -1,0 +1,43 @@
+/** Peer sampling's picture and panel, in Chinese. */
+import type { enOverlay } from '../en/overlay.ts'
+import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+/** A sentence names this many members, and counts more. */
+const MAX_NAMED = 4
+
+export const zhOverlay = ({ number }: Format): ReturnType<typeof enOverlay> => {
+  const did = (verb: string, members: readonly number[]): string => {
+    if (members.length === 0) return `没有${verb}条目`
+    if (members.length > MAX_NAMED) return `${verb} ${number(members.length)} 个条目`
+    return `${verb} ${members.map(nodeName).join('、')}`
+  }
+  return {
+    viewOf: (node) => `${nodeName(node)} 的局部视图`,
+    shadeKey: '节点的紫色越深，包含它的视图越多。',
+    distanceKey: '节点越靠内，包含它的视图越多。',
+    heldBy: (views) => `在 ${number(views)} 个视图中`,
+    link: '箭头：指向视图中的成员',
+    deadLink: '指向宕机节点的连线',
+    inDegrees: (least, most) =>
+      `存活节点各在 ${least === most ? '' : `${number(least)} 到 `}${number(most)} 个视图中。`,
+    deadLinks: (dead, links) => `${number(links)} 条连线中，有 ${number(dead)} 条仍指向宕机节点。`,
+    fates: { heading: '结果', sent: '发出', added: '加入', kept: '保留', dropped: '丢弃' },
+    merged: (from, to, kind, added, dropped) =>
+      `${nodeName(to)} 合并 ${nodeName(from)} 的${kind}：${did('加入', added)}，${did('丢弃', dropped)}。`,
+    heading: '覆盖网',
+    thisRun: '本次运行',
+    randomGraph: '随机图',
+    connected: '是否连通',
+    yes: '是',
+    parts: (sizes) => (sizes.length === 1 ? '是' : `否：${number(sizes.length)} 块`),
+    deadShare: '指向宕机节点的连线',
+    deviation: '入度的标准差',
+    clustering: '聚类系数',
+    pathLength: '平均路径长度',
+    distribution: '入度的分布',
+    inDegree: '入度：包含该节点的视图数',
+    nodes: '节点数',
+    bar: (nodes, degree) => `${number(nodes)} 个节点出现在 ${number(degree)} 个视图中`,
+  }
+}

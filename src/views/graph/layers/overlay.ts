@@ -1,0 +1,86 @@
+/** Draws an overlay's links as arrows, from a node to the members of its partial view. */
+import { clamp, distance } from '../../../ui/draw/geometry.ts'
+import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import type { Link } from '../layout/links.ts'
+import { placeOf, type SceneInput } from '../scene-input.ts'
+
+const DEAD_LINK_DASH = [4, 3]
+/** More links than this are a grey cloud, and slow to paint. */
+const MAX_DRAWN = 640
+/** From a node's centre to the tips of the arrows, in radii. */
+const TIP_REACH = 1.35
+
+/** Returns an observer's links, or else all or an even sample of them. The selected node's are never left out. */
+export function overlayLinks({ cluster, layout, observer }: SceneInput): readonly Link[] {
+  if (observer !== null) return layout.links.filter(({ a }) => a === observer)
+  const share = MAX_DRAWN / (cluster.size * (cluster.lists?.capacity ?? 1))
+  // The choice depends on the pair alone, so that a link is drawn for as long as it lasts.
+  const isSampled = ({ a, b }: Link): boolean => (0.7549 * a + 0.5698 * b) % 1 < share
+  if (layout.links.length <= MAX_DRAWN) return layout.links
+  return layout.links.filter((link) => link.a === cluster.selected || isSampled(link))
+}
+
+export function overlayShapes(input: SceneInput): Shape[] {
+  const { cluster, observer, viewport } = input
+  const links = overlayLinks(input)
+  // An observer cannot tell which of its members are down.
+  const isDead = ({ b }: Link): boolean =>
+    observer === null && !['running', 'paused'].includes(cluster.state(b))
+  const isOwn = ({ a }: Link): boolean => a === (observer ?? cluster.selected)
+  const others = links.filter((link) => !isOwn(link))
+  const own = links.filter(isOwn)
+  const thin = Math.sqrt(viewport.textScale)
+  const faint = clamp(5.5 / Math.sqrt(links.length), 0.22, 0.55) * (own.length > 0 ? 0.6 : 1)
+  const isLive = (link: Link): boolean => !isDead(link)
+  return [
+    ...arrows(input, others.filter(isLive), { ink: 'soft', width: thin, opacity: faint, dash: [] }),
+    ...arrows(input, others.filter(isDead), {
+      ink: 'alarm',
+      width: thin,
+      opacity: Math.min(1, 2.2 * faint),
+      dash: DEAD_LINK_DASH,
+    }),
+    ...arrows(input, own.filter(isLive), { ink: 'ink', width: 1.75 * thin, opacity: 1, dash: [] }),
+    ...arrows(input, own.filter(isDead), {
+      ink: 'alarm',
+      width: 1.75 * thin,
+      opacity: 1,
+      dash: DEAD_LINK_DASH,
+    }),
+  ]
+}
+
+interface Style {
+  readonly ink: Ink
+  readonly width: number
+  readonly opacity: number
+  readonly dash: readonly number[]
+}
+
+function arrows(input: SceneInput, links: readonly Link[], style: Style): Shape[] {
+  if (links.length === 0) return []
+  const { radius } = input
+  const length = clamp(0.5 * radius, 4, 9) * Math.sqrt(style.width)
+  const lines: number[] = []
+  const heads: number[] = []
+  for (const { a, b } of links) {
+    const [from, to] = [placeOf(input, a), placeOf(input, b)]
+    const span = distance(from, to) || 1
+    const [dx, dy] = [(to.x - from.x) / span, (to.y - from.y) / span]
+    const tip = { x: to.x - TIP_REACH * radius * dx, y: to.y - TIP_REACH * radius * dy }
+    const base = { x: tip.x - length * dx, y: tip.y - length * dy }
+    const half = 0.3 * length
+    lines.push(from.x, from.y, base.x, base.y)
+    heads.push(tip.x, tip.y, base.x - half * dy, base.y + half * dx, base.x + half * dy, base.y - half * dx)
+  }
+  return [
+    { shape: 'strokes', points: lines, ...style },
+    {
+      shape: 'triangles',
+      points: heads,
+      ink: style.ink,
+      opacity: Math.min(1, 2.2 * style.opacity),
+      hollow: false,
+    },
+  ]
+}

@@ -1,0 +1,47 @@
+/** Shows one offer as what was sent, and what its receiver added, kept and dropped. */
+import type { OpeningMessages } from '../../../locales/index.ts'
+import { LIVE } from '../../../sim/core/belief.ts'
+import type { MemberLists, Merge } from '../../lists/member-lists.ts'
+
+export function retellExchange(merge: Merge, before: MemberLists, { overlay }: OpeningMessages): Merge {
+  const { flight, kind, sent, merged, isLost } = merge
+  const { from, to } = flight
+  const holds = (lists: MemberLists | null, node: number, member: number): boolean =>
+    lists?.row(node, member).belief === LIVE
+  const isOffered = (member: number): boolean => merge.rows?.some((row) => row.member === member) ?? false
+  const wasHeld = (member: number): boolean => holds(before, to, member)
+  const isHeld = (member: number): boolean => holds(merged, to, member)
+  const members = merged.members.filter(
+    (member) => isOffered(member) || wasHeld(member) || isHeld(member) || holds(sent, from, member),
+  )
+  const added = members.filter((member) => isHeld(member) && !wasHeld(member))
+  // An offered entry can be dropped as soon as it has arrived.
+  const isCandidate = (member: number): boolean =>
+    wasHeld(member) || (!isLost && isOffered(member) && member !== to)
+  const dropped = members.filter((member) => isCandidate(member) && !isHeld(member))
+
+  const fateOf = (member: number): string => {
+    if (added.includes(member)) return overlay.fates.added
+    if (dropped.includes(member)) return overlay.fates.dropped
+    return isHeld(member) && !isLost ? overlay.fates.kept : ''
+  }
+  const withFates = (lists: MemberLists, fate: (member: number) => string): MemberLists => ({
+    ...lists,
+    members,
+    capacity: members.length,
+    wholeList: () => ({ members }),
+    headings: { ...lists.headings, state: overlay.fates.heading },
+    row: (node, member) => ({ ...lists.row(node, member), state: fate(member) }),
+  })
+  const after = withFates(merged, fateOf)
+  const changed = members.filter((member) => added.includes(member) || dropped.includes(member))
+  return {
+    ...merge,
+    sent: sent && withFates(sent, (member) => (isOffered(member) ? overlay.fates.sent : '')),
+    merged: after,
+    changed: added,
+    changes: (node, member) =>
+      node === to && changed.includes(member) ? { ...before.row(to, member), state: fateOf(member) } : null,
+    caption: overlay.merged(from, to, kind, added, dropped),
+  }
+}

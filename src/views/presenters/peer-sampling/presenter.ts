@@ -1,0 +1,89 @@
+/** Peer sampling: a list holds a few members and their ages, the links are those lists, and the shade is the in-degree. */
+import { UNKNOWN } from '../../../sim/core/belief.ts'
+import { countUp } from '../../../sim/trace/frame.ts'
+import { inDegreesOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
+import { lazy } from '../../../ui/lazy.tsx'
+import { NOT_LISTED } from '../../lists/member-lists.ts'
+import { noteOf } from '../notes.ts'
+import { LIMIT, type NodePair, OUTERMOST, type Presenter, type Source, type Wiring } from '../presenter.ts'
+import { retellExchange } from './exchange.ts'
+
+const STARTING_SHAPES: Readonly<Record<string, Wiring['shape']>> = { ring: 'ring', star: 'star' }
+
+/** A view cannot hold more than all the other nodes. */
+function capacityOf({ run, frame }: Source): number {
+  return Math.min(Number(run.schedule.scenario.params.viewSize), frame.nodes - 1)
+}
+
+function holds({ frame }: Source, node: number, member: number): boolean {
+  return frame.beliefs[node * frame.nodes + member] !== UNKNOWN
+}
+
+export const peerSampling: Partial<Presenter> = {
+  Summary: lazy(async () => (await import('./summary.tsx')).OverlaySummary),
+  sendsFirst: true,
+  retell: retellExchange,
+
+  columns(source) {
+    const { run, frame, t } = source
+    const ageOf = (node: number, member: number): number | null =>
+      holds(source, node, member) ? noteOf(run.protocol, frame, 'ages', node, member) : null
+    return {
+      headings: { value: t.lists.stamps.age, detail: null, state: '' },
+      capacity: capacityOf(source),
+      title: t.overlay.viewOf,
+      inWords: ({ value }) => value,
+      isNew: (receiver, { member, stamp: age }) =>
+        member !== receiver && age < (ageOf(receiver, member) ?? Number.POSITIVE_INFINITY),
+      cells(node, member) {
+        const value = String(ageOf(node, member) ?? NOT_LISTED)
+        return { value, brief: value }
+      },
+    }
+  },
+
+  gauge(source) {
+    const { frame, t } = source
+    let degrees: readonly number[] | undefined
+    const degreeOf = (node: number): number => {
+      degrees ??= inDegreesOf(frame)
+      return degrees[node] ?? 0
+    }
+    // Full views give a mean in-degree of their size, which lies in the middle of the scale.
+    const mean = capacityOf(source)
+    const share = (node: number): number => Math.min(1, degreeOf(node) / (2 * mean))
+    const distanceAt = (degree: number): number => Math.max(0.15, LIMIT * (1.1 - degree / (2 * mean)))
+    return {
+      centre: null,
+      shade: (node) => share(node) ** 1.5,
+      text: (node) => t.format.number(degreeOf(node)),
+      distance: (node) => Math.min(OUTERMOST, distanceAt(degreeOf(node))),
+      step: LIMIT / (2 * mean),
+      circles: [{ distance: distanceAt(mean), label: t.overlay.heldBy(mean) }],
+      zones: [],
+      shadeKey: t.overlay.shadeKey,
+      distanceKey: t.overlay.distanceKey,
+    }
+  },
+
+  wiring(source) {
+    const { run, frame } = source
+    const pairsFrom = (node: number): NodePair[] => viewOf(frame, node).map((member) => [node, member])
+    return {
+      isOverlay: true,
+      shape: STARTING_SHAPES[String(run.schedule.scenario.params.overlay)] ?? 'mesh',
+      pairs: () => [...frame.up.keys()].flatMap(pairsFrom),
+      knowsAddress: (node, member) => holds(source, node, member),
+    }
+  },
+
+  describeStatus({ frame, t }) {
+    const degrees = inDegreesOf(frame)
+    const alive = degrees.filter((_, node) => frame.up[node] === 1)
+    const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+    if (countUp(frame) === 0) return t.views.truth.nobody
+    const deadLinks = sum(degrees) - sum(alive)
+    if (deadLinks > 0) return t.overlay.deadLinks(deadLinks, sum(degrees))
+    return t.overlay.inDegrees(Math.min(...alive), Math.max(...alive))
+  },
+}

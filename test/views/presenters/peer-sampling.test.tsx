@@ -1,0 +1,129 @@
+import { mean } from 'd3'
+import { expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { inDegreesOf, viewOf } from '../../../src/sim/trace/queries/overlay.ts'
+import { distance } from '../../../src/ui/draw/geometry.ts'
+import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
+import { drawnLinks } from '../../../src/views/graph/layers/links.ts'
+import { createStage } from '../../../src/views/graph/stage.ts'
+import { legendItems } from '../../../src/views/legend/items.ts'
+import { OverlaySummary } from '../../../src/views/presenters/peer-sampling/summary.tsx'
+import { drawCluster, drawGraph, labelsAt, textsOf, viewportOf } from '../../support/graph.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { textsOf as textsIn } from '../../support/page-text/render.tsx'
+import { scenarioOf } from '../../support/play.ts'
+
+const ROUND = 50
+
+async function open(nodes: number, tick: number, params = {}, actions = []) {
+  const run = openLocalRun(scenarioOf({ protocol: 'peer-sampling', nodes, params, actions }))
+  await drawAt(run, tick)
+  return run
+}
+
+const killOdd = (nodes: number, at: number) =>
+  Array.from({ length: nodes / 2 }, (_, half) => ({ at, kind: 'kill', node: 2 * half + 1 }))
+
+test('the links are the views, with their direction, and the shade grows with the in-degree', async () => {
+  const run = await open(16, 5 * ROUND, { viewSize: 4 })
+  const { input } = await drawGraph(run)
+  const { order, gauge } = input.cluster
+  expect(drawnLinks(input).map(({ a, b }) => [a, b])).toEqual(
+    order.flatMap((node) => viewOf(run.frame, node).map((member) => [node, member])),
+  )
+  const degrees = inDegreesOf(run.frame)
+  expect(order.map(gauge.text)).toEqual(degrees.map(String))
+  const shades = order.toSorted((a, b) => degrees[a] - degrees[b]).map(gauge.shade)
+  expect(shades).toEqual(shades.toSorted((a, b) => a - b))
+  expect(shades[0]).toBeLessThan(shades.at(-1))
+})
+
+test('a table lists only the members of the view, with their ages', async () => {
+  const run = await open(5, 1, { viewSize: 2 })
+  expect(textsOf(labelsAt(await drawGraph(run), 0)).join(' ')).toBe('age n1 0 n4 0 n0')
+  await drawAt(run, 4 * ROUND)
+  const picture = await drawGraph(run, { area: { width: 2400, height: 1600 } })
+  for (const node of picture.input.cluster.order) {
+    const rows = viewOf(run.frame, node).flatMap((member) => [
+      `n${member}`,
+      `${run.frame.notes[0][5 * node + member]}`,
+    ])
+    // An entry that is new in this round reads "– → age".
+    const texts = textsOf(labelsAt(picture, node)).filter((text) => !'–→'.includes(text))
+    expect(texts).toEqual(['age', ...rows, `n${node}`])
+  }
+})
+
+test('a ring has a hole, which has filled up after some rounds of stepping', async () => {
+  const run = await open(48, 1)
+  const options = { stage: createStage(), viewport: viewportOf() }
+  const holeAt = async (tick: number) => {
+    await drawAt(run, tick)
+    const { points } = drawCluster(run, readTracedCluster(run, enLazy), options).input.layout
+    const centre = { x: mean(points, ({ x }) => x), y: mean(points, ({ y }) => y) }
+    const radii = points.map((point) => distance(point, centre))
+    return Math.min(...radii) / Math.max(...radii)
+  }
+  expect(await holeAt(1)).toBeGreaterThan(0.4)
+  for (let round = 1; round < 12; round++) await holeAt(round * ROUND)
+  expect(await holeAt(12 * ROUND)).toBeLessThan(0.2)
+})
+
+test('the caption, the dashed arrows and the panel count the same links to dead nodes, until none is left', async () => {
+  const run = await open(24, 0, { policy: 'healer' }, killOdd(24, 4 * ROUND))
+  const counts = []
+  for (const round of [5, 8, 30]) {
+    await drawAt(run, round * ROUND)
+    const { input, scene } = await drawGraph(run)
+    const dead = input.cluster.order
+      .flatMap((node) => viewOf(run.frame, node))
+      .filter((member) => member % 2).length
+    const dashed = scene.shapes.find(({ shape, ink }) => shape === 'strokes' && ink === 'alarm')
+    expect((dashed?.points.length ?? 0) / 4).toBe(dead)
+    expect(input.cluster.caption()).toMatch(dead > 0 ? `${dead} of 96 links` : 'Each running node')
+    const cells = textsIn(<OverlaySummary run={run} />, enLazy, /<td>(.+?)<\/td>/g)
+    expect(cells).toContain(enLazy.format.percent(dead / 96))
+    counts.push(dead)
+  }
+  expect(counts[0]).toBeGreaterThan(counts[1])
+  expect(counts[2]).toBe(0)
+})
+
+test.each(['blind', 'healer', 'swapper'])(
+  'each merge of the %s shows what was sent, added, kept and dropped',
+  async (policy) => {
+    const run = await open(16, 3 * ROUND, { viewSize: 6, policy })
+    let drops = 0
+    for (let step = 0; step < 8; step++) {
+      await run.player.stepMessage(1)
+      run.player.draw(0, false)
+      const { merge } = (await drawGraph(run)).input.cluster
+      const { flight, sent, merged, rows, changes } = merge
+      const having = (lists, node, ...states) =>
+        lists.members.filter((member) => states.includes(lists.row(node, member).state))
+      expect(having(sent, flight.from, 'sent')).toEqual(rows.map(({ member }) => member))
+      // The sender's table is the one from which it made the offer.
+      for (const { member, text } of rows)
+        expect(member === flight.from ? '0' : sent.row(flight.from, member).value).toBe(text)
+      expect(having(merged, flight.to, 'added', 'kept')).toEqual(viewOf(run.frame, flight.to))
+      for (const member of having(merged, flight.to, 'added'))
+        expect(changes(flight.to, member).value).toBe('–')
+      drops += having(merged, flight.to, 'dropped').length
+    }
+    expect(drops).toBeGreaterThan(0)
+  },
+)
+
+test('nothing speaks of failure detection, rumours or followed updates', async () => {
+  const run = await open(12, 6 * ROUND, {}, killOdd(12, ROUND))
+  run.viewState.set({ followed: { member: 0, stamp: 1 } })
+  const { input, scene } = await drawGraph(run)
+  const texts = [
+    ...legendItems(run, enLazy).map(({ text }) => text),
+    ...scene.groups.flatMap(({ label, shapes }) => [label, ...textsOf(shapes)]),
+    ...textsIn(<OverlaySummary run={run} />, enLazy, />([^<]+)</g),
+    input.cluster.caption(),
+  ]
+  expect(texts.filter((text) => /stale|suspect|detect|positive|rumour|told|news/i.test(text))).toEqual([])
+  expect(input.cluster.spread).toBeNull()
+})
