@@ -37,7 +37,7 @@ const buildTo = (product, args) => {
 }
 
 /** Builds the page unconditionally and returns whether it succeeded. */
-export const build = () => buildTo(page, [])
+const build = () => buildTo(page, [])
 
 /** Builds the page if it is missing or out of date. */
 export const buildIfNeeded = () => isFresh(page, sources) || build()

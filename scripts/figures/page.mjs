@@ -3,7 +3,7 @@
 /** @typedef {import('./tables.mjs').Row} Row */
 
 /** The placeholder for a figure that was not measured. */
-export const UNMEASURED = '?'
+const UNMEASURED = '?'
 
 /** @param {readonly Table[]} tables @returns {readonly string[]} The distinct command lines that the tables need. */
 export const linesOf = (tables) => [
@@ -19,7 +19,7 @@ const line = (cells) => `| ${cells.join(' | ')} |`
  * @param {Row} row
  * @param {(line: string) => unknown} answer
  */
-export const rowOf = ({ columns, asksBeside = false }, { says, asks, finds }, answer) => {
+const rowOf = ({ columns, asksBeside = false }, { says, asks, finds }, answer) => {
   const answers = asks.map(answer)
   const found = answers.includes(undefined)
     ? Array(columns.length - says.length).fill(UNMEASURED)

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { build, type Plugin } from 'vite'
 
 const WORKER = /\.worker\.ts\?worker&url$/
-export const ONE_FILE = 'gossip-playground.html'
+const ONE_FILE = 'gossip-playground.html'
 
 /** Replaces each worker's URL with its source text. */
 export const workersAsText = (root: string): Plugin => ({

@@ -52,7 +52,7 @@ export interface QuestionJson {
 }
 
 /** The playback speed, and the part of the view state that belongs to a moment. */
-export type DisplayJson = {
+type DisplayJson = {
   readonly [Key in (typeof DISPLAY_KEYS)[number]]?: NonNullable<ViewState[Key]>
 } & {
   readonly speed?: number | 'top'

@@ -111,7 +111,7 @@ export function realNodeScenario(profile: JoinOptions['profile'], name: string):
   return scenario.value
 }
 
-export interface ClusterInfo {
+interface ClusterInfo {
   readonly members: readonly Member[]
   /** The member that replied. */
   readonly contact: Member

@@ -37,7 +37,7 @@ export interface MemberDirectory {
   profileAt(number: number): Profile | undefined
 }
 
-export interface InternedIds {
+interface InternedIds {
   readonly address: number
   readonly profile: number
 }
@@ -90,7 +90,7 @@ function copyProfile({ meta, versions }: Profile): Profile {
 }
 
 /** Interns values as numbers from 0, because the protocols only compare addresses for equality. */
-export interface InternTable<Value> {
+interface InternTable<Value> {
   /** Returns a value's number, assigning one if it is new. Returns −1 if the table is full. */
   of(value: Value): number
   /** Returns a value's number, or −1 if it has none. */
@@ -126,7 +126,7 @@ export const INDEXES = MAX_REAL_MEMBERS + GUESTS
  * arrived, or one that opened a stream, which does not name its sender. Guests take the indexes above the
  * members', round robin.
  */
-export interface Guest {
+interface Guest {
   /** Its name, if known. */
   readonly name: string
   readonly address: Address

@@ -146,14 +146,14 @@ export function startNode({ scenario, directory, sockets, through, user, emit }:
   }
 }
 
-export interface RealTimeDriver {
+interface RealTimeDriver {
   /** Queues a message for the node to handle as soon as possible. */
   receive(from: number, incoming: IncomingSwimMessage): void
   /** Makes the node announce that it is leaving, and stops it. */
   leave(): void
 }
 
-export interface DriverOptions {
+interface DriverOptions {
   readonly host: Host
   readonly clock: RealClock
   /** The member to join through. Without one, the node waits for others to join it. */

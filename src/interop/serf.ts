@@ -37,7 +37,7 @@ export function emptyMetaFor(profile: Profile): Uint8Array {
 }
 
 /** A message to send: to one address, or to every live member if `to` is null. */
-export interface SerfReply {
+interface SerfReply {
   readonly to: Address | null
   readonly message: UserMessage
 }

@@ -151,7 +151,7 @@ function ignore(): void {
 const MAX_MS = 10_000
 
 /** A message, a decoding error or a system error code. */
-export type ReceiveResult = Decoded<StreamMessage> | { readonly ok: false; readonly code: string }
+type ReceiveResult = Decoded<StreamMessage> | { readonly ok: false; readonly code: string }
 
 /** Reads the single message that a stream carries. Destroys the socket on timeout. */
 function receiveMessage(socket: Socket, envelope: Envelope, side: StreamSide): Promise<ReceiveResult> {

@@ -17,7 +17,7 @@ export interface LessonText {
 }
 
 /** What a lecturer needs to teach a lesson. The notes have no placeholders. */
-export interface TeacherNotes {
+interface TeacherNotes {
   /** What the students should take away, and why it matters. */
   readonly aim: string
   /** Wrong answers to expect, each with the misconception behind it and how to correct it. */
@@ -42,7 +42,7 @@ export interface QuestionText {
   readonly source: string
 }
 
-export interface ChoiceText {
+interface ChoiceText {
   readonly answer: string
   /** Feedback for a student who picked this answer. */
   readonly reply: string

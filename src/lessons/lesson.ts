@@ -26,7 +26,7 @@ export interface LessonSetup {
 }
 
 /** The view state to open with. Omitted fields take their defaults. */
-export interface LessonViewState {
+interface LessonViewState {
   readonly view: string
   readonly beside?: string
   readonly followed?: { readonly member: number; readonly stamp: number }
@@ -78,7 +78,7 @@ export interface QuestionLogs {
   readonly answered: Incident
 }
 
-export interface Claim {
+interface Claim {
   /** The minimum number of seeds, out of a hundred, for which the claim holds. */
   readonly minPercent: number
   holds(answer: Answer, figures: Figures): boolean
@@ -102,7 +102,7 @@ export function isCompleteAnswer(form: AnswerForm, answer: Answer | null): answe
 }
 
 /** No input: a caption, or a question that is answered aloud. */
-export interface NoForm {
+interface NoForm {
   readonly kind: 'none'
 }
 

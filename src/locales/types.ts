@@ -40,7 +40,7 @@ export interface FaultText {
   of(action: Action, pace: TimeBase): string
 }
 
-export interface FaultFormat extends Format {
+interface FaultFormat extends Format {
   /** Formats a number of ticks as a duration. */
   lasting(ticks: unknown): string
 }

@@ -79,7 +79,7 @@ export async function benchLogs(
 const [SHORT_LINE, LONG_LINE] = [4000, 64_000]
 
 /** Reads the same amount of text in short and in long lines. A quadratic pattern takes 16 times as long on the latter. */
-export async function benchHostileLines(): Promise<number> {
+async function benchHostileLines(): Promise<number> {
   const results: { shape: string; ratio: number; longMs: number }[] = []
   for (const shape of [...SHAPES, ...MESSAGE_SHAPES]) {
     const shortMs = await fastestRead(hostileLine(shape, SHORT_LINE).repeat(LONG_LINE / SHORT_LINE))

@@ -34,7 +34,7 @@ export function invariant(
 }
 
 /** Returns the URL fragment that opens a case at its end. */
-export function linkTo({ scenario, rounds }: Case): string {
+function linkTo({ scenario, rounds }: Case): string {
   const tick = rounds * scenario.params.ticksPerRound
   return writeFragment({ scenario, tick, looks: {}, digest: null }, LOCAL_REGISTRY)
 }

@@ -16,7 +16,7 @@ export interface LearnEntry {
 }
 
 /** A message that was sent. */
-export interface SendEntry {
+interface SendEntry {
   readonly order: number
   readonly tick: number
   readonly from: number

@@ -85,7 +85,7 @@ function timerFirings({ params }: Scenario, rounds: number): number {
 }
 
 /** Values for some of the declared parameters; the others take their defaults. */
-export function paramsOf(declared: readonly Parameter[]): fc.Arbitrary<Record<string, unknown>> {
+function paramsOf(declared: readonly Parameter[]): fc.Arbitrary<Record<string, unknown>> {
   const values = Object.fromEntries(declared.map((parameter) => [parameter.name, valueFor(parameter)]))
   return fc.record(values, { requiredKeys: [] })
 }

@@ -7,7 +7,7 @@ import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { timestampsDeclaration } from '../../src/sim/protocols/timestamps.ts'
 import { hear, scenarioOf } from './play.ts'
 
-export interface ScriptedState extends NodeState {
+interface ScriptedState extends NodeState {
   /** How often it woke, according to its own state. */
   woke: number
 }

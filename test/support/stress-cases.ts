@@ -69,12 +69,12 @@ const STRESS_CASES: Readonly<Record<string, readonly TraceOperation[]>> = {
   namesakes: [twin('name'), twin('address'), away('kill', true), away('leave', false)],
 }
 
-export const STRESS_CASE_NAMES = Object.keys(STRESS_CASES)
+const STRESS_CASE_NAMES = Object.keys(STRESS_CASES)
 
 /**
  * Builds a scenario from a sequence of faults, with seeded targets and times. A tick is 100 ms by default.
  */
-export function stressCase(name: string, protocol: string, params: Raw, seed: number, nodes = 5): Scenario {
+function stressCase(name: string, protocol: string, params: Raw, seed: number, nodes = 5): Scenario {
   const operations = STRESS_CASES[name] ?? []
   const { below } = createRng(seed, 0, 0, name)
   const actions = Array.from({ length: BLOWS }, (_, nth) => {

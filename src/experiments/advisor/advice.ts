@@ -45,7 +45,7 @@ export interface CandidateResult extends Candidate {
  * - `no-false-positives`: the current settings had none, and nothing speaks for a change.
  * - `no-better`: they had false positives, and so had every alternative.
  */
-export type Verdict = 'fewer' | 'faster' | 'unclear' | 'no-false-positives' | 'no-better'
+type Verdict = 'fewer' | 'faster' | 'unclear' | 'no-false-positives' | 'no-better'
 
 export interface Advice {
   readonly question: TimeoutQuestion
@@ -81,7 +81,7 @@ export function advise(plan: SweepPlan, found: readonly BlockResult[], registry:
 }
 
 /** Picks the best alternative, and says whether the runs show it to be better. */
-export function decide(
+function decide(
   current: CandidateResult,
   alternatives: readonly CandidateResult[],
   defaults: Settings,

@@ -28,7 +28,7 @@ import { type Difference, differencesAt } from './differences.ts'
 import { type FuzzCase, generateFuzzCase, runFuzzCase, shrink } from './fuzz-case.ts'
 
 /** An invariant that some runs violate. */
-export interface ScriptViolation {
+interface ScriptViolation {
   readonly invariant: string
   /** The number of runs that violate it. */
   readonly runs: number

@@ -9,7 +9,7 @@ interface Pair<Value> {
   readonly actual: Value
 }
 
-export interface SentMessage {
+interface SentMessage {
   readonly to: number
   readonly bytes: number
 }

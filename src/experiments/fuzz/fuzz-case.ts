@@ -20,7 +20,7 @@ export interface Violation {
 }
 
 /** The name of the implicit invariant that no run throws. */
-export const EXCEPTION = 'exception'
+const EXCEPTION = 'exception'
 
 /** Runs a fuzz case. */
 export function runFuzzCase({ scenario, rounds }: FuzzCase, registry: EngineRegistry): FinishedRun {

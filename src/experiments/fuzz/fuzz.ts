@@ -25,7 +25,7 @@ import type { OnProgress } from '../progress.ts'
 import { checkFuzzCase, type FuzzCase, generateFuzzCase, shrink } from './fuzz-case.ts'
 
 /** A violated invariant, with a minimal set of faults. */
-export interface Counterexample {
+interface Counterexample {
   readonly law: string
   readonly message: string
   /** The number of the fuzz case that violated it. */

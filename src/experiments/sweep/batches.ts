@@ -71,7 +71,7 @@ export interface TrialBatch {
 }
 
 /** A task for a worker: the plan's JSON, which it parses once, and a batch to run. */
-export interface BatchTask extends TrialBatch {
+interface BatchTask extends TrialBatch {
   readonly text: string
 }
 

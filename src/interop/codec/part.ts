@@ -40,7 +40,7 @@ export interface Source extends Address {
   readonly name: string
 }
 
-export interface Ping {
+interface Ping {
   readonly kind: 'ping'
   readonly seq: number
   /** The intended receiver. A process with another name must not ack. */
@@ -48,7 +48,7 @@ export interface Ping {
   readonly source: Source | null
 }
 
-export interface IndirectPing {
+interface IndirectPing {
   readonly kind: 'indirect-ping'
   readonly seq: number
   readonly node: string
@@ -58,7 +58,7 @@ export interface IndirectPing {
   readonly source: Source | null
 }
 
-export interface ProbeReply {
+interface ProbeReply {
   readonly kind: 'ack' | 'nack'
   readonly seq: number
 }
@@ -107,7 +107,7 @@ export function readPart(bytes: Uint8Array): Decoded<Part> {
 }
 
 /** Returns the error for a message type that has no decoder. */
-export function errorForType(type: number): 'encrypted' | 'labelled' | 'unknown-type' {
+function errorForType(type: number): 'encrypted' | 'labelled' | 'unknown-type' {
   return type === ENCRYPTED ? 'encrypted' : type === LABEL ? 'labelled' : 'unknown-type'
 }
 

@@ -50,7 +50,7 @@ export interface PushPull {
   readonly user: Uint8Array
 }
 
-export interface RemoteError {
+interface RemoteError {
   readonly kind: 'error'
   readonly text: string
 }

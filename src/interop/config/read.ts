@@ -21,7 +21,7 @@ export interface FoundSetting {
   readonly line: number
 }
 
-export interface FoundSystem {
+interface FoundSystem {
   readonly system: System
   readonly found: readonly FoundSetting[]
 }

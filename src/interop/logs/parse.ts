@@ -29,7 +29,7 @@ export interface Statement {
   readonly durationMs?: number
 }
 
-export const MAX_NAME_LENGTH = 300
+const MAX_NAME_LENGTH = 300
 
 /** Besides a space: the end of a quoted value or of Markdown's code, or an escaped line break. */
 const AFTER_NAME = '\\s"`\\\\'

@@ -34,7 +34,7 @@ export type LogsResult =
 
 /** Only so many lines at the start of a file are searched for a system's signature, besides those used. */
 const SNIFFED_LINES = 500
-export const MAX_STORED_LINE_LENGTH = 1000
+const MAX_STORED_LINE_LENGTH = 1000
 const PROGRESS_STEP_BYTES = 1 << 20
 
 /** Rejects only if a file's stream fails. */

@@ -1,7 +1,7 @@
 /** Finds the time of a log line, wherever its envelopes put it. */
 
 /** The parts that a written time can lack, most important first. */
-export const TIME_PARTS = ['date', 'year', 'zone', 'fraction'] as const
+const TIME_PARTS = ['date', 'year', 'zone', 'fraction'] as const
 export type TimePart = (typeof TIME_PARTS)[number]
 
 export interface LogTime {

@@ -14,7 +14,7 @@ import type { Trace } from '../../sim/trace/trace.ts'
 import { type Blank, between, type Drawn, type Exercise, numberBlank, oneOf } from './exercise.ts'
 
 /** A member's counter, and the receiver's clock when it last grew. All times are in seconds. */
-export interface Entry {
+interface Entry {
   readonly counter: number
   readonly time: number
 }
@@ -53,7 +53,7 @@ function receive({ names, receiver, now, table, list }: Delivery) {
   return { counters, env }
 }
 
-export function mergedTable(delivery: Delivery): readonly (Entry | null)[] {
+function mergedTable(delivery: Delivery): readonly (Entry | null)[] {
   const { stamps, heardMs } = receive(delivery).counters
   return Array.from(stamps, (counter, member) =>
     counter === ABSENT ? null : { counter, time: (heardMs[member] as number) / 1000 },
@@ -61,7 +61,7 @@ export function mergedTable(delivery: Delivery): readonly (Entry | null)[] {
 }
 
 /** Returns the clock readings after which the entry is stale and deleted. */
-export function expiryTimes(given: Expiry): { readonly stale: number; readonly deleted: number } {
+function expiryTimes(given: Expiry): { readonly stale: number; readonly deleted: number } {
   const { member, tFail, furtherWait } = given
   const { counters, env } = receive(given)
   counters.stamps.forEach((_, other) => {
@@ -78,10 +78,10 @@ export function expiryTimes(given: Expiry): { readonly stale: number; readonly d
   return { stale: staleMs / 1000, deleted: (Number.isFinite(deletedMs) ? deletedMs : staleMs) / 1000 }
 }
 
-export type RowCase = 'own' | 'new' | 'newer' | 'equal' | 'older' | 'unsent'
+type RowCase = 'own' | 'new' | 'newer' | 'equal' | 'older' | 'unsent'
 
 /** Names a row's case. It selects the feedback; the answer comes from `mergedTable`. */
-export function caseOf({ receiver, table, list }: Delivery, member: number): RowCase {
+function caseOf({ receiver, table, list }: Delivery, member: number): RowCase {
   const [held, sent] = [table[member] ?? null, list[member] ?? null]
   if (member === receiver) return 'own'
   if (sent === null) return 'unsent'

@@ -47,7 +47,7 @@ export type Fault<Fields extends AnyFields = AnyFields> = Declared<Fields> &
 type AnyFields = readonly Parameter[]
 
 /** The action of a fault with these fields. */
-export type ActionOf<Fields extends AnyFields> = Pick<Action, 'at' | 'kind'> & ParameterValues<Fields>
+type ActionOf<Fields extends AnyFields> = Pick<Action, 'at' | 'kind'> & ParameterValues<Fields>
 
 /** Declares a fault, inferring its action's type from `fields`. */
 export function fault<Fields extends AnyFields>(declared: Fault<Fields>): Fault {

@@ -12,7 +12,7 @@ import { createRng, type Rng } from './rng.ts'
 import type { Scenario } from './scenario.ts'
 
 /** What happens to a message in transit. */
-export interface Transit {
+interface Transit {
   /** Its latency. */
   readonly ticks: number
   /** The reason code if it is lost, otherwise −1. */

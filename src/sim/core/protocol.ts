@@ -85,8 +85,11 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
    * longer lookahead.
    */
   canReply(params: SettingsOf<Parameters>): boolean
-  /** The inputs of the false positive formula, or null if it does not apply. */
-  gossipTiming?(params: SettingsOf<Parameters>): GossipTiming | null
+  /**
+   * The inputs of the false positive formula, or null if it does not apply: each node gossips to `fanout` others per
+   * round, and a member times out after `rounds` rounds.
+   */
+  gossipTiming?(params: SettingsOf<Parameters>): { readonly fanout: number; readonly rounds: number } | null
 }
 
 /**
@@ -110,12 +113,6 @@ export function detectsFailures({ beliefs }: Pick<Declaration, 'beliefs'>): bool
 /** Whether nodes hold stamps of each other, whose spread can be followed. */
 export function hasStamps({ stamp, table }: Pick<Declaration, 'stamp' | 'table'>): boolean {
   return table === undefined && stamp !== 'age'
-}
-
-/** Each node gossips to `fanout` others per round, and a member times out after `rounds` rounds. */
-export interface GossipTiming {
-  readonly fanout: number
-  readonly rounds: number
 }
 
 /**

@@ -40,7 +40,7 @@ export interface SpreadTheory {
 }
 
 /** An inclusive range of rounds, and the probability that the spread ends within it. */
-export interface EndBand {
+interface EndBand {
   readonly from: number
   readonly to: number
   readonly coverage: number

@@ -154,7 +154,7 @@ export const timestamps: Protocol<TimestampsState, typeof PARAMETERS> = {
 }
 
 /** Reclassifies all members as live, stale or removed by the node's clock. */
-export function sweep(state: TimestampsState, settings: TimestampsSettings, env: Env): void {
+function sweep(state: TimestampsState, settings: TimestampsSettings, env: Env): void {
   const { stamps, beliefs } = state
   const { tFailMs, tCleanupMs } = settings
   const { self, clockMs } = env

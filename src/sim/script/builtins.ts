@@ -229,7 +229,7 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): null {
 }
 
 /** Returns a body's default size in bytes: eight for each finite number. */
-export function defaultBodyBytes(body: Value, machine: Machine, at: SourceRange): number {
+function defaultBodyBytes(body: Value, machine: Machine, at: SourceRange): number {
   if (typeof body === 'number') return Number.isFinite(body) ? BYTES_PER_NUMBER : 0
   if (typeof body === 'string') return body.length
   if (typeof body !== 'object' || body === null) return 1

@@ -12,7 +12,7 @@ export type Evaluate = (locals: Locals) => Value
 /** A compiled statement. Returns how control flow continues. */
 export type Execute = (locals: Locals) => Completion
 
-export type Completion = typeof NORMAL | typeof BREAK | typeof CONTINUE | typeof RETURN
+type Completion = typeof NORMAL | typeof BREAK | typeof CONTINUE | typeof RETURN
 export const NORMAL = 0
 export const BREAK = 1
 export const CONTINUE = 2

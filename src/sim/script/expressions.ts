@@ -204,7 +204,7 @@ function readName(node: Identifier, { scope, predefined, machine, routines }: Co
 
 // Binary operators. Numbers are JavaScript's, except that NaN is an error.
 
-export type Operator = (left: Value, right: Value, at: SourceRange) => Value
+type Operator = (left: Value, right: Value, at: SourceRange) => Value
 
 const OPERATORS: ReadonlyMap<string, Operator> = new Map<string, Operator>([
   ['+', add],

@@ -32,7 +32,7 @@ export interface NamedValue {
 }
 
 /** One random draw. */
-export interface RandomDraw {
+interface RandomDraw {
   readonly purpose: string
   readonly sides: number
   /** 0-based. */

@@ -48,7 +48,7 @@ export interface Program {
 }
 
 /** The result of a call. */
-export interface CallOutcome {
+interface CallOutcome {
   readonly globals: Value[]
   readonly outgoing: readonly Outgoing[]
   /** Whether the script asked to start a round immediately. */
@@ -116,7 +116,7 @@ export function compile(
 // Compiles a whole script into its functions and globals.
 
 /** The compiled parts of a program. */
-export interface CompiledParts {
+interface CompiledParts {
   readonly context: CompileContext
   /** The global variables, by slot. */
   readonly globals: readonly Binding[]

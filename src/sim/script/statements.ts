@@ -63,7 +63,7 @@ export function compileStatement(node: AnyNode, context: CompileContext): Execut
 }
 
 /** Compiles a `let` or `const` declaration. */
-export function compileDeclaration(node: VariableDeclaration, context: CompileContext): Execute {
+function compileDeclaration(node: VariableDeclaration, context: CompileContext): Execute {
   const { machine, scope } = context
   if (node.kind === 'var') fail(node, 'otherwise', { wrote: 'var', write: 'let' })
   const parts = node.declarations.map(({ id, init }) => {

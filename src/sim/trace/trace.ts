@@ -12,7 +12,7 @@ import { createRoundStore, type RoundSpan, type TraceChunk } from './rounds.ts'
 export type { RoundSpan, TraceChunk } from './rounds.ts'
 
 /** Notifications of changes to a trace. They are all that derived data needs to stay valid. */
-export interface TraceListener {
+interface TraceListener {
   /** A round was appended. */
   append?(round: number): void
   /** The rounds from `round` on were discarded. The frame at its start is available. */
@@ -60,7 +60,7 @@ export interface Trace {
   digestAt(tick: number): Digest
 }
 
-export const TRACE_BUDGET_BYTES = 256 * 1024 * 1024
+const TRACE_BUDGET_BYTES = 256 * 1024 * 1024
 
 const NO_WORDS = new Uint32Array(0)
 

@@ -13,7 +13,7 @@ export const COMMANDS = {
   act: { path: 'actions', name: 'WebDriver:PerformActions' },
 } as const
 
-export type Command = keyof typeof COMMANDS
+type Command = keyof typeof COMMANDS
 
 export interface Browser {
   open(url: string): Promise<void>

@@ -47,7 +47,7 @@ export interface FastHost {
 }
 
 /** How a process starts during a run. */
-export interface ProcessStart {
+interface ProcessStart {
   readonly tick: number
   readonly nextSeq: number
   /** The previous process's state to resume from, or null. The host takes ownership of it. */

@@ -59,7 +59,7 @@ export function createInbox(messages: readonly Message[] = []): Inbox {
 }
 
 /** Delivery order: by due tick, then sender, then sequence number. */
-export function byDueTick(a: Message, b: Message): number {
+function byDueTick(a: Message, b: Message): number {
   return a.dueTick - b.dueTick || a.from - b.from || a.seq - b.seq
 }
 

@@ -25,7 +25,7 @@ import { createScheduledEvents } from './scheduled-events.ts'
 import { type Chunk, createTraceWriter, type TraceWriter } from './trace-writer.ts'
 import { createTraffic, NO_LIFE, type Traffic, type TrafficSnapshot } from './traffic.ts'
 
-export type { TickWindow, WindowReport } from '../tick-window.ts'
+export type { WindowReport } from '../tick-window.ts'
 export type { Chunk } from './trace-writer.ts'
 
 export interface Coordinator {
@@ -167,7 +167,7 @@ export function createCoordinator({
 
 // Counts the messages that were sent, delivered and dropped in each window.
 
-export interface MessageAccounting {
+interface MessageAccounting {
   /** Records a node's sent messages and its next wake tick. */
   record(report: WindowReport): void
   /** Resolves the messages that were due in a window: read, dropped or still waiting. */

@@ -128,7 +128,7 @@ function freezeEnd(tick: number, forTicks: number): number {
  * receiver's inbox. Delivered and unknown messages are ignored, and streams are never duplicated or
  * corrupted. `reason` identifies the fault.
  */
-export type InjectMessageFault = (touch: MessageOperation, reason: number, now: number) => void
+type InjectMessageFault = (touch: MessageOperation, reason: number, now: number) => void
 
 function createMessageFaultInjector(
   roster: Roster,

@@ -21,7 +21,7 @@ export const REDIS_PARAMETERS = [
   },
 ]
 
-export type RedisSettings = SettingsOf<typeof REDIS_PARAMETERS>
+type RedisSettings = SettingsOf<typeof REDIS_PARAMETERS>
 export type RedisEnv = Env<RedisSettings>
 
 export const CALLED = 1

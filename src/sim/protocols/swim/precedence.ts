@@ -32,7 +32,7 @@ export type UpdateVerdict =
   /** Refute, unless the update matches what the member announces itself. */
   | 'dispute'
 
-export type Verdicts = readonly [older: UpdateVerdict, same: UpdateVerdict, newer: UpdateVerdict]
+type Verdicts = readonly [older: UpdateVerdict, same: UpdateVerdict, newer: UpdateVerdict]
 
 /** An exhaustive table. The last column is for an alive from a different address. */
 interface PrecedenceTable {

@@ -27,7 +27,7 @@ export type ClusterEvent =
   | ConvergedEvent
 
 /** The cluster has converged: every running node is correct about every other node. */
-export interface ConvergedEvent {
+interface ConvergedEvent {
   readonly kind: 'agreed'
   readonly tick: number
   /** When a belief next became wrong, or NEVER. */
@@ -58,7 +58,7 @@ export interface Staged {
 }
 
 /** An event in which all other running nodes agree that a node has failed. */
-export interface ByAll extends Staged {
+interface ByAll extends Staged {
   readonly tick: number
   readonly node: number
   /** Their common belief, an index into BELIEFS; null if they differ. */

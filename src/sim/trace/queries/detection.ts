@@ -63,7 +63,7 @@ export function detectionFromCounts(
 }
 
 /** Compares an observer's belief about a node with its actual state. */
-export function verdictOf(frame: BeliefState, observer: number, subject: number): Verdict {
+function verdictOf(frame: BeliefState, observer: number, subject: number): Verdict {
   return classifyBelief(truthOf(frame, subject), frame.beliefs[observer * frame.nodes + subject] as number)
 }
 

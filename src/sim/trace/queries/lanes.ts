@@ -25,7 +25,7 @@ export interface NodeStep {
 }
 
 /** A change in a node's belief about a member. */
-export interface BeliefChange {
+interface BeliefChange {
   readonly subject: number
   /** Indexes into BELIEFS. */
   readonly from: number
@@ -43,7 +43,7 @@ export interface Posted {
 }
 
 /** A message that did not arrive. */
-export interface LostMessage {
+interface LostMessage {
   readonly tick: number
   readonly from: number
   readonly seq: number
@@ -53,7 +53,7 @@ export interface LostMessage {
 }
 
 /** A fault rescheduled or duplicated an in-flight message. */
-export interface Rescheduling {
+interface Rescheduling {
   readonly from: number
   readonly seq: number
   readonly to: number

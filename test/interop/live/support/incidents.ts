@@ -26,7 +26,7 @@ export interface Recorded {
 
 export const MEMBERS = 5
 const HEALTHY_S = 4
-export const NODE_TIMEOUT_MS = 1500
+const NODE_TIMEOUT_MS = 1500
 
 interface Cluster<Member extends Talker> {
   readonly members: readonly Member[]

@@ -166,7 +166,7 @@ interface Lifecycle {
   loseOne(shard: number, node: number, message: string): void
 }
 
-export interface LifecycleParts {
+interface LifecycleParts {
   readonly placement: Placement
   readonly workers: ShardWorkers
   readonly requests: PendingRequests

@@ -17,7 +17,7 @@ import type {
 } from './cluster-thread.ts'
 
 /** A shard's worker ended unexpectedly, as happens when memory runs out. */
-export interface LostShard {
+interface LostShard {
   readonly shard: number
   readonly shards: number
   /** The error message, if any. */

@@ -114,7 +114,7 @@ export function runShard(
   thread.onmessage = handle
 }
 
-export interface ShardWorkOptions {
+interface ShardWorkOptions {
   readonly shard: Shard
   readonly peers: Peers
   readonly blockPool: BufferPool<Float64Array>
