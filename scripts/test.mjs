@@ -1,7 +1,8 @@
 // `npm test` and, with --full, `npm run test:full`. Every step runs even if an earlier one failed.
 import './node.mjs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { install } from './install.mjs'
-import { runTool } from './project.mjs'
+import { inProject, runTool } from './project.mjs'
 import { playwright, vitest } from './runners.mjs'
 
 const isFull = process.argv.includes('--full')
@@ -9,6 +10,12 @@ if (isFull) process.env.TEST_SAMPLE ??= '0.1'
 
 /** @param {string} name */
 const project = (name) => () => vitest(['--mode', 'full', '--project', name])
+
+/** Otherwise Playwright compiles every test file to look for the tag, which takes ten seconds. */
+const smokeFiles = () =>
+  readdirSync(inProject('test/browser'))
+    .map((name) => `test/browser/${name}`)
+    .filter((path) => path.endsWith('.test.ts') && readFileSync(inProject(path), 'utf8').includes('@smoke'))
 
 /** @type {Record<string, () => boolean | 'no browser'>} */
 const steps = isFull
@@ -22,7 +29,8 @@ const steps = isFull
       'Type check': () => runTool('node_modules/typescript/bin/tsc', ['-b']),
       Lint: () => runTool('node_modules/@biomejs/biome/bin/biome', ['check', '--error-on-warnings']),
       'Unit tests': () => vitest([]),
-      'Chromium smoke tests (test/browser, tagged @smoke)': () => playwright(['--grep', '@smoke']),
+      'Chromium smoke tests (test/browser, tagged @smoke)': () =>
+        playwright(['--grep', '@smoke', ...smokeFiles()]),
     }
 
 install()

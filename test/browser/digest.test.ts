@@ -8,10 +8,10 @@ import { drawListingCase, PROTOCOL_LISTINGS } from '../support/listings.ts'
 import { drawScenario } from '../support/numbered-scenarios.ts'
 import { digestOf, endTick, play } from '../support/play.ts'
 import { IS_NIGHTLY, share } from '../support/sample.ts'
-import { call, expect, openPage, test } from './fixture.ts'
+import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 // Node runs hundreds of such scenarios through the same worker code (test/invariants). These check real workers.
-const SCENARIOS = share(20, 5)
+const SCENARIOS = share(20, 4)
 const ACTED = share(8, 3)
 /** Enough fuzzed scenarios to include every protocol. By day only the first of each protocol runs. */
 const SCHEDULES = 36
@@ -20,17 +20,22 @@ const SCRIPTED = share(2)
 
 test.describe.configure({ timeout: 600_000 })
 
-test(`${SCENARIOS} random scenarios give the same digest in workers and on one thread @smoke`, async ({
-  page,
-}) => {
+async function expectSameDigest(page: Page, number: number): Promise<void> {
+  const { scenario, rounds } = drawScenario(number)
+  await call(page, 'load', scenario)
+  await call(page, 'step', rounds)
+  const expected = digestOf(play(scenario, rounds))
+  expect(await call(page, 'digest'), JSON.stringify({ number, rounds, scenario })).toBe(expected)
+}
+
+test('a random scenario gives the same digest in workers and on one thread @smoke', async ({ page }) => {
   await openPage(page)
-  for (let number = 0; number < SCENARIOS; number++) {
-    const { scenario, rounds } = drawScenario(number)
-    await call(page, 'load', scenario)
-    await call(page, 'step', rounds)
-    const expected = digestOf(play(scenario, rounds))
-    expect(await call(page, 'digest'), JSON.stringify({ number, rounds, scenario })).toBe(expected)
-  }
+  await expectSameDigest(page, 0)
+})
+
+test(`${SCENARIOS} more random scenarios give the same digest`, async ({ page }) => {
+  await openPage(page)
+  for (let number = 1; number <= SCENARIOS; number++) await expectSameDigest(page, number)
 })
 
 test('fuzzed scenarios of every protocol give the same digest', async ({ page }) => {

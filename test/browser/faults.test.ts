@@ -48,7 +48,7 @@ async function strikeDrawn(page: Page, kind: 'message' | 'link'): Promise<void> 
   await page.mouse.click(point?.x ?? 0, point?.y ?? 0, { button: 'right' })
 }
 
-test('n3 is frozen in two clicks and resumed in one, and undo reverts it @smoke', async ({ page }) => {
+test('n3 is frozen in two clicks and resumed in one, and undo reverts it', async ({ page }) => {
   await openCluster(page)
   await nodeButton(page, 3).click({ button: 'right' })
   await expect(menu(page).getByRole('heading', { name: 'n3', exact: true })).toBeVisible()

@@ -55,9 +55,9 @@ test.describe('with nothing clicked but Next round', () => {
     [HALL, 5, true, 25],
     [PHONE, 4, false, 12],
   ])
-    test(`${least} timestamps of ${nodes} nodes are readable at ${viewport.width} pixels @smoke`, async ({
-      page,
-    }) => {
+    test(`${least} timestamps of ${nodes} nodes are readable at ${viewport.width} pixels`, {
+      tag: nodes === 12 ? '@smoke' : [],
+    }, async ({ page }) => {
       await page.setViewportSize(viewport)
       await openPage(page, nodes === 12 ? '/' : linkTo({ scenario: { nodes, params: OPENING }, present }))
       for (let round = 0; round < 5; round++) await button(page, 'Next round').click()
@@ -203,7 +203,7 @@ const centresOf = (page) =>
     }),
   )
 
-test('a killed node drifts out as it is detected, and a link opens with the same picture @smoke', async ({
+test('a killed node drifts out as it is detected, and a link opens with the same picture', async ({
   page,
 }) => {
   await openPage(page, '/')

@@ -21,7 +21,7 @@ async function playOwnRun(page: Page): Promise<() => Promise<void>> {
   }
 }
 
-test('Back, Forward and reload move between the pages and keep the run @smoke', async ({ page }) => {
+test('Back, Forward and reload move between the pages and keep the run', async ({ page }) => {
   const expectOwnRun = await playOwnRun(page)
   for (const name of ['Lessons', 'Experiments']) {
     await page.getByRole('link', { name, exact: true }).click()

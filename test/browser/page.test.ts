@@ -120,7 +120,7 @@ test('a node is killed by keyboard alone, and all others detect it in time @smok
   await expect(page.locator('[aria-live=polite].unseen')).toContainText('n3')
 })
 
-test('a killed node that is restarted is known to all again @smoke', async ({ page }) => {
+test('a killed node that is restarted is known to all again', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 7).click()
@@ -164,9 +164,7 @@ test('the count for a followed timestamp matches the trace', async ({ page }) =>
   await expect(caption).toHaveCount(0)
 })
 
-test('changing a setting creates a new run, and the previous run can be restored @smoke', async ({
-  page,
-}) => {
+test('changing a setting creates a new run, and the previous run can be restored', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 9)
   const before = await call(page, 'digest')

@@ -9,7 +9,8 @@ import { cli } from '../support/cli.ts'
 import { read, sampleJson } from '../support/files.ts'
 import { cases } from '../support/scenarios.ts'
 
-const ajv = new Ajv({ strict: true, strictRequired: false })
+// Optimising the validators takes far longer than running them.
+const ajv = new Ajv({ strict: true, strictRequired: false, code: { optimize: false } })
 const json = (path: string) => JSON.parse(readFileSync(inProject(path), 'utf8'))
 const release = json('test/published/release-03e52e71.json')
 const errorsOf = (kind: keyof typeof SCHEMAS, value: unknown) =>

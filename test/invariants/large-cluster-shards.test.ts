@@ -4,7 +4,7 @@ import { describe, test } from 'vitest'
 import { shardsFor } from '../../src/session/samples/runner.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
-import { IS_FULL, measured, share, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, measured, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { columnFrom, openLocalCluster } from '../support/crowd.ts'
 import { invariant } from '../support/invariant.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -77,7 +77,7 @@ const OF_SOME_MESSAGES = registry.faults.filter(({ fields }) => fields.some(({ n
 describe.each(['timestamps', 'heartbeats', 'swim', 'rumour'])(
   'a large cluster of %s is the same when sharded',
   (protocol) => {
-    test.each(OF_SOME_MESSAGES)('when $kind hits every second message', ({ kind }) =>
+    test.each(someOf(OF_SOME_MESSAGES, 1))('when $kind hits every second message', ({ kind }) =>
       agree(scenarioOf({ protocol, nodes: 8, actions: [{ at: 0, kind, percent: 50 }] }), 20, 2),
     )
   },

@@ -21,6 +21,7 @@ import { readFragment } from '../../../src/session/share/link.ts'
 import { readComparison, twinOf } from '../../../src/session/twin/comparison.ts'
 import type { Result } from '../../../src/sim/core/result.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
+import { measured } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 
 function unwrap<T>(result: Result<T> | null): T {
@@ -89,7 +90,7 @@ test("a longer probe interval leaves Consul's other defaults alone", () => {
   })
 })
 
-test('only a node that pauses for longer than the suspicion timeout is declared dead', () => {
+measured('only a node that pauses for longer than the suspicion timeout is declared dead', () => {
   const valuesOf = (pauseMs: number) =>
     runSweepBlock(planOf({ nodes: 6, loss: 0, trials: 2, pauseMs }), { cell: 0, block: 0 }).values
   expect(valuesOf(30_000)).toMatchObject({ falseDeaths: [0, 0], pausedDeaths: [1, 1] })
@@ -233,7 +234,7 @@ test('a plan of the former advisor names its systems, and takes the default as c
   })
 })
 
-test('the command prints the same answer as text and as JSON', async () => {
+measured('the command prints the same answer as text and as JSON', async () => {
   const stdin = 'encrypt = "hunter2"\ngossip_lan {\n  suspicion_mult = 2\n}'
   const line = 'advise - --nodes 5 --trials 6 --pause-ms 8s'
   const [text, json] = [await cli(line, { stdin }), await cli(`${line} --json`, { stdin })]

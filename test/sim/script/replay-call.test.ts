@@ -52,6 +52,8 @@ function hookCallsOf(
 
 /** The sampling interval for the messages and rounds of a fuzzed run. */
 const STRIDE = IS_FULL ? 7 : 50
+/** How many calls of each protocol are compared. */
+const CALLS = IS_FULL ? share(1000) : 10
 
 /** Replays a sample of a fuzzed run's messages and rounds, in our interpreter and as native JavaScript. */
 function followFuzzCase(listing: ProtocolListing, number: number, wanted: number): readonly Both[] {
@@ -85,8 +87,8 @@ describe('a replayed call', () => {
     '%s: has the same lines, values and messages as native JavaScript execution',
     (_, listing) => {
       let calls = 0
-      for (let number = 0; calls < share(1000); number++)
-        for (const { followed, watched } of followFuzzCase(listing, number, share(1000) - calls)) {
+      for (let number = 0; calls < CALLS; number++)
+        for (const { followed, watched } of followFuzzCase(listing, number, CALLS - calls)) {
           calls++
           const { steps, globals, isWhole, diagnostic } = followed
           expect({ isWhole, diagnostic }).toEqual({ isWhole: true, diagnostic: null })

@@ -4,6 +4,7 @@ import { ringReceivers } from '../../../../src/sim/protocols/phi/pekko.ts'
 import { phi } from '../../../../src/sim/protocols/phi.ts'
 import { emptyFrame, foldFrame } from '../../../../src/sim/trace/frame.ts'
 import { readEvents } from '../../../../src/sim/trace/reader.ts'
+import { measured } from '../../../support/cases.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 
 const TIMING = { roundMs: 1000, ticksPerRound: 20, window: 1000, latencyMinTicks: 1, latencyMaxTicks: 1 }
@@ -57,7 +58,7 @@ describe('a Pekko cluster', () => {
     expect((convictions[0].tick - 600) / 20).toBeLessThan(5.7)
   })
 
-  test('heals after a partition', () => {
+  measured('heals after a partition', () => {
     const { frame, convictions } = run(
       24,
       [{ at: 600, kind: 'partition', members: '0-11', forTicks: 600 }],
