@@ -8,7 +8,7 @@ import { createStore, type Store } from '../session/store.ts'
 import { useStore } from '../ui/use-store.ts'
 import type { MatrixSort } from './matrix/axes.ts'
 
-interface ViewOptions {
+export interface ViewOptions {
   /** How the matrix is sorted. */
   readonly sort: MatrixSort
   /** The time that the space–time diagram shows; null while it follows the cursor. */

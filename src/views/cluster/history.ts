@@ -33,7 +33,7 @@ export interface History {
   readonly steps?: Steps
 }
 
-export interface RangeLimits {
+interface RangeLimits {
   readonly minSpan: number
   readonly maxSpan: number
   readonly endTick: number
@@ -71,7 +71,7 @@ export interface Lane {
 /** A node's own state, that it has the followed update, or the worst belief about it as an index into BELIEFS. */
 export type SpanState = 'running' | 'paused' | 'informed' | number
 
-export interface Span {
+interface Span {
   readonly state: SpanState
   readonly fromTick: number
   /** Infinity while it lasts. */

@@ -16,7 +16,7 @@ import { boxOf, type CellPosition, cellsIn, type Grid, isInGrid, type MatrixLayo
 import { marginShapes, uprightNames } from './margins.ts'
 import { cellShapes, type MatrixPicture } from './picture.ts'
 
-export interface MatrixInput {
+interface MatrixInput {
   readonly cluster: Cluster
   readonly pairs: Pairs
   readonly axes: Axes

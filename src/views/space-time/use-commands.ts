@@ -31,7 +31,7 @@ export function useCommands(history: History, cluster: Cluster, viewport: Viewpo
     setChosen(located && steps ? { id: located, branch: steps.branch() } : null)
     if (!located) return
     cluster.select(located.step.node)
-    viewport.reveal(located.step.tick)
+    viewport.reveal(located.step.node, located.step.tick)
   }
   const goToSelected = (): void => {
     if (selected) history.seek(selected.step.tick + 1)

@@ -1,11 +1,12 @@
 /** The part of the history that is in view, and the commands that pan and zoom it. */
 import { useEffect } from 'react'
+import type { Store } from '../../session/store.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { type Cluster, markedMember } from '../cluster/cluster.ts'
 import type { History, TickRange } from '../cluster/history.ts'
-import { useViewOptions } from '../linked-views.ts'
+import { useViewOptions, type ViewOptions } from '../linked-views.ts'
 import { type DiagramLayout, diagramLayout, laneLayout } from './layout.ts'
 
 /** Its methods read the latest range, because the cursor and gestures move it between renders. */
@@ -21,8 +22,8 @@ export interface Viewport {
   pan(across: number, down: number): void
   /** A factor above 1 zooms in. */
   zoom(factor: number, aroundTick: number): void
-  /** Pans as little as possible to show a tick, with a margin. */
-  reveal(tick: number): void
+  /** Pans as little as possible to show a node's lane, and a tick with a margin. */
+  reveal(node: number, tick: number): void
 }
 
 /** The thinnest lane whose name is legible, and the thinnest with room for a belief's stroke and the signals. */
@@ -48,11 +49,10 @@ export function useViewport(history: History, cluster: Cluster, surface: Surface
   // The marked member's lane scrolls into view, whichever view marked it.
   const markedRow = order.indexOf(markedMember(cluster) ?? -1)
   const { laneHeight, top, bottom } = lanes
+  const height = bottom - top
   useEffect(() => {
-    if (markedRow < 0) return
-    const y = markedRow * laneHeight
-    options.set({ scroll: clamp(options.get().scroll, y + laneHeight - (bottom - top), y) })
-  }, [options, markedRow, laneHeight, top, bottom])
+    if (markedRow >= 0) revealRow(options, markedRow, laneHeight, height)
+  }, [options, markedRow, laneHeight, height])
 
   const range = (): TickRange => {
     const chosen = options.get().time
@@ -82,11 +82,17 @@ export function useViewport(history: History, cluster: Cluster, surface: Surface
       const span = clamp(spanTicks / factor, minSpan, maxSpan)
       show(aroundTick - ((aroundTick - fromTick) / spanTicks) * span, span)
     },
-    reveal(tick) {
+    reveal(node, tick) {
+      revealRow(options, order.indexOf(node), laneHeight, height)
       const { fromTick, spanTicks } = range()
       const margin = spanTicks * 0.06
       const wanted = Math.max(0, clamp(fromTick, tick + margin - spanTicks, tick - margin))
       if (wanted !== fromTick) show(wanted, spanTicks)
     },
   }
+}
+
+function revealRow(options: Store<ViewOptions>, row: number, laneHeight: number, height: number): void {
+  const y = row * laneHeight
+  options.set({ scroll: clamp(options.get().scroll, y + laneHeight - height, y) })
 }
