@@ -26,7 +26,8 @@ export function openPreferences(themeOverride?: Theme): Store<Preferences> {
   const dark = matchMedia('(prefers-color-scheme: dark)')
   const applyTheme = (): void => {
     const { theme } = store.get()
-    document.documentElement.dataset.theme = theme === 'system' ? (dark.matches ? 'dark' : 'light') : theme
+    const system = dark.matches ? 'dark' : 'light'
+    document.documentElement.dataset.theme = theme === 'system' ? system : theme
   }
   store.watch(() => {
     applyTheme()

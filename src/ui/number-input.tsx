@@ -48,6 +48,7 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
     input.current?.setCustomValidity(isInvalid ? note : '')
     if (note !== '' && box.current) keepVisible(box.current)
   }, [note, isInvalid])
+  const verdict = isInvalid ? 'wrong' : 'reads'
   return (
     <span className="number-input">
       <input
@@ -65,11 +66,11 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
         }}
         onBlur={() => isInvalid || setTyped(null)}
         onKeyDown={(event) => {
-          const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : null
+          if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
           // An input method uses the arrows for its own candidates.
-          if (direction === null || !stepped || event.nativeEvent.isComposing) return
+          if (!stepped || event.nativeEvent.isComposing) return
           event.preventDefault()
-          set(stepped(direction))
+          set(stepped(event.key === 'ArrowUp' ? 1 : -1))
         }}
         onInvalid={(event) => {
           if (!isInvalid) return
@@ -80,7 +81,7 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
       />
       <span ref={box} id={noteId} className="number-note" aria-live="polite">
         {note !== '' && (
-          <span className={choices.length > 0 ? 'asks' : isInvalid ? 'wrong' : 'reads'}>
+          <span className={choices.length > 0 ? 'asks' : verdict}>
             <span>{note}</span>
             {choices.map((choice) => (
               <button key={choice.label} type="button" onClick={() => set(choice.value)}>

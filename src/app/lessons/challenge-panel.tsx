@@ -70,13 +70,14 @@ function OpenChallenge({ run, challenge, close }: OpenProps) {
     const round = Math.ceil(reachedTick / run.trace.ticksPerRound)
     return t.won(round, played.scenario.actions.length - (initialActions ?? 0))
   }
+  const unwonClass = miss ? 'lesson-away' : 'note'
   return (
     <section className="lesson" aria-label={title}>
       <LessonHeader title={t.one} leave={t.leave} close={close} />
       <div className="lesson-place" ref={place}>
         <h2>{title}</h2>
         <p>{text?.goal}</p>
-        <p role="status" className={isWon ? 'lesson-happened' : miss ? 'lesson-away' : 'note'}>
+        <p role="status" className={isWon ? 'lesson-happened' : unwonClass}>
           {keepUnits(statusText())}
         </p>
         {miss && <GoToMiss run={run} miss={miss} />}
@@ -143,14 +144,15 @@ function useGoal(run: Run, challenge: Challenge, initialActions: number | null):
   const scenario = useRun(run, (state) => state.scenario)
   const settled = usePlayer(run, (state) => state.settledRounds)
   const cursorTick = usePlayer(run, (state) => state.cursorTick)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: any newly settled round may reach the goal.
-  const played = useMemo(() => ({ scenario, trace: run.trace }), [run, scenario, settled])
+  // The trace grows in place, so its length is part of the snapshot: any new round may reach the goal.
+  const played = useMemo(() => ({ scenario, trace: run.trace, settled }), [run, scenario, settled])
   const goal = useMemo(() => (began ? challenge.goal(played) : null), [challenge, played, began])
   const goalTick = goal?.tick ?? null
   // Before the first action there is no attempt to comment on, and the panel says how to begin.
   const isAttempt = goal?.miss?.isFinal || challenge.par === 0 || scenario.actions.length !== initialActions
   const miss = (isAttempt && goal?.miss) || null
-  const stopTick = goal?.isReached ? goal.tick : miss?.isFinal ? miss.tick : null
+  const failedTick = miss?.isFinal ? miss.tick : null
+  const stopTick = goal?.isReached ? goal.tick : failedTick
   const isAtStop = stopTick !== null && cursorTick >= stopTick
   const reachedTick = goal?.isReached && isAtStop ? stopTick : null
   useEffect(() => run.viewState.set({ goal: goalTick }), [run, goalTick])

@@ -1,7 +1,7 @@
 /**
  * The body of an open lesson: the progress bar, the current question or the closing exercise, and navigation.
  */
-import { useEffect, useRef, useState } from 'react'
+import { type RefObject, useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../session/session.ts'
@@ -40,19 +40,6 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
   // A caption has no answer to keep back.
   useShellStep(asked ? step : 'practice', asked && text?.question ? phase : undefined)
   const container = useRef<HTMLDivElement>(null)
-  // Move the focus at each phase, for screen reader and keyboard users.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the focus moves once per phase.
-  useEffect(() => {
-    container.current?.focus({ preventScroll: true })
-    const why = container.current?.querySelector('.lesson-why')
-    if (why) bringIntoView(why)
-    else {
-      container.current?.closest('.panel')?.scrollTo({ top: 0 })
-      // On a phone the question is below the graph, and the student needs to see the graph now.
-      window.scrollTo({ top: 0 })
-      bringIntoView(container.current?.querySelector('.lesson-reply'))
-    }
-  }, [question, phase])
   useEffect(() => listenToClicker(session), [session])
   const isPresented = useViewState(run, (viewState) => viewState.present)
   useEffect(() => {
@@ -72,7 +59,7 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
       <ol className="lesson-steps" aria-label={question < steps ? progress(question + 1, steps) : ending}>
         {segments.map((_, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the steps of a lesson never change.
-          <li key={i} className={i < question ? 'past' : i === question ? 'now' : undefined} />
+          <li key={i} className={stepClass(i, question)} />
         ))}
       </ol>
       {isAway && (
@@ -83,9 +70,10 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
           </button>
         </div>
       )}
-      {asked?.form.kind === 'none' && text ? (
+      {asked && text && step === 'stop' && (
         <StopCard question={asked} texts={text} session={session} state={state} />
-      ) : asked && text ? (
+      )}
+      {asked && text && step === 'question' && (
         <QuestionCard
           key={question}
           run={run}
@@ -94,7 +82,8 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
           session={session}
           state={state}
         />
-      ) : (
+      )}
+      {!(asked && text) && (
         <>
           <h2>{ending}</h2>
           <p>{texts.turn || lessons.tryAnything}</p>
@@ -109,6 +98,7 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
       )}
       {showsProperties && <DetectorProperties run={run} />}
       {asked && <SelectedList run={run} />}
+      <PhaseFocus key={`${question} ${phase}`} card={container} />
       <div className="lesson-ends">
         {(question > 0 || (phase !== 'ask' && phasesOf(asked)[0] !== 'reveal')) && (
           <button type="button" className="quiet" onClick={session.back}>
@@ -171,4 +161,25 @@ function listenToClicker(session: LessonSession): () => void {
   }
   window.addEventListener('keydown', onKeyDown, { capture: true })
   return () => window.removeEventListener('keydown', onKeyDown, { capture: true })
+}
+
+function stepClass(step: number, current: number): string | undefined {
+  if (step === current) return 'now'
+  return step < current ? 'past' : undefined
+}
+
+/** Mounts with each phase and moves the focus to the card, for screen reader and keyboard users. */
+function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) {
+  useEffect(() => {
+    card.current?.focus({ preventScroll: true })
+    const why = card.current?.querySelector('.lesson-why')
+    if (why) bringIntoView(why)
+    else {
+      card.current?.closest('.panel')?.scrollTo({ top: 0 })
+      // On a phone the question is below the graph, and the student needs to see the graph now.
+      window.scrollTo({ top: 0 })
+      bringIntoView(card.current?.querySelector('.lesson-reply'))
+    }
+  }, [card])
+  return null
 }

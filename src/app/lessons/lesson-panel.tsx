@@ -3,7 +3,7 @@
  * panel.
  */
 import './lesson-panel.css'
-import { useEffect, useState } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 import { EXERCISE_PREFIX } from '../../lessons/exercises/list.ts'
 import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonText, LessonTranslations } from '../../lessons/lesson-text.ts'
@@ -109,7 +109,12 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
   const written = open?.written
   const warning = open?.warnings?.[dismissed]
   const title = messages.lessonTitles[name]?.title ?? open?.title ?? ''
-  // biome-ignore lint/correctness/useExhaustiveDependencies: switching the language must not restart the lesson.
+  // An effect event, because switching the language must not restart the lesson.
+  const branchNames = useEffectEvent((ownTitle: string) => {
+    const heading = messages.lessonTitles[name]?.title ?? ownTitle
+    const branchName = (question: number): string => lessons.branch(heading, question + 1)
+    return { branchName, studentBranchName: lessons.home }
+  })
   useEffect(() => {
     let session: LessonSession | null = null
     let isMounted = true
@@ -118,13 +123,11 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
       await waitForRestore(run)
       if (!isMounted) return
       if (found === null) return navigate({}, { replace: true })
-      const heading = messages.lessonTitles[name]?.title ?? found.title
-      const branchName = (question: number): string => lessons.branch(heading, question + 1)
       const at = readLessonPosition(route.get().at, found.lesson)
       const storedAs = answersName(name, name === CUSTOM_LESSON ? route.get().fragment : '')
       const earlier = storedAnswers(storedAs, found.lesson)
       const guesses = earlier.map((answer) => answer?.guess ?? null)
-      session = startLesson(run, found.lesson, { branchName, studentBranchName: lessons.home, at, guesses })
+      session = startLesson(run, found.lesson, { ...branchNames(found.title), at, guesses })
       session.watch(() => {
         if (!session) return
         writeLessonPosition(name, session.get())

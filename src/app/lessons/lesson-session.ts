@@ -44,8 +44,10 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
   const isStill = at.phase === 'ask' && phasesAt(at.question)[0] === 'reveal'
   const context = createLessonContext(run, lesson, isStill ? { ...at, phase: 'reveal' } : at)
   const { store, currentQuestion } = context
-  const asked = at.question + (at.phase === 'ask' ? 0 : 1)
-  store.set({ guesses: lesson.questions.map((_, i) => (i < asked && options.guesses?.[i]) || null) })
+  const answered = at.phase === 'ask' ? at.question : at.question + 1
+  store.set({
+    guesses: lesson.questions.map((_, i) => (i < answered ? (options.guesses?.[i] ?? null) : null)),
+  })
   const restore = saveStudentRun(run, options.studentBranchName, context.scenarios)
   const nav = createLessonNavigator(context, options.branchName)
   const goTo = (change: Partial<LessonState>): void => {

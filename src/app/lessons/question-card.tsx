@@ -38,6 +38,11 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
   const isOver = phase === 'reveal' || phase === 'why'
   const showsOthers = isOver && question.claim.minPercent > 0 && !question.isAboutThisRun
   const others = useOtherRuns(run, question, showsOthers)
+  const shownAnswer = (): Answer | null => {
+    if (phase === 'ask' || isAway) return null
+    if (isOver) return outcome?.answer ?? null
+    return partialAnswer(run, question, phase)
+  }
   return (
     <>
       {phase === 'ask' && <p className="lesson-scene">{texts.scene}</p>}
@@ -61,13 +66,7 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
         form={question.form}
         texts={texts}
         guess={guess}
-        truth={
-          phase === 'ask' || isAway
-            ? null
-            : isOver
-              ? (outcome?.answer ?? null)
-              : partialAnswer(run, question, phase)
-        }
+        truth={shownAnswer()}
         isOver={isOver}
         others={others}
         showsOthers={showsOthers}
@@ -94,8 +93,8 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
 }
 
 /** Returns the partial answer at the displayed frame, or null if the question has none. */
-function partialAnswer(run: Run, question: Question, beat: LessonState['phase']): Answer | null {
-  if (!question.showsPartialAnswer || beat === 'stopped') return null
+function partialAnswer(run: Run, question: Question, phase: LessonState['phase']): Answer | null {
+  if (!question.showsPartialAnswer || phase === 'stopped') return null
   return question.answer({ scenario: run.store.get().scenario, trace: run.trace }, Math.floor(run.frame.tick))
 }
 
@@ -120,8 +119,9 @@ function PhaseButtons({ session, state: { phase, inClass }, hasGuess, hasWhy, pl
         </button>
       </div>
     )
+  const runLabel = inClass && !hasGuess ? lessons.runClass : lessons.run
   const labels = {
-    ask: !plays ? lessons.showAnswer : inClass && !hasGuess ? lessons.runClass : lessons.run,
+    ask: plays ? runLabel : lessons.showAnswer,
     stopped: lessons.showAnswer,
     reveal: hasWhy ? lessons.askWhy : lessons.next,
     why: lessons.next,

@@ -1,5 +1,5 @@
 /** Loads the run of a challenge or a task while its panel is open. */
-import { useEffect, useState } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 import type { LessonSetup } from '../../lessons/lesson.ts'
 import type { Run } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
@@ -15,7 +15,8 @@ export function useChallengeRun(
   names: { readonly title: string; readonly home: string },
 ): number | null {
   const [initialActions, setInitialActions] = useState<number | null>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: switching the language must not restart the challenge.
+  // An effect event, because switching the language must not restart the challenge.
+  const currentNames = useEffectEvent(() => names)
   useEffect(() => {
     const start = readScenario(challenge.scenario, run.registry)
     let restore: (() => Promise<void>) | null = null
@@ -23,13 +24,13 @@ export function useChallengeRun(
     const begin = async (): Promise<void> => {
       await waitForRestore(run)
       if (!isMounted) return
-      restore = saveStudentRun(run, names.home, start.ok ? [start.value] : [])
+      restore = saveStudentRun(run, currentNames().home, start.ok ? [start.value] : [])
       // Set the view before loading, so that the nodes start under it, and again afterwards, because loading
       // resets the run-specific view state.
       applyLessonView(run, challenge.viewState)
       await run.load(challenge.scenario)
       if (!isMounted) return
-      run.rename(run.store.get().branch, names.title)
+      run.rename(run.store.get().branch, currentNames().title)
       applyLessonView(run, challenge.viewState)
       run.player.setSpeed(challenge.roundsPerSecond)
       setInitialActions(run.store.get().scenario.actions.length)

@@ -1,5 +1,5 @@
 /** The ARIA live region that announces the run's events. */
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { RunProps } from '../../session/session.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -31,28 +31,26 @@ export function LiveRegion({ run }: RunProps) {
   const t = useMessages()
   const { items: events, lines, describe } = useEventFeed(run)
   const [text, setText] = useState('')
-  const items = useRef(0)
+  const announced = useRef(0)
   const announcedAtMs = useRef(0)
   const count = events.length
-  // biome-ignore lint/correctness/useExhaustiveDependencies: events are only appended, so the count is enough.
+  const announce = useEffectEvent(() => {
+    const fresh = lines(events.slice(announced.current)).toSorted(([a], [b]) => RANKS[a.kind] - RANKS[b.kind])
+    announced.current = count
+    announcedAtMs.current = performance.now()
+    const sentences = fresh.slice(0, MAX_SENTENCES).map(describe)
+    if (fresh.length > MAX_SENTENCES) sentences.push(t.eventLog.more(fresh.length - MAX_SENTENCES))
+    setText(t.happened.joined(sentences))
+  })
   useEffect(() => {
-    if (count <= items.current) {
-      items.current = count
+    if (count <= announced.current) {
+      announced.current = count
       return
     }
-    const announce = (): void => {
-      const fresh = [...lines(events.slice(items.current, count))].sort(
-        ([a], [b]) => RANKS[a.kind] - RANKS[b.kind],
-      )
-      items.current = count
-      announcedAtMs.current = performance.now()
-      const sentences = fresh.slice(0, MAX_SENTENCES).map(describe)
-      if (fresh.length > MAX_SENTENCES) sentences.push(t.eventLog.more(fresh.length - MAX_SENTENCES))
-      setText(t.happened.joined(sentences))
-    }
-    const timer = setTimeout(announce, Math.max(0, announcedAtMs.current + PAUSE_MS - performance.now()))
+    const waitMs = Math.max(0, announcedAtMs.current + PAUSE_MS - performance.now())
+    const timer = setTimeout(() => announce(), waitMs)
     return () => clearTimeout(timer)
-  }, [count, t])
+  }, [count])
   return (
     <p className="unseen" aria-live="polite">
       {text}

@@ -122,7 +122,8 @@ export function createReplay(incident: Incident, corrected: Replay | null = null
       const { count, position } = store.get()
       // From between two events, the first step back returns to the current one.
       const isPast = by < 0 && position > (axis.positions[count - 1] ?? 0)
-      if (by < 0 || count < events.length) showEvent(count - 1 + by + (isPast ? 1 : 0))
+      const from = isPast ? count : count - 1
+      if (by < 0 || count < events.length) showEvent(from + by)
     },
     skip: (direction) => replay.step(direction),
     seek: (position) => seek(position),

@@ -126,8 +126,9 @@ function endOfObject(json: string): number | null {
   for (let at = 0; at < json.length; at++) {
     const character = json[at]
     if (character === '"') isInString = !isInString
-    else if (isInString) at += character === '\\' ? 1 : 0
-    else if (character === '{') depth++
+    else if (isInString) {
+      if (character === '\\') at++
+    } else if (character === '{') depth++
     else if (character === '}' && --depth === 0) return at + 1
   }
   return null
@@ -230,8 +231,9 @@ export function editionIn({
   readonly digest?: unknown
   readonly rules?: unknown
 }): number | undefined {
+  if (typeof rules === 'number') return rules
   // A link without a digest was written by hand, not published under the first rules.
-  return typeof rules === 'number' ? rules : digest === undefined ? undefined : 1
+  return digest === undefined ? undefined : 1
 }
 
 function isDigest(value: unknown): value is string {

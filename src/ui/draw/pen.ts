@@ -41,7 +41,7 @@ export function textWidth(text: string, size: number, bold = false): number {
 /** Estimates a label's bounding box. */
 export function boxOfLabel({ x, y, text, size, weight, anchor }: Label): Box {
   const width = textWidth(text, size, weight > 400)
-  const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2
+  const left = { start: x, middle: x - width / 2, end: x - width }[anchor ?? 'middle']
   return { x: left, y: y - size * 0.85, width, height: size * 1.05 }
 }
 

@@ -2,6 +2,7 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { type Comparison, msPerTick } from '../../session/twin/comparison.ts'
+import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { summarizeRun } from '../../sim/trace/queries/summary.ts'
 import { type Column, DataTable } from '../../ui/data-table.tsx'
@@ -48,14 +49,14 @@ export function MetricsTable({ run, otherRun, comparison }: Props) {
     if (one === other) return compare.same
     return (other > one ? '+' : '−') + formatMetric(name, Math.abs(other - one))
   }
-  const columns = (Object.keys(headings) as RunMetric[]).map((name): Column<string> | null => {
-    const [one, other] = [here[name], there?.[name] ?? null]
+  const metricColumn = (name: RunMetric): Column<string> | null => {
+    const one = here[name]
+    const other = there?.[name] ?? null
+    if (one === null && other === null) return null
     const cells = [formatMetric(name, one), formatMetric(name, other), formatDifference(name, one, other)]
-    return one === null && other === null ? null : [headings[name], (_, row) => cells[row]]
-  })
-  const { changes, without, also } = comparison
-  const [change = null, ...others] = changes
-  const isSingleChange = others.length + without.length + also.length === 0 && change?.name !== 'seed'
+    return [headings[name], (_, row) => cells[row]]
+  }
+  const columns = (Object.keys(headings) as RunMetric[]).map(metricColumn)
   return (
     <div className="compare-figures">
       <DataTable
@@ -67,13 +68,20 @@ export function MetricsTable({ run, otherRun, comparison }: Props) {
         <button
           type="button"
           className="small"
-          onClick={() => experimentRequest.set({ request: { change: isSingleChange ? change : null } })}
+          onClick={() => experimentRequest.set({ request: { change: singleChange(comparison) } })}
         >
           {compare.measure}
         </button>
       </p>
     </div>
   )
+}
+
+/** Returns the one setting in which the runs differ; null if they differ in more, or only in the seed. */
+function singleChange({ changes, without, also }: Comparison): Variation | null {
+  if (changes.length > 1 || without.length > 0 || also.length > 0) return null
+  const [change] = changes
+  return change && change.name !== 'seed' ? change : null
 }
 
 /** A single run does not justify more than three significant digits. */
@@ -90,7 +98,7 @@ function roundToThreeDigits(value: number): number {
 function runMetrics(run: Run, perSecond: boolean): Readonly<Record<RunMetric, number | null>> {
   const { trace, frame, store, viewState } = run
   const { firstTicks, noticingTicks, declaringTicks, ...counts } = summarizeRun(trace, frame.tick)
-  const toMs = (ticks: number | null): number | null => ticks && ticks * msPerTick(store.get().scenario)
+  const tickMs = msPerTick(store.get().scenario)
   const { followed } = viewState.get()
   const curve = followed && spreadCurve(trace, followed, frame.tick)
   const { roundMs } = runTimeBase(run)
@@ -100,9 +108,13 @@ function runMetrics(run: Run, perSecond: boolean): Readonly<Record<RunMetric, nu
     ...counts,
     messages: counts.messages * rate,
     bytes: counts.bytes * rate,
-    noticingFirst: toMs(firstTicks),
-    noticing: toMs(noticingTicks),
-    declaring: toMs(declaringTicks),
-    spread: rounds && rounds * (perSecond ? roundMs : 1),
+    noticingFirst: scale(firstTicks, tickMs),
+    noticing: scale(noticingTicks, tickMs),
+    declaring: scale(declaringTicks, tickMs),
+    spread: perSecond ? scale(rounds, roundMs) : rounds,
   }
+}
+
+function scale(value: number | null, factor: number): number | null {
+  return value === null ? null : value * factor
 }

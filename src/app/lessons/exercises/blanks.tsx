@@ -18,7 +18,8 @@ export interface FieldProps {
 
 /** Returns what is wrong with an answer, or null. */
 function feedbackOn(mark: Mark | null, { exercises }: Messages): string | null {
-  return mark?.kind === 'wrong' ? mark.reply : mark?.kind === 'unreadable' ? exercises.unreadable : null
+  if (mark?.kind === 'wrong') return mark.reply
+  return mark?.kind === 'unreadable' ? exercises.unreadable : null
 }
 
 /** A question with its input, its mark and its feedback. */

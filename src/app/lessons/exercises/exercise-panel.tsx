@@ -50,11 +50,9 @@ function SeededExercise({ run, name, learn }: LessonPanelProps & { readonly name
       <LessonHeader title={t.one(seed)} leave={t.leave} close={() => learn(null)} />
       <div className="lesson-place">
         <h2>{title}</h2>
-        {drawn === null ? (
-          <p className="note">{t.drawing}</p>
-        ) : drawn === 'failed' ? (
-          <p role="alert">{later.failed}</p>
-        ) : (
+        {drawn === null && <p className="note">{t.drawing}</p>}
+        {drawn === 'failed' && <p role="alert">{later.failed}</p>}
+        {drawn !== null && drawn !== 'failed' && (
           <OpenExercise run={run} exercise={drawn} title={title} learn={learn} />
         )}
         <div className="exercise-links">

@@ -28,7 +28,10 @@ export interface FaultChoice {
 export function faultChoicesFor(target: InjectionTarget, context: FaultContext): readonly FaultChoice[] {
   const found = FAULTS.filter((fault) => appliesTo(fault, target) && suitsProtocol(fault, context))
   // A protocol's own actions come first, then the faults for exactly this kind of target.
-  const rank = ({ table, targetKind }: Fault): number => (table ? 2 : Number(targetKind === target.kind))
+  const rank = ({ table, targetKind }: Fault): number => {
+    if (table) return 2
+    return targetKind === target.kind ? 1 : 0
+  }
   const ordered = [...found].sort((a, b) => rank(b) - rank(a))
   return ordered.flatMap((fault) => {
     const given = fieldsFromTarget(fault, target)

@@ -33,10 +33,11 @@ export function FaultList({ choices, context, extras, inject, adjust }: Props) {
   const t = useMessages()
   const [hovered, setHovered] = useState<FaultChoice | null>(null)
   const move = (event: KeyboardEvent<HTMLElement>): void => {
-    const direction = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
+    const direction = event.key === 'ArrowDown' ? 1 : -1
     const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('.fault')]
     const now = buttons.findIndex((button) => button.parentElement?.contains(document.activeElement))
-    if (direction === 0 || buttons.length === 0) return
+    if (buttons.length === 0) return
     event.preventDefault()
     buttons[(now + direction + buttons.length) % buttons.length]?.focus()
   }

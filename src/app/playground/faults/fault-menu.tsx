@@ -1,5 +1,5 @@
 /** The fault dialog's pages: the faults for a target, one fault's form, and the scheduled actions. */
-import { type RefObject, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -135,12 +135,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
       </>
     )
   }
-  const focus = useFirstFocus<HTMLDivElement>(shown.page)
-  return (
-    <div className="break-body" ref={focus}>
-      {pageOf()}
-    </div>
-  )
+  return <MenuPage key={shown.page}>{pageOf()}</MenuPage>
 }
 
 /** Whether the target is a message that travels by stream. */
@@ -164,15 +159,18 @@ function initialTarget(run: Run): InjectionTarget {
 /** The elements worth focusing first. */
 const FOCUSABLE = 'input[type=radio]:checked, .fault, input, select, button'
 
-/** Focuses an element's first control when it mounts and whenever `page` changes. */
-function useFirstFocus<T extends HTMLElement>(page: string): RefObject<T | null> {
-  const ref = useRef<T>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each page has its own first control.
+/** Focuses its first control when it mounts. */
+function MenuPage({ children }: { readonly children: ReactNode }) {
+  const ref = useRef<HTMLDivElement>(null)
   useEffect(() => {
     // Deferred, because an opening dialog focuses its first button after this effect.
     queueMicrotask(() => ref.current?.querySelector<HTMLElement>(FOCUSABLE)?.focus())
-  }, [page])
-  return ref
+  }, [])
+  return (
+    <div className="break-body" ref={ref}>
+      {children}
+    </div>
+  )
 }
 
 interface ScheduledListProps {

@@ -39,6 +39,7 @@ export function PartitionBar({ run, sideA, again, close }: Props) {
   const isDivided = sides.every((side) => side.length > 0)
   const listed = (side: readonly number[]): string =>
     side.length <= MAX_NAMED ? t.format.list(side.map(nodeName)) : t.nodes(side.length)
+  const hint = sideA === null ? cutting.draw : cutting.nobody
   const partition = (): void => {
     close()
     void run.inject({ kind: 'partition', members: formatMembers(sides[0]) })
@@ -46,15 +47,13 @@ export function PartitionBar({ run, sideA, again, close }: Props) {
   return (
     <section className="cut-bar" aria-label={cutting.label}>
       <p role="status">
-        {sideA === null ? (
-          cutting.draw
-        ) : isDivided ? (
+        {isDivided ? (
           <>
             <b className="side a">{t.acting.form.sideA}</b> {listed(sides[0])}
             <b className="side b">{t.acting.form.sideB}</b> {listed(sides[1])}
           </>
         ) : (
-          cutting.nobody
+          hint
         )}
       </p>
       <button type="button" className="prime" disabled={!isDivided} onClick={partition}>

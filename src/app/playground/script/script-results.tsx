@@ -57,11 +57,10 @@ export function ScriptResults({ run, verdict: { runs, broken, isOver }, example 
 
 /** Orders by nodes, then faults. Runs without values to show come last. */
 function bySize(a: ViolatedInvariant, b: ViolatedInvariant): number {
-  return (
-    Number(a.differences.length === 0) - Number(b.differences.length === 0) ||
-    a.scenario.nodes - b.scenario.nodes ||
-    a.scenario.actions.length - b.scenario.actions.length
-  )
+  const hasValues = a.differences.length > 0
+  const otherHasValues = b.differences.length > 0
+  if (hasValues !== otherHasValues) return hasValues ? -1 : 1
+  return a.scenario.nodes - b.scenario.nodes || a.scenario.actions.length - b.scenario.actions.length
 }
 
 /** Describes the smallest failing run, with the expected and the actual values where it first goes wrong. */
@@ -129,12 +128,10 @@ function describeDifference(
       return [smallest.sent(node), ...lists.map((list) => t.format.list(list) || smallest.none)]
     }
     case 'stamp': {
-      const write = (stamp: number): string =>
-        stamp === ABSENT
-          ? smallest.none
-          : protocol.stamp === 'timestamp'
-            ? t.format.exactSeconds(stamp)
-            : String(stamp)
+      const write = (stamp: number): string => {
+        if (stamp === ABSENT) return smallest.none
+        return protocol.stamp === 'timestamp' ? t.format.exactSeconds(stamp) : String(stamp)
+      }
       const what = smallest.stamp(node, t.lists.stamps[protocol.stamp], nodeName(difference.member))
       return [what, write(difference.expected), write(difference.actual)]
     }

@@ -38,10 +38,12 @@ export function Stage({ run }: RunProps) {
   const show = useCallback((name: string) => showView(run.viewState, name), [run])
   const wide = useMedia(WIDE)
   const row = useRef<HTMLDivElement>(null)
-  const { seen } = useSwipePages(row, !wide && !comparing, names, view, show)
+  const isPaged = !wide && !comparing
+  const { seen } = useSwipePages(row, isPaged, names, view, show)
   const two = wide && beside !== null
+  const rowClass = two ? 'stage two' : 'stage'
   return (
-    <div className={wide || comparing ? (two ? 'stage two' : 'stage') : 'stage pages'} ref={row}>
+    <div className={isPaged ? 'stage pages' : rowClass} ref={row}>
       {(comparing ? [...views, COMPARE_VIEW] : views).map((each) => {
         const second = two && each.name === beside
         const selected = each.name === view || second
