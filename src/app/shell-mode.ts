@@ -7,7 +7,7 @@ import { createStore } from '../session/store.ts'
 import { useStore } from '../ui/use-store.ts'
 import { type Route, route } from './route.ts'
 
-export type Mode = Route['page'] | 'lesson' | 'exercise'
+type Mode = Route['page'] | 'lesson' | 'exercise'
 
 /**
  * What a lesson or an exercise shows: a question, a playlist's stop, the closing practice, a form in the panel, or a

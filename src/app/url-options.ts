@@ -4,7 +4,7 @@ import { MAX_WORKERS } from '../session/samples/limits.ts'
 import { readHiddenNames, readLanguage, type ViewState } from '../session/view-state.ts'
 import { THEMES, type Theme } from './preferences.ts'
 
-export interface UrlOptions {
+interface UrlOptions {
   /** Memory budget of the trace; undefined uses the trace's default. */
   readonly budgetBytes: number | undefined
   /** Overrides the number of workers for a large cluster. */

@@ -20,7 +20,7 @@ import { closingIncident, type RunState } from './state.ts'
 import type { Store } from './store.ts'
 import type { ViewStateStore } from './view-state.ts'
 
-export interface BranchSwitcherOptions {
+interface BranchSwitcherOptions {
   readonly store: Store<RunState>
   readonly viewState: ViewStateStore
   readonly recorder: Recorder

@@ -13,7 +13,7 @@ import type { RunState } from './state.ts'
 import type { Store } from './store.ts'
 import type { ViewState, ViewStateStore } from './view-state.ts'
 
-export interface RecorderOptions {
+interface RecorderOptions {
   readonly store: Store<RunState>
   readonly viewState: ViewStateStore
   readonly registry: Registry

@@ -70,7 +70,7 @@ export function prefetchRounds(roundsPerSecond: number): number {
   return Math.min(2 + Math.ceil(roundsPerSecond / 4), 16)
 }
 
-export interface RecordingOptions {
+interface RecordingOptions {
   readonly scenario: Scenario
   readonly registry: Registry
   readonly startEngine: StartEngine

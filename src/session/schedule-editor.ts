@@ -11,7 +11,7 @@ import { type ActionEdit, withEdits } from './edit-actions.ts'
 import { afterRevision, readComparison } from './twin/comparison.ts'
 
 /** The schedule operations. They must be called from the command queue. */
-export interface ScheduleEditor {
+interface ScheduleEditor {
   /** Applies the edits and returns the actions that they added. */
   perform(edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>>
   /** Sets the comparison run, or removes it with null. */

@@ -5,7 +5,7 @@ import { createWorkerEngine } from '../sim/engine/workers/worker-engine.ts'
 import type { StartEngine } from './recording.ts'
 import { createRun, type Run } from './session.ts'
 
-export interface SecondRun {
+interface SecondRun {
   readonly run: Run
   /** Terminates its workers. */
   dispose(): void

@@ -10,7 +10,7 @@ import type { TabSnapshot } from './session-snapshot.ts'
 import { openLinkedRuns, syncUrl } from './url-sync.ts'
 import './printing.css'
 
-export interface BrowserSetup {
+interface BrowserSetup {
   /** Wraps the URL of one of the page's own scripts for Trusted Types. */
   trusted(url: string): unknown
   /** Loads the messages in the page's current language. */

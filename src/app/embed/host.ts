@@ -75,7 +75,7 @@ export function listenToHost(run: Run, api: Playground, fetchMessages: () => Pro
 }
 
 /** A validated call from the host page. */
-export interface HostRequest {
+interface HostRequest {
   readonly id: number | string
   readonly command: string
   readonly args: readonly unknown[]

@@ -3,7 +3,7 @@
  */
 
 /** Decides which keys a listener takes and what they do. */
-export interface KeyRules {
+interface KeyRules {
   /**
    * Whether to take a key before the focused element sees it. `clicked` is true if a click moved the focus
    * there, not Tab.
@@ -119,7 +119,7 @@ export function lessonStepOf(event: KeyboardEvent): number {
 }
 
 /** Whether the clicked element has no use for a key. */
-export function isFreeAfterClick({ target, shiftKey }: KeyboardEvent, key: string): boolean {
+function isFreeAfterClick({ target, shiftKey }: KeyboardEvent, key: string): boolean {
   // Escape closes whatever opened last, and Shift with an arrow moves the clicked element.
   if (key === 'Escape' || (shiftKey && key.startsWith('Arrow'))) return false
   const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null
@@ -138,7 +138,7 @@ export function isLeftToPage(event: KeyboardEvent, key: string): boolean {
 }
 
 /** Whether the focused element handles a key natively. */
-export function isHandledByFocus({ target }: KeyboardEvent, key: string): boolean {
+function isHandledByFocus({ target }: KeyboardEvent, key: string): boolean {
   if (!(target instanceof Element)) return false
   const isHandled = NATIVE.some(([selector, keys]) => keys.test(key) && target.closest(selector) !== null)
   return isHandled || target.closest(TEXT_INPUT) !== null

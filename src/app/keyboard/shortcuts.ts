@@ -18,7 +18,7 @@ import { route } from '../route.ts'
 import { addKeyListener, isForPage, isLeftToPage } from './key-listener.ts'
 
 /** Callbacks for the shortcuts that open dialogs. */
-export interface KeyboardListener {
+interface KeyboardListener {
   openHelp(): void
   openBreaking(): void
 }

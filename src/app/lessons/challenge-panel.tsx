@@ -125,7 +125,7 @@ function GoToMiss({ run, miss: { tick, figures } }: { readonly run: Run; readonl
 }
 
 /** The progress of a challenge in the current run. */
-export interface ChallengeProgress {
+interface ChallengeProgress {
   readonly played: ScenarioTrace
   /** The tick at which the goal was reached; null until the cursor gets there. */
   readonly reachedTick: number | null

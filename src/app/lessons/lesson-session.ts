@@ -25,7 +25,7 @@ export interface LessonSession extends Watched<LessonState> {
   leave(): Promise<void>
 }
 
-export interface LessonSessionOptions {
+interface LessonSessionOptions {
   /** Returns the branch name for a question's run. */
   branchName(question: number): string
   /** The temporary branch name of the student's own run. */

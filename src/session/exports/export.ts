@@ -18,7 +18,7 @@ export interface ExportFormat {
 }
 
 /** What an export knows about the run before its first round. */
-export interface ExportContext {
+interface ExportContext {
   readonly scenario: Scenario
   /** The nodes' protocol. */
   readonly protocol: Declaration

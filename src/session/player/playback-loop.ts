@@ -10,7 +10,7 @@ import { prefetchRounds, type Recording } from '../recording.ts'
 import type { Cursor } from './cursor.ts'
 import { movePlayback } from './playback.ts'
 
-export interface PlaybackLoop {
+interface PlaybackLoop {
   /** Starts playing from the cursor. */
   play(backward: boolean): void
   /** Advances the drawn position by the elapsed time. `glides` is false with reduced motion. */
@@ -124,7 +124,7 @@ async function prepare(
 }
 
 /** Measures the actual playback speed, which can fall behind with many nodes. */
-export interface SpeedMeter {
+interface SpeedMeter {
   /** Records an animation frame: the elapsed time and the rounds advanced. */
   note(elapsedMs: number, rounds: number, requestedPerSecond: number): void
   /** Clears the measurement. */

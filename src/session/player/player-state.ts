@@ -37,7 +37,7 @@ export type EventFilter = 'any' | 'first-noticed' | 'all-noticed' | 'false-alarm
 
 /** At this many rounds a second every round is shown as soon as it is settled. */
 export const TOP_SPEED = Number.POSITIVE_INFINITY
-export const DEFAULT_SPEED = 1
+const DEFAULT_SPEED = 1
 /** The speeds on offer, in rounds per second. */
 export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16, TOP_SPEED]
 

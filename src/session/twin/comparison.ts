@@ -75,7 +75,7 @@ function listOf(raw: unknown, limit: number): readonly unknown[] {
 }
 
 /** An edit of the main run, to be carried over to the comparison run. */
-export interface Revision {
+interface Revision {
   readonly before: Scenario
   readonly after: Scenario
   readonly edits: readonly ActionEdit[]

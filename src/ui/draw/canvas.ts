@@ -250,7 +250,7 @@ function paintTriangles(
  * An offscreen canvas that caches a view's static background, so that a frame copies it instead of repainting
  * hundreds of shapes.
  */
-export interface BackgroundCache {
+interface BackgroundCache {
   /** In device pixels. */
   resize(width: number, height: number): void
   /** Forces the next `paint` to redraw, even if the scene is the same. */

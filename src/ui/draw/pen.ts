@@ -15,7 +15,7 @@ export interface TextStyle {
   readonly strikethrough?: boolean
 }
 
-export type RectStyle = Partial<Pick<Rect, 'fill' | 'ink' | 'line' | 'radius' | 'dash' | 'opacity'>>
+type RectStyle = Partial<Pick<Rect, 'fill' | 'ink' | 'line' | 'radius' | 'dash' | 'opacity'>>
 
 export interface Pen {
   /** Writes a line of text whose middle is at height `y`, and returns its width. */

@@ -21,7 +21,7 @@ export interface ComparisonState {
   readonly error: InputError | null
 }
 
-export interface ComparisonManager {
+interface ComparisonManager {
   readonly store: Watched<ComparisonState>
   /**
    * Starts managing the comparison run and returns a release function. The comparison run closes with the

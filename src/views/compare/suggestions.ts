@@ -9,7 +9,7 @@ import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { presenterFor } from '../presenters/registry.ts'
 
-export interface Suggestion {
+interface Suggestion {
   /** Selects the question that the comparison answers. */
   readonly kind: 'fault' | 'faults' | 'exchange' | 'protocol' | 'timeout' | 'loss' | 'fanout' | 'seed'
   readonly difference: Difference

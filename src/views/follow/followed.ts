@@ -35,7 +35,7 @@ export function nextUpdateOf(run: Run, frame: Frame, member: number): Followed |
 }
 
 /** Returns the next stamp that a member will create, or null while it is down. */
-export function nextStampOf(frame: Frame, member: number): Followed | null {
+function nextStampOf(frame: Frame, member: number): Followed | null {
   const own = frame.stamps[member * frame.nodes + member] as number
   return own === ABSENT ? null : { member, stamp: own + 1, next: true }
 }

@@ -36,7 +36,7 @@ export interface TablePresenter extends TableText {
 }
 
 /** The Spread view's chart: some numbers of each round's frame, and the series made of them. */
-export interface TableChart {
+interface TableChart {
   readonly heading: string
   readonly columns: readonly string[]
   sample(frame: Frame): readonly number[] | null

@@ -7,7 +7,7 @@ import type { LessonState } from '../lesson-state.ts'
 const KEY_PREFIX = 'gossip-playground-answered-'
 
 /** A question that the student has run. */
-export interface StoredAnswer {
+interface StoredAnswer {
   /** Null if it was run without a prediction. */
   readonly guess: Answer | null
   /** The figures of the result; null until the result has been shown. */

@@ -7,7 +7,7 @@ import { CHALLENGE_PREFIX, TASK_PREFIX } from '../progress.ts'
 export const PRACTICE_KINDS = ['exercise', 'challenge', 'task'] as const
 
 /** An exercise, challenge or coding task. */
-export interface Practice {
+interface Practice {
   readonly kind: (typeof PRACTICE_KINDS)[number]
   /** Its name in `?lesson=` and in the stored progress. */
   readonly name: string

@@ -14,7 +14,7 @@ export interface Playlist {
   readonly stops: readonly Stop[]
 }
 
-export interface PlaylistState {
+interface PlaylistState {
   readonly playlist: Playlist
   readonly past: readonly Playlist[]
   readonly future: readonly Playlist[]

@@ -58,7 +58,7 @@ export function visibleFaultFields(
 }
 
 /** Remembers a draft for next time, except the target and the joining node, which will differ. */
-export function rememberFaultDraft({ fault, given }: FaultChoice, draft: FaultDraft): void {
+function rememberFaultDraft({ fault, given }: FaultChoice, draft: FaultDraft): void {
   const reusable = Object.entries(draft).filter(
     ([name]) => !Object.hasOwn(given, name) && name !== fault.newcomer,
   )

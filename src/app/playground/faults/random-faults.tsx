@@ -103,7 +103,7 @@ type Intensity = (typeof INTENSITIES)[number]
 const FAULT_COUNTS: Readonly<Record<Intensity, number>> = { breeze: 4, gale: 12, hurricane: 36 }
 const RANDOM_FAULT_ROUNDS = 40
 
-export interface RandomFaultOptions {
+interface RandomFaultOptions {
   readonly intensity: Intensity
   readonly seed: number
 }
@@ -116,7 +116,7 @@ const RANDOM_FAULTS = FAULTS.filter(
 )
 
 /** Draws a batch of random faults that starts at the given round. */
-export function drawFaultBatch(
+function drawFaultBatch(
   { intensity, seed }: RandomFaultOptions,
   nodes: number,
   round: number,

@@ -3,7 +3,7 @@ import type { Run } from '../../../session/session.ts'
 import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detection.ts'
 
 /** The guide's steps, from the first click to a failure that every node has detected. */
-export type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
+type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
 
 /** Returns the current step and its node; null once the user has left the guided path. */
 export function guideStepOf(run: Run): { readonly step: GuideStep; readonly node: number } | null {

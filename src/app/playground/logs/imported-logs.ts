@@ -9,7 +9,7 @@ import { logRequest } from './log-request.ts'
 import { showIncident } from './show-incident.ts'
 
 /** What all versions of an incident share. */
-export interface LogSource {
+interface LogSource {
   /** Empty if the source is a `saved` incident. */
   readonly files: readonly File[]
   readonly saved?: Incident

@@ -11,7 +11,7 @@ import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
 import { useRun } from '../../../views/use-run.ts'
 
-export interface ScriptTests {
+interface ScriptTests {
   /** The current script's results; null before it is tested. */
   readonly verdict: ScriptCheckResult | null
   /** Why the latest draft cannot be tested; null if it can, or before a test. */

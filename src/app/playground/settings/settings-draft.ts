@@ -131,7 +131,7 @@ export function brokenTimingAssumption(draft: SettingsDraft, values: Params): In
 }
 
 /** A run's actions, split by whether they survive new settings. */
-export interface AdaptedActions {
+interface AdaptedActions {
   readonly retained: readonly Action[]
   /** Actions that no longer apply: their node is gone, or they target a message of the old run. */
   readonly dropped: readonly Action[]

@@ -79,7 +79,7 @@ export function SettingsForm({ run, close }: Props) {
   )
 }
 
-export interface SettingsFormState {
+interface SettingsFormState {
   readonly draft: SettingsDraft
   /** The scenario on the page. */
   readonly scenario: Scenario

@@ -19,7 +19,7 @@ import {
 } from './animation-plan.ts'
 import { FOOTER_HEIGHT, paintFrame } from './picture-export.ts'
 
-export interface AnimationRequest extends AnimationRange {
+interface AnimationRequest extends AnimationRange {
   readonly format: AnimationFormat
   readonly t: Messages
   /** Stops the export and its workers. Its promise may then never settle. */
@@ -28,7 +28,7 @@ export interface AnimationRequest extends AnimationRange {
   onProgress(share: number): void
 }
 
-export type AnimationFailure = 'unsupported' | 'tooLarge' | 'failed'
+type AnimationFailure = 'unsupported' | 'tooLarge' | 'failed'
 
 /** The graph is laid out for a small screen and then enlarged, so that its text can be read on a slide. */
 const LAYOUT = { width: 1024, height: 576 - FOOTER_HEIGHT }

@@ -105,7 +105,7 @@ function ShareRun({ run, close }: Omit<Props, 'subject'>) {
 }
 
 /** The options that a link can carry in addition to the run. */
-export interface ShareLinkOptions {
+interface ShareLinkOptions {
   readonly caption: string
   /** Whether the link opens at the start instead of the current moment. */
   readonly fromStart: boolean

@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 import { REDUCED_MOTION } from '../../../ui/use-media.ts'
 
-export interface SwipePages {
+interface SwipePages {
   /** The pages that are at least partly visible during a swipe. */
   readonly seen: ReadonlySet<string>
 }
@@ -98,7 +98,7 @@ function withEntries(
 }
 
 /** Tracks whether the user is scrolling an element by touch, wheel or momentum. */
-export interface UserScroll {
+interface UserScroll {
   isOn(): boolean
   end(): void
 }
