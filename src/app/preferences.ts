@@ -62,5 +62,5 @@ export const PreferencesContext = createContext<Store<Preferences> | null>(null)
 export function usePreferences(): readonly [Preferences, (change: Partial<Preferences>) => void] {
   const store = useContext(PreferencesContext)
   if (store === null) throw new Error('there are no preferences here')
-  return [useStore(store, (preferences) => preferences), store.set]
+  return [useStore(store), store.set]
 }

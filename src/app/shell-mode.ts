@@ -23,7 +23,7 @@ function modeOf({ page, lesson }: Route): Mode {
 }
 
 export function useShellMode() {
-  return { mode: useStore(route, modeOf), ...useStore(current, (state) => state) }
+  return { mode: useStore(route, modeOf), ...useStore(current) }
 }
 
 /** Tells the shell which step is showing, for as long as the caller is mounted. */

@@ -25,21 +25,20 @@ export function lazy<Props extends object>(
     const { language, later: loading } = useOpeningMessages()
     const messages = getAllMessages(language)
     const isLoaded = Component !== null && messages !== null
-    const [attempt, setAttempt] = useState(0)
     const [, rerender] = useReducer((times: number) => times + 1, 0)
-    const [failed, setFailed] = useState(false)
-    // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt must load again.
+    const [failedIn, setFailedIn] = useState<string | null>(null)
+    const failed = failedIn === language
     useEffect(() => {
-      if (isLoaded) return
+      if (isLoaded || failed) return
       let isCurrent = true
       Promise.all([loadComponent(), loadAllMessages(language)]).then(
         () => isCurrent && rerender(),
-        () => isCurrent && setFailed(true),
+        () => isCurrent && setFailedIn(language),
       )
       return () => {
         isCurrent = false
       }
-    }, [attempt, language])
+    }, [isLoaded, failed, language])
     if (Component && messages)
       return (
         <MessagesContext value={messages}>
@@ -50,13 +49,7 @@ export function lazy<Props extends object>(
     return (
       <p className="note" role="alert">
         {loading.failed}{' '}
-        <button
-          type="button"
-          onClick={() => {
-            setFailed(false)
-            setAttempt(attempt + 1)
-          }}
-        >
+        <button type="button" onClick={() => setFailedIn(null)}>
           {loading.again}
         </button>
       </p>

@@ -2,21 +2,21 @@
 import type { ComponentProps } from 'react'
 import { Icon, type IconName } from './icon.tsx'
 
-interface Props extends Omit<ComponentProps<'button'>, 'type' | 'aria-label' | 'title' | 'children'> {
+interface Props extends Omit<ComponentProps<'button'>, 'type' | 'aria-label' | 'children'> {
   readonly icon: IconName
-  /** The tooltip and accessible name. */
+  /** The accessible name, and the tooltip unless there is a `title`. */
   readonly label: string
 }
 
 /** A round, icon-only button. */
-export function RoundButton({ icon, label, className = '', ...rest }: Props) {
+export function RoundButton({ icon, label, title = label, className = '', ...rest }: Props) {
   return (
     <button
       {...rest}
       type="button"
       className={`quiet round ${className}`.trim()}
       aria-label={label}
-      title={label}
+      title={title}
     >
       <Icon name={icon} />
     </button>

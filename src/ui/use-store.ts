@@ -8,10 +8,10 @@ interface Observable<T> {
 }
 
 /**
- * Subscribes to a slice of a store and re-renders when it changes. `select` must return the same object while
- * the slice is unchanged.
+ * Subscribes to a store, or to a slice of it, and re-renders when that changes. `select` must return the same
+ * object while the slice is unchanged.
  */
-export function useStore<T, Part>(store: Observable<T>, select: (value: T) => Part): Part {
-  const read = (): Part => select(store.get())
+export function useStore<T, Part = T>(store: Observable<T>, select?: (value: T) => Part): Part {
+  const read = () => (select ? select(store.get()) : store.get()) as Part
   return useSyncExternalStore(store.watch, read, read)
 }

@@ -32,7 +32,7 @@ interface Props {
 export function LessonCard({ run, lesson, texts, session, earlier, finish }: Props) {
   const messages = useMessages()
   const { lessons, playlist } = messages
-  const state = useStore(session, (now) => now)
+  const state = useStore(session)
   const { question, phase, isAway } = state
   const asked = lesson.questions[question]
   const text = texts.questions[question]

@@ -1,4 +1,5 @@
 /** The notices above the views: errors, worker crashes and custom scripts. */
+
 import { useState } from 'react'
 import type { RunProps } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
@@ -6,6 +7,7 @@ import { unpackDiagnostic } from '../../sim/core/diagnostic.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
+import { useStore } from '../../ui/use-store.ts'
 import { useRun, useViewState } from '../../views/use-run.ts'
 import './notices.css'
 
@@ -16,11 +18,7 @@ const FailureNotice = lazy(async () => (await import('./error-notice.tsx')).Fail
 /** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
 export function Notices({ run }: RunProps) {
   const t = useMessages()
-  const error = useRun(run, (state) => state.error)
-  const failed = useRun(run, (state) => state.status === 'failed')
-  const failure = useRun(run, (state) => state.failure)
-  const question = useRun(run, (state) => state.question)
-  const crashes = useRun(run, (state) => state.crashes)
+  const { error, status, failure, question, crashes } = useStore(run.store)
   const [read, setRead] = useState<typeof crashes>([])
   const crash = read === crashes ? undefined : crashes.at(-1)
   const diagnostic = crash && unpackDiagnostic(crash.message)
@@ -29,7 +27,7 @@ export function Notices({ run }: RunProps) {
       <CustomScriptNotice run={run} />
       {question && <MemoryNotice question={question} />}
       {failure && <FailureNotice run={run} failure={failure} />}
-      {failed && !failure && (
+      {status === 'failed' && !failure && (
         <Notice text={t.news.failed} label={t.later.again} act={() => location.reload()} />
       )}
       {crash && (

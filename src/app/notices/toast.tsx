@@ -61,7 +61,7 @@ export function Toast({ run }: RunProps) {
 /** The title of the finding whose hypothesis is showing, if any. */
 function useSimulatedTitle(run: Run): string | null {
   const caption = useViewState(run, (viewState) => viewState.caption)
-  const finding = useStore(simulatedFinding, (simulated) => simulated)
+  const finding = useStore(simulatedFinding)
   return caption !== null && caption === finding.caption ? finding.title : null
 }
 

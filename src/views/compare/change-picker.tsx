@@ -11,6 +11,7 @@ import {
 } from '../../sim/core/parameter.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../number-field.tsx'
 import { isTickDuration, nearestTick, roundsSpec } from '../rounds-input.ts'
 import { useRun } from '../use-run.ts'
@@ -87,20 +88,16 @@ function ChangeForm({ run, close }: Props) {
       }}
     >
       <label htmlFor={`${id}-name`}>{compare.what}</label>
-      <select
+      <Select
         id={`${id}-name`}
+        options={[SEED.name, PROTOCOL, ...presets, ...parameters.slice(1).map((one) => one.name)]}
         value={name}
-        onChange={(event) => {
-          setName(event.target.value)
+        labelOf={(one) => settingLabel(one, messages)}
+        change={(one) => {
+          setName(one)
           setInput(null)
         }}
-      >
-        {[SEED.name, PROTOCOL, ...presets, ...parameters.slice(1).map((one) => one.name)].map((one) => (
-          <option key={one} value={one}>
-            {settingLabel(one, messages)}
-          </option>
-        ))}
-      </select>
+      />
       {parameter?.kind === 'number' ? (
         <NumberField
           key={name}
@@ -112,17 +109,13 @@ function ChangeForm({ run, close }: Props) {
           change={setInput}
         />
       ) : (
-        <select
+        <Select
           aria-label={compare.value}
-          value={String(value)}
-          onChange={(event) => setInput(choices[event.target.selectedIndex] ?? null)}
-        >
-          {choices.map((choice) => (
-            <option key={String(choice)} value={String(choice)}>
-              {formatSettingValue(name, choice, scenario.protocol, messages)}
-            </option>
-          ))}
-        </select>
+          options={choices}
+          value={value}
+          labelOf={(choice) => formatSettingValue(name, choice, scenario.protocol, messages)}
+          change={setInput}
+        />
       )}
       <span>
         {inRounds ? messages.time.rounds : unitOf(parameter, messages)}

@@ -31,7 +31,7 @@ export function CompareView({ run }: RunProps) {
   const manager = comparisonManagerOf(run)
   // The comparison run lives as long as this view is mounted.
   useEffect(() => manager.retain(), [manager])
-  const { comparison, otherRun, error } = useStore(manager.store, (state) => state)
+  const { comparison, otherRun, error } = useStore(manager.store)
   const view = useViewState(run, shownView)
   const wide = useMedia(WIDE)
   const [isChanging, setChanging] = useState(false)

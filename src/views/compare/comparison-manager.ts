@@ -35,9 +35,7 @@ const managers = new WeakMap<Run, ComparisonManager>()
 
 /** Returns the manager of a run's comparison, creating it on first use. */
 export function comparisonManagerOf(run: Run): ComparisonManager {
-  const cached = managers.get(run)
-  if (cached) return cached
-  const manager = createManager(run)
+  const manager = managers.get(run) ?? createManager(run)
   managers.set(run, manager)
   return manager
 }

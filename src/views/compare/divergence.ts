@@ -21,8 +21,8 @@ const MAX_NAMED = 4
 
 /** Whether both runs show the same time. The comparison run may still be catching up. */
 export function areInSync(run: Run, otherRun: Run): boolean {
-  const [here, there] = [run, otherRun].map((one) => one.frame.tick * msPerTick(one.store.get().scenario))
-  return Math.abs((there ?? 0) - (here ?? 0)) < msPerTick(run.store.get().scenario)
+  const timeOf = ({ frame, store }: Run): number => frame.tick * msPerTick(store.get().scenario)
+  return Math.abs(timeOf(otherRun) - timeOf(run)) < msPerTick(run.store.get().scenario)
 }
 
 /** Whether both runs have the same tick length, so that their events can be compared. */
@@ -52,10 +52,8 @@ export function describeDivergence(
     tick === 0
       ? compare.atOnce
       : compare.part(messages.time.moment(tick / timeBase.ticksPerRound, timeBase.roundMs))
-  const [here, there] = [
-    tieOnlyIn(run, otherRun, first, messages),
-    tieOnlyIn(otherRun, run, second, messages),
-  ]
+  const here = tieOnlyIn(run, otherRun, first, messages)
+  const there = tieOnlyIn(otherRun, run, second, messages)
   if (here !== null) return `${when} ${compare.onlyHere(here)}`
   if (there !== null) return `${when} ${compare.onlyThere(there)}`
   return `${when} ${describeFirstDifference(first, second, messages)}`.trim()
@@ -88,11 +86,9 @@ function describeFirstDifference(
   const [one, other] = [describePlainEvent(here, messages), describePlainEvent(there, messages)]
   const isCall = here.kind === 'send' && there.kind === 'send' && here.node === there.node
   if (!isCall) return one === other ? compare.otherwise(one) : compare.each(one, other)
-  const [node, called, instead] = [here.node, there.other, here.other].map(nodeName) as [
-    string,
-    string,
-    string,
-  ]
+  const node = nodeName(here.node)
+  const called = nodeName(there.other)
+  const instead = nodeName(here.other)
   if (called !== instead) return compare.instead(node, called, instead)
   if (here.detail === there.detail) return compare.otherwise(one)
   return compare.takes(node, called, there.detail > here.detail)
@@ -118,14 +114,11 @@ export function describeSimilarity(
   const { compare, format } = messages
   const position = Math.min(run.frame.tick, otherRun.frame.tick)
   const share = sharedDeliveries(run.trace, otherRun.trace, divergence.tick, position)
-  return [
-    divergence.alike === null || divergence.tick === 0
-      ? null
-      : compare.before(format.number(divergence.alike), divergence.alike === 1),
-    share === null ? null : compare.after(format.percent(share)),
-  ]
-    .filter((part) => part !== null)
-    .join(compare.comma)
+  const { alike, tick } = divergence
+  const parts: string[] = []
+  if (alike !== null && tick !== 0) parts.push(compare.before(format.number(alike), alike === 1))
+  if (share !== null) parts.push(compare.after(format.percent(share)))
+  return parts.join(compare.comma)
 }
 
 /** Names the members about which beliefs differ at the cursor, matching the badges in both views. */

@@ -3,16 +3,17 @@ import './caption.css'
 import type { RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
+import { useStore } from '../../ui/use-store.ts'
 import { useCapabilities } from '../cluster/capabilities.ts'
 import { readFollowedUpdate } from '../cluster/followed-update.ts'
-import { useChanges, useViewState } from '../use-run.ts'
+import { useChanges } from '../use-run.ts'
 
 /** The banner that names the followed update and says how far it has spread. */
 export function FollowCaption({ run }: RunProps) {
   useChanges(run)
   const t = useMessages()
   const { hasStamps } = useCapabilities(run)
-  const { selected } = useViewState(run, (viewState) => viewState)
+  const { selected } = useStore(run.viewState)
   const update = hasStamps ? readFollowedUpdate(run, t) : null
   const heading = update?.heading ?? t.views.needsMembers(t.members.followTitle)
   return (

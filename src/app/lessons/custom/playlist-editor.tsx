@@ -18,7 +18,7 @@ import { endOf, type Stop, scenarioOfStop } from './stops.ts'
 export function PlaylistEditor({ run }: RunProps) {
   const { playlist: t } = useMessages()
   const store = ownPlaylist(run)
-  const { playlist, past, future, error, isStored } = useStore(store, (state) => state)
+  const { playlist, past, future, error, isStored } = useStore(store)
   const { title, stops } = playlist
   const [expanded, setExpanded] = useState<number | null>(null)
   const addButton = useRef<HTMLButtonElement>(null)
@@ -31,16 +31,7 @@ export function PlaylistEditor({ run }: RunProps) {
     else store.undo()
   }
   const historyButton = (name: 'undo' | 'redo', steps: number) => (
-    <button
-      type="button"
-      className="quiet round"
-      aria-label={t[name]}
-      title={t[name]}
-      aria-disabled={steps === 0}
-      onClick={store[name]}
-    >
-      <Icon name={name} />
-    </button>
+    <RoundButton icon={name} label={t[name]} aria-disabled={steps === 0} onClick={store[name]} />
   )
   /** Removes something together with the button that was pressed. */
   const removeWith = (remove: () => void): void => {

@@ -1,4 +1,5 @@
 /** The fields of one stop in the playlist editor: its place, its rounds, and its question. */
+
 import { useId } from 'react'
 import {
   type AnswerFormJson,
@@ -12,6 +13,7 @@ import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { Select } from '../../../ui/select.tsx'
 import { NumberField } from '../../../views/number-field.tsx'
 import { roundsSpec } from '../../../views/rounds-input.ts'
 import { ownPlaylist, takeMoment } from './playlist.ts'
@@ -147,7 +149,7 @@ function AnswerFields({ id, stop: { form, answered }, scenario, edit }: FieldsPr
         ))}
         {form?.kind === 'order' && <option value={form.kind}>{t.kinds.order}</option>}
       </select>
-      {form?.kind === 'choice' && <Choices id={id} form={form} edit={edit} />}
+      {form?.kind === 'choice' && <AnswerChoices id={id} form={form} edit={edit} />}
       {form?.kind === 'number' && (
         <>
           <label htmlFor={`${id}-number`}>{t.rightNumber}</label>
@@ -165,17 +167,13 @@ function AnswerFields({ id, stop: { form, answered }, scenario, edit }: FieldsPr
       {form?.kind === 'nodes' && (
         <>
           <label htmlFor={`${id}-node`}>{t.rightNode}</label>
-          <select
+          <Select
             id={`${id}-node`}
+            options={[...Array(scenario.nodes).keys()]}
             value={form.right}
-            onChange={({ target }) => edit({ form: { ...form, right: Number(target.value) } })}
-          >
-            {Array.from({ length: scenario.nodes }, (_, node) => (
-              <option key={nodeName(node)} value={node}>
-                {nodeName(node)}
-              </option>
-            ))}
-          </select>
+            labelOf={nodeName}
+            change={(right) => edit({ form: { ...form, right } })}
+          />
         </>
       )}
     </>
@@ -187,7 +185,7 @@ interface ChoicesProps extends Pick<FieldsProps, 'id' | 'edit'> {
 }
 
 /** The answers to choose from, with an empty field for one more. */
-function Choices({ id, form, edit }: ChoicesProps) {
+function AnswerChoices({ id, form, edit }: ChoicesProps) {
   const { playlist: t } = useMessages()
   const filled = form.answers.findLastIndex((answer) => answer !== '') + 1
   const length = Math.min(Math.max(filled + 1, form.right + 1, 2), MAX_CHOICES)

@@ -1,9 +1,11 @@
 /** The fault dialog's pages: the faults for a target, one fault's form, and the scheduled actions. */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
 import { faultIcon } from '../../../views/fault-icon.ts'
 import { messagesInFlight } from '../../../views/messages-in-flight.ts'
 import { MessageContent } from '../../../views/panel/message-content.tsx'
@@ -199,15 +201,12 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
                 <Icon name={faultIcon(activeFault.fault)} />
                 <span>{name}</span>
               </button>
-              <button
-                type="button"
-                className="quiet round"
-                aria-label={menu.removeThis(name)}
+              <RoundButton
+                icon="trash"
+                label={menu.removeThis(name)}
                 title={menu.remove}
                 onClick={() => void removeActions(run, [activeFault.action])}
-              >
-                <Icon name="trash" />
-              </button>
+              />
             </li>
           )
         })}

@@ -2,12 +2,14 @@
  * The form that schedules a batch of random faults from one seed. The batch's actions are tracked until the
  * page closes.
  */
+
 import { type FormEvent, useId, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import { randomFaults } from '../../../sim/core/random-faults.ts'
 import type { Result } from '../../../sim/core/result.ts'
 import type { Action, Scenario } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
+import { Choices } from '../../../ui/choices.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { runTimeBase } from '../../../views/actual-state.ts'
@@ -52,19 +54,13 @@ export function RandomFaultsForm({ run, back, close }: Props) {
         </p>
         <div className="field choice">
           <span id={id}>{storm.intensity}</span>
-          <div className="choices" role="radiogroup" aria-labelledby={id}>
-            {INTENSITIES.map((intensity) => (
-              <label key={intensity}>
-                <input
-                  type="radio"
-                  name={id}
-                  checked={options.intensity === intensity}
-                  onChange={() => setOptions({ ...options, intensity })}
-                />
-                <span>{storm.intensities[intensity]}</span>
-              </label>
-            ))}
-          </div>
+          <Choices
+            aria-labelledby={id}
+            options={INTENSITIES}
+            value={options.intensity}
+            labelOf={(intensity) => storm.intensities[intensity]}
+            change={(intensity) => setOptions({ ...options, intensity })}
+          />
         </div>
         <ParameterField
           parameter={SEED}

@@ -1,11 +1,11 @@
 /** Picks a fault's target with form controls, for users without a pointer. */
-import '../../../ui/form.css'
 import './target-picker.css'
 import { useId } from 'react'
 import { kindName } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
 import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
+import { Choices } from '../../../ui/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { messagesInFlight } from '../../../views/messages-in-flight.ts'
 import { NumberField } from '../../../views/number-field.tsx'
@@ -28,7 +28,6 @@ export function TargetPicker({ run, context, target, choose }: Props) {
   useChanges(run)
   const t = useMessages()
   const { pick } = t.acting
-  const id = useId()
   const { kind } = target
   const hasMessages = run.kind === 'trace'
   const messages = kind === 'message' && hasMessages ? messagesInFlight(run) : []
@@ -65,14 +64,13 @@ export function TargetPicker({ run, context, target, choose }: Props) {
     )
   return (
     <div className="target-picker">
-      <div className="choices" role="radiogroup" aria-label={pick.label}>
-        {KINDS.filter((each) => each !== 'link' || context.nodes > 1).map((each) => (
-          <label key={each}>
-            <input type="radio" name={id} checked={kind === each} onChange={() => chooseKind(each)} />
-            <span>{pick.kinds[each]}</span>
-          </label>
-        ))}
-      </div>
+      <Choices
+        aria-label={pick.label}
+        options={KINDS.filter((each) => each !== 'link' || context.nodes > 1)}
+        value={kind}
+        labelOf={(each) => pick.kinds[each]}
+        change={chooseKind}
+      />
       {kind === 'node' && nodeSelect(pick.node, target.node, (node) => choose({ kind, node }))}
       {kind === 'link' && (
         <span className="ends">

@@ -3,7 +3,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
-import type { Run } from '../../../session/session.ts'
 import { workerName } from '../../../sim/core/shards.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
@@ -11,6 +10,7 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
+import { useStore } from '../../../ui/use-store.ts'
 import { describeNodeState } from '../../../views/actual-state.ts'
 import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { memberListsOf } from '../../../views/cluster/lists.ts'
@@ -32,13 +32,12 @@ import '../../../views/panel/panel-head.css'
 export function NodePanel({ run, node, children }: NodeProps & { readonly children?: ReactNode }) {
   useChanges(run)
   const t = useMessages()
-  const pair = useViewState(run, (viewState) => viewState.pair)
+  const { pair, observer, followed } = useStore(run.viewState)
   const { frame } = run
   const { hasTrace, hasMemberLists, hasStamps } = capabilitiesOf(run)
   const up = frame.up[node] === 1
   // A node that is down has no view of the cluster and produces no stamp to follow.
-  const hasViewActions =
-    useViewState(run, (viewState) => viewState.observer === node || viewState.followed?.member === node) || up
+  const hasViewActions = up || observer === node || followed?.member === node
   const { NodeSection, describeHealth } = presenterFor(run.protocol)
   const health = up && describeHealth?.({ run, frame, t }, node)
   const section = useRef<HTMLElement>(null)
@@ -60,7 +59,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
       {health && <p className="note figure">{health}</p>}
       {hasViewActions && hasMemberLists && (
         <div className="view-actions">
-          {hasStamps && <FollowNext run={run} node={node} up={up} />}
+          {hasStamps && <FollowNext run={run} node={node} />}
           {hasTrace && <ObserverButton run={run} node={node} />}
         </div>
       )}
@@ -131,30 +130,21 @@ function NodeActions({ run, node }: NodeProps) {
           </button>
         )
       })}
-      <button
-        type="button"
-        className="quiet round"
+      <RoundButton
+        icon="more"
+        label={t.acting.menu.moreFor(node)}
         title={t.node.more}
         aria-haspopup="dialog"
-        aria-label={t.acting.menu.moreFor(node)}
         onClick={({ currentTarget }) =>
           point({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
         }
-      >
-        <Icon name="more" />
-      </button>
+      />
     </div>
   )
 }
 
-interface FollowNextProps {
-  readonly run: Run
-  readonly node: number
-  readonly up: boolean
-}
-
 /** Follows the node's next update from the moment it is created. */
-function FollowNext({ run, node, up }: FollowNextProps) {
+function FollowNext({ run, node }: NodeProps) {
   const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member === node)
   return (
@@ -162,7 +152,7 @@ function FollowNext({ run, node, up }: FollowNextProps) {
       type="button"
       className="quiet"
       aria-pressed={followed}
-      disabled={!up && !followed}
+      disabled={run.frame.up[node] !== 1 && !followed}
       onClick={() => toggleFollow(run, node)}
     >
       <Icon name="follow" /> {followed ? t.followed.stop : t.followed.followNext(stampName(run.protocol, t))}

@@ -1,4 +1,5 @@
 /** The inputs for a parameter, generated from its declaration. Durations in ticks are typed in rounds. */
+
 import { type ComponentProps, useId } from 'react'
 import { choiceLabel, lookUpLabel, parameterLabel } from '../../../locales/label.ts'
 import type { ParameterText } from '../../../locales/types.ts'
@@ -6,6 +7,7 @@ import type { TimeBase } from '../../../sim/core/clock.ts'
 import type { NumberSpec } from '../../../sim/core/number-text.ts'
 import type { NumberParameter, Parameter } from '../../../sim/core/parameter.ts'
 import type { InputError } from '../../../sim/core/result.ts'
+import { Choices } from '../../../ui/choices.tsx'
 import { Explained } from '../../../ui/explained.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/number-field.tsx'
@@ -67,20 +69,14 @@ export function ParameterField(props: Props) {
       {parameter.kind === 'choice' && (
         <>
           <span id={id}>{label}</span>
-          <div className="choices" role="radiogroup" aria-labelledby={id} {...described}>
-            {parameter.choices.map((choice) => (
-              <label key={choice}>
-                <input
-                  type="radio"
-                  name={id}
-                  value={choice}
-                  checked={value === choice}
-                  onChange={() => change(choice)}
-                />
-                <span>{choiceLabel(t.choices, parameter.name, choice)}</span>
-              </label>
-            ))}
-          </div>
+          <Choices
+            aria-labelledby={id}
+            options={parameter.choices}
+            value={String(value)}
+            labelOf={(choice) => choiceLabel(t.choices, parameter.name, choice)}
+            change={change}
+            {...described}
+          />
         </>
       )}
       {parameter.kind === 'switch' && (

@@ -15,6 +15,7 @@ import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
 import { Explained } from '../../../ui/explained.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { Select } from '../../../ui/select.tsx'
 import { savedOrBlankScript } from '../../../views/code/editor/custom-script.ts'
 import { isTickDuration } from '../../../views/rounds-input.ts'
 import { CLEANUP_WAIT, withTypedValue } from './cleanup-wait.ts'
@@ -194,18 +195,13 @@ function ProtocolChoice({ protocol, choose, preset }: ProtocolChoiceProps) {
   const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
   return (
     <div className="protocol-choice">
-      <select
+      <Select
         aria-label={t.settings.protocol}
+        options={[...DECLARATIONS.map(({ name }) => name), CUSTOM_PROTOCOL]}
         value={protocol}
-        onChange={(event) => choose(event.target.value)}
-      >
-        {DECLARATIONS.map(({ name }) => (
-          <option key={name} value={name}>
-            {protocolName(t.protocolNames, name)}
-          </option>
-        ))}
-        <option value={CUSTOM_PROTOCOL}>{protocolName(t.protocolNames, CUSTOM_PROTOCOL)}</option>
-      </select>
+        labelOf={(name) => protocolName(t.protocolNames, name)}
+        change={choose}
+      />
       {about && (
         <dl>
           <dd className="sentence">

@@ -1,4 +1,5 @@
 /** Saves files from the page. */
+import type { Run } from '../../../session/session.ts'
 
 /** Saves a file through the browser's download. */
 export function download(name: string, parts: readonly BlobPart[], mime: string): void {
@@ -12,6 +13,7 @@ export function download(name: string, parts: readonly BlobPart[], mime: string)
 }
 
 /** Builds a file name from the seed and the round. */
-export function runFileName(seed: number, round: number, extension: string): string {
-  return `gossip-seed-${seed}-round-${round}.${extension}`
+export function runFileName({ store, player, trace }: Run, extension: string): string {
+  const round = Math.floor(player.store.get().cursorTick / trace.ticksPerRound)
+  return `gossip-seed-${store.get().scenario.seed}-round-${round}.${extension}`
 }

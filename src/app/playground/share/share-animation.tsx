@@ -1,9 +1,11 @@
 /** The share dialog's form for exporting a range of rounds as a GIF or an MP4. */
+
 import { useEffect, useId, useState } from 'react'
 import { SPEEDS } from '../../../session/player/player-state.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import { FURTHEST_TICK } from '../../../session/share/link.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { Select } from '../../../ui/select.tsx'
 import { NumberField } from '../../../views/number-field.tsx'
 import { roundsSpec } from '../../../views/rounds-input.ts'
 import {
@@ -20,8 +22,6 @@ const DEFAULT_ROUNDS = 10
 
 export function ShareAnimation({ run }: RunProps) {
   const { animation } = useMessages().recording
-  // Logs have no scenario that a second run could play.
-  if (run.kind === 'incident') return null
   return (
     <section className="share-animation">
       <h3>{animation.heading}</h3>
@@ -100,17 +100,13 @@ function AnimationForm({ run }: RunProps) {
         ))}
         <div>
           <label htmlFor={`${id}-speed`}>{animation.speed}</label>
-          <select
+          <Select
             id={`${id}-speed`}
+            options={ANIMATION_SPEEDS}
             value={values.speed}
-            onChange={({ target }) => change({ speed: Number(target.value) })}
-          >
-            {ANIMATION_SPEEDS.map((speed) => (
-              <option key={speed} value={speed}>
-                {t.transport.speedOf(speed)}
-              </option>
-            ))}
-          </select>
+            labelOf={t.transport.speedOf}
+            change={(speed) => change({ speed })}
+          />
         </div>
       </fieldset>
       <p className="hint" role="status">

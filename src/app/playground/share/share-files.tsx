@@ -21,32 +21,27 @@ export function ShareFiles({ run, close }: Props) {
   const t = useMessages()
   const { share } = t.recording
   const isTraced = run.kind === 'trace'
-  const nameOf = (extension: string): string => {
-    const { scenario } = run.store.get()
-    const { cursorTick } = run.player.store.get()
-    return runFileName(scenario.seed, Math.floor(cursorTick / run.trace.ticksPerRound), extension)
-  }
   const open = async (files: readonly File[]): Promise<void> => {
     close()
     await openAnyFiles(run, files)
   }
   const save = (): void => {
     const text = saveFile(run)
-    if (text.ok) download(nameOf('json'), [text.value], 'application/json')
+    if (text.ok) download(runFileName(run, 'json'), [text.value], 'application/json')
     // The error appears on the page, behind the dialog.
     else close()
   }
   const saveSvg = (): void => {
     const painted = stillOf(currentPictureSource())
     if (!painted) return
-    download(nameOf('svg'), [pictureSvg(run, t, painted)], 'image/svg+xml')
+    download(runFileName(run, 'svg'), [pictureSvg(run, t, painted)], 'image/svg+xml')
   }
   const savePng = (): void => {
     const source = currentPictureSource()
     if (!source) return
     const canvas = document.createElement('canvas')
     paintPicture(canvas, run, t, source)
-    canvas.toBlob((image) => image && download(nameOf('png'), [image], 'image/png'))
+    canvas.toBlob((image) => image && download(runFileName(run, 'png'), [image], 'image/png'))
   }
   return (
     <>
@@ -69,7 +64,9 @@ export function ShareFiles({ run, close }: Props) {
               key={each.name}
               disabled={!isTraced}
               type="button"
-              onClick={async () => download(nameOf(each.extension), await run.export(each), each.mime)}
+              onClick={async () =>
+                download(runFileName(run, each.extension), await run.export(each), each.mime)
+              }
             >
               {lookUpLabel(t.exports, each.name)}
             </button>

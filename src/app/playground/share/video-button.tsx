@@ -16,11 +16,7 @@ interface Props {
 export function VideoButton({ run, onRecording }: Props) {
   const { share } = useMessages().recording
   const { recording, toggle } = useVideo(run, (video) => {
-    const { scenario } = run.store.get()
-    const { cursorTick } = run.player.store.get()
-    const extension = video.type.includes('mp4') ? 'mp4' : 'webm'
-    const round = Math.floor(cursorTick / run.trace.ticksPerRound)
-    download(runFileName(scenario.seed, round, extension), [video], video.type)
+    download(runFileName(run, video.type.includes('mp4') ? 'mp4' : 'webm'), [video], video.type)
   })
   useEffect(() => onRecording(recording), [recording, onRecording])
   if (videoType() === null) return <p className="hint">{share.noVideo}</p>

@@ -1,11 +1,11 @@
 /** The lazily loaded entries of the playback controls' More menu. */
-import '../../../ui/form.css'
 import '../../../ui/kbd.css'
 import './more-menu-items.css'
-import type { MouseEvent } from 'react'
+import { type MouseEvent, useId } from 'react'
 import type { EventFilter } from '../../../session/player/player-state.ts'
 import type { Run } from '../../../session/session.ts'
 import { CLICKER_STEPS } from '../../../session/view-state.ts'
+import { Choices } from '../../../ui/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
@@ -27,6 +27,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
     recording: { more },
     playlist,
   } = useMessages()
+  const id = useId()
   const isInLesson = useStore(route, (state) => state.lesson !== null)
   const clicker = useViewState(run, (viewState) => viewState.clicker)
   const planned = useRun(run, (state) => state.scenario.actions.length > 0)
@@ -77,20 +78,14 @@ export function MoreMenuItems({ run, onRecording }: Props) {
         </button>
       </div>
       <fieldset className="clicker">
-        <legend>{more.clicker}</legend>
-        <div className="choices">
-          {CLICKER_STEPS.map((step) => (
-            <label key={step}>
-              <input
-                type="radio"
-                name="clicker"
-                checked={clicker === step}
-                onChange={() => run.viewState.set({ clicker: step })}
-              />
-              <span>{more.clickerSteps[step]}</span>
-            </label>
-          ))}
-        </div>
+        <legend id={id}>{more.clicker}</legend>
+        <Choices
+          aria-labelledby={id}
+          options={CLICKER_STEPS}
+          value={clicker}
+          labelOf={(step) => more.clickerSteps[step]}
+          change={(step) => run.viewState.set({ clicker: step })}
+        />
       </fieldset>
       <button type="button" className="bare" onClick={() => togglePresenting(run)}>
         {more.present}

@@ -7,6 +7,7 @@ import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { runTimeBase } from '../../../views/actual-state.ts'
 import { isSteppingMessages } from '../../../views/lists/merge.ts'
@@ -205,15 +206,12 @@ function MoreMenu({ run }: RunProps) {
   const label = recording ? recordingWords : ways
   return (
     <>
-      <button
-        type="button"
-        className={recording ? 'quiet round ways recording' : 'quiet round ways'}
-        aria-label={label}
-        title={label}
+      <RoundButton
+        icon="more"
+        label={label}
+        className={recording ? 'ways recording' : 'ways'}
         popoverTarget={id}
-      >
-        <Icon name="more" />
-      </button>
+      />
       <div id={id} popover="auto" className="menu more-menu" onBeforeToggle={() => setOpened(true)}>
         {opened && <MoreMenuItems run={run} onRecording={setRecording} />}
       </div>

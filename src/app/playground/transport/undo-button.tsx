@@ -1,11 +1,12 @@
 /** The undo and redo buttons, each labelled with its step. */
+
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
-import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
 import { runTimeBase } from '../../../views/actual-state.ts'
 import { useRun } from '../../../views/use-run.ts'
 
@@ -15,29 +16,28 @@ export function UndoButtons({ run }: RunProps) {
   const last = useRun(run, (state) => state.history.at(-1))
   const next = useRun(run, (state) => state.undone.at(-1))
   const timeBase = runTimeBase(run)
-  const button = (command: 'undo' | 'redo', name: string, disabled: boolean) => (
-    <button
-      type="button"
-      className="quiet round"
-      aria-label={name}
-      title={name}
-      disabled={disabled}
-      onClick={() => void run[command]()}
-    >
-      <Icon name={command} />
-    </button>
-  )
   const redone =
     next?.change?.kind === 'act' ? actionLabel(t.faultMessages, next.change.action, timeBase) : null
   return (
     <>
-      {button('undo', last ? undoInWords(last, timeBase, t) : t.acting.nothingToUndo, !last)}
-      {next && button('redo', t.acting.redo(redone), false)}
+      <RoundButton
+        icon="undo"
+        label={undoLabel(last, timeBase, t)}
+        disabled={!last}
+        onClick={() => void run.undo()}
+      />
+      {next && <RoundButton icon="redo" label={t.acting.redo(redone)} onClick={() => void run.redo()} />}
     </>
   )
 }
 
-function undoInWords({ change }: UndoStep, timeBase: TimeBase, { acting, faultMessages }: Messages): string {
+function undoLabel(
+  step: UndoStep | undefined,
+  timeBase: TimeBase,
+  { acting, faultMessages }: Messages,
+): string {
+  if (step === undefined) return acting.nothingToUndo
+  const { change } = step
   if (change === null) return acting.undoBranch
   const what = actionLabel(faultMessages, change.action, timeBase)
   if (change.kind === 'edit') return acting.undoEdit(what)
