@@ -1,8 +1,8 @@
 /** Undo, redo and reset of the simulated run. */
 import { checkBranchLimit, popUndoStep, pushUndoStep } from './branches.ts'
 import type { CommandContext } from './command-queue.ts'
+import { comparisonOf, readComparison } from './comparison/comparison.ts'
 import { switchScenario } from './schedule-editor.ts'
-import { comparisonOf, readComparison } from './twin/comparison.ts'
 
 export interface History {
   /** Undoes the last action, comparison or branch switch. */

@@ -20,7 +20,7 @@ export interface ScheduleCommands {
   /** Like `revise`, for edits that depend on the scenario after all queued commands. */
   reviseBy(editsOf: (scenario: Scenario) => readonly ActionEdit[]): Promise<Result<Scenario>>
   /** Sets the comparison run, or removes it with null. */
-  compare(twin: object | null): Promise<void>
+  compare(comparison: object | null): Promise<void>
 }
 
 /** Stands in for an index that matches no action. */
@@ -54,6 +54,6 @@ export function createScheduleCommands(parts: CommandContext): ScheduleCommands 
     },
     revise: (edits) => enqueue(() => revise(edits)),
     reviseBy: (editsOf) => enqueue(() => revise(editsOf(store.get().scenario))),
-    compare: (twin) => enqueue(async () => editor.compare(twin)),
+    compare: (comparison) => enqueue(async () => editor.compare(comparison)),
   }
 }

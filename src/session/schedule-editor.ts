@@ -6,16 +6,16 @@ import { err, ok, type Result } from '../sim/core/result.ts'
 import type { Action, Scenario } from '../sim/core/scenario.ts'
 import { type Branch, checkBranchLimit, rootBranch, type ScheduleChange } from './branches.ts'
 import type { CommandContext } from './command-queue.ts'
+import { afterRevision, readComparison } from './comparison/comparison.ts'
 import { firstDifference } from './divergence.ts'
 import { type ActionEdit, withEdits } from './edit-actions.ts'
-import { afterRevision, readComparison } from './twin/comparison.ts'
 
 /** The schedule operations. They must be called from the command queue. */
 interface ScheduleEditor {
   /** Applies the edits and returns the actions that they added. */
   perform(edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>>
   /** Sets the comparison run, or removes it with null. */
-  compare(twin: object | null): void
+  compare(comparison: object | null): void
 }
 
 export function createScheduleEditor(parts: CommandContext): ScheduleEditor {
@@ -50,11 +50,11 @@ export function createScheduleEditor(parts: CommandContext): ScheduleEditor {
       }
       return ok(added)
     },
-    compare(twin) {
+    compare(comparison) {
       if (store.get().replay) return void reportError(err('incident-open'))
-      if (twin !== null && store.get().kind !== 'trace') return void reportError(err('needs-trace'))
+      if (comparison !== null && store.get().kind !== 'trace') return void reportError(err('needs-trace'))
       switcher.pushUndo(null)
-      viewState.set({ twin })
+      viewState.set({ twin: comparison })
     },
   }
 }

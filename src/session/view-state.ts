@@ -102,7 +102,7 @@ function readArrangement(raw: unknown): Arrangement | undefined {
  * Accepts a comparison in the current or the original link format. `readComparison` validates it when it is
  * used.
  */
-function readTwin(raw: unknown): object | undefined {
+function readRawComparison(raw: unknown): object | undefined {
   const { changes, name } = (raw ?? {}) as Readonly<Record<string, unknown>>
   return changes || name ? (raw as object) : undefined
 }
@@ -156,8 +156,8 @@ const TABLE = {
   clicker: field<ClickerStep>({ initial: 'round', read: readClickerStep, stays: true }),
   /** The tick at which the goal of a challenge is marked. */
   goal: field<number | null>({ initial: null, read: readTick, stays: false }),
-  /** The unvalidated comparison with a second run, or null. */
-  twin: field<object | null>({ initial: null, read: readTwin, stays: true }),
+  /** The unvalidated comparison with a second run, or null. Links and lesson files fix its name. */
+  twin: field<object | null>({ initial: null, read: readRawComparison, stays: true }),
   /** The highlighted line of the call at the cursor; null means the first that ran. */
   step: field<CallStep | null>({ initial: null, read: readCallStep, stays: false }),
   /**

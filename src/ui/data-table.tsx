@@ -19,7 +19,7 @@ export function DataTable<Row>({ rows, columns, headers = 1, caption }: Props<Ro
   const { format } = useMessages()
   const shown = columns.filter((column) => !!column)
   return (
-    <table className="twin">
+    <table className="data-table">
       {caption && <caption>{caption}</caption>}
       <thead>
         <tr>

@@ -87,15 +87,15 @@ type Samples = Record<SubjectName, Sample[]>
 async function sampleInTurns(page: Page, url: string, plan: Plan, repeats: number): Promise<Samples> {
   const samples: Samples = { ours: [], bare: [], local: [] }
   // The first iteration only warms the browser's caches.
-  for (let turn = -1; turn < repeats; turn++)
+  for (let repeat = -1; repeat < repeats; repeat++)
     for (const name of SUBJECTS) {
       await page.goto(url)
       await page.waitForTimeout(REST_MS)
       const sample = await page.evaluate(([subject, what]) => window.measure(subject, what), [
         name,
-        turn < 0 ? { ...plan, ...WARMING } : plan,
+        repeat < 0 ? { ...plan, ...WARMING } : plan,
       ] as const)
-      if (turn >= 0) samples[name].push(sample)
+      if (repeat >= 0) samples[name].push(sample)
     }
   return samples
 }

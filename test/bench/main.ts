@@ -2,7 +2,7 @@
  * `npm run bench`: prints tables, then one line of JSON. A missed target is reported but does not fail the
  * command. A measurement that could not run does.
  *
- *     npm run bench -- --only advisor,engine,frames,graph,lab,large,limits,logs,recording,size,sweep,texts,twins   some parts; all when left out
+ *     npm run bench -- --only advisor,engine,frames,graph,lab,large,limits,logs,recording,size,sweep,texts,compare   some parts; all when left out
  *     npm run bench -- --only engine --nodes 12,64 --repeats 9
  *     npm run bench -- --only engine --nodes 256 --repeats 1 --brief    a quarter of the rounds, in a minute
  *     npm run bench -- --only engine --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
@@ -16,6 +16,7 @@
  *     npm run bench -- --only soak --rounds 100000      never part of all, because it takes hours
  */
 import { parseArgs } from 'node:util'
+import { benchCompare } from './compare.ts'
 import { benchEngine } from './engine.ts'
 import { benchAdvisor } from './experiments/advisor.ts'
 import { benchSweep } from './experiments/sweep.ts'
@@ -34,13 +35,12 @@ import { benchTexts } from './scripts.ts'
 import { project } from './site.ts'
 import { benchSize } from './size.ts'
 import { soak } from './soak.ts'
-import { benchTwins } from './twins.ts'
 
 const { values } = parseArgs({
   options: {
     only: {
       type: 'string',
-      default: 'size,limits,lab,sweep,advisor,large,engine,frames,graph,recording,texts,twins,logs',
+      default: 'size,limits,lab,sweep,advisor,large,engine,frames,graph,recording,texts,compare,logs',
     },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },
@@ -80,7 +80,7 @@ const parts: Readonly<Record<string, () => unknown>> = {
   advisor: () => benchAdvisor(url),
   recording: () => benchRecording(url),
   texts: () => benchTexts(url, Number(values.repeats)),
-  twins: () => benchTwins(url, Number(values.repeats)),
+  compare: () => benchCompare(url, Number(values.repeats)),
   soak: () => soak(url, Number(values.rounds)),
 }
 

@@ -13,8 +13,8 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await page.getByLabel('What if this were different').selectOption('tFailMs')
   await page.getByLabel('Value').fill('1000')
   await page.getByLabel('Value').press('Enter')
-  const twin = page.getByRole('region', { name: 'Stale after (T_fail): 1,000 ms' })
-  await expect(twin.locator('.graph-node')).toHaveCount(12)
+  const otherSide = page.getByRole('region', { name: 'Stale after (T_fail): 1,000 ms' })
+  await expect(otherSide.locator('.graph-node')).toHaveCount(12)
   await expect(page.locator('.compare-divergence')).toHaveText('The two runs are identical so far.')
   // An action on the run also applies to the comparison run.
   await call(page, 'act', { kind: 'kill', node: 4 })
@@ -49,7 +49,7 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await other.close()
 
   await page.getByRole('button', { name: 'Stop comparing' }).click()
-  await expect(twin).toHaveCount(0)
+  await expect(otherSide).toHaveCount(0)
   await expect.poll(() => page.workers().length).toBe(12)
   await call(page, 'seek', 40)
   expect(await call(page, 'digest')).toBe(digest)

@@ -177,7 +177,7 @@ test('the table offers the same faults for each node', async ({ page }) => {
   await showView(page, 'table')
   await page.getByRole('button', { name: 'More actions for n8' }).click()
   await menu(page).getByRole('button', { name: 'n8 leaves' }).click()
-  await expect(page.locator('.twin tbody tr').nth(8)).toContainText(/left/)
+  await expect(page.locator('.data-table tbody tr').nth(8)).toContainText(/left/)
 })
 
 /** Starts partitioning the cluster by drawing a line. Returns the prompt. */

@@ -190,5 +190,5 @@ async function expectWorkingControls(page: Page): Promise<void> {
   await expect(page.locator('dialog.break[open] .fault').first(), 'a fault can be injected').toBeVisible()
   await page.keyboard.press('Escape')
   await showView(page, 'table')
-  await expect(page.locator('.twin tbody tr').first(), 'the run can be inspected').toBeVisible()
+  await expect(page.locator('.data-table tbody tr').first(), 'the run can be inspected').toBeVisible()
 }

@@ -258,7 +258,7 @@ test('the table and the graph agree on every node', async ({ page }) => {
   await page.getByRole('tab', { name: 'Graph' }).focus()
   await page.keyboard.press('End')
   await expect(page.getByRole('tab', { name: 'Table' })).toHaveAttribute('aria-selected', 'true')
-  const rows = page.locator('.twin tbody tr')
+  const rows = page.locator('.data-table tbody tr')
   await expect(rows).toHaveCount(12)
   for (const node of [0, 11]) {
     const beliefs = await beliefsOf(page, node)

@@ -35,7 +35,7 @@ test('two views open side by side by keyboard, show the same run, and are stored
   await expect(panel(page, 'graph')).toBeInViewport({ ratio: 1 })
   await expect(panel(page, 'table')).toBeInViewport({ ratio: 1 })
   await page.locator('.graph-node').nth(4).click()
-  await expect(page.locator('.twin tbody tr').nth(4)).toHaveAttribute('aria-selected', 'true')
+  await expect(page.locator('.data-table tbody tr').nth(4)).toHaveAttribute('aria-selected', 'true')
   await page.keyboard.press('e')
   await (await legendEntry(page, 'Show: alive')).click()
 
@@ -43,7 +43,7 @@ test('two views open side by side by keyboard, show the same run, and are stored
   const other = await elsewhere.newPage()
   await openPage(other, await call(page, 'link'))
   await expect(panel(other, 'graph')).toBeInViewport({ ratio: 1 })
-  await expect(other.locator('.twin tbody tr')).toHaveCount(12)
+  await expect(other.locator('.data-table tbody tr')).toHaveCount(12)
   await expect(other.getByRole('region', { name: 'Viewing as n4' })).toBeVisible()
   await expect(await legendEntry(other, 'Show: alive')).toHaveAttribute('aria-pressed', 'false')
   await elsewhere.close()

@@ -1,7 +1,11 @@
 /** A run and its comparison run are equal until their difference takes effect, and each matches a standalone run. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type Difference, NO_DIFFERENCE, twinOf } from '../../src/session/twin/comparison.ts'
+import {
+  comparisonScenario,
+  type Difference,
+  NO_DIFFERENCE,
+} from '../../src/session/comparison/comparison.ts'
 import type { ParameterValue } from '../../src/sim/core/parameter.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
@@ -42,12 +46,12 @@ function linesOf(chunks: readonly Chunk[]): readonly (readonly [tick: number, li
 
 function compared(number: number, differenceIn: (scenario: Scenario) => Partial<Difference>) {
   const { scenario, rounds } = drawScenario(number)
-  const made = twinOf(scenario, { ...NO_DIFFERENCE, ...differenceIn(scenario) }, LOCAL_REGISTRY)
+  const made = comparisonScenario(scenario, { ...NO_DIFFERENCE, ...differenceIn(scenario) }, LOCAL_REGISTRY)
   if (!made.ok) throw new Error(made.error.code)
   const [here, there] = [play(scenario, rounds), play(made.value, rounds)]
   const end = endTick(scenario, rounds)
   const divergence = findTraceDivergence(traceOf(scenario, here), traceOf(made.value, there), end)
-  return { here, there, divergence, twin: made.value, scenario }
+  return { here, there, divergence, varied: made.value, scenario }
 }
 
 test(
@@ -55,8 +59,8 @@ test(
   () => {
     fc.assert(
       fc.property(fc.nat(10_000), (number) => {
-        const { here, there, divergence, twin, scenario } = compared(number, () => ({}))
-        expect(twin).toEqual(scenario)
+        const { here, there, divergence, varied, scenario } = compared(number, () => ({}))
+        expect(varied).toEqual(scenario)
         expect(divergence).toBe(null)
         expect(digestOf(there)).toBe(digestOf(here))
       }),

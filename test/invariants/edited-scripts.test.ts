@@ -1,9 +1,9 @@
 /** Runs of edited scripts, errors included, behave like any other run. */
 import { expect, test } from 'vitest'
 import { rootBranch } from '../../src/session/branches.ts'
+import { comparisonScenario, NO_DIFFERENCE } from '../../src/session/comparison/comparison.ts'
 import { parseRunFile, serializeRunFile } from '../../src/session/share/file.ts'
 import { readFragment, writeFragment } from '../../src/session/share/link.ts'
-import { NO_DIFFERENCE, twinOf } from '../../src/session/twin/comparison.ts'
 import { findProtocol } from '../../src/sim/core/protocol.ts'
 import { createRng } from '../../src/sim/core/rng.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
@@ -77,7 +77,7 @@ test(
     for (let number = 0; number < share(200); number++) {
       const { scenario, rounds } = drawEdited(number)
       const label = `fuzz case ${number} of seed 19`
-      const made = twinOf(scenario, NO_DIFFERENCE, LOCAL_REGISTRY)
+      const made = comparisonScenario(scenario, NO_DIFFERENCE, LOCAL_REGISTRY)
       expect(made, label).toEqual({ ok: true, value: scenario })
       if (!made.ok) continue
       const [here, there] = [play(scenario, rounds), play(made.value, rounds)]

@@ -20,7 +20,7 @@ const away =
     { kind, node },
     { at, kind: 'restart', node, memory },
   ]
-const twin =
+const nameConflict =
   (shared: string): TraceOperation =>
   (node, other, ticks) => [
     { kind: 'conflict', node, other, shared, running: true },
@@ -66,7 +66,7 @@ const STRESS_CASES: Readonly<Record<string, readonly TraceOperation[]>> = {
     (node, _, forTicks) => [{ kind: 'slow', node, every: 7, forTicks }],
   ],
   garbling: [(_, __, forTicks) => [{ kind: 'garble', percent: 30, forTicks }], removal, freeze],
-  namesakes: [twin('name'), twin('address'), away('kill', true), away('leave', false)],
+  namesakes: [nameConflict('name'), nameConflict('address'), away('kill', true), away('leave', false)],
 }
 
 const STRESS_CASE_NAMES = Object.keys(STRESS_CASES)

@@ -79,7 +79,7 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     select: (node) => withValid(readNode(node), (selected) => run.viewState.set({ selected })),
     state: async () => playgroundStateOf(run),
     frame: (async (part?: unknown) => unwrap(await readFrame(run, part))) as Playground['frame'],
-    twin: async (scenario) => unwrap(await (await import('./twin.ts')).setTwin(run, scenario)),
+    twin: async (scenario) => unwrap(await (await import('./twin.ts')).setComparison(run, scenario)),
     digest: async () => run.digest() ?? unwrap<string>(err('needs-trace')),
     link: async () => unwrap(runLink(run)),
   }

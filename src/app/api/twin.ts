@@ -10,7 +10,7 @@ import { plainFrameOf } from './state.ts'
 import type { PlaygroundTwin } from './types.ts'
 
 /** Compares the run with a scenario. Null ends the comparison, and undefined keeps the current one. */
-export async function setTwin(run: Run, scenario: unknown): Promise<Result<PlaygroundTwin | null>> {
+export async function setComparison(run: Run, scenario: unknown): Promise<Result<PlaygroundTwin | null>> {
   if (run.kind !== 'trace') return scenario === null ? ok(null) : err('needs-trace')
   if (scenario === null) await run.compare(null)
   else if (scenario !== undefined) {
@@ -21,32 +21,35 @@ export async function setTwin(run: Run, scenario: unknown): Promise<Result<Playg
   const manager = comparisonManagerOf(run)
   const release = manager.retain()
   try {
-    return await awaitTwin(run, manager.store.get)
+    return await awaitComparisonRun(run, manager.store.get)
   } finally {
     release()
   }
 }
 
 /** Resolves with the comparison run's state once it has caught up with the main run. */
-async function awaitTwin(run: Run, now: () => ComparisonState): Promise<Result<PlaygroundTwin | null>> {
+async function awaitComparisonRun(
+  run: Run,
+  now: () => ComparisonState,
+): Promise<Result<PlaygroundTwin | null>> {
   for (;;) {
     await new Promise(requestAnimationFrame)
-    const { comparison, otherRun: twin, error } = now()
+    const { comparison, otherRun, error } = now()
     if (comparison === null) return ok(null)
     if (error) return { ok: false, error }
-    if (twin === null || !isCaughtUp(run, twin)) continue
-    const partedAt = currentDivergence(run, twin)?.tick ?? null
+    if (otherRun === null || !isCaughtUp(run, otherRun)) continue
+    const partedAt = currentDivergence(run, otherRun)?.tick ?? null
     return ok({
-      scenario: twin.store.get().scenario,
-      digest: twin.digest() ?? '',
+      scenario: otherRun.store.get().scenario,
+      digest: otherRun.digest() ?? '',
       partedAt,
-      ...plainFrameOf(twin),
+      ...plainFrameOf(otherRun),
     })
   }
 }
 
 /** Whether both runs are at the same tick, paused or playing. */
-function isCaughtUp(run: Run, twin: Run): boolean {
+function isCaughtUp(run: Run, otherRun: Run): boolean {
   const { playing, cursorTick } = run.player.store.get()
-  return areInSync(run, twin) && (playing || run.shownTick === cursorTick)
+  return areInSync(run, otherRun) && (playing || run.shownTick === cursorTick)
 }

@@ -219,23 +219,24 @@ function flaps(incident: Incident, accusations: readonly Accusation[]): Finding[
   const pairs = groupBy(changes, ({ observer, subject }) => observer * members.length + (subject as number))
   const found = [...pairs.values()].flatMap((own): Finding[] => {
     // Loki logs no recovery, and people filter logs, so a new verdict implies one. Akka repeats its suspicions.
-    const turns = own.filter(({ kind, timeMs }, index) => {
+    const transitions = own.filter(({ kind, timeMs }, index) => {
       const before = own[index - 1]
       return kind !== before?.kind || (kind === 'dead' && timeMs - before.timeMs > MIN_FLAP_GAP_MS)
     })
-    const failures = turns.filter(
-      ({ kind }, index) => kind === failed && turns[index + 1]?.kind !== 'started',
+    const failures = transitions.filter(
+      ({ kind }, index) => kind === failed && transitions[index + 1]?.kind !== 'started',
     )
     const gaps = failures.slice(1).map(({ timeMs }, index) => timeMs - (failures[index] as Indexed).timeMs)
     const medianMs = gaps.toSorted((a, b) => a - b)[gaps.length >> 1]
     // Without a recovery, the second line may be that of a new Consul leader that is catching up.
-    const isRepeat = failures.length === 2 && turns[turns.indexOf(failures[0] as Indexed) + 1] === failures[1]
+    const isRepeat =
+      failures.length === 2 && transitions[transitions.indexOf(failures[0] as Indexed) + 1] === failures[1]
     if (medianMs === undefined || isRepeat) return []
     const regular = gaps.filter((gap) => Math.abs(gap - medianMs) <= PERIOD_TOLERANCE * medianMs)
     const isPeriodic = regular.length >= Math.max(2, 0.75 * gaps.length)
     if (!isPeriodic && medianMs > MAX_FLAP_GAP_MS) return []
     const { subject, observer } = own[0] as Indexed
-    const evidence = evidenceIn(turns.slice(turns.indexOf(failures[0] as Indexed)))
+    const evidence = evidenceIn(transitions.slice(transitions.indexOf(failures[0] as Indexed)))
     return [
       {
         kind: 'flapping',

@@ -74,8 +74,8 @@ export const enCompare = {
     ringHint: 'Messages with a ring, and bold lines, are in only one of the two runs.',
     rows: {
       noticed: 'Failures detected by all',
-      noticingFirst: 'Time to first detection',
-      noticing: 'Time until all detected it',
+      firstDetection: 'Time to first detection',
+      detection: 'Time until all detected it',
       declaring: 'Time until all treated it as failed',
       doubts: 'False positives',
       messages: 'Messages per node and round',

@@ -66,8 +66,8 @@ export const zhCompare: typeof enCompare = {
     ringHint: '带圈的消息和粗线只出现在其中一次运行中。',
     rows: {
       noticed: '全体已检测到的故障',
-      noticingFirst: '首次检测到所需时间',
-      noticing: '全体检测到所需时间',
+      firstDetection: '首次检测到所需时间',
+      detection: '全体检测到所需时间',
       declaring: '全体判定失效所需时间',
       doubts: '误报',
       messages: '每节点每轮消息数',

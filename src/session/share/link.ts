@@ -210,8 +210,12 @@ export function readShared(raw: object, registry: Registry): Result<SharedRun> {
 }
 
 /** A comparison names its preset, so an older one also needs the values that the preset had then. */
-export function withFormerPreset(twin: object, rules: number | undefined, { protocols }: Registry): object {
-  const { changes, ...single } = twin as Record<string, unknown>
+export function withFormerPreset(
+  comparison: object,
+  rules: number | undefined,
+  { protocols }: Registry,
+): object {
+  const { changes, ...single } = comparison as Record<string, unknown>
   const given: unknown[] = Array.isArray(changes) ? changes : [single]
   const migrated = given.flatMap((change) => {
     const named = isRecord(change) && change.name === 'preset' && change.value
@@ -219,8 +223,8 @@ export function withFormerPreset(twin: object, rules: number | undefined, { prot
     const former = (rules !== undefined && preset?.former?.(rules)) || {}
     return [change, ...Object.entries(former).map(([name, value]) => ({ name, value }))]
   })
-  if (migrated.length === given.length) return twin
-  return Array.isArray(changes) ? { ...twin, changes: migrated } : { changes: migrated }
+  if (migrated.length === given.length) return comparison
+  return Array.isArray(changes) ? { ...comparison, changes: migrated } : { changes: migrated }
 }
 
 /** The rules edition whose defaults a link or file omits; undefined for the current one. */

@@ -1,7 +1,7 @@
 /** The history in a full trace: every step and every message. */
 import type { Messages } from '../../locales/index.ts'
+import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
-import { msPerTick } from '../../session/twin/comparison.ts'
 import { causalConeOf } from '../../sim/trace/queries/causality.ts'
 import { infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
 import { adjacentStep, type StepId, stepNear, stepOf } from '../../sim/trace/queries/lanes.ts'

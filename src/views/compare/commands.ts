@@ -1,6 +1,5 @@
 /** Commands that start a comparison, from anywhere on the page. */
 
-import type { Run } from '../../session/session.ts'
 import {
   type Comparison,
   comparisonOf,
@@ -8,7 +7,8 @@ import {
   differenceOf,
   NO_DIFFERENCE,
   readComparison,
-} from '../../session/twin/comparison.ts'
+} from '../../session/comparison/comparison.ts'
+import type { Run } from '../../session/session.ts'
 import { setComparing } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 

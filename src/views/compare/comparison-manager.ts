@@ -3,12 +3,12 @@
  * the main run's cursor.
  */
 
+import { withComparisonCommands } from '../../session/comparison/commands.ts'
+import { type Comparison, comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
+import { type ComparisonRun, openComparisonRun } from '../../session/comparison/comparison-run.ts'
 import { recordKey, sameScenario } from '../../session/equality.ts'
 import type { Run } from '../../session/session.ts'
 import { createStore, type Watched } from '../../session/store.ts'
-import { type Comparison, readComparison, twinOf } from '../../session/twin/comparison.ts'
-import { openTwin, type Twin } from '../../session/twin/twin.ts'
-import { withTwinCommands } from '../../session/twin/twin-commands.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { addPainter } from '../../ui/painters.ts'
@@ -42,7 +42,7 @@ export function comparisonManagerOf(run: Run): ComparisonManager {
 
 function createManager(run: Run): ComparisonManager {
   const store = createStore(NOTHING)
-  let opened: Twin | null = null
+  let opened: ComparisonRun | null = null
   let target: Scenario | null = null
   let seen: readonly unknown[] = []
   let isUpdating = false
@@ -57,10 +57,10 @@ function createManager(run: Run): ComparisonManager {
   const open = (scenario: Scenario): Run => {
     close()
     target = scenario
-    opened = openTwin(run, scenario)
-    return withTwinCommands(run, opened.run)
+    opened = openComparisonRun(run, scenario)
+    return withComparisonCommands(run, opened.run)
   }
-  const update = async (current: Twin, scenario: Scenario): Promise<void> => {
+  const update = async (current: ComparisonRun, scenario: Scenario): Promise<void> => {
     isUpdating = true
     const isUpdated = await current.switchScenario(scenario)
     isUpdating = false
@@ -69,7 +69,7 @@ function createManager(run: Run): ComparisonManager {
   const change = (): void => {
     const { scenario } = run.store.get()
     const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
-    const next = comparison && twinOf(scenario, comparison, run.registry)
+    const next = comparison && comparisonScenario(scenario, comparison, run.registry)
     if (!next?.ok) {
       close()
       store.set({ comparison, otherRun: null, error: next?.error ?? null })

@@ -2,8 +2,8 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
+import { type Difference, PRESET } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
-import { type Difference, PRESET } from '../../session/twin/comparison.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameter.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'

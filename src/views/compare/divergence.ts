@@ -2,8 +2,8 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
+import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
-import { msPerTick } from '../../session/twin/comparison.ts'
 import { BELIEFS } from '../../sim/core/belief.ts'
 import {
   findTraceDivergence,

@@ -1,7 +1,7 @@
 /** The table of the metrics of both runs in a comparison. */
 import type { Messages } from '../../locales/index.ts'
+import { type Comparison, msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
-import { type Comparison, msPerTick } from '../../session/twin/comparison.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { summarizeRun } from '../../sim/trace/queries/summary.ts'
@@ -21,7 +21,7 @@ interface Props {
 
 type RunMetric = keyof Messages['compare']['rows']
 
-const TIMES: readonly RunMetric[] = ['noticingFirst', 'noticing', 'declaring']
+const TIMES: readonly RunMetric[] = ['firstDetection', 'detection', 'declaring']
 
 /**
  * Shows both runs' metrics, their signed difference, and a button that repeats the comparison over many
@@ -97,7 +97,7 @@ function roundToThreeDigits(value: number): number {
  */
 function runMetrics(run: Run, perSecond: boolean): Readonly<Record<RunMetric, number | null>> {
   const { trace, frame, store, viewState } = run
-  const { firstTicks, noticingTicks, declaringTicks, ...counts } = summarizeRun(trace, frame.tick)
+  const { firstTicks, detectionTicks, declaringTicks, ...counts } = summarizeRun(trace, frame.tick)
   const tickMs = msPerTick(store.get().scenario)
   const { followed } = viewState.get()
   const curve = followed && spreadCurve(trace, followed, frame.tick)
@@ -108,8 +108,8 @@ function runMetrics(run: Run, perSecond: boolean): Readonly<Record<RunMetric, nu
     ...counts,
     messages: counts.messages * rate,
     bytes: counts.bytes * rate,
-    noticingFirst: scale(firstTicks, tickMs),
-    noticing: scale(noticingTicks, tickMs),
+    firstDetection: scale(firstTicks, tickMs),
+    detection: scale(detectionTicks, tickMs),
     declaring: scale(declaringTicks, tickMs),
     spread: perSecond ? scale(rounds, roundMs) : rounds,
   }

@@ -1,7 +1,7 @@
 /** The one-click comparisons that apply to a scenario. */
 
+import { comparisonScenario, type Difference, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { sameScenario } from '../../session/equality.ts'
-import { type Difference, NO_DIFFERENCE, twinOf } from '../../session/twin/comparison.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
 import { type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameter.ts'
 import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
@@ -54,7 +54,7 @@ export function suggestionsFor(scenario: Scenario, registry: Registry): readonly
   if (fanout?.kind === 'number') change('fanout', fanout.name, 2 * valueIn(params, fanout))
   change('seed', 'seed', seed + 1)
   return suggestions.filter(({ difference }) => {
-    const other = twinOf(scenario, difference, registry)
+    const other = comparisonScenario(scenario, difference, registry)
     return other.ok && !sameScenario(other.value, scenario)
   })
 }

@@ -62,7 +62,7 @@ export function StepTable({ history, cluster, steps, range, commands: { selected
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
     <div className="space-time-table" tabIndex={0}>
-      <table className="twin">
+      <table className="data-table">
         <caption>{table.caption(node === null ? null : cluster.name(node), rows.length, all.length)}</caption>
         <thead>
           <tr>

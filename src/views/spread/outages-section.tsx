@@ -90,7 +90,7 @@ export function OutagesSection({ outages, timeBase, tick, width, suspects }: Pro
             )}
           />
           {suspects && <p className="note">{spread.strokes}</p>}
-          <table className="twin">
+          <table className="data-table">
             <caption className="unseen">{spread.outagesHeading}</caption>
             <tbody>
               {shown.map((outage) => (

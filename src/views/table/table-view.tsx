@@ -23,7 +23,7 @@ export function TableView({ run }: RunProps) {
   const { lists } = cluster
   const { table, ageMs } = lists
   return (
-    <table className="twin nodes">
+    <table className="data-table nodes">
       <caption className="unseen">{table ? t.tables.caption : t.tableView.caption}</caption>
       <thead>
         <tr>

@@ -35,11 +35,11 @@ export function benchLab(repeats: number): LabFigures {
   const ours: number[] = []
   const bare: number[] = []
   // The first two iterations only warm up the JIT.
-  for (let turn = -2; turn < repeats; turn++) {
+  for (let repeat = -2; repeat < repeats; repeat++) {
     const [found, oursMs] = timed(() => trials.map((trial) => spreading(trial).allKnow))
     const [wanted, bareMs] = timed(() => trials.map(spreadBarely))
     if (String(found) !== String(wanted)) throw new Error('the baseline loop gives a different result')
-    if (turn < 0) continue
+    if (repeat < 0) continue
     ours.push(oursMs)
     bare.push(bareMs)
   }

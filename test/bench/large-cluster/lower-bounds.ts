@@ -22,15 +22,15 @@ export function benchMergeLoop(nodes: number, repeats: number) {
   const cluster = openLargeCluster(nodes, 'timestamps', { tFailMs: 60_000 })
   for (let round = 0; round < WARM_ROUNDS; round++) cluster.next()
   const { merge, copyAndMerge } = createBareLoops(nodes)
-  const turns = Array.from({ length: repeats }, () => ({
+  const timings = Array.from({ length: repeats }, () => ({
     round: cpuMs(cluster.next),
     merge: cpuMs(merge),
     copyAndMerge: cpuMs(copyAndMerge),
   }))
   const figures = {
-    roundMs: median(turns.map((turn) => turn.round)),
-    mergeMs: median(turns.map((turn) => turn.merge)),
-    copyAndMergeMs: median(turns.map((turn) => turn.copyAndMerge)),
+    roundMs: median(timings.map((timing) => timing.round)),
+    mergeMs: median(timings.map((timing) => timing.merge)),
+    copyAndMergeMs: median(timings.map((timing) => timing.copyAndMerge)),
   }
   const { roundMs, mergeMs, copyAndMergeMs } = figures
   const ratio = roundMs / mergeMs

@@ -48,10 +48,10 @@ export async function benchRounds(repeats: number): Promise<RoundFigures> {
   }))
   const ours: number[] = []
   // The first iterations include JIT compilation and memory allocation.
-  for (let turn = -2; turn < repeats; turn++) {
+  for (let repeat = -2; repeat < repeats; repeat++) {
     const times = [await timed(async () => cluster.next())]
     for (const each of bare) times.push(await timed(each.cluster.round))
-    if (turn < 0) continue
+    if (repeat < 0) continue
     ours.push(times[0] as number)
     for (const [i, each] of bare.entries()) each.times.push(times[i + 1] as number)
   }

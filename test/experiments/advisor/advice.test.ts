@@ -17,8 +17,8 @@ import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { describeAdvice } from '../../../src/interop/config/describe.ts'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { readFragment } from '../../../src/session/share/link.ts'
-import { readComparison, twinOf } from '../../../src/session/twin/comparison.ts'
 import type { Result } from '../../../src/sim/core/result.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { measured } from '../../support/cases.ts'
@@ -207,7 +207,7 @@ test('the comparison has the values that were entered', () => {
   if (!current || !other) throw new Error('there are no candidates')
   const { scenario, looks } = unwrap(readFragment(compareFragment(current, other, registry), registry))
   const comparison = readComparison(looks.twin ?? null, scenario, registry)
-  const twin = unwrap(comparison && twinOf(scenario, comparison, registry))
+  const twin = unwrap(comparison && comparisonScenario(scenario, comparison, registry))
   expect([scenario.params, twin.params]).toEqual([current.scenario.params, other.scenario.params])
   expect(simulatedTimes(twin)).toEqual({ latencyMs: 1, regionMs: 0, pauseMs: 10_000 })
   expect([looks.view, twin.nodes, twin.actions]).toEqual(['compare', 200, scenario.actions])

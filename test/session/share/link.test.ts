@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { isRunFragment, readFragment, writeFragment, writeLink } from '../../../src/session/share/link.ts'
-import { readComparison, twinOf } from '../../../src/session/twin/comparison.ts'
 import { RULES_EDITION } from '../../../src/sim/core/digest.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { CASES } from '../../support/cases.ts'
@@ -182,6 +182,6 @@ test.each([
   const link = writeLink('run', JSON.stringify({ scenario: { protocol: 'phi' }, rules, twin }))
   const { scenario, looks } = read(link).value
   const comparison = readComparison(looks.twin, scenario, WORKER_REGISTRY)
-  const { params } = twinOf(scenario, comparison, WORKER_REGISTRY).value
+  const { params } = comparisonScenario(scenario, comparison, WORKER_REGISTRY).value
   expect([params.ticksPerRound, params.latencyMinTicks, params.latencyMaxTicks]).toEqual(expected)
 })

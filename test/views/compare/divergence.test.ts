@@ -12,9 +12,9 @@ async function runWithTimeout(tFailMs: number) {
 }
 
 test('runs that diverge in a simultaneous timeout single out no node', async () => {
-  const [run, twin] = [await runWithTimeout(5000), await runWithTimeout(4000)]
-  const divergence = currentDivergence(run, twin)
-  expect(divergence && describeDivergence(run, twin, divergence, enLazy)).toBe(
+  const [run, second] = [await runWithTimeout(5000), await runWithTimeout(4000)]
+  const divergence = currentDivergence(run, second)
+  expect(divergence && describeDivergence(run, second, divergence, enLazy)).toBe(
     'The runs diverge in round 35.1 (8.775\u00a0s). Only in the comparison run 11 nodes mark n3 stale at the same moment.',
   )
 })

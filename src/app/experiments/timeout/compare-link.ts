@@ -1,7 +1,7 @@
 /** The link that shows two candidates side by side. */
 import type { Candidate } from '../../../experiments/advisor/plan.ts'
+import { comparisonOf, differenceOf } from '../../../session/comparison/comparison.ts'
 import { writeFragment } from '../../../session/share/link.ts'
-import { comparisonOf, differenceOf } from '../../../session/twin/comparison.ts'
 import { COMPARE } from '../../../session/view-state.ts'
 import { type Registry, type Scenario, withAction } from '../../../sim/core/scenario.ts'
 

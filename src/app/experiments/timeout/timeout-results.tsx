@@ -81,7 +81,7 @@ function Recommendation({ advice, isDone, registry }: RecommendationProps) {
         {sentence}
       </p>
       {!isDone && <p className="hint">{timeout.provisional}</p>}
-      <table className="twin timeout-table">
+      <table className="data-table timeout-table">
         <thead>
           <tr>
             <td />
@@ -175,7 +175,7 @@ function AllSettings({ advice }: { readonly advice: Advice }) {
   const { timeout } = messages
   const labels = figureLabels(advice, messages)
   return (
-    <table className="twin timeout-table" aria-label={timeout.all}>
+    <table className="data-table timeout-table" aria-label={timeout.all}>
       <thead>
         <tr>
           {[timeout.setting, ...labels].map((label) => (

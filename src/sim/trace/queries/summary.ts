@@ -10,7 +10,7 @@ export interface RunSummary {
   /** The mean ticks until the first detection; null if there was none. */
   readonly firstTicks: number | null
   /** The mean ticks until all observers had detected it. */
-  readonly noticingTicks: number | null
+  readonly detectionTicks: number | null
   /** The mean ticks until all had declared it dead, which is later if a suspicion comes first. */
   readonly declaringTicks: number | null
   readonly doubts: number
@@ -36,7 +36,7 @@ export function summarizeRun(trace: Trace, position: number): RunSummary {
       'noticed',
       Math.min,
     ),
-    noticingTicks: meanTicks(noticed, 'noticed', Math.max),
+    detectionTicks: meanTicks(noticed, 'noticed', Math.max),
     declaringTicks: meanTicks(declared, 'givenUp', Math.max),
     doubts: sum('doubts'),
     messages: nodeRounds === 0 ? 0 : sum('messages') / nodeRounds,

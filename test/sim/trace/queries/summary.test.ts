@@ -32,7 +32,7 @@ test('a run’s summary matches its events', () => {
   })
   const roundAfter = (ticks: number | null) => Math.floor((100 + (ticks ?? Number.NaN)) / 10)
   expect(roundAfter(summary.declaringTicks)).toBe(killed[0]?.allDeadRound)
-  expect(roundAfter(summary.noticingTicks)).toBe(killed[0]?.allSuspicionRound)
+  expect(roundAfter(summary.detectionTicks)).toBe(killed[0]?.allSuspicionRound)
 })
 
 test('a run with no node up has zero traffic per node', () => {
@@ -42,7 +42,7 @@ test('a run with no node up has zero traffic per node', () => {
     failures: 0,
     noticed: 0,
     firstTicks: null,
-    noticingTicks: null,
+    detectionTicks: null,
     declaringTicks: null,
     doubts: 0,
     messages: 0,
@@ -90,7 +90,7 @@ test('a failure is detected when all running nodes suspect it, even one, but not
   expect(summarizeRun(trace, 20)).toMatchObject({
     noticed: 2,
     firstTicks: 4,
-    noticingTicks: 4,
+    detectionTicks: 4,
     declaringTicks: 6,
   })
   expect(summarizeRun(trace, 30)).toMatchObject({ failures: 3, noticed: 0 })

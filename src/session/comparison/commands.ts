@@ -14,18 +14,19 @@ import {
 } from './comparison.ts'
 
 /** Wraps the comparison run so that its edits are applied to the main run or stored in the comparison. */
-export function withTwinCommands(first: Run, twin: Run): Run {
+export function withComparisonCommands(first: Run, second: Run): Run {
   /** Main-run ticks per tick of the comparison run. */
-  const scaleNow = (): number => msPerTick(twin.store.get().scenario) / msPerTick(first.store.get().scenario)
+  const scaleNow = (): number =>
+    msPerTick(second.store.get().scenario) / msPerTick(first.store.get().scenario)
   const comparisonNow = (): Comparison | null =>
     readComparison(first.viewState.get().twin, first.store.get().scenario, first.registry)
-  const nowTick = (): number => Math.ceil(twin.player.store.get().cursorTick)
+  const nowTick = (): number => Math.ceil(second.player.store.get().cursorTick)
 
   /** Returns the equivalent edit of the main run, or null if there is none. */
   const toMainEdit = ({ old, next }: ActionEdit): ActionEdit | null => {
     const { registry, store } = first
     const { actions } = store.get().scenario
-    const [here, there] = [store.get().scenario, twin.store.get().scenario]
+    const [here, there] = [store.get().scenario, second.store.get().scenario]
     const at =
       old === null
         ? -1
@@ -39,7 +40,7 @@ export function withTwinCommands(first: Run, twin: Run): Run {
   const revise = async (edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>> => {
     const comparison = comparisonNow()
     const { registry, store } = first
-    const edited = first.reportError(withEdits(twin.store.get().scenario, edits, nowTick(), registry))
+    const edited = first.reportError(withEdits(second.store.get().scenario, edits, nowTick(), registry))
     if (!edited.ok || comparison === null) return edited.ok ? ok(edited.value.added) : edited
     const { scenario, added } = edited.value
     const others = comparison.both ? edits.map(toMainEdit) : []
@@ -58,7 +59,7 @@ export function withTwinCommands(first: Run, twin: Run): Run {
   }
   const revised = async (edits: readonly ActionEdit[]): Promise<Result<Scenario>> => {
     const done = await revise(edits)
-    return done.ok ? ok(twin.store.get().scenario) : done
+    return done.ok ? ok(second.store.get().scenario) : done
   }
   const commands: ScheduleCommands = {
     act,
@@ -70,17 +71,17 @@ export function withTwinCommands(first: Run, twin: Run): Run {
       return result
     },
     edit: (index, raw) => {
-      const old = twin.store.get().scenario.actions[index] ?? NO_ACTION
+      const old = second.store.get().scenario.actions[index] ?? NO_ACTION
       return revised([{ old, next: raw }])
     },
     revise: revised,
-    reviseBy: (editsOf) => revised(editsOf(twin.store.get().scenario)),
+    reviseBy: (editsOf) => revised(editsOf(second.store.get().scenario)),
     compare: first.compare,
   }
   // The main run owns the only history and the only cursor.
   const { undo, redo } = first
   const { runToEvent, backToEvent } = first.player
   const seek = (tick: number): Promise<void> => first.player.seek(Math.ceil(tick * scaleNow()))
-  const player = { ...twin.player, runToEvent, backToEvent, seek }
-  return Object.assign(Object.create(twin), { ...commands, undo, redo, player })
+  const player = { ...second.player, runToEvent, backToEvent, seek }
+  return Object.assign(Object.create(second), { ...commands, undo, redo, player })
 }

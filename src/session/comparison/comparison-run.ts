@@ -1,5 +1,5 @@
 /**
- * The comparison run ("twin"): a second cluster with its own workers, which shares the main run's cursor and
+ * The comparison run: a second cluster with its own workers, which shares the main run's cursor and
  * selection.
  */
 import { NEVER } from '../../sim/core/clock.ts'
@@ -10,7 +10,7 @@ import { openSecondRun } from '../second-run.ts'
 import type { Run } from '../session.ts'
 import { msPerTick } from './comparison.ts'
 
-export interface Twin {
+export interface ComparisonRun {
   readonly run: Run
   /** Switches to a scenario with different actions. Resolves to whether that succeeded. */
   switchScenario(scenario: Scenario): Promise<boolean>
@@ -25,7 +25,7 @@ const MIN_ROUNDS_PER_SECOND = 4
 const MAX_ROUNDS_PER_SECOND = 64
 
 /** Starts a comparison run with a validated scenario. */
-export function openTwin(first: Run, scenario: Scenario, startEngine?: StartEngine): Twin {
+export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: StartEngine): ComparisonRun {
   const { run, dispose } = openSecondRun(first, scenario, startEngine)
   const unsubscribes = [
     first.viewState.watch(syncSelection(first, run)),

@@ -1,5 +1,5 @@
 /**
- * Describes a comparison run ("twin") by its differences from the main run. Everything else follows the main
+ * Describes a comparison run by its differences from the main run. Everything else follows the main
  * run, including later edits, at the same simulated time even if the tick length differs.
  */
 
@@ -92,11 +92,11 @@ export function afterRevision(
   { before, after, edits, added }: Revision,
   registry: Registry,
 ): Comparison {
-  const twin = twinOf(before, comparison, registry)
-  if (!twin.ok) return comparison
+  const second = comparisonScenario(before, comparison, registry)
+  if (!second.ok) return comparison
   const there = (action: Action | null): Action | null =>
-    action && translateAction(action, before, twin.value, registry)
-  let done = twin.value.actions
+    action && translateAction(action, before, second.value, registry)
+  let done = second.value.actions
   const additions = [...added]
   for (const { old, next } of comparison.both ? edits : []) {
     const put = next === null ? null : there(additions.shift() ?? null)
@@ -105,7 +105,7 @@ export function afterRevision(
     if (old !== null && at < 0) continue
     done = [...done.filter((_, i) => i !== at), ...(put ? [put] : [])]
   }
-  return { ...comparison, ...diffActions(after, twin.value, done, registry) }
+  return { ...comparison, ...diffActions(after, second.value, done, registry) }
 }
 
 /** Returns the index of an equal action, or −1. */
@@ -133,7 +133,7 @@ export function msPerTick({ params }: Pick<Scenario, 'params'>): number {
 }
 
 /** Builds the comparison run's scenario. Actions on nodes that it lacks are dropped. */
-export function twinOf(
+export function comparisonScenario(
   scenario: Scenario,
   { changes, without, also }: Difference,
   registry: Registry,
@@ -154,7 +154,7 @@ export function twinOf(
   const actions = (written.actions ?? []) as readonly unknown[]
   const moved = actions.flatMap((raw) => translateAction(raw, scenario, bare.value, registry) ?? [])
   return ok(
-    [...moved, ...also].reduce((twin, action) => withActionIfValid(twin, action, registry), bare.value),
+    [...moved, ...also].reduce((second, action) => withActionIfValid(second, action, registry), bare.value),
   )
 }
 
@@ -180,32 +180,32 @@ function withActionIfValid(scenario: Scenario, action: Action, { faults, maximum
   return read.ok ? withAction(scenario, read.value) : scenario
 }
 
-/** Returns the difference that turns `scenario` into `twin`, omitting values that follow from others. */
-export function differenceOf(scenario: Scenario, twin: Scenario, registry: Registry): Difference {
-  const { protocol, seed, nodes, params } = twin
-  const actionDiff = diffActions(scenario, twin, twin.actions, registry)
+/** Returns the difference that turns `scenario` into `second`, omitting values that follow from others. */
+export function differenceOf(scenario: Scenario, second: Scenario, registry: Registry): Difference {
+  const { protocol, seed, nodes, params } = second
+  const actionDiff = diffActions(scenario, second, second.actions, registry)
   let found: Difference = { changes: [], ...actionDiff }
   for (const [name, value] of Object.entries({ protocol, seed, nodes, ...params })) {
-    const near = twinOf(scenario, found, registry)
+    const near = comparisonScenario(scenario, found, registry)
     const now = near.ok && { ...near.value, ...near.value.params }[name]
     if (now !== value) found = { ...found, changes: [...found.changes, { name, value }] }
   }
-  const made = twinOf(scenario, found, registry)
-  if (made.ok && sameScenario(made.value, twin)) return found
+  const made = comparisonScenario(scenario, found, registry)
+  if (made.ok && sameScenario(made.value, second)) return found
   // If that does not reproduce the comparison run, as when actions are in another order, list everything.
   const all = Object.entries({ protocol, seed, nodes, ...params }).map(([name, value]) => ({ name, value }))
-  return { changes: all, without: scenario.actions, also: twin.actions }
+  return { changes: all, without: scenario.actions, also: second.actions }
 }
 
 /** Returns the actions that only one of the runs has, given the comparison run's actions `done`. */
 export function diffActions(
   scenario: Scenario,
-  twin: Scenario,
+  second: Scenario,
   done: readonly Action[],
   registry: Registry,
 ): Pick<Difference, 'without' | 'also'> {
   const pairs = scenario.actions.flatMap((action) => {
-    const there = translateAction(action, scenario, twin, registry)
+    const there = translateAction(action, scenario, second, registry)
     return there ? [{ action, there }] : []
   })
   const missing = subtractActions(

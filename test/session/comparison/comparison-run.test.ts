@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
-import type { Run } from '../../../src/session/session.ts'
+import { withComparisonCommands } from '../../../src/session/comparison/commands.ts'
 import {
   comparisonOf,
+  comparisonScenario,
   msPerTick,
   NO_DIFFERENCE,
   readComparison,
-  twinOf,
-} from '../../../src/session/twin/comparison.ts'
-import { openTwin, type Twin } from '../../../src/session/twin/twin.ts'
-import { withTwinCommands } from '../../../src/session/twin/twin-commands.ts'
+} from '../../../src/session/comparison/comparison.ts'
+import { type ComparisonRun, openComparisonRun } from '../../../src/session/comparison/comparison-run.ts'
+import type { Run } from '../../../src/session/session.ts'
 import { NEVER } from '../../../src/sim/core/clock.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
@@ -23,131 +23,131 @@ import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
 import { digestFromStart } from '../../support/small-run.ts'
 
-const twinOn = (run: Run, scenario: Scenario): Twin =>
-  openTwin(run, scenario, (next) => createLocalRun(next, WORKER_REGISTRY))
+const openBeside = (run: Run, scenario: Scenario): ComparisonRun =>
+  openComparisonRun(run, scenario, (next) => createLocalRun(next, WORKER_REGISTRY))
 
-/** Moves the twin to the run's drawn position. */
-async function catchUp(run: Run, twin: Twin): Promise<void> {
-  const ratio = msPerTick(run.store.get().scenario) / msPerTick(twin.run.store.get().scenario)
-  for (let turns = 0; twin.run.frame.tick !== run.frame.tick * ratio; turns++) {
-    if (turns > 1000) throw new Error(`the twin stays at ${twin.run.frame.tick}`)
-    twin.follow()
+/** Moves the comparison run to the run's drawn position. */
+async function catchUp(run: Run, second: ComparisonRun): Promise<void> {
+  const ratio = msPerTick(run.store.get().scenario) / msPerTick(second.run.store.get().scenario)
+  for (let frames = 0; second.run.frame.tick !== run.frame.tick * ratio; frames++) {
+    if (frames > 1000) throw new Error(`the comparison run stays at ${second.run.frame.tick}`)
+    second.follow()
     await new Promise((done) => setTimeout(done))
   }
 }
 
-/** Returns the twin's scenario according to the run's current view state. */
-function twinNow(run: Run): Scenario {
+/** Returns the comparison run's scenario according to the run's current view state. */
+function otherScenario(run: Run): Scenario {
   const { scenario } = run.store.get()
   const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
-  const twin = comparison && twinOf(scenario, comparison, run.registry)
-  if (!twin?.ok) throw new Error('there is no twin')
-  return twin.value
+  const second = comparison && comparisonScenario(scenario, comparison, run.registry)
+  if (!second?.ok) throw new Error('there is no comparison run')
+  return second.value
 }
 
-test('a twin with longer rounds does not stand at a message by coincidence', async () => {
+test('a comparison run with longer rounds does not stand at a message by coincidence', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 12 }))
-  const twin = twinOn(run, scenarioOf({ nodes: 12, protocol: 'swim' }))
+  const second = openBeside(run, scenarioOf({ nodes: 12, protocol: 'swim' }))
   for (let tick = 1; tick <= 80; tick++) {
     await drawAt(run, tick)
     await expect
       .poll(
         () => {
-          twin.follow()
-          return twin.run.shownTick
+          second.follow()
+          return second.run.shownTick
         },
         { interval: 1 },
       )
       .toBeCloseTo(tick / 2)
-    expect(mergeOf(twin.run, { ...en, ...enLazy })).toBeNull()
+    expect(mergeOf(second.run, { ...en, ...enLazy })).toBeNull()
   }
-  twin.end()
+  second.end()
 })
 
-test('a run and its twin each match a standalone run at any cursor position', async () => {
+test('a run and its comparison run each match a standalone run at any cursor position', async () => {
   for (let number = 0; number < CASES.costly; number++) {
     const { scenario, rounds } = drawScenario(number)
-    const made = twinOf(
+    const made = comparisonScenario(
       scenario,
       { ...NO_DIFFERENCE, changes: [{ name: 'fanout', value: 5 }] },
       LOCAL_REGISTRY,
     )
     if (!made.ok) throw new Error(made.error.code)
     const run = openLocalRun(scenario)
-    const twin = twinOn(run, made.value)
+    const second = openBeside(run, made.value)
     for (const round of [3, rounds, 1, rounds]) {
       await drawAt(run, round * scenario.params.ticksPerRound)
-      await catchUp(run, twin)
+      await catchUp(run, second)
       expect(run.digest()).toBe(digestOf(play(scenario, round)))
-      expect(twin.run.digest()).toBe(digestOf(play(made.value, round)))
+      expect(second.run.digest()).toBe(digestOf(play(made.value, round)))
     }
-    twin.end()
+    second.end()
   }
 })
 
-test('a twin with another round length shows the same time', async () => {
+test('a comparison run with another round length shows the same time', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
-  const twin = twinOn(run, scenarioOf({ nodes: 5, params: { ticksPerRound: 20 } }))
+  const second = openBeside(run, scenarioOf({ nodes: 5, params: { ticksPerRound: 20 } }))
   await drawAt(run, 50)
-  await catchUp(run, twin)
-  expect(twin.run.frame.tick).toBe(100)
+  await catchUp(run, second)
+  expect(second.run.frame.tick).toBe(100)
 })
 
-test('a playing run waits for its twin until that is closed', async () => {
+test('a playing run waits for its comparison run until that is closed', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
-  const twin = twinOn(run, scenarioOf({ nodes: 5, seed: 8 }))
-  twin.follow()
+  const second = openBeside(run, scenarioOf({ nodes: 5, seed: 8 }))
+  second.follow()
   const { awaitedTick } = run.player.store.get()
   expect(awaitedTick).toBeLessThan(1000)
-  twin.end()
+  second.end()
   expect(run.player.store.get().awaitedTick).toBeGreaterThan(1_000_000)
 })
 
-/** A run that is compared with another seed, and the twin that its view shows. */
+/** A run that is compared with another seed, and the comparison run that its view shows. */
 async function openCompared(both: boolean) {
   const run = openLocalRun(scenarioOf({ nodes: 6 }))
   const difference = { ...NO_DIFFERENCE, changes: [{ name: 'seed', value: 8 }] }
   await run.compare({ ...comparisonOf(difference), both })
-  const twin = twinOn(run, twinNow(run))
+  const second = openBeside(run, otherScenario(run))
   await drawAt(run, 50)
-  await catchUp(run, twin)
-  return { run, twin, hands: withTwinCommands(run, twin.run) }
+  await catchUp(run, second)
+  return { run, second, wrapped: withComparisonCommands(run, second.run) }
 }
 
 test('an action in either view applies to both runs', async () => {
-  const { run, hands } = await openCompared(true)
+  const { run, wrapped } = await openCompared(true)
   await run.act({ kind: 'kill', node: 2 })
-  await hands.act({ kind: 'kill', node: 3 })
+  await wrapped.act({ kind: 'kill', node: 3 })
   const killed = [
     { at: 50, kind: 'kill', node: 2 },
     { at: 50, kind: 'kill', node: 3 },
   ]
   expect(run.store.get().scenario.actions).toEqual(killed)
-  expect(twinNow(run)).toMatchObject({ seed: 8, actions: killed })
+  expect(otherScenario(run)).toMatchObject({ seed: 8, actions: killed })
 })
 
 test('an action can apply to one run only, and be undone step by step', async () => {
-  const { run, twin, hands } = await openCompared(false)
+  const { run, second, wrapped } = await openCompared(false)
   await run.act({ kind: 'kill', node: 2 })
-  await hands.act({ kind: 'kill', node: 3 })
+  await wrapped.act({ kind: 'kill', node: 3 })
   expect(run.store.get().scenario.actions).toEqual([{ at: 50, kind: 'kill', node: 2 }])
-  expect(twinNow(run).actions).toEqual([{ at: 50, kind: 'kill', node: 3 }])
+  expect(otherScenario(run).actions).toEqual([{ at: 50, kind: 'kill', node: 3 }])
   await run.undo()
-  expect(twinNow(run).actions).toEqual([])
+  expect(otherScenario(run).actions).toEqual([])
   await run.undo()
-  expect([run.store.get().scenario.actions, twinNow(run).actions]).toEqual([[], []])
+  expect([run.store.get().scenario.actions, otherScenario(run).actions]).toEqual([[], []])
   await run.undo()
   expect(run.viewState.get().twin).toBe(null)
-  twin.end()
+  second.end()
 })
 
-test('a twin continues after an action and matches a fresh run of that scenario', async () => {
-  const { run, twin } = await openCompared(true)
+test('a comparison run continues after an action and matches a fresh run of that scenario', async () => {
+  const { run, second } = await openCompared(true)
   await run.act({ kind: 'kill', node: 2 })
-  expect(await twin.switchScenario(twinNow(run))).toBe(true)
+  expect(await second.switchScenario(otherScenario(run))).toBe(true)
   await drawAt(run, 200)
-  await catchUp(run, twin)
-  expect(twin.run.digest()).toBe(digestFromStart(twinNow(run), 20))
+  await catchUp(run, second)
+  expect(second.run.digest()).toBe(digestFromStart(otherScenario(run), 20))
 })
 
 test('links in the original single-change format keep their meaning', () => {
@@ -160,25 +160,25 @@ test('links in the original single-change format keep their meaning', () => {
   )
 })
 
-describe('the twin of a playing run', () => {
+describe('the comparison run of a playing run', () => {
   /**
-   * Both have been shown for forty rounds and are at round 10. The twin's rounds have twice as many ticks.
+   * Both have been shown for forty rounds and are at round 10. The comparison run's rounds have twice as many ticks.
    */
   async function openPlaying(speed: number, backward = false, frames: readonly number[] = [50, 100, 70]) {
     const run = openLocalRun(scenarioOf({ nodes: 5 }))
-    const twin = twinOn(run, scenarioOf({ nodes: 5, params: { ticksPerRound: 20 } }))
+    const second = openBeside(run, scenarioOf({ nodes: 5, params: { ticksPerRound: 20 } }))
     for (const tick of [400, 100]) {
       await drawAt(run, tick)
-      await catchUp(run, twin)
+      await catchUp(run, second)
     }
     run.player.setSpeed(speed)
     run.player.play(backward)
     const shown = frames.map((ms) => {
       run.player.draw(ms, true)
-      twin.follow()
-      return [run.shownTick, twin.run.shownTick]
+      second.follow()
+      return [run.shownTick, second.run.shownTick]
     })
-    return { run, twin, shown }
+    return { run, second, shown }
   }
 
   test.each([
@@ -186,76 +186,76 @@ describe('the twin of a playing run', () => {
     [2, true, [99, 97, 95.6]],
     [8, false, [104, 112, 117.6]],
   ])('moves with it at %s rounds per second, backward: %s', async (speed, backward, ticks) => {
-    const { twin, shown } = await openPlaying(speed, backward)
+    const { second, shown } = await openPlaying(speed, backward)
     shown.forEach(([here = 0, there = 0], at) => {
       expect(here).toBeCloseTo(ticks[at] ?? 0, 9)
       expect(there).toBeCloseTo(2 * here, 9)
     })
-    expect(twin.run.player.store.get()).toMatchObject({ playing: true, backward })
-    expect(twin.run.player.store.get().roundsPerSecond).toBe(Math.max(4, speed))
-    twin.end()
+    expect(second.run.player.store.get()).toMatchObject({ playing: true, backward })
+    expect(second.run.player.store.get().roundsPerSecond).toBe(Math.max(4, speed))
+    second.end()
   })
 
   test('prefetches for at most 64 rounds per second', async () => {
-    const { twin } = await openPlaying(100, false, [5])
-    expect(twin.run.player.store.get().roundsPerSecond).toBe(64)
-    twin.end()
+    const { second } = await openPlaying(100, false, [5])
+    expect(second.run.player.store.get().roundsPerSecond).toBe(64)
+    second.end()
   })
 
   test('pauses with it at the same position', async () => {
-    const { run, twin } = await openPlaying(2)
+    const { run, second } = await openPlaying(2)
     run.player.pause()
     run.player.draw(1000, true)
-    await catchUp(run, twin)
-    expect(twin.run.player.store.get()).toMatchObject({ playing: false, cursorTick: 2 * run.shownTick })
-    twin.end()
+    await catchUp(run, second)
+    expect(second.run.player.store.get()).toMatchObject({ playing: false, cursorTick: 2 * run.shownTick })
+    second.end()
   })
 
   test('makes it wait while behind, but not after failing', async () => {
-    const { run, twin } = await openPlaying(2)
+    const { run, second } = await openPlaying(2)
     expect(run.player.store.get().awaitedTick).toBe(400)
-    twin.end()
+    second.end()
     expect(run.player.store.get().awaitedTick).toBe(NEVER)
   })
 })
 
-describe('the selection in a run or its twin', () => {
+describe('the selection in a run or its comparison run', () => {
   test('is copied to the other if the node exists there', () => {
     const run = openLocalRun(scenarioOf({ nodes: 6 }))
-    const twin = twinOn(run, scenarioOf({ nodes: 4 }))
+    const second = openBeside(run, scenarioOf({ nodes: 4 }))
     run.viewState.set({ selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } })
     const chosen = { selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } }
-    expect(twin.run.viewState.get()).toMatchObject(chosen)
+    expect(second.run.viewState.get()).toMatchObject(chosen)
     run.viewState.set({ selected: 4, muted: [], followed: { member: 4, stamp: 500 } })
-    expect(twin.run.viewState.get()).toMatchObject({ ...chosen, muted: [] })
-    twin.run.viewState.set({ selected: null, followed: null })
+    expect(second.run.viewState.get()).toMatchObject({ ...chosen, muted: [] })
+    second.run.viewState.set({ selected: null, followed: null })
     expect(run.viewState.get()).toMatchObject({ selected: null, followed: null })
-    twin.end()
+    second.end()
     run.viewState.set({ selected: 1 })
-    expect(twin.run.viewState.get().selected).toBe(null)
+    expect(second.run.viewState.get().selected).toBe(null)
   })
 })
 
-test('an action in a paused twin’s view shows in both at the same time', async () => {
+test('an action in a paused comparison run’s view shows in both at the same time', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
   const slower = { ...NO_DIFFERENCE, changes: [{ name: 'ticksPerRound', value: 20 }] }
   await run.compare(comparisonOf(slower))
-  const twin = twinOn(run, twinNow(run))
+  const second = openBeside(run, otherScenario(run))
   await drawAt(run, 50)
-  await catchUp(run, twin)
-  const hands = withTwinCommands(run, twin.run)
-  expect(await hands.inject({ kind: 'kill', node: 2 })).toMatchObject({ value: { at: 100 } })
+  await catchUp(run, second)
+  const wrapped = withComparisonCommands(run, second.run)
+  expect(await wrapped.inject({ kind: 'kill', node: 2 })).toMatchObject({ value: { at: 100 } })
   expect(run.store.get().scenario.actions).toEqual([{ at: 50, kind: 'kill', node: 2 }])
   expect(run.player.store.get().cursorTick).toBe(51)
-  await hands.player.seek(61)
+  await wrapped.player.seek(61)
   expect(run.player.store.get().cursorTick).toBe(31)
-  expect(await twin.switchScenario(twinNow(run))).toBe(true)
-  expect(await hands.edit(0, { at: 140, kind: 'kill', node: 3 })).toMatchObject({ ok: true })
+  expect(await second.switchScenario(otherScenario(run))).toBe(true)
+  expect(await wrapped.edit(0, { at: 140, kind: 'kill', node: 3 })).toMatchObject({ ok: true })
   expect(run.store.get().scenario.actions).toEqual([{ at: 70, kind: 'kill', node: 3 }])
-  expect(await hands.edit(-1, { at: 140, kind: 'kill', node: 2 })).toMatchObject({
+  expect(await wrapped.edit(-1, { at: 140, kind: 'kill', node: 2 })).toMatchObject({
     error: { code: 'no-such-action' },
   })
-  expect(await hands.inject({ kind: 'kill', node: 9 })).toMatchObject({ ok: false })
+  expect(await wrapped.inject({ kind: 'kill', node: 9 })).toMatchObject({ ok: false })
   expect(run.player.store.get().cursorTick).toBe(31)
-  twin.end()
+  second.end()
 })

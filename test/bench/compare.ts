@@ -11,7 +11,7 @@ const SEEKS = 100
 const WARM_UP_MS = 4_000
 const BARS = { frameP95Ms: 20, seekP95Ms: 16 }
 
-export interface TwinFigures {
+export interface CompareFigures {
   readonly frameP95Ms: number
   /** Until the commands have returned, as for a single run. */
   readonly seekP95Ms: number
@@ -20,7 +20,7 @@ export interface TwinFigures {
 }
 
 /** Benchmarks the built page at `url`, prints the figures with their targets and returns them. */
-export async function benchTwins(url: string, repeats: number): Promise<TwinFigures> {
+export async function benchCompare(url: string, repeats: number): Promise<CompareFigures> {
   const browser = await launchBrowser()
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en' })
   await openPage(page, url)

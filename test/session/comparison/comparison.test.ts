@@ -4,7 +4,7 @@ import {
   comparisonOf,
   NO_DIFFERENCE,
   readComparison,
-} from '../../../src/session/twin/comparison.ts'
+} from '../../../src/session/comparison/comparison.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -59,7 +59,7 @@ test('an untrusted comparison may hold a hundred changes', () => {
   expect(readComparison({ changes }, scenarioOf({}), LOCAL_REGISTRY)?.changes).toEqual(changes.slice(0, 100))
 })
 
-test('an action that the twin omits stays omitted when edited, and new actions go to both', () => {
+test('an action that the comparison run omits stays omitted when edited, and new actions go to both', () => {
   const [nothing, killed, later] = [
     [],
     [{ at: 40, kind: 'kill', node: 1 }],
