@@ -96,9 +96,7 @@ export function createSampleRecording(options: Omit<SamplerOptions, 'block'>): R
     samples,
     trace,
     details: {
-      get version() {
-        return samples.version
-      },
+      version: 0,
       capacity: 0,
       contentOf: () => null,
       timerOf: () => null,

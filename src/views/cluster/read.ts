@@ -2,7 +2,8 @@
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
-import { useChanges, useRun, useViewState } from '../use-run.ts'
+import { useStore } from '../../ui/use-store.ts'
+import { useChanges } from '../use-run.ts'
 import type { Cluster } from './cluster.ts'
 import { readLoggedCluster } from './logged.ts'
 import { readSampledCluster } from './sampled.ts'
@@ -22,12 +23,7 @@ export function readCluster(run: Run, t: OpeningMessages): Cluster | null {
 /** Reads the cluster again a few times a second while it changes, and at once when the run's or the view state does. */
 export function useCluster(run: Run): Cluster | null {
   useChanges(run)
-  useRun(run, (state) => state)
-  useViewState(run, (viewState) => viewState)
+  useStore(run.store)
+  useStore(run.viewState)
   return readCluster(run, useOpeningMessages())
-}
-
-/** Changes whenever anything does that a cluster is read from. */
-export function clusterSources(run: Run): readonly unknown[] {
-  return [run, run.changes.get()]
 }

@@ -11,7 +11,7 @@ import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { patchGroups } from '../../ui/draw/svg-layer.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { clusterSources, readCluster } from '../cluster/read.ts'
+import { readCluster } from '../cluster/read.ts'
 import type { MenuTarget } from '../context-menu.ts'
 import { type Pointer, targetAt } from './hit-test.ts'
 import { messageShapes } from './layers/messages.ts'
@@ -133,7 +133,7 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
       const elapsedMs = glides && drawn ? Math.min(nowMs - lastMs, MAX_FRAME_MS) : AT_ONCE
       lastMs = nowMs
       const settings = [viewport, palette, pointed, page, run.viewState.get()]
-      const now = [...settings, ...clusterSources(run)]
+      const now = [...settings, run.changes.get()]
       if (viewport === null || (stage.isAtRest && !forgets && areSame(now, sources))) return
       const current = readCluster(run, page.t)
       if (current === null) return

@@ -1,1 +1,0 @@
-export { useChanges as useRefresh } from './use-run.ts'
