@@ -16,12 +16,13 @@ test('clicking only the highlighted elements kills a node and shows its detectio
   await openPage(page, '/')
   const killed = async (): Promise<number> =>
     (await call(page, 'state')).nodes.findIndex(({ truth }) => truth === 'down')
+  let node = -1
   await expect(async () => {
     const place = (await killed()) < 0 ? await highlighted(page) : null
     if (place) await page.mouse.click(place.x, place.y)
-    expect(await killed(), 'a node is dead').toBeGreaterThanOrEqual(0)
+    node = await killed()
+    expect(node, 'a node is dead').toBeGreaterThanOrEqual(0)
   }).toPass({ intervals: [400], timeout: 30_000 })
-  const node = await killed()
   await expect(page.locator('.member-entries .time-left').first(), 'the waiting time is shown').toBeVisible()
   await expect
     .poll(async () => new Set(await beliefsOf(page, node)), { timeout: 30_000 })
