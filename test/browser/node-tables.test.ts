@@ -40,7 +40,7 @@ test('a lost message biases push-sum, and what needs member lists says so', asyn
   })
   await call(page, 'step', 40)
   await expect(page.locator('.graph-caption')).toHaveText('Every estimate is 8.36. The true mean is 9.00.')
-  await expect(page.locator('.belief-truth')).toContainText('Total46.00 / 5.50 = 8.36')
+  await expect(page.locator('.belief-truth')).toContainText('Total46.00 / 5.50 ≈ 8.36')
   await page.getByRole('tab', { name: 'Matrix' }).click({ force: true })
   await expect(page.getByText('Matrix needs member lists, and this protocol keeps none.')).toBeVisible()
   await page.getByRole('button', { name: '4,096 nodes', exact: true }).click()

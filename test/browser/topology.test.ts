@@ -34,7 +34,7 @@ test('the indicators name a missed crash and the first false positive, and jump 
   await call(page, 'load', { protocol: 'ring', nodes: 8, params: { watchers: 2, repair: false }, actions })
   await call(page, 'seek', 300)
   const [completeness, accuracy] = [0, 1].map((at) => page.locator('.detector-properties li').nth(at))
-  await expect(completeness).toContainText(/Completeness is pending.*n2 crashed 5\.00\ss ago, and 5 nodes/)
+  await expect(completeness).toContainText(/Completeness is pending.*n2 went down 5\.00\ss ago, and 5 nodes/)
   await expect(accuracy).toContainText(/Accuracy is violated.*round 5: n7 reported n6, which was running/)
   expect(await violations(page)).toEqual([])
   await completeness.getByRole('button').click()

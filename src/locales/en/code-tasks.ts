@@ -20,7 +20,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
   over: (invariants: number, runs: number): string =>
     invariants === 0
       ? `Nothing: in ${number(runs)} runs with random faults every invariant held, and the cluster behaved like the built-in protocol.`
-      : `${plural(invariants, 'One invariant', `${number(invariants)} invariants`)} did not hold in ${number(runs)} runs with random faults.`,
+      : `${plural(invariants, 'One invariant', `${number(invariants)} invariants`)} did not always hold. The test made ${number(runs)} runs with random faults.`,
   brokenIn: (breaking: number, runs: number): string =>
     `Violated in ${number(breaking)} of ${number(runs)} runs:`,
   smallest: {

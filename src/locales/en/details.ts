@@ -19,8 +19,10 @@ export const enNode = ({ number, plural }: Format) => ({
   properties: {
     complete: 'Completeness holds so far',
     pending: 'Completeness is pending',
-    undetected: (node: number, believers: number, time: string): string =>
-      `${nodeName(node)} crashed ${time} ago, and ${number(believers)} ${plural(believers, 'node still believes', 'nodes still believe')} it alive.`,
+    undetected: (node: number, believers: number, suspicious: number, time: string): string =>
+      believers > 0
+        ? `${nodeName(node)} went down ${time} ago, and ${number(believers)} ${plural(believers, 'node still believes', 'nodes still believe')} it alive.`
+        : `${nodeName(node)} went down ${time} ago, and ${number(suspicious)} ${plural(suspicious, 'node only suspects', 'nodes only suspect')} it.`,
     accurate: 'Accuracy holds so far',
     inaccurate: 'Accuracy is violated',
     mistake: (

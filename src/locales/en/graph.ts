@@ -42,6 +42,7 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
       reports: 'failure reports',
       pfail: 'PFAIL',
       fail: 'FAIL',
+      watched: 'watched',
       sent: 'sent',
       phases: ['susceptible', 'infected', 'removed'] as readonly string[],
       more: (amount: number): string => `+${number(amount)} more`,
@@ -97,6 +98,8 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
         }
         if (believers === 0)
           return `${what}. ${number(noticed)} of ${count(observers, 'node', 'nodes')} ${plural(noticed, 'has', 'have')} detected it.`
+        if (suspicious > 0)
+          return `${what}. ${count(suspicious, 'node suspects', 'nodes suspect')} it, but ${count(believers, 'still lists', 'still list')} it as alive.`
         const next = !nextMs ? '' : ` Next timeout in ${seconds(nextMs)}.`
         return `${what}, but ${count(believers, 'node still lists', 'nodes still list')} it as alive.${next}`
       },

@@ -43,7 +43,7 @@ export const enIntro = ({ number, duration }: Format) => {
     phi: ({ carrier, threshold }) =>
       `Every round, each node raises its heartbeat and ${carrier === 'gossip' ? 'gossips it' : 'exchanges it directly with other members'}. A node learns how often a member’s heartbeats usually arrive. The longer one is overdue, the higher the suspicion level φ. Above ${number(Number(threshold))}, the member is taken to have failed.`,
     redis: (_params, timeout) =>
-      `Nodes ping each other, and gossip about other members in their pings and pongs. A member that leaves a ping unanswered for ${timeout} is suspected (PFAIL). Once a majority suspects it, it is declared failed (FAIL) and all nodes are told.`,
+      `Nodes ping each other, and gossip about other members in their pings and acks (PONG). A member that leaves a ping unanswered for ${timeout} is suspected (PFAIL). Once a majority suspects it, it is declared failed (FAIL) and all nodes are told.`,
     rumour: (params) =>
       [
         'n0 starts with a rumour.',
@@ -58,7 +58,7 @@ export const enIntro = ({ number, duration }: Format) => {
     ring: ({ watchers }, timeout) =>
       `Every round, each node sends a heartbeat to the next ${watchers === 1 ? 'node' : `${watchers} nodes`} in the ring. A node whose predecessor has been silent for ${timeout} declares it dead. It then tells all the others.`,
     central: (_params, timeout) =>
-      `Every round, each node sends a heartbeat to the monitor, n0, which replies with its member list. n0 declares a member dead after ${timeout} of silence, and the others learn that from its list. Nobody watches n0.`,
+      `Every round, each node sends a request with its heartbeat to the monitor, n0, which replies with its member list. n0 declares a member dead after ${timeout} of silence, and the others learn that from its list. Nobody watches n0.`,
     'anti-entropy': (params) =>
       `Every round, each node ${exchanges('replica', params)}. For each key, the newer version wins. A delete spreads as a tombstone, which is dropped after ${duration(Number(params.tombstoneMs))}. ${undetected}`,
     'push-sum': (params) =>

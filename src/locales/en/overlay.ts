@@ -16,6 +16,7 @@ export const enOverlay = ({ number, plural, list }: Format) => {
   }
   return {
     viewOf: (node: number): string => `${nodeName(node)}’s partial view`,
+    gauge: 'in-degree',
     shadeKey: 'The more purple a node, the more views hold it.',
     distanceKey: 'The further in a node, the more views hold it.',
     heldBy: (views: number): string => `in ${count(views, 'view', 'views')}`,

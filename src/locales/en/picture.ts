@@ -7,8 +7,7 @@ export const enPicture = ({ number }: Format) => ({
     label: 'Arrange by',
     links: 'links',
     age: 'age',
-    linksTitle: 'Nodes that list each other as alive pull together',
-    ageTitle: 'A node’s distance from the centre is the age of what it last heard',
+    linksTitle: 'Nodes that list each other as alive pull together.',
   },
   /** With a unit instead, a timestamp is taken for an age. */
   timestamp: (value: string): string => `t=${value}`,
@@ -24,8 +23,9 @@ export const enPicture = ({ number }: Format) => ({
     left: 'has left',
   } as Readonly<Record<string, string>>,
   shades: {
-    age: (stamp: string, node: number): string =>
-      `The more purple a node, the newer its ${stamp} for ${nodeName(node)}.`,
+    timestamp: (node: number): string =>
+      `The more purple a node, the newer its timestamp for ${nodeName(node)}.`,
+    counter: (node: number): string => `The more purple a node, the fresher its entry for ${nodeName(node)}.`,
     phi: (node: number): string => `The more purple a node, the lower its φ for ${nodeName(node)}.`,
     state: (node: number): string => `Purple nodes list ${nodeName(node)} as alive.`,
     incarnation: (node: number): string =>
@@ -37,8 +37,10 @@ export const enPicture = ({ number }: Format) => ({
     shares: 'The more purple a node, the nearer its estimate is to the true mean.',
   },
   distances: {
-    age: (stamp: string, node: number): string =>
-      `The further out a node, the older its ${stamp} for ${nodeName(node)}.`,
+    timestamp: (node: number): string =>
+      `The further out a node, the older its timestamp for ${nodeName(node)}.`,
+    counter: (node: number): string =>
+      `The further out a node, the longer ago it saw ${nodeName(node)}’s heartbeat grow.`,
     phi: (node: number): string => `The further out a node, the higher its φ for ${nodeName(node)}.`,
     state: (node: number): string => `Each band holds the nodes with one belief about ${nodeName(node)}.`,
     spread: 'The further out a node, the later it heard.',
@@ -48,7 +50,9 @@ export const enPicture = ({ number }: Format) => ({
   beyond: 'Beyond the circle it is stale.',
   tree: 'Links show who told whom.',
   legend: {
-    link: 'link: known, not given up',
+    link: 'link: seed or trusted member',
+    address: 'link: known, not given up',
+    heartbeats: 'link: heartbeats',
     neighbours: 'link: may call each other',
     weakLink: 'overdue or suspected',
     told: 'who told whom',

@@ -116,8 +116,8 @@ export const enViews = ({ number, percent, plural }: Format) => ({
     falseAlarms: 'False positives',
     acrossCut: 'Suspicions across the partition',
     oldest: {
-      timestamp: 'Age of the oldest live timestamp',
-      heartbeat: 'Longest wait for a live member’s heartbeat',
+      timestamp: 'Age of the oldest timestamp not yet stale',
+      heartbeat: 'Longest silence of a member believed alive',
     },
     lastAcked: 'Longest since last ack',
     oldestOf: (observer: number, member: number): string => `${nodeName(member)} at ${nodeName(observer)}`,

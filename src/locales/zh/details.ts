@@ -17,8 +17,10 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
   properties: {
     complete: '完备性目前成立',
     pending: '完备性尚未满足',
-    undetected: (node, believers, time) =>
-      `${nodeName(node)} 已崩溃 ${time}，仍有 ${number(believers)} 个节点认为它存活。`,
+    undetected: (node, believers, suspicious, time) =>
+      believers > 0
+        ? `${nodeName(node)} 已停止 ${time}，仍有 ${number(believers)} 个节点认为它存活。`
+        : `${nodeName(node)} 已停止 ${time}，仍有 ${number(suspicious)} 个节点只是怀疑它。`,
     accurate: '准确性目前成立',
     inaccurate: '准确性已被违反',
     mistake: ({ observer, node, wasPaused }, round) =>

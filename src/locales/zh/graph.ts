@@ -27,6 +27,7 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       reports: '下线报告数',
       pfail: '主观下线',
       fail: '客观下线',
+      watched: '受监视',
       sent: '已发送',
       phases: ['易感', '已感染', '已移除'],
       more: (count) => `另有 ${number(count)} 个`,
@@ -76,6 +77,8 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
           return `${what}。${number(observers)} 个节点中，${number(suspicious)} 个怀疑它${rest}。`
         }
         if (believers === 0) return `${what}。${number(observers)} 个节点中，${number(noticed)} 个已检测到。`
+        if (suspicious > 0)
+          return `${what}。${number(suspicious)} 个节点怀疑它，${number(believers)} 个仍认为它存活。`
         const next = !nextMs ? '' : `距下一次超时还有 ${seconds(nextMs)}。`
         return `${what}，但 ${number(believers)} 个节点仍认为它存活。${next}`
       },

@@ -14,7 +14,8 @@ export const zhOverlay = ({ number }: Format): ReturnType<typeof enOverlay> => {
   }
   return {
     viewOf: (node) => `${nodeName(node)} 的局部视图`,
-    shadeKey: '节点的紫色越深，包含它的视图越多。',
+    gauge: '入度',
+    shadeKey: '节点的紫色越浓，包含它的视图越多。',
     distanceKey: '节点越靠内，包含它的视图越多。',
     heldBy: (views) => `在 ${number(views)} 个视图中`,
     link: '箭头：指向视图中的成员',

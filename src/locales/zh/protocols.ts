@@ -105,7 +105,8 @@ export const zhProtocols: ByName<ProtocolText> = {
       '选中一个节点，写入或删除一个键。再把某个节点隔离到墓碑过期之后：已删除的键会复活。此协议不检测故障。',
   },
   'push-sum': {
-    sentence: '每个节点每轮把自己的和与权重各分一半，发给一个随机节点。和除以权重会收敛到所有值的平均值。',
+    sentence:
+      '每个节点每轮把自己的和与权重各分一半，发给一个随机节点。“和”除以“权重”会收敛到所有值的平均值。',
     source: 'D. Kempe、A. Dobra、J. Gehrke：Gossip-Based Computation of Aggregate Information，2003。',
     watch: '观察估计值趋于一致，而总量保持不变。再丢弃一条早期消息：估计值会一致地偏离。此协议不检测故障。',
   },

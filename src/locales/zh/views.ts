@@ -91,7 +91,7 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
     acrossCut: '跨分区的怀疑',
     oldest: {
       timestamp: '未过期的最旧时间戳距今',
-      heartbeat: '未过期的最旧心跳距今',
+      heartbeat: '被认为存活的成员的最长静默',
     },
     lastAcked: '距上次 ack 最久',
     oldestOf: (observer, member) => `${nodeName(observer)} 中的 ${nodeName(member)}`,

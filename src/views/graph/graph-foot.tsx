@@ -40,11 +40,11 @@ export function GraphFoot({ run, cluster, zoom }: Props) {
               key={name}
               type="button"
               className="quiet"
-              title={words[`${name}Title`]}
+              title={name === 'age' ? cluster.gauge.distanceKey : words.linksTitle}
               aria-pressed={name === arrange}
               onClick={() => run.viewState.set({ arrange: name })}
             >
-              {words[name]}
+              {name === 'age' ? (cluster.gauge.name ?? words.age) : words.links}
             </button>
           ))}
         </fieldset>

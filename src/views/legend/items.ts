@@ -76,7 +76,7 @@ function linkItems(run: Run, t: OpeningMessages): Items {
   const { legend } = t.picture
   const { observer } = run.viewState.get()
   const detects = detectsFailures(run.protocol)
-  const { shape, isOverlay } = presenterFor(run.protocol).wiring({ run, frame: run.frame, t })
+  const { shape, isOverlay, meaning } = presenterFor(run.protocol).wiring({ run, frame: run.frame, t })
   if (isOverlay)
     return [
       { name: 'link', sign: LEGEND_SYMBOLS.arrow, text: t.overlay.link },
@@ -93,7 +93,7 @@ function linkItems(run: Run, t: OpeningMessages): Items {
     hasLinks && {
       name: 'link',
       sign: LEGEND_SYMBOLS.link,
-      text: detects && isMesh ? legend.link : legend.neighbours,
+      text: meaning ?? (detects && isMesh ? legend.link : legend.neighbours),
     },
     hasLinks && detects && { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
     !isFollowing(run) &&

@@ -27,10 +27,11 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
   const { format } = t
   const { shares } = t.tables
   const rowNames = [shares.sum, shares.weight, shares.estimate]
-  /** A weight that has been halved many times must not read as zero. */
+  /** A weight that has been halved many times keeps two digits, so that the quotient can be checked. */
   const text = (value: number | null): string => {
     if (value === null || value === ABSENT) return NONE
-    return value !== 0 && Math.abs(value) < 0.005 ? value.toExponential(0) : format.hundredths(value)
+    if (value === 0 || Math.abs(value) >= 0.1) return format.hundredths(value)
+    return Math.abs(value) >= 0.001 ? value.toPrecision(2) : value.toExponential(1)
   }
   const values = (node: number): string[] => {
     const { sum, weight } = shareIn(cellsOf(frame, node))
@@ -57,7 +58,7 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
     },
     lines(node) {
       const [sum, weight, estimate] = values(node)
-      return [[`${sum} / ${weight}`], [`= ${estimate}`]]
+      return [[`${sum} / ${weight}`], [`≈ ${estimate}`]]
     },
     brief: (node) => text(estimateOf(frame, node)),
     isSettled: (node) => relativeError(node) <= CLOSE,
@@ -77,7 +78,7 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
     figures() {
       const { atNodes, inFlight, total } = totals()
       const withRatio = (share: Share | null): string =>
-        share && share.weight > 0 ? `${both(share)} = ${text(share.sum / share.weight)}` : both(share)
+        share && share.weight > 0 ? `${both(share)} ≈ ${text(share.sum / share.weight)}` : both(share)
       return [
         [shares.atNodes, both(atNodes)],
         [shares.inFlight, both(inFlight)],

@@ -19,6 +19,7 @@ import { believedSidesOf, sideSizes } from '../../sim/trace/queries/sides.ts'
 import { Icon, type IconName } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { clockSkewMs, slowdownOf } from '../actual-state.ts'
 import { useCapabilities } from '../cluster/capabilities.ts'
 import { presenterFor } from '../presenters/registry.ts'
@@ -87,22 +88,22 @@ function TraceSummary({ run }: RunProps) {
           <>
             <div>
               <dt>{truth.right}</dt>
-              <dd>{truth.rightOf(metrics.right, metrics.pairs)}</dd>
+              <dd translate="no">{truth.rightOf(metrics.right, metrics.pairs)}</dd>
             </div>
             <div className={metrics.unnoticed > 0 ? 'alarm' : 'calm'}>
               <dt>{truth.unnoticed}</dt>
-              <dd>{format.number(metrics.unnoticed)}</dd>
+              <dd translate="no">{format.number(metrics.unnoticed)}</dd>
             </div>
             <div className={metrics.falseAlarms > 0 ? 'warn' : 'calm'}>
               <dt>{truth.falseAlarms}</dt>
-              <dd>{format.number(metrics.falseAlarms)}</dd>
+              <dd translate="no">{format.number(metrics.falseAlarms)}</dd>
             </div>
           </>
         )}
         {isCut && metrics.acrossCut > 0 && (
           <div>
             <dt>{truth.acrossCut}</dt>
-            <dd>{format.number(metrics.acrossCut)}</dd>
+            <dd translate="no">{format.number(metrics.acrossCut)}</dd>
           </div>
         )}
         {hasMeaningfulAge(protocol) && <OldestLiveStamp run={run} />}
@@ -177,7 +178,10 @@ function DetectionList({ metrics, frame }: DetectionListProps) {
     <ul className="notices">
       {lines.slice(0, MAX_DETECTION_LINES).map(({ key, icon, text }) => (
         <li key={key} className={icon}>
-          <Icon name={icon} /> {text}
+          <Icon name={icon} />{' '}
+          <span>
+            <Names>{text}</Names>
+          </span>
         </li>
       ))}
       {lines.length > MAX_DETECTION_LINES && <li>{truth.more(lines.length - MAX_DETECTION_LINES)}</li>}
@@ -208,7 +212,7 @@ function OldestLiveStamp({ run }: RunProps) {
                 selectPair(run.viewState, { observer: oldest.observer, subject: oldest.subject })
               }
             >
-              {views.truth.oldestOf(oldest.observer, oldest.subject)}
+              <Names>{views.truth.oldestOf(oldest.observer, oldest.subject)}</Names>
             </button>
           </>
         )}

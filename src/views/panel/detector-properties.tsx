@@ -6,6 +6,7 @@ import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { detectorPropertiesOf } from '../../sim/trace/queries/detector-properties.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { runTimeBase } from '../actual-state.ts'
 import { useChanges } from '../use-run.ts'
 
@@ -21,7 +22,7 @@ export function DetectorProperties({ run }: RunProps) {
     <ul className="detector-properties">
       {undetected ? (
         <Property run={run} icon="clock" verdict={t.pending} tick={undetected.tick}>
-          {t.undetected(undetected.node, undetected.believers, since(undetected.tick))}
+          {t.undetected(undetected.node, undetected.believers, undetected.suspicious, since(undetected.tick))}
         </Property>
       ) : (
         <Property run={run} icon="check" verdict={t.complete} />
@@ -45,7 +46,7 @@ interface PropertyProps extends RunProps {
   readonly tick?: number
 }
 
-function Property({ run, icon, verdict, tick, children }: PropertyProps) {
+function Property({ run, icon, verdict, tick, children = '' }: PropertyProps) {
   const { properties } = useMessages()
   const id = useId()
   return (
@@ -62,7 +63,9 @@ function Property({ run, icon, verdict, tick, children }: PropertyProps) {
           >
             {properties.jump}
           </button>
-          <span id={id}>{children}</span>
+          <span id={id}>
+            <Names>{children}</Names>
+          </span>
         </>
       )}
     </li>

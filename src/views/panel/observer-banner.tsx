@@ -1,7 +1,6 @@
 /** The banner shown while the views display one observer's beliefs. */
 import '../follow/caption.css'
 import type { Run } from '../../session/session.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isFalsePositive } from '../../sim/trace/queries/detection.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -43,8 +42,7 @@ export function ObserverBanner({ run, observer }: Props) {
         <strong>
           <Icon name="eye" /> {t.heading(observer)}
         </strong>{' '}
-        {up ? detectsFailures(run.protocol) && t.mistaken(mistaken) : t.ended}{' '}
-        {up && <span className="explains">{t.text}</span>}
+        {up ? t.mistaken(mistaken) : t.ended} {up && <span className="explains">{t.text}</span>}
       </p>
       {close}
     </section>

@@ -2,14 +2,14 @@
 import { DEAD } from '../../sim/core/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { DEFAULT_PRESENTER, timeoutColumns } from './defaults.ts'
-import { NO_TIMEOUT, type NodePair, type Presenter } from './presenter.ts'
+import { NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
 
 const MONITOR = 0
 
 const knowsAddress = (): boolean => true
 
 export const allToAll: Partial<Presenter> = {
-  wiring: () => ({ shape: 'mesh', pairs: () => null, knowsAddress }),
+  wiring: ({ t }) => ({ shape: 'mesh', meaning: t.picture.legend.address, pairs: () => null, knowsAddress }),
 }
 
 export const central: Partial<Presenter> = {
@@ -21,30 +21,39 @@ export const central: Partial<Presenter> = {
       timeout: (observer, member) => (observer === MONITOR && timeout?.(observer, member)) || NO_TIMEOUT,
     }
   },
-  wiring: ({ frame }) => ({
+  wiring: ({ frame, t }) => ({
     shape: 'star',
+    meaning: t.picture.legend.heartbeats,
     pairs: () => [...frame.up.keys()].flatMap((node) => (node === MONITOR ? [] : [[MONITOR, node]])),
     knowsAddress,
   }),
 }
 
+/** The members that a node calls (direction 1) or monitors (direction −1), by its own list. */
+function ringNeighbours({ run, frame }: Source, node: number, direction: number): number[] {
+  const { nodes, beliefs } = frame
+  const { watchers, repair } = run.schedule.scenario.params
+  const found: number[] = []
+  for (let step = 1; step < nodes && found.length < Number(watchers); step++) {
+    const other = (node + direction * step + nodes) % nodes
+    if (!repair || beliefs[node * nodes + other] !== DEAD) found.push(other)
+  }
+  return found
+}
+
 export const ring: Partial<Presenter> = {
-  wiring({ run, frame }) {
-    const { nodes, beliefs } = frame
-    const { watchers, repair } = run.schedule.scenario.params
-    /** The members that a node calls (direction 1) or monitors (direction −1), by its own list. */
-    const neighbours = (node: number, direction: number): NodePair[] => {
-      const pairs: NodePair[] = []
-      for (let step = 1; step < nodes && pairs.length < Number(watchers); step++) {
-        const other = (node + direction * step + nodes) % nodes
-        if (!repair || beliefs[node * nodes + other] !== DEAD) pairs.push([node, other])
-      }
-      return pairs
-    }
+  columns: (source) => ({
+    ...DEFAULT_PRESENTER.columns(source),
+    // The other entries keep an old heartbeat, which would otherwise read as a long silence.
+    remark: (observer, member) =>
+      ringNeighbours(source, observer, -1).includes(member) ? source.t.lists.watched : '',
+  }),
+  wiring(source) {
+    const { frame, t } = source
+    const pairsOf = (node: number): NodePair[] =>
+      [1, -1].flatMap((direction) => ringNeighbours(source, node, direction)).map((other) => [node, other])
     const pairs = (): NodePair[] =>
-      [...frame.up.keys()]
-        .filter((node) => isRunning(frame, node))
-        .flatMap((node) => [...neighbours(node, 1), ...neighbours(node, -1)])
-    return { shape: 'ring', pairs, knowsAddress }
+      [...frame.up.keys()].filter((node) => isRunning(frame, node)).flatMap(pairsOf)
+    return { shape: 'ring', meaning: t.picture.legend.heartbeats, pairs, knowsAddress }
   },
 }

@@ -27,13 +27,13 @@ export const DEFAULT_PRESENTER: Presenter = {
     const { focus, lists, belief } = entries
     const failMs = timeoutMsOf(source)
     if (failMs === null || !lists.drains) return stateGauge(source, entries)
-    const stamp = t.lists.stamps[run.protocol.stamp]
+    const kind = isTimestamp(run.protocol) ? 'timestamp' : 'counter'
     const gauge = countdownGauge(entries, {
       limitLabel: t.picture.timeout(t.format.exactSeconds(failMs)),
       halfLabel: t.format.exactSeconds(failMs / 2),
       steps: failMs / run.schedule.scenario.params.roundMs,
-      shadeKey: t.picture.shades.age(stamp, focus),
-      distanceKey: t.picture.distances.age(stamp, focus),
+      shadeKey: t.picture.shades[kind](focus),
+      distanceKey: t.picture.distances[kind](focus),
     })
     if (!isTimestamp(run.protocol)) return gauge
     const asTime = (node: number): string =>

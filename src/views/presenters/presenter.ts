@@ -101,6 +101,8 @@ export interface Gauge {
   readonly circles: readonly DialCircle[]
   /** The words for the zones between the circles. */
   readonly zones: readonly { readonly distance: number; readonly label: string }[]
+  /** What the button for that arrangement calls it, where "age" would be wrong. */
+  readonly name?: string
   /** The sentences that explain the shade and the distance. */
   readonly shadeKey: string
   readonly distanceKey: string
@@ -122,6 +124,8 @@ export type NodePair = readonly [number, number]
 /** Which pairs of nodes the graph links, and the shape that they make when all is well. */
 export interface Wiring {
   readonly shape: 'mesh' | 'star' | 'ring' | 'line' | 'grid' | 'subnets'
+  /** What the legend says of a link, if that is not a matter of the shape. */
+  readonly meaning?: string
   /** Set if the links have a direction and keep changing. `shape` is then only how they start. */
   readonly isOverlay?: true
   /** Null links every pair that has an entry. */

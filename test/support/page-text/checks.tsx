@@ -16,6 +16,7 @@ import { describeSpread } from '../../../src/views/follow/describe-spread.ts'
 import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
 import { ObserverBanner } from '../../../src/views/panel/observer-banner.tsx'
 import { LastAcked } from '../../../src/views/presenters/last-acked.tsx'
+import { OverlaySummary } from '../../../src/views/presenters/peer-sampling/summary.tsx'
 import { hasMeaningfulAge } from '../../../src/views/presenters/stamps.ts'
 import { BelievedSection, TrafficSection } from '../../../src/views/spread/history-sections.tsx'
 import { OutagesSection } from '../../../src/views/spread/outages-section.tsx'
@@ -37,7 +38,7 @@ const panel: TextCheck = {
     const markup = markupOf(<ClusterSummary run={run} />, t)
     return [
       ...textsIn(markup, /<p class="condition[^>]*>.*?<span>(.*?)<\/span>/g),
-      ...textsIn(markup, /<dt>(.*?)<\/dt><dd>(.*?)(?:<button.*?)?<\/dd>/g),
+      ...textsIn(markup, /<dt>(.*?)<\/dt><dd[^>]*>(.*?)(?:<button.*?)?<\/dd>/g),
       ...textsIn(markup, /<li class="(?:check|cross|alarm)">(.*?)<\/li>/g),
     ]
   },
@@ -60,8 +61,8 @@ function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
   )
   const across = alarms.filter(({ observer, subject }) => sides[observer] !== sides[subject]).length
   const unnoticed = witness.nodes.filter((node) => {
-    const [, live = 0, ...suspects] = witness.opinionsOf(node)
-    return witness.truth[node] === 'down' && live > 0 && sum(suspects) === 0
+    const [, live = 0, stale = 0, removed = 0, suspect = 0, dead = 0] = witness.opinionsOf(node)
+    return witness.truth[node] === 'down' && live + suspect > 0 && stale + removed + dead === 0
   }).length
   // A node measures silence with its monotonic clock.
   const clock = (observer: number) =>
@@ -374,9 +375,28 @@ function withoutTime(text: string): string {
   return text.replace(/( after| within|\.).*/, '')
 }
 
+const overlay: TextCheck = {
+  name: 'whether the overlay is connected, and its links to dead nodes',
+  says: (run, t) => textsOf(<OverlaySummary run={run} />, t, /<\/th><td>(.*?)<\/td>/g).slice(0, 2),
+  should(witness, run, t) {
+    const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
+    if (up.length === 0 || run.frame.tick === 0) return []
+    const links = up.flatMap((a) =>
+      witness.nodes.filter((b) => witness.beliefs[a]?.[b] === 1).map((b) => [a, b]),
+    )
+    const live = links.filter(([, b]) => up.includes(b))
+    const part = [...witness.nodes]
+    for (const _ of up) for (const [a, b] of live) part[a] = part[b] = Math.min(part[a], part[b])
+    const parts = new Set(up.map((node) => part[node])).size
+    const deadShare = (links.length - live.length) / Math.max(1, links.length)
+    return [parts === 1 ? 'yes' : `no: ${parts} parts`, t.format.percent(deadShare)]
+  },
+}
+
 /** The checks that apply to a protocol. One with node tables shows nothing about members. */
-export function textChecksFor({ table }: Run['protocol']): readonly TextCheck[] {
-  return table ? [eventLog, marks, ...TABLE_CHECKS] : TEXT_CHECKS
+export function textChecksFor({ table, stamp }: Run['protocol']): readonly TextCheck[] {
+  if (table) return [eventLog, marks, ...TABLE_CHECKS]
+  return stamp === 'age' ? [overlay, counts, labels, falsePositives, believed, eventLog, marks] : TEXT_CHECKS
 }
 
 /** All checks against the witness. */

@@ -1,5 +1,6 @@
 /** The page's statements about node tables, and the same derived from the witness. */
 import { TableSummary } from '../../../src/views/node-tables/table-summary.tsx'
+import { presenterFor } from '../../../src/views/presenters/registry.ts'
 import { TableView } from '../../../src/views/table/table-view.tsx'
 import type { Witness } from '../witness.ts'
 import { plain, type TextCheck, textsOf } from './render.tsx'
@@ -10,7 +11,11 @@ const upIn = ({ nodes, truth }: Witness): number[] => nodes.filter((node) => tru
 
 /** Two decimals, or one digit and an exponent for an amount that would read as zero. */
 const amount = (value: number): string =>
-  value > 0 && value < 0.005 ? value.toExponential(0) : HUNDREDTHS.format(value)
+  value === 0 || value >= 0.1
+    ? HUNDREDTHS.format(value)
+    : value >= 0.001
+      ? value.toPrecision(2)
+      : value.toExponential(1)
 
 function keyFigures(witness: Witness): string[] {
   const up = upIn(witness)
@@ -29,7 +34,7 @@ function shareFigures(witness: Witness): string[] {
     [0, 1].map((cell) => shares.reduce((total, share) => total + (share[cell] ?? 0), 0))
   const both = ([sum, weight]: number[]): string => `${amount(sum)} / ${amount(weight)}`
   const ratio = (share: number[]): string =>
-    both(share) + (share[1] > 0 ? ` = ${amount(share[0] / share[1])}` : '')
+    both(share) + (share[1] > 0 ? ` ≈ ${amount(share[0] / share[1])}` : '')
   const [atNodes, inFlight] = [add(witness.cells), add([...witness.carried.values()])]
   const joined = witness.nodes.filter((node) => witness.truth[node] !== 'down' || witness.reason[node] !== 4)
   return [
@@ -42,7 +47,12 @@ function shareFigures(witness: Witness): string[] {
 
 const summary: TextCheck = {
   name: 'the summary of the tables',
-  says: (run, t) => textsOf(<TableSummary run={run} />, t, /<dt>(.*?)<\/dt><dd>(.*?)<\/dd>/g).slice(1),
+  says: (run, t) =>
+    textsOf(
+      <TableSummary run={run} present={presenterFor(run.protocol).table} />,
+      t,
+      /<dt>(.*?)<\/dt><dd>(.*?)<\/dd>/g,
+    ).slice(1),
   should: (witness, run) =>
     (run.protocol.table?.name === 'keys' ? keyFigures : shareFigures)(witness).map(plain),
 }

@@ -180,6 +180,7 @@ describe.each(WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) =
           () => [Math.min(...held()) / unit, Math.max(...held()) / unit],
         ],
         [/others hold ([\d.]+)\.$/, () => [...new Set(held())].map((stamp) => stamp / unit)],
+        [/^n3 is down\. (\d) nodes? suspects? it, but (\d) still/, () => [count(SUSPECT), count(LIVE)]],
         [/^n3 is down, but (\d) nodes? still/, () => [count(LIVE)]],
         [/^n3 is down\. (\d) of 5 nodes suspects? it\.$/, () => [count(SUSPECT, DEAD)]],
         [/(\d) of 5 nodes suspects? it; (\d) ha\w+ declared it dead\.$/, () => [count(SUSPECT), count(DEAD)]],
@@ -196,3 +197,23 @@ describe.each(WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) =
     })
   },
 )
+
+test('the caption counts those that suspect a dead node while others still list it as alive', async () => {
+  const run = await opening()
+  await run.load({ protocol: 'swim', nodes: 12, actions: [{ at: 200, kind: 'kill', node: 3 }] })
+  await drawAt(run, 255)
+  expect(graphCaption(run, en).text).toBe('n3 is down. 7 nodes suspect it, but 4 still list it as alive.')
+})
+
+test('the caption announces no timeout that is due in no time', () => {
+  const failure = {
+    node: 3,
+    isFrozen: false,
+    observers: 4,
+    believers: 4,
+    noticed: 0,
+    suspicious: 0,
+    nextMs: 0,
+  }
+  expect(en.narration.failed(failure)).toBe('n3 is down, but 4 nodes still list it as alive.')
+})

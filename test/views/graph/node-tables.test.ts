@@ -38,7 +38,7 @@ test('a push-sum node shows its sum, weight and estimate, and a message the half
   const run = await open('push-sum', 1)
   expect(await levelsOf(run, 1)).toEqual({
     table: 'own value 2|sum|1.00|weight|0.50|estimate|2.00',
-    strip: '1.00 / 0.50|= 2.00',
+    strip: '1.00 / 0.50|≈ 2.00',
     number: '2.00',
   })
   expect(await cardsOf(run)).toEqual([

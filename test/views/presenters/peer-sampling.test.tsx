@@ -38,6 +38,18 @@ test('the links are the views, with their direction, and the shade grows with th
   expect(shades[0]).toBeLessThan(shades.at(-1))
 })
 
+test('before the first tick the graph shows the starting overlay', async () => {
+  const run = await open(5, 1, { overlay: 'star' })
+  await drawAt(run, 0)
+  expect(drawnLinks((await drawGraph(run)).input).map(({ a, b }) => `${a}→${b}`)).toEqual([
+    '0→1',
+    '1→0',
+    '2→0',
+    '3→0',
+    '4→0',
+  ])
+})
+
 test('a table lists only the members of the view, with their ages', async () => {
   const run = await open(5, 1, { viewSize: 2 })
   expect(textsOf(labelsAt(await drawGraph(run), 0)).join(' ')).toBe('age n1 0 n4 0 n0')

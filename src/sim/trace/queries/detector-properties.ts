@@ -5,13 +5,15 @@
 import { LEFT } from '../../core/event.ts'
 import type { Frame } from '../frame.ts'
 import type { ClusterEvent, Judged } from './cluster-event.ts'
-import { detectionCountsOf } from './detection.ts'
+import { type DetectionCounts, detectionCountsOf } from './detection.ts'
 
 export interface DetectorProperties {
   /** Whether any node has crashed so far. A graceful leave is no crash. */
   readonly hasCrashes: boolean
-  /** The oldest crash of a node that some running node still believes alive. */
-  readonly undetected: { readonly node: number; readonly tick: number; readonly believers: number } | null
+  /** The oldest crash of a node that some running node still believes alive, or only suspects. */
+  readonly undetected:
+    | ({ readonly tick: number } & Pick<DetectionCounts, 'node' | 'believers' | 'suspicious'>)
+    | null
   /** The first time that a node was reported although it had not crashed, but was running or paused. */
   readonly firstMistake: (Judged & { readonly wasPaused: boolean }) | null
 }
@@ -38,9 +40,9 @@ export function detectorPropertiesOf(events: readonly ClusterEvent[], frame: Fra
       firstMistake ??= { tick, node, observer: item.observer, to: item.to, wasPaused: paused.has(node) }
   }
   for (const [node, tick] of crashes) {
-    const { believers, truth } = detectionCountsOf(frame, node)
-    if (truth === 'down' && believers > 0)
-      return { hasCrashes, firstMistake, undetected: { node, tick, believers } }
+    const { believers, suspicious, truth } = detectionCountsOf(frame, node)
+    if (truth === 'down' && believers + suspicious > 0)
+      return { hasCrashes, firstMistake, undetected: { node, tick, believers, suspicious } }
   }
   return { hasCrashes, firstMistake, undetected: null }
 }

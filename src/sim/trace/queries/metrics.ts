@@ -30,7 +30,7 @@ export interface Metrics {
   readonly silent: readonly DetectionCounts[]
   /** The running nodes with false positives against them, other than across a cut. */
   readonly alarms: readonly DetectionCounts[]
-  /** The down nodes that some believe live and nobody has detected. */
+  /** The down nodes that some believe live or only suspect, and nobody has given up. */
   readonly unnoticed: number
   /** The false positive pairs that no cut explains. */
   readonly falseAlarms: number
@@ -65,7 +65,8 @@ export function metricsOf(frame: Frame, cut: Int32Array | null = null): Metrics 
     if (truth === 'up' && notice.detected > cutOff) alarms.push(notice)
     // A node that has not joined yet has not failed.
     if (truth !== 'up' && !hasNotJoined(frame, node)) silent.push(notice)
-    if (truth === 'down' && notice.believers > 0 && notice.detected === 0) unnoticed++
+    const { believers, suspicious, detected } = notice
+    if (truth === 'down' && believers + suspicious > 0 && detected === suspicious) unnoticed++
   }
   const pairs = counts.reduce((sum, count) => sum + count, 0) - verdicts.none
   const falseAlarms = verdicts['false-alarm'] - acrossCut

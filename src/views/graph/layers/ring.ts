@@ -83,7 +83,9 @@ export function addRing(
   const total = parts.reduce((sum, { count }) => sum + count, 0)
   const width = radius * 0.22
   const r = radius * RING_REACH - width / 2
-  const gap = parts.length > 1 && parts.length === total ? SEGMENT_GAP : 0
+  // With gaps, a ring on which all say "alive" would look dashed, like a suspicion.
+  const isDisputed = parts.some(({ belief }) => belief !== parts[0]?.belief)
+  const gap = isDisputed && parts.length === total ? SEGMENT_GAP : 0
   let start = 0
   for (const { belief, count, firmness } of parts) {
     const [from, to] = [start + gap / 2, start + count / total - gap / 2]

@@ -43,6 +43,9 @@ const SMALL_RADIUS_PER_SPACING = 0.22
 const SCALES = [1, 0.9, 0.8]
 /** Up to this many lists are placed one by one. More would change places with every move. */
 const MAX_PLACED = 32
+/** Up to this many nodes, each link and the messages on it are meant to be followed by eye. */
+const MAX_WITH_CLEAR_LINKS = 8
+
 export interface FitOptions {
   /** The levels on offer, the most detailed first. The last is `number`; with none, the nodes are dots. */
   readonly lists: readonly ListSizes[]
@@ -139,8 +142,9 @@ function withLists(
   }
   if (!mayOmit && !hasRoom(geometry, sizeOf(0), count)) return null
   const mayFaceInwards = level === 'number' || fixed !== null
+  const links = count <= MAX_WITH_CLEAR_LINKS ? layout.links.filter(({ bond }) => bond) : []
   const facings = placeLists(
-    { ...geometry, priority: options.priority, sizeOf, wishOf, mayFaceInwards, mayOmit },
+    { ...geometry, links, priority: options.priority, sizeOf, wishOf, mayFaceInwards, mayOmit },
     viewport,
   )
   return facings && { ...geometry, facings }

@@ -1,5 +1,7 @@
 /** Finds each list a place beside its node where it touches no other list and no node. */
+import { least } from 'd3'
 import { type Box, boxAround, contains, overlaps, type Point, type Size } from '../../../ui/draw/geometry.ts'
+import type { Link } from './links.ts'
 import type { Viewport } from './projection.ts'
 
 /** How far a node's ring reaches, and the outline of a selection, in radii. */
@@ -29,10 +31,13 @@ export function listBox(place: Point, facing: Point, size: Size, radius: number)
 /** Turns away from the preferred direction by these angles, in turns, until a list has room. */
 const DETOURS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8].map((sixteenths) => sixteenths / 16)
 const LIST_GAP = 2
+const LINK_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
 
 interface Placement {
   readonly places: readonly Point[]
   readonly radius: number
+  /** The links that lists keep off if they can. */
+  readonly links: readonly Link[]
   /** The order in which the nodes get room. */
   readonly priority: readonly number[]
   sizeOf(node: number): Size
@@ -45,7 +50,7 @@ interface Placement {
 
 /** Returns the direction of each list; null if one has no room and may not be left out. */
 export function placeLists(placement: Placement, { room, size, zoom }: Viewport): (Point | null)[] | null {
-  const { places, radius, priority, sizeOf, wishOf, mayFaceInwards, mayOmit } = placement
+  const { places, radius, links, priority, sizeOf, wishOf, mayFaceInwards, mayOmit } = placement
   const inSight = priority.filter((node) => contains({ x: 0, y: 0, ...size }, places[node] as Point))
   if (inSight.length > MAX_LISTS_IN_SIGHT && !mayOmit) return null
   const facings = places.map((): Point | null => null)
@@ -57,13 +62,28 @@ export function placeLists(placement: Placement, { room, size, zoom }: Viewport)
   const detours = mayFaceInwards ? DETOURS : DETOURS.slice(0, 9)
   for (const node of inSight.slice(0, MAX_LISTS_IN_SIGHT)) {
     const boxTowards = (facing: Point): Box => listBox(places[node] as Point, facing, sizeOf(node), radius)
-    const detour = detours.find((turns) => isFree(boxTowards(turned(wishOf(node), turns))))
+    const boxAt = (turns: number): Box => boxTowards(turned(wishOf(node), turns))
+    const isOpen = (turns: number): boolean => isFree(boxAt(turns))
+    const hidden = (turns: number): number => hiddenLinkPoints(boxAt(turns), links, places)
+    const detour = links.length === 0 ? detours.find(isOpen) : least(detours.filter(isOpen), hidden)
     if (detour === undefined && !mayOmit) return null
     if (detour === undefined) continue
     facings[node] = turned(wishOf(node), detour)
     taken.push(boxTowards(facings[node]))
   }
   return facings
+}
+
+/** Counts how many of some evenly spaced points on each link a box hides. */
+function hiddenLinkPoints(box: Box, links: readonly Link[], places: readonly Point[]): number {
+  let hidden = 0
+  for (const { a, b } of links) {
+    const [from, to] = [places[a] as Point, places[b] as Point]
+    for (const share of LINK_SHARES)
+      if (contains(box, { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) }))
+        hidden++
+  }
+  return hidden
 }
 
 function turned({ x, y }: Point, turns: number): Point {

@@ -1,6 +1,7 @@
 /** Peer sampling: a list holds a few members and their ages, the links are those lists, and the shade is the in-degree. */
 import { UNKNOWN } from '../../../sim/core/belief.ts'
-import { countUp } from '../../../sim/trace/frame.ts'
+import { createFrameReader } from '../../../sim/trace/derived.ts'
+import { countUp, type Frame } from '../../../sim/trace/frame.ts'
 import { inDegreesOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
@@ -10,9 +11,17 @@ import { retellExchange } from './exchange.ts'
 
 const STARTING_SHAPES: Readonly<Record<string, Wiring['shape']>> = { ring: 'ring', star: 'star' }
 
+const firstFrame = createFrameReader()
+
 /** A view cannot hold more than all the other nodes. */
 function capacityOf({ run, frame }: Source): number {
   return Math.min(Number(run.schedule.scenario.params.viewSize), frame.nodes - 1)
+}
+
+/** The nodes start in the first tick. Until then the graph shows the overlay that they are configured with. */
+function overlayAt({ run, frame }: Source): Frame {
+  const isKnown = run.trace.rounds > 0 && run.trace.missing({ from: 0, to: 1 }) === null
+  return frame.tick === 0 && isKnown ? firstFrame(run.trace, 1) : frame
 }
 
 function holds({ frame }: Source, node: number, member: number): boolean {
@@ -43,10 +52,10 @@ export const peerSampling: Partial<Presenter> = {
   },
 
   gauge(source) {
-    const { frame, t } = source
+    const { t } = source
     let degrees: readonly number[] | undefined
     const degreeOf = (node: number): number => {
-      degrees ??= inDegreesOf(frame)
+      degrees ??= inDegreesOf(overlayAt(source))
       return degrees[node] ?? 0
     }
     // Full views give a mean in-degree of their size, which lies in the middle of the scale.
@@ -54,6 +63,7 @@ export const peerSampling: Partial<Presenter> = {
     const share = (node: number): number => Math.min(1, degreeOf(node) / (2 * mean))
     const distanceAt = (degree: number): number => Math.max(0.15, LIMIT * (1.1 - degree / (2 * mean)))
     return {
+      name: t.overlay.gauge,
       centre: null,
       shade: (node) => share(node) ** 1.5,
       text: (node) => t.format.number(degreeOf(node)),
@@ -68,7 +78,8 @@ export const peerSampling: Partial<Presenter> = {
 
   wiring(source) {
     const { run, frame } = source
-    const pairsFrom = (node: number): NodePair[] => viewOf(frame, node).map((member) => [node, member])
+    const pairsFrom = (node: number): NodePair[] =>
+      viewOf(overlayAt(source), node).map((member) => [node, member])
     return {
       isOverlay: true,
       shape: STARTING_SHAPES[String(run.schedule.scenario.params.overlay)] ?? 'mesh',

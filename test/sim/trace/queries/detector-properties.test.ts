@@ -17,8 +17,19 @@ const QUIET = { hasCrashes: false, undetected: null, firstMistake: null }
 test('a crash is undetected until no running node believes the node alive', () => {
   const at = ringWith(kill(2))
   expect(at(100)).toEqual(QUIET)
-  expect(at(101)).toEqual({ ...QUIET, hasCrashes: true, undetected: { node: 2, tick: 100, believers: 7 } })
+  expect(at(101)).toEqual({
+    ...QUIET,
+    hasCrashes: true,
+    undetected: { node: 2, tick: 100, believers: 7, suspicious: 0 },
+  })
   expect(at(300)).toEqual({ ...QUIET, hasCrashes: true })
+})
+
+test('a crash that all only suspect is still undetected', () => {
+  const scenario = scenarioOf({ protocol: 'swim', nodes: 5, actions: [kill(3, 200)] })
+  const trace = traceOf(scenario, play(scenario, 30))
+  const at = (tick: number) => detectorPropertiesOf(clusterEventsOf(trace), frameAt(trace, tick)).undetected
+  expect([at(270), at(600)]).toEqual([{ node: 3, tick: 200, believers: 0, suspicious: 4 }, null])
 })
 
 test('the oldest undetected crash is named, until its node restarts', () => {

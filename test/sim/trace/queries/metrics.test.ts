@@ -6,7 +6,7 @@ import { clusterEventsOf } from '../../../../src/sim/trace/queries/event-log.ts'
 import { lastUnknownPair, metricsOf, oldestTrusted } from '../../../../src/sim/trace/queries/metrics.ts'
 import { believedSidesOf, NO_SIDE, sideSizes } from '../../../../src/sim/trace/queries/sides.ts'
 import { CASES } from '../../../support/cases.ts'
-import { play, traceOf } from '../../../support/play.ts'
+import { play, scenarioOf, traceOf } from '../../../support/play.ts'
 import { cases } from '../../../support/scenarios.ts'
 
 /** A frame of nodes that believe each other live, except as listed. */
@@ -103,7 +103,7 @@ describe('a cluster is', () => {
   })
 })
 
-test('a failure is undetected while no node suspects it and one believes it alive', () => {
+test('a failure is undetected until some node has given it up, which a suspicion does not do', () => {
   const frame = frameOf(3)
   frame.up[2] = 0
   expect(metricsOf(frame)).toMatchObject({
@@ -112,7 +112,9 @@ test('a failure is undetected while no node suspects it and one believes it aliv
     silent: [{ node: 2, detected: 0, observers: 2 }],
   })
   frame.beliefs[2] = SUSPECT
-  expect(metricsOf(frame)).toMatchObject({ unnoticed: 0, silent: [{ node: 2, detected: 1, observers: 2 }] })
+  expect(metricsOf(frame)).toMatchObject({ unnoticed: 1, silent: [{ node: 2, detected: 1, observers: 2 }] })
+  frame.beliefs[2] = DEAD
+  expect(metricsOf(frame).unnoticed).toBe(0)
   frame.beliefs.fill(UNKNOWN)
   expect(metricsOf(frame), 'that no node has ever known').toMatchObject({
     unnoticed: 0,
@@ -192,7 +194,8 @@ describe('in any scenario', () => {
           expect([isConverged(tick), ...parts], `at ${tick}`).toContain(false)
         }
       }),
-      { numRuns: CASES.law },
+      // A small random sample may never converge.
+      { numRuns: CASES.law + 1, examples: [[{ scenario: scenarioOf({ nodes: 4 }), rounds: 10 }]] },
     )
     expect(agreements).toBeGreaterThan(0)
   })
