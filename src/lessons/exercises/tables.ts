@@ -95,22 +95,24 @@ function rowBlanks(given: Delivery, member: number, after: Entry, { merge: t }: 
   const rowCase = caseOf(given, member)
   const rule = t.rules[rowCase]
   const counter = held?.counter ?? Number.NaN
+  // Keeping and overwriting are each right in some rows. The table has a row of every case to tell them apart.
+  const otherThan = (right: number, ways: [number, string][]) => ways.filter(([value]) => value !== right)
   return [
     numberBlank(t.counterOf(name), after.counter, {
       rule,
-      mistakes: [
+      mistakes: otherThan(after.counter, [
         [counter, t.keptCounter],
         [sent, t.overwrote],
         [after.counter + 1, t.incremented],
-      ],
+      ]),
     }),
     numberBlank(t.timeOf(name), after.time, {
       unit: 'seconds',
       rule,
-      mistakes: [
+      mistakes: otherThan(after.time, [
         [held?.time ?? Number.NaN, t.keptTime],
         [given.now, rowCase === 'equal' ? t.refreshedEqual : rowCase === 'older' ? t.refreshedOlder : rule],
-      ],
+      ]),
     }),
   ]
 }
@@ -179,7 +181,7 @@ export const merge: Exercise<Delivery> = {
 export const expiry: Exercise<Expiry> = {
   draw(rng, simulate) {
     const tFail = 5 * between(rng, 5, 9)
-    const furtherWait = oneOf(rng, [tFail, tFail, tFail - 10, tFail + 5, 0])
+    const furtherWait = oneOf(rng, [tFail, tFail, tFail - 10, tFail + 5, tFail + 10])
     const [member, killRound] = [rng.below(5), between(rng, 12, 40)]
     return drawUntilFound(rng, async (seed) => {
       const scenario = {
@@ -208,7 +210,7 @@ export const expiry: Exercise<Expiry> = {
     const held = given.table[member] ?? null
     const { stale, deleted } = expiryTimes(given)
     const heard = stale - tFail
-    const formerly = held?.time ?? Number.NaN
+    const formerly = held && held.time < heard ? held.time : Number.NaN
     const mistakesAfter = (wait: number): (readonly [number, string])[] => [
       [now + wait, t.fromArrival],
       [formerly + wait, t.fromOldTime],
