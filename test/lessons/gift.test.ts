@@ -74,6 +74,12 @@ const LEANING = {
   zh: /这次|这一次|现在|刚才|此前|还是|留意|画出|所在的行|和以前|这些改动/,
 }
 
+/** Feedback may speak of the run that it reports, but not of another question. */
+const LOOKING_BACK = {
+  en: /\b(by now|as before|the changes?|change the outcome|on the line|column)\b/i,
+  zh: /刚才|照样|如今|结果完全不同/,
+}
+
 describe.each([
   ['en', enQuiz],
   ['zh', zhQuiz],
@@ -92,5 +98,20 @@ describe.each([
       return [quiz.questions[name]?.[at] ?? '', ...choices.map(({ answer }) => answer), ...events]
     })
     expect(shown.filter((text) => LEANING[language].test(text))).toEqual([])
+  })
+
+  test('no feedback leans on another question, or names a node that its question does not', () => {
+    for (const { id, name, at, texts } of questions) {
+      const asked = quiz.questions[name]?.[at]
+      if (!asked) continue
+      const { choices = [], happened, why } = texts[language].questions[at] ?? {}
+      const feedback = [...choices.map(({ reply }) => reply), happened, why].join(' ')
+      expect.soft(feedback, id).not.toMatch(LOOKING_BACK[language])
+      // The ring's question says how to find the watchers of any node.
+      if (name === 'completeness') continue
+      const shown = [asked, ...choices.map(({ answer }) => answer)].join(' ')
+      const unknown = feedback.match(/\bn\d+/g)?.filter((node) => !shown.includes(node)) ?? []
+      expect.soft(unknown, id).toEqual([])
+    }
   })
 })

@@ -21,7 +21,7 @@ export const zh: LessonText = {
         },
         {
           answer: '只能检测到一个',
-          reply: '没有节点监控 n0，而 n5 只由 n0 监控。',
+          reply: '监控节点本身无人监控，而 n5 只由它监控。',
         },
         {
           answer: '都检测不到',

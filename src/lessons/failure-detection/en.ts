@@ -23,7 +23,7 @@ export const en: LessonText = {
         },
       ],
       happened: 'All five marked n5 stale at the same moment, after {all}.',
-      why: 'Gossip carried n5’s last timestamp into every table. No newer one followed, so the “time left” column counted down everywhere. The timeout counts from that timestamp, which n5 wrote shortly before it was killed. So it expires in all tables at once. No message ever said that n5 was dead.',
+      why: 'Gossip carried n5’s last timestamp into every table. No newer one followed, so its time left counted down everywhere. The timeout counts from that timestamp, which n5 wrote shortly before it was killed. So it expires in all tables at once. No message ever said that n5 was dead.',
       source: 'van Renesse et al. 1998',
     },
     {

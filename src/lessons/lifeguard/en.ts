@@ -14,8 +14,7 @@ export const en: LessonText = {
         },
         { answer: 'Yes: a slow node misjudges them', reply: 'Correct.' },
       ],
-      happened:
-        '{buried} of the 9 healthy nodes were declared dead. By now, all have shown that they are alive.',
+      happened: '{buried} of the 9 healthy nodes were declared dead. Later, all showed that they were alive.',
       why: 'A slow node sends a ping, pauses, and reads the ack too late. So it suspects a healthy member. Its suspicion timer then runs out before it has read the refutation, and it declares the member dead. The fault is in the slow node, but the false positives hit the healthy ones.',
       source: 'Lifeguard: Dadgar et al. 2018',
     },
@@ -28,7 +27,7 @@ export const en: LessonText = {
         {
           answer: 'Yes: the slow nodes still pause',
           reply:
-            'They do pause as before. But they now wait longer, and read the refutation before they decide.',
+            'They do pause. But with Lifeguard they wait longer, and read the refutation before they decide.',
         },
       ],
       happened: '{buried} of the 9 healthy nodes were declared dead.',

@@ -37,7 +37,7 @@ export const en: LessonText = {
         { answer: 'All at the same value, below 9', reply: 'Correct.' },
         {
           answer: 'They never agree',
-          reply: 'What is left mixes as well as before, so they do agree.',
+          reply: 'What is left still mixes, so they do agree.',
         },
       ],
       happened: 'The estimates have settled at {estimate}.',

@@ -16,7 +16,7 @@ export const en: LessonText = {
         'Now there are four times as many nodes, in a grid of 8 by 8. Each has up to four neighbours. The rumour starts in a corner.',
       question: 'After how many rounds do all 64 nodes know it?',
       happened: 'All {nodes} knew it after {rounds}.',
-      why: 'The longest distance in a topology is its diameter. Here it is 14 hops, about the same as on the line. So four times the nodes take about the same time, which grows with √n. One random link for each node shrinks the diameter, and brings the growth back to log n.',
+      why: 'The longest distance in a topology is its diameter. Here it is 14 hops, about the same as on a line of 16 nodes. So the grid informs four times as many in about the same time, which grows with √n. One random link for each node shrinks the diameter, and brings the growth back to log n.',
       source: 'Feige et al. 1990',
     },
   ],

@@ -33,7 +33,7 @@ export const en: LessonText = {
         {
           answer: 'Yes, some still do',
           reply:
-            'They change the outcome. By the time a node removes n5, no other node is still sending n5’s old counter.',
+            'Stale rows are not sent. So by the time a node removes n5, no other node is still sending n5’s old counter.',
         },
       ],
       happened: 'In the last 10 rounds, {believers} listed n5 as alive.',

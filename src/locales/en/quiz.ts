@@ -4,7 +4,8 @@
  */
 
 const STALE = 'A member is marked stale when its timestamp is 5 seconds old.'
-const TIMESTAMPS = `Each node has a member list with the newest timestamp that it knows for every member. Four times a second, it renews its own timestamp and sends the list to one random node. ${STALE}`
+const timestamps = (nodes: number): string =>
+  `Each of ${nodes} nodes has a member list with the newest timestamp that it knows for every member. Four times a second, it renews its own timestamp and sends the list to one random node. ${STALE}`
 const SHORT =
   'In every round, four times a second, each node sends its member list to one random node. A member is marked stale when its timestamp is 2.5 seconds old.'
 const MONITOR =
@@ -12,7 +13,7 @@ const MONITOR =
 const RING =
   'Sixteen nodes form a ring. Each sends heartbeats to the next two, its watchers: n0 to n1 and n2, and so on. The rest assume that it is alive. A watcher that hears nothing for 1 second tells everyone. Watchers are never replaced.'
 const COUNTERS =
-  'In every round, each node increases its own heartbeat counter and gossips the highest counter that it has seen for every member. A member times out when its counter has not grown for 8 seconds.'
+  'In every round, each of 6 nodes increases its own heartbeat counter and gossips the highest counter that it has seen for every member. A member times out when its counter has not grown for 8 seconds.'
 const SWIM = 'A cluster runs SWIM: once a second, each node pings one other node and waits for an ack.'
 const SLOW =
   'A member whose ack is late is suspected, and may then be declared dead. Three nodes are slow: they pause repeatedly, for a few seconds at a time. The other 9 are healthy.'
@@ -39,16 +40,16 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     '64 nodes form a grid of 8 by 8, so each has up to four neighbours. A rumour starts in a corner. In every round, each node that knows it tells one of its neighbours, at random. After how many rounds do all 64 nodes typically know it?',
   ],
   noticing: [
-    `${TIMESTAMPS} Node n5 has just been killed. How will the others detect the failure?`,
-    `${TIMESTAMPS} Each node computes that age with its own clock. n1’s clock is 1 second behind, n3’s is 1 second ahead, and the others are right. n5 has just been killed. Which node will mark n5 stale first? Give its name, such as n0.`,
-    `${TIMESTAMPS} All nodes keep running, and all clocks are right. The link between n0 and n5 is cut in both directions, and all other links work. Who will mark n5 stale?`,
+    `${timestamps(6)} Node n5 has just been killed. How will the others detect the failure?`,
+    `${timestamps(6)} Each node computes that age with its own clock. n1’s clock is 1 second behind, n3’s is 1 second ahead, and the others are right. n5 has just been killed. Which node will mark n5 stale first? Give its name, such as n0.`,
+    `${timestamps(6)} All nodes keep running, and all clocks are right. The link between n0 and n5 is cut in both directions, and all other links work. Who will mark n5 stale?`,
   ],
   patience: [
     `Once a second, each of 10 healthy nodes sends its member list to one random node. A new timestamp reaches half of the nodes in about 3 seconds, and nearly all in 6. ${STALE} On average, what percentage of the other members does a node mark stale?`,
     `Once a second, each of 40 healthy nodes sends its member list to one random node. A new timestamp needs 5 to 6 seconds to reach half of the nodes. ${STALE} On average, what percentage of the other members does a node mark stale?`,
   ],
   growing: [
-    `${SHORT} In a cluster of 8, every node detects a failure within that time. In a cluster of 32, one node has just been killed. How long until all the others have detected the failure?`,
+    `${SHORT} In a cluster of 8, every node detects a failure within that time. In a cluster of 32, n5 has just been killed. How long until all the others have detected the failure?`,
     `${SHORT} Marking a healthy member stale is a false positive. With 8 healthy nodes, that happens about twice in 40 rounds. Among 32 nodes there are 18 times as many pairs. How many false positives do 32 healthy nodes produce in 40 rounds?`,
   ],
   watchman: [
@@ -61,11 +62,11 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     `${RING} No node crashes, but for 2 seconds every message from n2 to n3 is lost. A detector is complete if it reports every crash, and accurate if it reports only crashes. Which property is violated?`,
   ],
   pause: [
-    `${TIMESTAMPS} The process n5 has been paused for 10 seconds, and all the others have marked it stale. Which nodes will n5 mark stale when it resumes?`,
+    `${timestamps(12)} The process n5 has been paused for 10 seconds, and all the others have marked it stale. Which nodes will n5 mark stale when it resumes?`,
   ],
   clock: [
-    `${TIMESTAMPS} Each node writes and checks timestamps with its own clock. All nodes keep running, but n3’s clock is set back by 6 seconds. Who will be marked stale?`,
-    `${TIMESTAMPS} Each node writes and checks timestamps with its own clock. n3’s clock is set 60 seconds ahead, and a second later n3 is killed. How long after the kill have all nodes detected the failure?`,
+    `${timestamps(6)} Each node writes and checks timestamps with its own clock. All nodes keep running, but n3’s clock is set back by 6 seconds. Who will be marked stale?`,
+    `${timestamps(6)} Each node writes and checks timestamps with its own clock. n3’s clock is set 60 seconds ahead, and a second later n3 is killed. How long after the kill have all nodes detected the failure?`,
   ],
   zombies: [
     `${COUNTERS} Its entry is then removed at once. n5 has just been killed. A minute later, does any node still list n5 as alive?`,
@@ -104,7 +105,7 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
   averaging: [
     `${PUSH_SUM} Of two nodes, n0 starts with 10 and n1 with 2, and n0 sends first. What is n1’s estimate once n0’s half has arrived?`,
     `${PUSH_SUM} Six nodes start with the values 10, 2, 13, 5, 16 and 8. After 25 rounds, with no message lost or in flight, what do the weights add up to?`,
-    `${PUSH_SUM} Six nodes start with the values 10, 2, 13, 5, 16 and 8, whose mean is 9. The first message of the node with 16 is lost, and every other message arrives. Where do the estimates end up?`,
+    `${PUSH_SUM} Six nodes start with the values 10, 2, 13, 5, 16 and 8, whose mean is 9. The first message of n4, which has the 16, is lost, and every other message arrives. Where do the estimates end up?`,
   ],
 }
 
