@@ -144,3 +144,14 @@ test.each(['', 'null', '{', '{"done":7,"answers":{"clock":null}}'])('damaged dat
   const record = { core: { lesson_status: 'passed' }, suspend_data: data }
   expect(launch('?lesson=clock', new Map([[DONE, data]]), record).stop().core.lesson_status).toBe('passed')
 })
+
+test('the notice holds in another browser: the entry in which a lesson was finished comes first', () => {
+  const first = launch('?lesson=watchman', new Map())
+  first.finish('completeness')
+  expect(first.notice.textContent).toContain('In another browser, first open the entry that you are in now.')
+  const other = new Map()
+  const status = () => launch('?lesson=completeness', other).stop().core.lesson_status
+  expect(status()).toBe('incomplete')
+  launch('?lesson=watchman', other, first.stop()).stop()
+  expect(status()).toBe('completed')
+})

@@ -101,7 +101,7 @@ export const enCourse = ({ number, plural }: Format) => ({
   terms: 'Terms',
   /** On a learning platform, when a lesson was finished inside another lesson's entry. */
   openEntry: (title: string): string =>
-    `To have “${title}” marked as completed, open its own entry in the course menu. You need not do it again.`,
+    `To have “${title}” marked as completed, open its own entry in the course menu, in this browser. In another browser, first open the entry that you are in now. You need not repeat the lesson.`,
   practice: {
     exercise: (count: number): string => plural(count, 'Exercise', 'Exercises'),
     challenge: (count: number): string => plural(count, 'Challenge', 'Challenges'),

@@ -94,7 +94,8 @@ export const zhCourse = ({ number }: Format): ReturnType<typeof enCourse> => ({
   answered: (count, questions) => `已答 ${number(count)} / ${number(questions)} 题`,
   count: (done, lessons) => `${number(done)} / ${number(lessons)}`,
   terms: '术语',
-  openEntry: (title) => `请在课程目录中打开“${title}”，平台才会将它记为已完成，无需重做。`,
+  openEntry: (title) =>
+    `请在本浏览器中从课程目录打开“${title}”，平台才会将它记为已完成。若换用其他浏览器，请先打开当前这一项。无需重做本课。`,
   practice: { exercise: () => '习题', challenge: () => '挑战', task: () => '编程任务' },
   teach: {
     heading: '教师专区',
