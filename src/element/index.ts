@@ -184,7 +184,7 @@ class PlaygroundElement extends BaseElement {
       .catch((error: Error) => {
         // The element was removed or reopened in the meantime.
         if (connection !== this.#connection) return
-        const message = `The "scenario" attribute of <${TAG}> was not loaded. ${error.message}`
+        const message = `The scenario of <${TAG}> was not loaded. ${error.message}`
         if (this.dispatchEvent(new ErrorEvent('error', { message, error, cancelable: true })))
           console.error(message)
       })

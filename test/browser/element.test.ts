@@ -115,6 +115,8 @@ for (const [scenario, sentence] of [
       )
     }, scenario)
     expect(message).toContain(sentence)
+    // It may as well have been set as a property.
+    expect(message).toMatch(/^The scenario of <gossip-playground> was not loaded/)
   })
 
 test('a bundled copy asks for the src attribute, and works with it', async ({ page, baseURL }) => {
