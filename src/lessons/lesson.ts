@@ -62,7 +62,7 @@ export interface Question extends LessonSetup {
   /** Returns the node to select when the answer is revealed. */
   markedNode?(played: ScenarioTrace, tick: number): number | null
   /**
-   * For a number that depends on chance: the lowest and the highest answer that a quiz accepts. No expected
+   * For a number that depends on chance: the lowest and the highest answer that is accepted. No expected
    * mistake may lie between them. Without this, only the exact answer is right.
    */
   readonly accepted?: readonly [low: number, high: number]

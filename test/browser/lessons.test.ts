@@ -367,3 +367,21 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await page.getByRole('button', { name: 'Leave the challenge' }).click()
   await expect.poll(() => call(page, 'digest'), 'the original run is restored').toBe(digest)
 })
+
+for (const [lesson, said, verdict] of [
+  ['cost', '31', 'You said 31 messages. Correct.'],
+  ['cost', '32', 'You said 32 messages. That is not right.'],
+  ['rumour', '6', 'You said 6 rounds. Close enough.'],
+  ['rumour', '7', 'You said 7 rounds. That is not right.'],
+] as const)
+  test(`a number is marked as in the quiz: ${verdict}`, async ({ page }) => {
+    await page.goto(`/?lesson=${lesson}`)
+    await page.getByRole('slider', { name: 'Your prediction' }).fill(said)
+    await page.locator('.lesson-foot .prime').click()
+    await skipRun(page)
+    await expect(page.locator('.number-said')).toHaveText(verdict)
+    const truth = await page.locator('.truth-mark').boundingBox()
+    const guessed = await page.locator('.guess-mark').boundingBox()
+    if (verdict.includes('not right'))
+      expect(guessed?.x).toBeGreaterThan((truth?.x ?? 0) + (truth?.width ?? 0))
+  })

@@ -64,6 +64,7 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
       <GuessInput
         run={run}
         form={question.form}
+        accepted={question.accepted}
         texts={texts}
         guess={guess}
         truth={shownAnswer()}

@@ -163,6 +163,8 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   /** The line break keeps the label narrow. */
   shareOfRuns: (share: number): string => `${percent(share)}\nof runs`,
   youSaid: (answer: string): string => `You said ${answer}.`,
+  verdicts: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
+  answerIs: (answer: string): string => `The answer is ${answer}.`,
   noRecord: 'No answer is recorded.',
   noGuess: 'You made no prediction.',
   tryAnything: 'Change anything you like, and see what happens.',

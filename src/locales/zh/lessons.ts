@@ -155,6 +155,8 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   others: (count) => `另外 ${number(count)} 次模拟运行，随机种子各不相同`,
   shareOfRuns: (share) => `${percent(share)}\n的运行`,
   youSaid: (answer) => `你的预测：${answer}。`,
+  verdicts: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
+  answerIs: (answer) => `答案是 ${answer}。`,
   noRecord: '没有作答记录。',
   noGuess: '你没有预测。',
   tryAnything: '随意改动，看看会怎样。',

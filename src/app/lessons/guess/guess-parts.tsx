@@ -1,5 +1,5 @@
 /** What the guess inputs share: their props, and a label for live counts. */
-import type { Answer, AnswerForm } from '../../../lessons/lesson.ts'
+import type { Answer, AnswerForm, Question } from '../../../lessons/lesson.ts'
 import type { QuestionText } from '../../../lessons/lesson-text.ts'
 import './guess.css'
 
@@ -8,6 +8,7 @@ import './guess.css'
  */
 export interface GuessProps<F extends AnswerForm = AnswerForm> {
   readonly form: F
+  readonly accepted: Question['accepted']
   readonly texts: QuestionText
   /** The student's guess; null if there is none. */
   readonly guess: Answer | null

@@ -1,5 +1,6 @@
 /** The guess input for a number. */
 import './guess.css'
+import { ticks } from 'd3'
 import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import type { GuessProps } from './guess-parts.tsx'
@@ -9,11 +10,18 @@ const STACK_PX = 96
 const DOT_PX = 5
 
 /** A slider. Afterwards the same scale shows this run's answer and those of the runs with other seeds. */
-export function NumberGuess({ form, guess, truth, others, change }: GuessProps<NumberForm>) {
-  const t = useMessages()
-  const { lessons } = t
-  const { minimum, maximum, step, unit } = form
+export function NumberGuess(props: GuessProps<NumberForm>) {
+  const { form, accepted, texts, guess, truth, isOver, others, change } = props
+  const { lessons } = useMessages()
+  const { step, unit } = form
   const [value] = guess ?? []
+  const happened = truth?.[0]
+  const isMarked = isOver && value !== undefined && happened !== undefined
+  const verdict = isMarked ? verdictOf(value, happened, accepted) : null
+  const [minimum, maximum] =
+    isMarked && verdict === 'wrong'
+      ? rangeAround(happened, value, others, form)
+      : [form.minimum, form.maximum]
   const label = (number: string): string => (change ? number : lessons.youSaid(number))
   const shareOf = (number: number): number =>
     (Math.min(Math.max(number, minimum), maximum) - minimum) / (maximum - minimum)
@@ -21,7 +29,7 @@ export function NumberGuess({ form, guess, truth, others, change }: GuessProps<N
   /** Shifts a label so that it does not overflow either end of the scale. */
   const labelShift = (number: number) => ({ transform: `translateX(-${toPercent(number)})` })
   const middle = minimum + Math.round((maximum - minimum) / 2 / step) * step
-  const happened = truth?.[0]
+  const tickLabel = lessons.units[unit === 'ms' || unit === 'percent' ? unit : 'count']
   const dots = stackDots(others)
   const dotPx = Math.min(DOT_PX, STACK_PX / Math.max(1, ...dots.map(({ below }) => below + 1)))
   return (
@@ -29,7 +37,11 @@ export function NumberGuess({ form, guess, truth, others, change }: GuessProps<N
       {(change || value !== undefined) && (
         <output className={value === undefined ? 'number-said none' : 'number-said'}>
           {value === undefined ? lessons.unset : label(lessons.units[unit](value))}
+          {verdict && ` ${lessons.verdicts[verdict]}`}
         </output>
+      )}
+      {isOver && happened !== undefined && texts.happened === '' && (
+        <p className="lesson-happened">{lessons.answerIs(lessons.units[unit](happened))}</p>
       )}
       {change ? (
         <input
@@ -47,6 +59,13 @@ export function NumberGuess({ form, guess, truth, others, change }: GuessProps<N
         />
       ) : (
         <div className="number-scale" aria-hidden="true">
+          {ticks(minimum, maximum, 5)
+            .filter(Number.isInteger)
+            .map((tick) => (
+              <small key={tick} style={{ left: toPercent(tick) }}>
+                {tickLabel(tick)}
+              </small>
+            ))}
           {happened !== undefined && (
             <b className="truth-mark" style={{ left: toPercent(happened) }}>
               <span style={labelShift(happened)}>{lessons.thisRun}</span>
@@ -66,12 +85,27 @@ export function NumberGuess({ form, guess, truth, others, change }: GuessProps<N
           )}
         </div>
       )}
-      <p className="number-ends" aria-hidden="true">
-        <span>{lessons.units[unit](minimum)}</span>
-        <span>{lessons.units[unit](maximum)}</span>
-      </p>
+      {change && (
+        <p className="number-ends" aria-hidden="true">
+          <span>{lessons.units[unit](minimum)}</span>
+          <span>{lessons.units[unit](maximum)}</span>
+        </p>
+      )}
     </div>
   )
+}
+
+/** Marks a guess as the exported quiz does. */
+function verdictOf(guess: number, answer: number, accepted: GuessProps['accepted']) {
+  if (guess === answer) return 'right'
+  return accepted && guess >= accepted[0] && guess <= accepted[1] ? 'close' : 'wrong'
+}
+
+/** Zooms in on a near miss, whose marker would merge with the answer's. The other runs stay in view. */
+function rangeAround(answer: number, guess: number, others: readonly Answer[], form: NumberForm) {
+  const spread = others.map(([other = answer]) => Math.abs(other - answer))
+  const reach = Math.max(5 * Math.abs(guess - answer), ...spread)
+  return [Math.max(form.minimum, answer - reach), Math.min(form.maximum, answer + reach)] as const
 }
 
 interface Dot {
