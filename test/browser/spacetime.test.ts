@@ -108,6 +108,29 @@ test('the space-time diagram zooms, pans, follows the cursor again, and has an e
   await expect(page.locator('.space-time-caption')).toContainText('n7')
 })
 
+for (const view of ['matrix', 'space-time'])
+  test(`the ${view} view is repainted in the light theme before a dark page is printed`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' })
+    await openPage(page)
+    await call(page, 'step', 6)
+    await showView(page, view)
+    const canvas = page.locator(`#view-${view} canvas`)
+    await page.emulateMedia({ colorScheme: 'light' })
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
+    const pixels = () => canvas.evaluate((element: HTMLCanvasElement) => element.toDataURL())
+    await canvas.screenshot()
+    const light = await pixels()
+    await page.emulateMedia({ colorScheme: 'dark' })
+    await expect.poll(async () => (await pixels()) === light).toBe(false)
+    await canvas.evaluate((element: HTMLCanvasElement) =>
+      addEventListener('beforeprint', () => {
+        element.dataset.printed = element.toDataURL()
+      }),
+    )
+    await (await page.context().newCDPSession(page)).send('Page.printToPDF')
+    expect((await canvas.getAttribute('data-printed')) === light).toBe(true)
+  })
+
 test('the spread view draws the theoretical band where one is known, and gives the same in numbers', async ({
   page,
 }) => {

@@ -1,5 +1,6 @@
 /** For a canvas that React repaints: its size and theme as state. */
 import { type RefObject, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { clearCanvas } from './canvas.ts'
 import type { Size } from './geometry.ts'
 import { type Palette, readPalette } from './palette.ts'
@@ -17,7 +18,8 @@ export function useSurface(stage: RefObject<HTMLElement | null>): Surface | null
   const palette = (): Palette => readPalette(stage.current ?? document.body)
   const host = useRef<CanvasRenderer>({
     resize: (size, scale) => setSurface({ ...size, scale, palette: palette() }),
-    repaintTheme: () => setSurface((old) => old && { ...old, palette: palette() }),
+    // Printing switches the theme, and takes its picture before React would render.
+    repaintTheme: () => flushSync(() => setSurface((old) => old && { ...old, palette: palette() })),
   })
   useCanvasHost(stage, host)
   return surface

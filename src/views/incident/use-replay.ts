@@ -18,10 +18,3 @@ export function useLoggedFrame(replay: Replay): unknown {
   const visible = useVisible()
   return useReplay(replay, ({ count, selected }) => visible && `${count} ${selected} ${[...replay.states]}`)
 }
-
-/** Selects a member and shows its events, or deselects the selected one. */
-export function toggleMember(replay: Replay, member: number): void {
-  const isSelected = replay.store.get().selected === member
-  replay.select(isSelected ? null : member)
-  if (!isSelected) replay.showPanel('events')
-}
