@@ -252,15 +252,6 @@ export function readPosition(value: unknown, fallback: number): number {
   return typeof value === 'number' && value >= 0 ? Math.min(value, FURTHEST_TICK) : fallback
 }
 
-/** Parses JSON. Returns null if it is invalid. */
-export function parseJson(text: string | null): unknown {
-  try {
-    return text === null ? null : JSON.parse(text)
-  } catch {
-    return null
-  }
-}
-
 /**
  * Checks a run against the digest that was shared with it. A mismatch is an error, with a separate code if
  * the link used other rules. Nothing is compared if the user cancelled the seek or acted in the meantime.

@@ -8,7 +8,7 @@ import { type Target, targetAfterKey, targetAt } from './navigation.ts'
 import { Legend, positionOf, type Series, SeriesMarks } from './series.tsx'
 
 /** A vertical line across the plot area. */
-export interface Rule {
+interface Rule {
   readonly x: number
   readonly label?: string
 }

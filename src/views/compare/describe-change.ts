@@ -15,7 +15,7 @@ import { isTickDuration } from '../rounds-input.ts'
 const MAX_NAMED = 2
 
 /** Describes one change, with its unit. */
-export function describeChange({ name, value }: Variation, run: Run, messages: Messages): string {
+function describeChange({ name, value }: Variation, run: Run, messages: Messages): string {
   const parameter = [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name)
   if (isTickDuration(parameter) && typeof value === 'number') {
     const { ticksPerRound, roundMs } = runTimeBase(run)

@@ -10,7 +10,7 @@ import { compareWithScenario } from '../compare/commands.ts'
 import { usePlayer, useRun } from '../use-run.ts'
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
-export function branchName(branch: Branch, t: Messages): string {
+function branchName(branch: Branch, t: Messages): string {
   const { branches } = t.recording
   if (branch.name) return branch.name
   if (branch.cause === null) return branches.name(branch.id + 1)
