@@ -3,18 +3,18 @@ import { readPlan } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/edit-actions.ts'
 import type { Run } from '../../session/session.ts'
 import type { ParameterValue } from '../../sim/core/parameter.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
 import { type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/steady-loss.ts'
 import type { ExperimentRequest } from '../../views/experiment-request.ts'
 import { navigate } from '../route.ts'
 import { formRoute, planRoute } from './links.ts'
+import { applicableMeasures } from './plan-draft.ts'
 
 const TRIALS = 100
 
 /** Opens the experiment. If the comparison cannot be expressed as a plan, the user fills in the form. */
 export function openComparisonExperiment(run: Run, { change }: ExperimentRequest): void {
-  const { registry, protocol } = run
+  const { registry } = run
   const { scenario } = run.store.get()
   const { seed, nodes, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
   const now = change && valueNow(change.name, scenario)
@@ -23,7 +23,7 @@ export function openComparisonExperiment(run: Run, { change }: ExperimentRequest
     change && now !== null && !isSize ? { lines: { name: change.name, values: [now, change.value] } } : {}
   const raw = {
     version: 1,
-    measure: detectsFailures(protocol) ? 'noticing' : 'calm',
+    measure: applicableMeasures({ scenario, registry })[0]?.name,
     scenario: { ...rest, actions: withLoss([], steadyLoss(scenario)) },
     across: { name: 'nodes', values: isSize ? [nodes, change.value] : [nodes] },
     ...lines,

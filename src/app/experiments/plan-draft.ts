@@ -8,7 +8,7 @@ import { safeTimeoutRounds, timeoutRoundsOf, withTimeoutRounds } from '../../ses
 import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/cluster-parameters.ts'
 import { parseNumberList } from '../../sim/core/number-list.ts'
 import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../sim/core/parameter.ts'
-import { type Declaration, detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
+import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/steady-loss.ts'
 import { DECLARATIONS } from '../../sim/protocols/registry.ts'
@@ -50,21 +50,10 @@ export function sweepAxesOf({ scenario, registry }: PageCluster): readonly Param
   ]
 }
 
-/** Whether a measure applies to a protocol. Unlisted measures, such as cost, apply to all. */
-const MEASURE_APPLIES: Readonly<Record<string, (protocol: Declaration) => boolean>> = {
-  noticing: detectsFailures,
-  // Needs an update that a node produces every round without any event.
-  spreading: ({ stamp, table }) => !table && (stamp === 'timestamp' || stamp === 'heartbeat'),
-  telling: ({ stamp }) => stamp === 'rumour',
-  // Timeouts are compared for whole systems, which have their own form.
-  weighing: () => false,
-  growing: () => false,
-}
-
 /** Returns the measures that apply to a cluster. */
 export function applicableMeasures({ scenario, registry }: PageCluster): readonly Measure[] {
   const protocol = findProtocol(scenario, registry)
-  return MEASURES.filter(({ name }) => MEASURE_APPLIES[name]?.(protocol) ?? true)
+  return MEASURES.filter((measure) => measure.accepts(protocol) && (measure.isOffered?.(protocol) ?? true))
 }
 
 /** Suggests an axis's values: around the current one, or powers of two. */
@@ -146,9 +135,13 @@ function planIn(draft: PlanDraft, cluster: PageCluster): object | null {
   return { version: 1, measure, scenario: base, across, ...(lines ? { lines } : {}), trials, seed }
 }
 
+/** The protocols that get a line each. */
+const DETECTORS = DECLARATIONS.filter(detectsFailures).slice(0, MAX_LINES)
+
 /** Returns the line axes that are not parameters. */
-export function nonParameterAxes({ scenario }: PageCluster): readonly string[] {
-  return presetsOf(scenario).length > 1 ? [PROTOCOL, PRESET] : [PROTOCOL]
+export function nonParameterAxes(cluster: PageCluster): readonly string[] {
+  const isComparable = applicableMeasures(cluster).some(({ accepts }) => DETECTORS.every(accepts))
+  return [...(isComparable ? [PROTOCOL] : []), ...(presetsOf(cluster.scenario).length > 1 ? [PRESET] : [])]
 }
 
 function presetsOf({ protocol }: Scenario): readonly string[] {
@@ -161,10 +154,7 @@ function axisOf(
   typed: string,
   cluster: PageCluster,
 ): { readonly name: string; readonly values: readonly ParameterValue[] } | null {
-  if (name === PROTOCOL) {
-    const values = DECLARATIONS.filter(detectsFailures).map((protocol) => protocol.name)
-    return { name, values: values.slice(0, MAX_LINES) }
-  }
+  if (name === PROTOCOL) return { name, values: DETECTORS.map((protocol) => protocol.name) }
   if (name === PRESET) return { name, values: presetsOf(cluster.scenario) }
   const parameter = sweepAxesOf(cluster).find((one) => one.name === name)
   const values = parameter ? parseAxisValues(parameter, typed) : null

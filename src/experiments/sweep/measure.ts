@@ -1,4 +1,5 @@
 /** The types and durations shared by all measures of a sweep. */
+import type { Declaration } from '../../sim/core/protocol.ts'
 import type { Rng } from '../../sim/core/rng.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
@@ -34,6 +35,10 @@ export type OutcomeUnit =
 export interface Measure {
   readonly name: string
   readonly outcomes: Readonly<Record<string, OutcomeUnit>>
+  /** Whether a plan may apply it to a protocol. */
+  accepts(protocol: Declaration): boolean
+  /** Whether the page's form offers it for a protocol that it accepts. By default it does. */
+  isOffered?(protocol: Declaration): boolean
   /** Builds a trial from a scenario that already has its own seed. */
   prepare(scenario: Scenario, rng: Rng): SweepTrial
 }

@@ -1,6 +1,7 @@
 /** The measures that a sweep plan can name: their outcomes, and how each sets up a trial. */
 
 import type { Action } from '../../sim/core/fault.ts'
+import { detectsFailures, hasStamps } from '../../sim/core/protocol.ts'
 import type { Rng } from '../../sim/core/rng.ts'
 import { type Scenario, withAction } from '../../sim/core/scenario.ts'
 import { type Measure, SETTLED_ROUNDS, STEADY_ROUNDS } from './measure.ts'
@@ -17,6 +18,9 @@ const RECOVERY_ROUNDS = 30
 const weighing: Measure = {
   name: 'weighing',
   outcomes: { noticed: 'ticks', falseDeaths: 'alarms', pausedDeaths: 'pauses', bytes: 'bytes' },
+  accepts: hasStamps,
+  // Timeouts are compared for whole systems, which have their own form.
+  isOffered: () => false,
   prepare(scenario, rng) {
     const { nodes, actions, params } = scenario
     const paused = { ...scenario, actions: actions.map((action) => randomizePause(action, scenario, rng)) }
@@ -43,6 +47,8 @@ function randomizePause(action: Action, { nodes, params }: Scenario, rng: Rng): 
 const telling: Measure = {
   name: 'telling',
   outcomes: { residue: 'missed', traffic: 'told', lastHeard: 'rounds' },
+  accepts: hasStamps,
+  isOffered: ({ stamp }) => stamp === 'rumour',
   prepare: (scenario) => ({ scenario, tick: 0, node: null }),
 }
 
@@ -50,6 +56,9 @@ const telling: Measure = {
 const spreading: Measure = {
   name: 'spreading',
   outcomes: { allKnow: 'rounds', halfKnow: 'rounds' },
+  accepts: hasStamps,
+  // Needs an update that a node produces every round without any event.
+  isOffered: ({ stamp }) => stamp === 'timestamp' || stamp === 'heartbeat',
   prepare: (scenario, rng) => ({
     scenario,
     tick: SETTLED_ROUNDS * scenario.params.ticksPerRound,
@@ -61,6 +70,8 @@ const spreading: Measure = {
 const detection: Measure = {
   name: 'noticing',
   outcomes: { firstSuspicion: 'ticks', allSuspicion: 'ticks', firstDead: 'ticks', allDead: 'ticks' },
+  accepts: hasStamps,
+  isOffered: detectsFailures,
   prepare(scenario, rng) {
     const { ticksPerRound } = scenario.params
     const node = rng.below(scenario.nodes)
@@ -73,6 +84,8 @@ const detection: Measure = {
 const growing: Measure = {
   name: 'growing',
   outcomes: { allKnow: 'rounds', messages: 'told', bytes: 'weight' },
+  accepts: hasStamps,
+  isOffered: () => false,
   prepare: (scenario, rng) => ({
     scenario,
     tick: SETTLED_ROUNDS * scenario.params.ticksPerRound,
@@ -90,6 +103,8 @@ const calm: Measure = {
     messages: 'messages',
     bytes: 'bytes',
   },
+  // It would count every member outside a partial view as a false positive.
+  accepts: ({ stamp }) => stamp !== 'age',
   prepare: (scenario) => ({ scenario, tick: SETTLED_ROUNDS * scenario.params.ticksPerRound, node: null }),
 }
 

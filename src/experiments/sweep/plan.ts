@@ -3,7 +3,7 @@
  * the only input, so it gives the same numbers on any machine with any number of threads.
  */
 
-import { CUSTOM_PROTOCOL } from '../../sim/core/custom-protocol.ts'
+import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import { digestOfText } from '../../sim/core/digest.ts'
 import { LATER_PARAMETERS } from '../../sim/core/later-parameters.ts'
 import { type ParameterValue, readInteger } from '../../sim/core/parameter.ts'
@@ -98,12 +98,12 @@ export function readPlan(
     return err('too-many-trials', { cells: count, trials: trials.value, maximum: MAX_TOTAL_TRIALS })
   const cells = cellsOf({ scenario, clusters }, across.value, lines.value, registry, readCell)
   if (!cells.ok) return cells
-  const tabled = registry.protocols.find(
-    ({ name, table }) => table && cells.value.some((cell) => cell.scenario.protocol === name),
-  )
-  // Only the cost of a protocol can be measured without member lists.
-  if (tabled && measure.name !== 'calm')
-    return err('needs-members', { name: measure.name, protocol: tabled.name })
+  for (const cell of cells.value) {
+    const protocol = scenarioDeclaration(cell.scenario, registry)
+    if (measure.accepts(protocol)) continue
+    const choices = MEASURES.filter((other) => other.accepts(protocol)).map(({ name }) => name)
+    return err('needs-members', { name: measure.name, protocol: protocol.name, choices: choices.join(', ') })
+  }
   const identity = { measure: measure.name, trials: trials.value, seed: seed.value, cells: cells.value }
   return ok({
     measure,

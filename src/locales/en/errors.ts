@@ -112,8 +112,8 @@ export const enErrors = (
       `A whole frame of this cluster has ${figure(pairs)} entries. Ask for one row or column: frame({ observer: 0 }) or frame({ subject: 0 }).`,
     'too-large-for-protocol': ({ maximum }) =>
       `This protocol runs with at most ${figure(maximum)} nodes. Choose fewer, or choose timestamps, SWIM or rumours, which run with 10,000.`,
-    'needs-members': ({ name, protocol }) =>
-      `The measure “${name}” needs member lists, and ${protocol} keeps none. Choose another protocol, or the measure “calm”.`,
+    'needs-members': ({ name, protocol, choices }) =>
+      `The measure “${name}” does not apply to ${protocol}. Choose another protocol, or a measure that does: ${choices}.`,
     'too-large-for-script': ({ maximum }) =>
       `Your own code runs with at most ${figure(maximum)} nodes. Choose fewer, or a built-in protocol.`,
     'too-large-for-broadcast': ({ maximum }) =>

@@ -98,8 +98,8 @@ export const zhErrors = (
       `此集群的完整帧有 ${figure(pairs)} 项。请只取一行或一列：frame({ observer: 0 }) 或 frame({ subject: 0 })。`,
     'too-large-for-protocol': ({ maximum }) =>
       `此协议最多运行 ${figure(maximum)} 个节点。请减少节点数，或选择可运行 10,000 个节点的时间戳、SWIM 或谣言协议。`,
-    'needs-members': ({ name, protocol }) =>
-      `指标“${name}”需要成员列表，而 ${protocol} 不维护成员列表。请换一种协议，或改用指标“calm”。`,
+    'needs-members': ({ name, protocol, choices }) =>
+      `指标“${name}”不适用于 ${protocol}。请换一种协议，或改用适用的指标：${choices}。`,
     'too-large-for-script': ({ maximum }) =>
       `自定义代码最多运行 ${figure(maximum)} 个节点。请减少节点数，或选择内置协议。`,
     'too-large-for-broadcast': ({ maximum }) =>
