@@ -158,6 +158,8 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, width, label
   const values = [
     ...rows.flatMap((row) => [row.p05, row.p95, centralValueOf(row)].filter((value) => value !== null)),
     ...drawn.map(({ value }) => value),
+    // A theoretical bound may leave the chart, but a baseline is what the values are read against.
+    ...(plan.measure.baselines ? expected.values.filter((value) => value !== null) : []),
   ]
   return (
     <Chart

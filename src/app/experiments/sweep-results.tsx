@@ -34,14 +34,15 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
   const t = useMessages()
   const { measure } = t
   const { plan, found } = progress
-  const outcomes = Object.keys(plan.measure.outcomes)
+  const baselines = Object.values(plan.measure.baselines ?? {})
+  const outcomes = Object.keys(plan.measure.outcomes).filter((name) => !baselines.includes(name))
   const [selected, setSelected] = useState(first)
   const [showsDots, setShowsDots] = useState(false)
   const [ref, width] = useWidth<HTMLDivElement>()
   const outcome = outcomes.includes(selected) ? selected : defaultOutcome(plan)
   const rows = useMemo(() => sweepRows(plan, found, [outcome]).map(comparableRow), [plan, found, outcome])
   const dots = useMemo(() => trialDotsOf(plan, found, outcome, rows), [plan, found, outcome, rows])
-  const expected = useMemo(() => expectedValuesOf(plan, outcome), [plan, outcome])
+  const expected = useMemo(() => expectedValuesOf(plan, outcome, found), [plan, outcome, found])
   const growth = expected.theory ? [] : logFitsOf(plan, rows)
   const fit = growth.find((one) => one !== null)
   const addressOf = ({ cell, trial }: TrialDot): string => trialUrl(plan, cell, trial, registry)

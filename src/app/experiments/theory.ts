@@ -1,13 +1,14 @@
 /** Theoretical values for the measured outcomes, and a logarithmic fit where no theory applies. */
 
+import type { BlockResult } from '../../experiments/sweep/block.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import type { Row } from '../../experiments/sweep/table.ts'
+import { type Row, sweepRows } from '../../experiments/sweep/table.ts'
 import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { type TheoryMismatch, theoryForScenario } from '../../views/spread/applicability.ts'
 
 /** The theory that gives the value, which also decides how to read it. */
-export type TheoryName = 'spread' | 'mistake' | 'firstDetection' | 'lists'
+export type TheoryName = 'spread' | 'mistake' | 'firstDetection' | 'lists' | 'baseline'
 
 export interface ExpectedValues {
   /** By cell; null where no theory applies. */
@@ -38,8 +39,20 @@ const SOURCES: Readonly<Record<string, Readonly<Record<string, Source>>>> = {
   },
 }
 
-/** Returns an outcome's theoretical value for each cell of a plan. */
-export function expectedValuesOf({ measure, cells }: SweepPlan, outcome: string): ExpectedValues {
+/** Returns an outcome's theoretical value for each cell of a plan, or the mean of its baseline so far. */
+export function expectedValuesOf(
+  plan: SweepPlan,
+  outcome: string,
+  found: readonly BlockResult[] = [],
+): ExpectedValues {
+  const { measure, cells } = plan
+  const baseline = measure.baselines?.[outcome]
+  if (baseline !== undefined)
+    return {
+      values: sweepRows(plan, found, [baseline]).map(({ mean }) => mean),
+      theory: 'baseline',
+      lack: null,
+    }
   const source = SOURCES[measure.name]?.[outcome]
   const values = cells.map(({ scenario }) => source?.valueIn(scenario) ?? null)
   if (source && values.some((value) => value !== null)) return { values, theory: source.theory, lack: null }

@@ -16,6 +16,7 @@ export interface SweepTrial {
  * The unit of a trial's outcome, always an integer duration or count. `alarms`, `pairs` (ordered pairs not
  * believed live), `messages` and `bytes` are summed over all nodes for `STEADY_ROUNDS`. `pauses` covers one
  * pause. `missed` (nodes), `told` (messages) and `weight` (bytes) cover one update until it stops spreading.
+ * `number` and `share` (from 0 to 1) are fractions, which `toMillionths` turns into integers.
  */
 export type OutcomeUnit =
   | 'ticks'
@@ -28,6 +29,14 @@ export type OutcomeUnit =
   | 'missed'
   | 'told'
   | 'weight'
+  | 'number'
+  | 'share'
+
+export const MILLION = 1_000_000
+
+export function toMillionths(value: number | null): number | null {
+  return value === null ? null : Math.round(value * MILLION)
+}
 
 /**
  * A quantity that a sweep can measure. The page needs only this declaration; `run-trial.ts` runs the trials.
@@ -35,6 +44,8 @@ export type OutcomeUnit =
 export interface Measure {
   readonly name: string
   readonly outcomes: Readonly<Record<string, OutcomeUnit>>
+  /** By outcome: another outcome that holds the value to compare it with, and is drawn beside it. */
+  readonly baselines?: Readonly<Record<string, string>>
   /** Whether a plan may apply it to a protocol. */
   accepts(protocol: Declaration): boolean
   /** Whether the page's form offers it for a protocol that it accepts. By default it does. */

@@ -6,7 +6,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 import { scriptCsv } from '../csv.ts'
 import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../statistics.ts'
 import { type BlockResult, blocksOf, type TrialBlock } from './block.ts'
-import { type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
+import { MILLION, type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
 import type { Cell, SweepPlan } from './plan.ts'
 
 export interface Row {
@@ -142,6 +142,7 @@ type TableUnit =
   | 'ms'
   | 'rounds'
   | 'times'
+  | 'number'
   | 'percent'
   | 'messages/node'
   | 'bytes/node'
@@ -173,6 +174,10 @@ export function tableUnitOf(
       return { unit: 'messages/node/s', factor: 1000 / nodeMs }
     case 'bytes':
       return { unit: 'bytes/node/s', factor: 1000 / nodeMs }
+    case 'number':
+      return { unit: 'number', factor: 1 / MILLION }
+    case 'share':
+      return { unit: 'percent', factor: 100 / MILLION }
     case 'rounds':
       return { unit: 'rounds', factor: 1 }
     case 'pauses':

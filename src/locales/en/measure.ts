@@ -42,6 +42,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       ms: 'seconds',
       rounds: 'rounds',
       times: 'per pause',
+      number: '',
       percent: '%',
       'messages/node': 'per node',
       'bytes/node': 'per node',
@@ -84,6 +85,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       mistake: 'theory: upper bound',
       firstDetection: 'theory',
       lists: 'theory',
+      baseline: 'random graph',
     },
     /** `line` holds the fitted coefficients, or null if the chart has several lines. */
     growth: (line: { readonly intercept: number; readonly slope: number } | null): string =>
@@ -101,6 +103,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       firstDetection: 'Dotted: the theoretical mean (Das, Gupta and Motivala 2002).',
       lists:
         'Dotted: the theoretical cost. Each message holds the whole list, so the cluster’s messages grow with n and its bytes with n².',
+      baseline: 'Dotted: a random graph with as many links, which never drops one to a dead node.',
     },
     worst: 'Open the worst run',
     dots: 'Show every run',

@@ -44,6 +44,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       ms: '秒',
       rounds: '轮',
       times: '每次暂停',
+      number: '',
       percent: '%',
       'messages/node': '每节点',
       'bytes/node': '每节点',
@@ -82,6 +83,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       mistake: '理论上限',
       firstDetection: '理论值',
       lists: '理论值',
+      baseline: '随机图',
     },
     growth: (line) =>
       line
@@ -94,6 +96,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       mistake: '点线：理论上限 P_mistake（van Renesse 等 1998），按所有节点同时传播计算。',
       firstDetection: '点线：理论平均值（Das、Gupta、Motivala 2002）。',
       lists: '点线：理论开销。每条消息都带着整个列表，因此整个集群的消息数随 n 增长，字节数却随 n² 增长。',
+      baseline: '点线：链接数相同的随机图，它从不丢弃指向失效节点的链接。',
     },
     worst: '打开最差的一次运行',
     dots: '显示每次运行',
