@@ -34,6 +34,8 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
     `${cells} cells of ${trials} trials each are too many. The limit is ${maximum} trials in all.`,
   'plan-too-large': ({ maximum }) =>
     `The actions and scripts of all cells together are longer than the limit of ${maximum} characters.`,
+  'needs-members': ({ name, protocol, choices }) =>
+    `The measure "${name}" does not apply to ${protocol}. Choose another protocol, or a measure that does: ${choices}.`,
   'too-large-for-protocol': ({ maximum }) => `This protocol runs with at most ${maximum} nodes.`,
   'too-large-for-script': ({ maximum }) => `A script runs with at most ${maximum} nodes.`,
   'too-large-for-broadcast': ({ maximum }) => `Broadcast runs with at most ${maximum} nodes.`,
