@@ -257,5 +257,58 @@ round. Expected values are computed. Simulated values are means of 16 trials, wh
   rows: [16, 64, 256, 1024, 4096, 10_000].map(grown),
 }
 
+/**
+ * @param {string} cluster
+ * @param {string | null} policy Null for the random graph, whose values are those beside the swapper.
+ * @param {string} reference
+ * @returns {Row}
+ */
+const sampled = (cluster, policy, reference) => ({
+  says: [cluster, policy ? `\`${policy}\`` : 'random graph', reference],
+  asks: [sweep('overlay')],
+  finds: (found) => {
+    /** @param {string} own @param {string} random @param {number} digits */
+    const figure = (own, random, digits) =>
+      fixed(meanIn(found, policy ? own : random, cluster, policy ?? 'swapper') ?? Number.NaN, digits)
+    return [
+      `${figure('inDegreeSd', 'randomInDegreeSd', 1)}, ${figure('deadLinks', 'randomDeadLinks', 0)} %`,
+      figure('clustering', 'randomClustering', 2),
+      figure('pathLength', 'randomPathLength', 2),
+      figure('parts', 'randomParts', 1),
+    ]
+  },
+})
+
+/** @type {Table} */
+const sampling = {
+  title: 'Peer sampling',
+  about: `The overlay after 100 rounds of push-pull from a ring lattice, as means of 10 trials. Then a random half of the nodes is killed, and
+the survivors' links to dead nodes are counted 10 rounds later. The reference is an independent simulation of the same rules with atomic
+exchanges, not the paper's figures.
+
+    npm run -s lab -- ${sweep('overlay')}`,
+  columns: [
+    'nodes, view size',
+    'policy',
+    'reference: in-degree s.d., dead links',
+    'simulated',
+    'clustering',
+    'path length',
+    'parts',
+  ],
+  rows: [
+    sampled('200, 20', 'blind', '9.8, 48 %'),
+    sampled('200, 20', 'healer', '7.2, 1 %'),
+    sampled('200, 20', 'swapper', '3.4, 42 %'),
+    sampled('200, 20', null, '4.2, –'),
+    sampled('64, 8', 'blind', '4.7, 43 %'),
+    sampled('64, 8', 'healer', '2.9, 6 %'),
+    sampled('64, 8', 'swapper', '2.1, 34 %'),
+    sampled('64, 8', null, '2.6, –'),
+  ],
+  after: `A connected overlay has one part. With views of 8, the healer's can fall apart before any node is killed, and its path length
+then counts only the pairs within a part.`,
+}
+
 /** @type {readonly Table[]} */
-export const tables = [published, deaths, secondWay, staleness, growth]
+export const tables = [published, deaths, secondWay, staleness, growth, sampling]

@@ -57,6 +57,13 @@ export const QUESTIONS: readonly Question[] = [
     across: { name: 'k', values: [1, 2, 3, 4] },
     trials: 40,
   }),
+  question('sampling', 'deadLinks', {
+    measure: 'overlay',
+    scenario: { protocol: 'peer-sampling' },
+    across: { name: 'nodes', values: [24, 32, 48] },
+    lines: { name: 'policy', values: ['blind', 'healer', 'swapper'] },
+    trials: 6,
+  }),
 ]
 
 /** States a question's answer, from the rows of its outcome. */

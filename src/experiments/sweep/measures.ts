@@ -5,6 +5,7 @@ import { detectsFailures, hasStamps } from '../../sim/core/protocol.ts'
 import type { Rng } from '../../sim/core/rng.ts'
 import { type Scenario, withAction } from '../../sim/core/scenario.ts'
 import { type Measure, SETTLED_ROUNDS, STEADY_ROUNDS } from './measure.ts'
+import { overlay } from './overlay.ts'
 
 /** The round in which the scenario's pause, if any, begins. */
 export const PAUSE_ROUND = SETTLED_ROUNDS + STEADY_ROUNDS
@@ -109,4 +110,4 @@ const calm: Measure = {
 }
 
 /** All measures. `run-trial.ts` has their implementations. */
-export const MEASURES: readonly Measure[] = [detection, spreading, telling, calm, weighing, growing]
+export const MEASURES: readonly Measure[] = [detection, spreading, telling, calm, weighing, growing, overlay]

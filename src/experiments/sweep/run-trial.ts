@@ -8,6 +8,7 @@ import { createCounter } from '../counters.ts'
 import { declaresDead, runUntilDetected } from '../detection-trial.ts'
 import { watchRumour } from '../rumour.ts'
 import { MAX_TRIAL_ROUNDS, SETTLED_ROUNDS, STEADY_ROUNDS, type TrialRunner } from './measure.ts'
+import { runOverlayTrial } from './overlay.ts'
 
 const weighing: TrialRunner = ({ scenario, tick, node }) => {
   if (node === null) throw new Error('the trial has no victim')
@@ -136,4 +137,5 @@ export const TRIAL_RUNNERS: Readonly<Record<string, TrialRunner>> = {
   calm,
   weighing,
   growing,
+  overlay: (trial) => runOverlayTrial(trial, createUntracedEngine({ scenario: trial.scenario })),
 }

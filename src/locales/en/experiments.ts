@@ -70,5 +70,12 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
       answer: ({ first, last }) =>
         `With k = ${first.x}, ${tenths(first.y)} % of the nodes never hear it. With k = ${last.x}, only ${tenths(last.y)} %.`,
     }),
+    sampling: question({
+      title: 'How soon do partial views forget dead nodes?',
+      about:
+        'In peer sampling, each node knows 8 others. Half of the nodes are killed, and the links to them are counted 10 rounds later.',
+      answer: ({ last }, lineAt) =>
+        `Soon only with the healer, which drops its oldest entries. With ${last.x} nodes, ${number(Math.round(lineAt(1).last.y))} % of its links still lead to dead nodes. The swapper is left with ${number(Math.round(lineAt(2).last.y))} %, and the blind policy with ${number(Math.round(last.y))} %.`,
+    }),
   },
 })

@@ -12,12 +12,15 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       spreading: 'How fast an update spreads',
       telling: 'How many nodes a rumour misses',
       calm: 'False positives and cost',
+      overlay: 'Shape and repair of the overlay',
     } as Readonly<Record<string, string>>,
     about: {
       noticing: 'A random node is killed at a random moment.',
       spreading: 'A random node issues an update, and the others gossip it.',
       telling: 'The rumour spreads until every node has stopped sending it.',
       calm: 'No node is killed.',
+      overlay:
+        'The overlay is measured after 100 rounds. Then a random half of the nodes is killed, and the survivors run for 10 more.',
     } as Readonly<Record<string, string>>,
     outcome: 'Show',
     never: 'This did not happen in any run.',
@@ -36,6 +39,12 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       lastHeard: 'Heard for the last time',
       messages: 'Messages',
       bytes: 'Bytes',
+      deadLinks: 'Links to dead nodes',
+      inDegreeSd: 'Standard deviation of in-degree',
+      clustering: 'Clustering coefficient',
+      pathLength: 'Mean path length in hops',
+      parts: 'Separate parts (1 is connected)',
+      survivorParts: 'Separate parts after the failures',
     } as Readonly<Record<string, string>>,
     logarithmic: 'logarithmic scale',
     units: {
@@ -103,7 +112,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       firstDetection: 'Dotted: the theoretical mean (Das, Gupta and Motivala 2002).',
       lists:
         'Dotted: the theoretical cost. Each message holds the whole list, so the cluster’s messages grow with n and its bytes with n².',
-      baseline: 'Dotted: a random graph with as many links, which never drops one to a dead node.',
+      baseline:
+        'Dotted, without markers: a random graph with as many links, which never drops one to a dead node. The overlay’s shape is measured before the failures.',
     },
     worst: 'Open the worst run',
     dots: 'Show every run',

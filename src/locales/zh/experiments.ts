@@ -53,5 +53,11 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
       answer: ({ first, last }) =>
         `k = ${first.x} 时，${tenths(first.y)}% 的节点始终没有收到；k = ${last.x} 时只有 ${tenths(last.y)}%。`,
     },
+    sampling: {
+      title: '局部视图多快能忘掉宕机节点？',
+      about: '在节点采样中，每个节点知道 8 个其他节点。终止一半节点，10 轮后统计指向它们的连线。',
+      answer: ({ last }, lineAt) =>
+        `只有丢弃最老条目的自愈策略忘得快。${last.x} 个节点时，它只剩 ${number(Math.round(lineAt(1).last.y))}% 的连线指向宕机节点；交换策略还有 ${number(Math.round(lineAt(2).last.y))}%，盲选策略还有 ${number(Math.round(last.y))}%。`,
+    },
   },
 })

@@ -32,6 +32,8 @@ const CLAIMS: Readonly<Record<Question['name'], (means: number[]) => boolean>> =
     steps(means.slice(0, 4)).every((step) => step > 0) &&
     steps(means.slice(4)).every((step) => Math.abs(step) < 1),
   rumour: (means) => steps(means).every((step) => step < 0),
+  // Three sizes each for blind, healer and swapper.
+  sampling: (means) => means.every((mean, cell) => (Math.floor(cell / 3) === 1 ? mean < 10 : mean > 30)),
 }
 
 function steps(values: number[]): number[] {
