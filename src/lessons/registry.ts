@@ -143,6 +143,10 @@ export const CHAPTERS: readonly Chapter[] = [
         minutes: 4,
         terms: ['aggregation', 'pushSum', 'massConservation'],
       }),
+      entry('sampling', () => import('./peer-sampling/lesson.ts'), {
+        minutes: 5,
+        terms: ['peerSampling', 'partialView', 'overlay', 'inDegree', 'partition'],
+      }),
     ],
   },
 ]

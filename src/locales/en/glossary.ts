@@ -197,4 +197,21 @@ export const enGlossary: ByName<GlossaryEntry> = {
     means:
       'In push-sum, the totals of all sums and of all weights never change, counting the messages in flight.',
   },
+  peerSampling: {
+    word: 'peer sampling',
+    means: 'Giving each node a changing random sample of the members, by exchanging parts of partial views.',
+  },
+  partialView: {
+    word: 'partial view',
+    means: 'The few members that a node knows, in place of a list of all members.',
+  },
+  overlay: {
+    word: 'overlay',
+    means: 'The graph in which each node has a link to every member of its partial view.',
+  },
+  inDegree: {
+    word: 'in-degree',
+    means:
+      'The number of links that lead to a node. In an overlay, it is the number of views that hold the node.',
+  },
 }

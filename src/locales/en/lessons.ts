@@ -100,6 +100,11 @@ export const enLessonTitles: ByName<CourseHeading> = {
     asks: 'How can every node learn the mean, and what does one lost message do?',
     goal: 'Carry out a push-sum step, and use its invariant to predict the result.',
   },
+  sampling: {
+    title: 'Peer sampling',
+    asks: 'Can a cluster hold together if each node knows only a few others?',
+    goal: 'Explain why partial views survive mass failure, and what forgetting the dead quickly costs.',
+  },
   cost: {
     title: 'The message cost of failure detection',
     asks: 'How many messages does it take to know who is alive?',

@@ -22,6 +22,10 @@ const DELAY =
 const SERF = 'A cluster has five Serf agents, which run SWIM.'
 const REPLICAS =
   'Each of six nodes holds a replica of the data, and compares it with a random node’s in every round. This is anti-entropy.'
+const SAMPLING =
+  'In peer sampling, each of 32 nodes knows only 8 others, its partial view. In every round it sends one of them a few entries, including a new one for itself, and gets a few back.'
+const POLICIES =
+  'When a view is too long, the swapper policy drops the entries just sent, and the healer policy drops the oldest.'
 const PUSH_SUM =
   'In push-sum, a node starts with its own value as its sum, and a weight of 1. Its estimate is sum divided by weight. In every round it sends half of both to a random node, which adds them to its own.'
 
@@ -106,6 +110,12 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
     `${PUSH_SUM} Of two nodes, n0 starts with 10 and n1 with 2, and n0 sends first. What is n1’s estimate once n0’s half has arrived?`,
     `${PUSH_SUM} Six nodes start with the values 10, 2, 13, 5, 16 and 8. After 25 rounds, with no message lost or in flight, what do the weights add up to?`,
     `${PUSH_SUM} Six nodes start with the values 10, 2, 13, 5, 16 and 8, whose mean is 9. The first message of n4, which has the 16, is lost, and every other message arrives. Where do the estimates end up?`,
+  ],
+  sampling: [
+    `${SAMPLING} It drops those that it sent. The views are random, and half of the nodes are killed. What happens to the overlay, the graph of who knows whom, among the survivors?`,
+    `${SAMPLING} ${POLICIES} Half of the nodes are killed. Which policy forgets the dead nodes sooner?`,
+    `${SAMPLING} ${POLICIES} A node’s in-degree is the number of views that hold it. How even are the healer’s in-degrees, compared with the swapper’s?`,
+    `${SAMPLING} When a view is too long, it drops the oldest entries. A partition cuts the cluster in half for 30 rounds, and then the network works again. Do the two halves merge again?`,
   ],
 }
 

@@ -112,4 +112,11 @@ export const zhGlossary: ByName<GlossaryEntry> = {
     word: '质量守恒',
     means: '在 push-sum 中，计入传输中的消息后，和的总量与权重的总量始终不变。',
   },
+  peerSampling: {
+    word: '节点采样',
+    means: '通过交换局部视图的一部分，让每个节点持有不断变化的成员随机样本。',
+  },
+  partialView: { word: '局部视图', means: '节点所知道的少数成员，用来代替完整的成员列表。' },
+  overlay: { word: '覆盖网', means: '每个节点向其局部视图中的每个成员画一条连线所构成的图。' },
+  inDegree: { word: '入度', means: '指向一个节点的连线数。在覆盖网中，就是包含该节点的视图的个数。' },
 }

@@ -97,6 +97,11 @@ export const zhLessonTitles: ByName<CourseHeading> = {
     asks: '每个节点如何得知平均值？丢失一条消息会怎样？',
     goal: '手算 push-sum 的一步，并用它的不变量预测结果。',
   },
+  sampling: {
+    title: '节点采样',
+    asks: '每个节点只知道少数几个成员，集群还能连在一起吗？',
+    goal: '解释局部视图为何能经受大量节点宕机，以及快速忘掉宕机节点的代价。',
+  },
   cost: {
     title: '故障检测的消息开销',
     asks: '要知道哪些节点存活，需要多少消息？',
