@@ -64,6 +64,7 @@ test('a key pressed before the handlers are attached is not lost', async ({ page
 
 test('a step is exactly one round, forward and back @smoke', async ({ page }) => {
   await openPage(page)
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '8 rounds/s' })
   await page.getByRole('button', { name: 'Next round' }).click()
   await expect(position(page)).toHaveText('round 1 0.25 s')
   expect(await call(page, 'state')).toMatchObject({ round: 1, tick: 10, timeMs: 250, playing: false })
