@@ -124,7 +124,7 @@ export function createRecorder({
       const round = Math.ceil(cursorTick / ticksPerRound)
       if (scenario.nodes !== nodes) return grow(scenario, round, seenTick)
       store.set({ scenario, error: null })
-      await recording.fork(scenario, tick, round)
+      await cursor.awaitRewrite(recording.fork(scenario, tick, round))
       cursor.rewind(tick, seenTick)
     },
   }

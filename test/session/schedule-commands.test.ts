@@ -1,4 +1,7 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
+import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import { digestFromStart, openSmallRun, pictureOf, scenario } from '../support/small-run.ts'
 
@@ -75,6 +78,33 @@ describe('an action', () => {
 })
 
 describe('injecting a fault', () => {
+  test('holds playback until the engine has the new scenario, so that the old future is never shown', async () => {
+    let finishFork = null
+    const startEngine = (scenario) => {
+      const engine = createLocalRun(scenario, WORKER_REGISTRY)
+      const fork = async (...given) => {
+        await new Promise((resolve) => {
+          finishFork = resolve
+        })
+        return engine.fork(...given)
+      }
+      return { ...engine, fork }
+    }
+    const run = openLocalRun(scenarioOf({ nodes: 4 }), { startEngine })
+    await run.player.seek(90)
+    await drawAt(run, 50)
+    run.player.play()
+    const injected = run.inject({ kind: 'kill', node: 2 })
+    await vi.waitUntil(() => finishFork)
+    for (let frame = 0; frame < 5; frame++) run.player.draw(100, true)
+    expect(run.shownTick).toBe(50)
+    finishFork()
+    await injected
+    await run.player.seek(60)
+    run.player.draw(0, false)
+    expect(run.frame.up[2]).toBe(0)
+  })
+
   test('advances a paused run by one tick, and does not move a playing one', async () => {
     const { run } = openSmallRun()
     await run.player.step(5)

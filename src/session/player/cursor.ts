@@ -47,6 +47,9 @@ export interface Cursor {
   open(recording: Recording, seenTick: number): void
   /** Switches to a recording that reaches the current position, without moving. */
   continueIn(recording: Recording, seenTick: number): void
+  /** Holds playback until the recording is rewritten, or it would run on into a future that is being replaced. */
+  awaitRewrite(work: Promise<void>): Promise<void>
+  readonly isRewriting: boolean
   /** Invalidates the frame from `tick` on, because the recording was rewritten there. */
   rewind(tick: number, seenTick: number): void
 }
@@ -64,6 +67,7 @@ export function createCursor(
   let shown = 0
   let seen = 0
   let generation = 0
+  let isRewriting = false
 
   const roundAt = (tick: number): number => Math.floor(tick / recording.trace.ticksPerRound)
   const isInMemory = (tick: number): boolean =>
@@ -170,6 +174,15 @@ export function createCursor(
     continueIn(next, seenTick) {
       take(next, seenTick)
       store.set({ settledRounds: next.trace.rounds })
+    },
+    get isRewriting() {
+      return isRewriting
+    },
+    awaitRewrite(work) {
+      isRewriting = true
+      return work.finally(() => {
+        isRewriting = false
+      })
     },
     rewind(tick, seenTick) {
       seen = seenTick

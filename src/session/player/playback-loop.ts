@@ -27,8 +27,8 @@ const BACKGROUND_ROUNDS_PER_SECOND = 4
 /** Playback that waits longer for a round shows the busy indicator. */
 const SLOW_PREFETCH_MS = 1000
 
-/** Creates the loop. It holds still while `isSeeking`, which includes queued seeks. */
-export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, isSeeking: () => boolean): PlaybackLoop {
+/** Creates the loop. It holds still while `mustWait`: for a queued seek, or for the recording to be rewritten. */
+export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, mustWait: () => boolean): PlaybackLoop {
   const { store, busy } = cursor
   const meter = createSpeedMeter()
   let isPrefetching = false
@@ -94,7 +94,7 @@ export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, isSeeking: 
       waitedMs += Math.min(elapsedMs, MAX_FRAME_MS)
       // With reduced motion, wait until a whole round has elapsed.
       const isDue = glides || !playing || waitedMs * options.roundsPerSecond >= 1000
-      const elapsed = isDue && destinationTick === null && !isSeeking() ? waitedMs : 0
+      const elapsed = isDue && destinationTick === null && !mustWait() ? waitedMs : 0
       if (isDue) waitedMs = 0
       const moved = movePlayback({ cursorTick, shownTick, playing, backward }, options, elapsed)
       if (playing && !backward)

@@ -45,7 +45,7 @@ export function createPlayer(cursor: Cursor, enqueue: Enqueue, onError: (error: 
   const { store } = cursor
   /** The number of unfinished seeks. */
   let pendingSeeks = 0
-  const { play, draw } = createPlaybackLoop(cursor, enqueue, () => pendingSeeks > 0)
+  const { play, draw } = createPlaybackLoop(cursor, enqueue, () => pendingSeeks > 0 || cursor.isRewriting)
   /** Counters of all commands and of play commands, to detect newer ones. */
   let requests = 0
   let plays = 0
