@@ -1,4 +1,4 @@
-/** Paints a scene on a canvas, directly or through an offscreen cache for static backgrounds. */
+/** Paints a scene on a canvas. */
 import type { Palette } from './palette.ts'
 import {
   type Arc,
@@ -7,7 +7,6 @@ import {
   type Dots,
   type Ink,
   type Label,
-  type Line,
   POLYGON_LINE,
   type Polygon,
   type Rect,
@@ -27,7 +26,7 @@ export function paintScene(
 ): void {
   context.setTransform(scale, 0, 0, scale, 0, 0)
   context.lineCap = 'butt'
-  for (const shape of scene) paintShape(context, shape, palette)
+  for (const shape of scene) (PAINTERS[shape.shape] as Painter<Shape>)(context, shape, palette)
 }
 
 export function clearCanvas(context: CanvasRenderingContext2D): void {
@@ -35,42 +34,19 @@ export function clearCanvas(context: CanvasRenderingContext2D): void {
   context.clearRect(0, 0, context.canvas.width, context.canvas.height)
 }
 
-function paintShape(context: CanvasRenderingContext2D, shape: Shape, palette: Palette): void {
-  switch (shape.shape) {
-    case 'line':
-      paintLine(context, shape, palette)
-      break
-    case 'rect':
-      paintRect(context, shape, palette)
-      break
-    case 'circle':
-      paintCircle(context, shape, palette)
-      break
-    case 'arc':
-      paintArc(context, shape, palette)
-      break
-    case 'sector':
-      paintSector(context, shape, palette)
-      break
-    case 'label':
-      paintLabel(context, shape, palette)
-      break
-    case 'polygon':
-      paintPolygon(context, shape, palette)
-      break
-    case 'dots':
-      paintDots(context, shape, palette)
-      break
-    case 'cross':
-      paintCross(context, shape, palette)
-      break
-    case 'strokes':
-      paintStrokes(context, shape, palette)
-      break
-    case 'triangles':
-      paintTriangles(context, shape, palette)
-      break
-  }
+type Painter<Kind extends Shape> = (context: CanvasRenderingContext2D, shape: Kind, palette: Palette) => void
+
+const PAINTERS: { readonly [Kind in Shape as Kind['shape']]: Painter<Kind> } = {
+  rect: paintRect,
+  circle: paintCircle,
+  arc: paintArc,
+  sector: paintSector,
+  label: paintLabel,
+  polygon: paintPolygon,
+  dots: paintDots,
+  cross: paintCross,
+  strokes: paintStrokes,
+  triangles: paintTriangles,
 }
 
 function setStroke(
@@ -120,16 +96,6 @@ function paintDots(context: CanvasRenderingContext2D, dots: Dots, palette: Palet
     context.arc(x, y, r, 0, 2 * Math.PI)
     context.fill()
   }
-}
-
-function paintLine(context: CanvasRenderingContext2D, line: Line, palette: Palette): void {
-  setStroke(context, palette[line.ink], line.width, line.dash ?? [])
-  context.globalAlpha = line.opacity
-  context.beginPath()
-  context.moveTo(line.x1, line.y1)
-  context.lineTo(line.x2, line.y2)
-  context.stroke()
-  context.globalAlpha = 1
 }
 
 function paintRect(context: CanvasRenderingContext2D, rect: Rect, palette: Palette): void {
@@ -189,29 +155,17 @@ function paintLabel(context: CanvasRenderingContext2D, label: Label, palette: Pa
   context.fillStyle = palette[label.ink]
   context.textAlign = label.anchor ?? 'center'
   context.fillText(label.text, label.x, label.y)
-  if (!label.strikethrough) return
-  const { actualBoundingBoxLeft: left, actualBoundingBoxRight: right } = context.measureText(label.text)
-  context.fillRect(label.x - left, label.y - label.size * 0.35, left + right, 1)
 }
 
 function paintCross(context: CanvasRenderingContext2D, cross: Cross, palette: Palette): void {
   const { x, y, size } = cross
-  setStroke(context, palette[cross.ink], cross.width, [])
-  context.globalAlpha = cross.opacity
-  context.beginPath()
-  context.moveTo(x - size, y - size)
-  context.lineTo(x + size, y + size)
-  context.moveTo(x + size, y - size)
-  context.lineTo(x - size, y + size)
-  context.stroke()
-  context.globalAlpha = 1
+  const points = [x - size, y - size, x + size, y + size, x + size, y - size, x - size, y + size]
+  paintStrokes(context, { ...cross, shape: 'strokes', points, dash: [] }, palette)
 }
 
 function paintStrokes(context: CanvasRenderingContext2D, strokes: Strokes, palette: Palette): void {
   const { points, ink, width, opacity, dash } = strokes
-  context.strokeStyle = palette[ink]
-  context.lineWidth = width
-  context.setLineDash(dash)
+  setStroke(context, palette[ink], width, dash)
   context.globalAlpha = opacity
   context.beginPath()
   for (let i = 0; i < points.length; i += 4) {
@@ -238,46 +192,8 @@ function paintTriangles(
   context.fillStyle = hollow ? palette.paper : palette[ink]
   context.fill()
   if (hollow) {
-    context.strokeStyle = palette[ink]
-    context.lineWidth = 1
-    context.setLineDash([])
+    setStroke(context, palette[ink], 1, [])
     context.stroke()
   }
   context.globalAlpha = 1
-}
-
-/**
- * An offscreen canvas that caches a view's static background, so that a frame copies it instead of repainting
- * hundreds of shapes.
- */
-interface BackgroundCache {
-  /** In device pixels. */
-  resize(width: number, height: number): void
-  /** Forces the next `paint` to redraw, even if the scene is the same. */
-  invalidate(): void
-  /** Returns the canvas, repainted only if the scene has changed. */
-  paint(scene: Scene, palette: Palette, scale: number): HTMLCanvasElement
-}
-
-export function createBackgroundCache(): BackgroundCache {
-  const canvas = document.createElement('canvas')
-  const context = canvas.getContext('2d') as CanvasRenderingContext2D
-  let painted: Scene | null = null
-  return {
-    resize(width, height) {
-      canvas.width = width
-      canvas.height = height
-      painted = null
-    },
-    invalidate() {
-      painted = null
-    },
-    paint(scene, palette, scale) {
-      if (scene === painted) return canvas
-      painted = scene
-      clearCanvas(context)
-      paintScene(context, scene, palette, scale)
-      return canvas
-    },
-  }
 }

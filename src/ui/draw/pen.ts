@@ -12,7 +12,6 @@ export interface TextStyle {
   readonly anchor?: 'start' | 'middle' | 'end'
   /** Wider text is scaled down to fit. */
   readonly maxWidth?: number
-  readonly strikethrough?: boolean
 }
 
 type RectStyle = Partial<Pick<Rect, 'fill' | 'ink' | 'line' | 'radius' | 'dash' | 'opacity'>>
@@ -63,12 +62,7 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
   }
   return {
     strokes,
-    text(
-      text,
-      x,
-      y,
-      { size: requested, ink = 'ink', bold = false, anchor = 'start', maxWidth, strikethrough },
-    ) {
+    text(text, x, y, { size: requested, ink = 'ink', bold = false, anchor = 'start', maxWidth }) {
       if (text === '') return 0
       const size =
         requested * Math.min(1, (maxWidth ?? Number.POSITIVE_INFINITY) / textWidth(text, requested, bold))
@@ -82,7 +76,6 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
         weight: bold ? 650 : 400,
         ink,
         ...(anchor !== 'middle' && { anchor }),
-        ...(strikethrough && { strikethrough }),
       })
       return width
     },

@@ -25,19 +25,6 @@ export type Ink =
   | 'followSoft'
   | 'ok'
 
-export interface Line {
-  readonly shape: 'line'
-  readonly x1: number
-  readonly y1: number
-  readonly x2: number
-  readonly y2: number
-  readonly ink: Ink
-  readonly width: number
-  readonly opacity: number
-  /** Defaults to a solid line. */
-  readonly dash?: readonly number[]
-}
-
 export interface Rect {
   readonly shape: 'rect'
   readonly x: number
@@ -95,7 +82,6 @@ export interface Label {
   readonly ink: Ink
   /** The text anchor. Defaults to the middle. */
   readonly anchor?: 'start' | 'end'
-  readonly strikethrough?: boolean
 }
 
 /** The width of a polygon's outline. */
@@ -149,7 +135,7 @@ export interface Triangles {
   readonly hollow: boolean
 }
 
-export type Shape = Line | Rect | Circle | Arc | Sector | Label | Polygon | Dots | Cross | Strokes | Triangles
+export type Shape = Rect | Circle | Arc | Sector | Label | Polygon | Dots | Cross | Strokes | Triangles
 export type Scene = readonly Shape[]
 
 export function filledRect({ x, y, width, height }: Box, fill: Ink, opacity = 1): Rect {
@@ -160,14 +146,6 @@ export function outlinedRect({ x, y, width, height }: Box, ink: Ink, line: numbe
   return { shape: 'rect', x, y, width, height, fill: null, opacity: 1, ink, line }
 }
 
-export function line(
-  x1: number,
-  y1: number,
-  x2: number,
-  y2: number,
-  ink: Ink,
-  width: number,
-  opacity = 1,
-): Line {
-  return { shape: 'line', x1, y1, x2, y2, ink, width, opacity }
+export function line(x1: number, y1: number, x2: number, y2: number, ink: Ink, width: number): Strokes {
+  return { shape: 'strokes', points: [x1, y1, x2, y2], ink, width, opacity: 1, dash: [] }
 }

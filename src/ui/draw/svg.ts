@@ -49,10 +49,6 @@ function markup({ tag, attributes, text }: SvgElement): string {
 /** The elements that draw a shape, inside an <svg> whose text-anchor is "middle". */
 export function svgElements(shape: Shape, inks: Inks): readonly SvgElement[] {
   switch (shape.shape) {
-    case 'line': {
-      const { x1, y1, x2, y2, ink, width, dash, opacity } = shape
-      return [{ tag: 'line', attributes: { x1, y1, x2, y2, ...stroke(inks[ink], width, dash), opacity } }]
-    }
     case 'rect': {
       const { x, y, width, height, radius, fill, opacity, ink, line, dash } = shape
       const inside = fill ? { fill: inks[fill], 'fill-opacity': opacity } : { fill: 'none' }
@@ -74,10 +70,9 @@ export function svgElements(shape: Shape, inks: Inks): readonly SvgElement[] {
     case 'sector':
       return [path(`${arcPath(shape)}L${round(shape.x)},${round(shape.y)}Z`, { fill: inks[shape.ink] })]
     case 'label': {
-      const { x, y, size, weight, ink, anchor, strikethrough, text } = shape
+      const { x, y, size, weight, ink, anchor, text } = shape
       const font = { 'font-size': size, 'font-weight': weight }
-      const style = { 'text-anchor': anchor, 'text-decoration': strikethrough ? 'line-through' : undefined }
-      return [{ tag: 'text', attributes: { x, y, ...font, fill: inks[ink], ...style }, text }]
+      return [{ tag: 'text', attributes: { x, y, ...font, fill: inks[ink], 'text-anchor': anchor }, text }]
     }
     case 'polygon': {
       const { points, fill, ink } = shape

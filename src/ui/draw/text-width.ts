@@ -11,3 +11,10 @@ export function widthInEms(text: string): number {
   for (const letter of text) ems += (letter.codePointAt(0) ?? 0) >= FIRST_WIDE_LETTER ? 1 : LATIN_EM
   return ems
 }
+
+const LABEL_REM = 0.8125
+
+/** Estimates the width of a label of the timeline or the legend, in pixels. */
+export function labelWidth(text: string): number {
+  return widthInEms(text) * LABEL_REM * Number.parseFloat(getComputedStyle(document.documentElement).fontSize)
+}

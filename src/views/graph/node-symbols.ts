@@ -1,16 +1,12 @@
 /** The symbols for a node's state, drawn as shapes so that canvas and SVG output match. */
-import type { Ink, Line, Shape } from '../../ui/draw/shape.ts'
-
-function line(x1: number, y1: number, x2: number, y2: number, width: number, ink: Ink = 'ink'): Line {
-  return { shape: 'line', x1, y1, x2, y2, ink, width, opacity: 1 }
-}
+import { line, type Shape } from '../../ui/draw/shape.ts'
 
 /** Two bars: the node is frozen. */
 export function addPauseSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   const width = Math.max(2, r * 0.26)
   for (const side of [-1, 1]) {
     const at = x + side * r * 0.26
-    shapes.push(line(at, y - r * 0.45, at, y + r * 0.45, width))
+    shapes.push(line(at, y - r * 0.45, at, y + r * 0.45, 'ink', width))
   }
 }
 
@@ -19,24 +15,24 @@ export function addLeftSymbol(shapes: Shape[], x: number, y: number, r: number):
   const head = r * 0.3
   const tip = x + r * 0.45
   shapes.push(
-    line(x - r * 0.45, y, tip, y, 2, 'soft'),
-    line(tip - head, y - head, tip, y, 2, 'soft'),
-    line(tip - head, y + head, tip, y, 2, 'soft'),
+    line(x - r * 0.45, y, tip, y, 'soft', 2),
+    line(tip - head, y - head, tip, y, 'soft', 2),
+    line(tip - head, y + head, tip, y, 'soft', 2),
   )
 }
 
 /** A plus: the node has yet to join. */
 export function addJoinSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   const reach = r * 0.4
-  shapes.push(line(x - reach, y, x + reach, y, 2, 'soft'), line(x, y - reach, x, y + reach, 2, 'soft'))
+  shapes.push(line(x - reach, y, x + reach, y, 'soft', 2), line(x, y - reach, x, y + reach, 'soft', 2))
 }
 
 /** A clock face: the node's clock is skewed. */
 export function addClockSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   shapes.push(
     { shape: 'circle', x, y, r, fill: 'paper', ink: 'ink', width: 1.5, dash: [] },
-    line(x, y, x, y - r * 0.62, 1.5),
-    line(x, y, x + r * 0.5, y + r * 0.2, 1.5),
+    line(x, y, x, y - r * 0.62, 'ink', 1.5),
+    line(x, y, x + r * 0.5, y + r * 0.2, 'ink', 1.5),
   )
 }
 
@@ -46,9 +42,9 @@ export function addSlowSymbol(shapes: Shape[], x: number, y: number, r: number):
   const h = r * 0.85
   shapes.push(
     { shape: 'circle', x, y, r, fill: 'paper', ink: null, width: 0, dash: [] },
-    line(x - w, y - h, x + w, y - h, 1.5),
-    line(x - w, y + h, x + w, y + h, 1.5),
-    line(x - w, y - h, x + w, y + h, 1.5),
-    line(x + w, y - h, x - w, y + h, 1.5),
+    line(x - w, y - h, x + w, y - h, 'ink', 1.5),
+    line(x - w, y + h, x + w, y + h, 'ink', 1.5),
+    line(x - w, y - h, x + w, y + h, 'ink', 1.5),
+    line(x + w, y - h, x - w, y + h, 'ink', 1.5),
   )
 }

@@ -7,10 +7,8 @@ import { hasStamps } from '../../sim/core/protocol.ts'
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import type { MessageRow, RowChanges } from './member-lists.ts'
-import { type MemberListRow, type MemberLists, readMemberLists } from './rows.ts'
-
-export type { MessageRow }
+import type { MemberListRow, MemberLists, MessageRow, RowChanges } from './member-lists.ts'
+import { readMemberLists } from './rows.ts'
 
 export const NO_CHANGES: RowChanges = () => null
 

@@ -12,8 +12,6 @@ import { presenterFor } from '../presenters/registry.ts'
 import { formatStamp, hasMeaningfulAge, stampAges } from '../presenters/stamps.ts'
 import { idsUpTo, type MemberListRow, type MemberLists, NOT_LISTED, type StampAge } from './member-lists.ts'
 
-export type { Headings, MemberListRow, MemberLists } from './member-lists.ts'
-
 /** The member lists of a frame, by default the one that is drawn. */
 export function readMemberLists(run: Run, t: OpeningMessages, frame: Frame = run.frame): MemberLists {
   const source = { run, frame, t }

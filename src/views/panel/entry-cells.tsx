@@ -5,7 +5,7 @@ import { LIVE, STALE } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { beliefName } from '../beliefs.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
-import type { Headings, MemberListRow } from '../lists/rows.ts'
+import type { Headings, MemberListRow } from '../lists/member-lists.ts'
 import { useViewState } from '../use-run.ts'
 
 /** Longer tables are cut short. One that nobody asked for would push the cluster's status out of sight. */

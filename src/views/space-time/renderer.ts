@@ -1,5 +1,5 @@
 /** Paints the space–time diagram. Lanes and arrows are cached on an offscreen canvas, which each frame copies. */
-import { createBackgroundCache, paintScene } from '../../ui/draw/canvas.ts'
+import { paintScene } from '../../ui/draw/canvas.ts'
 import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { clearedContext, type Surface } from '../../ui/draw/use-surface.ts'
@@ -13,7 +13,7 @@ interface DiagramRenderer {
 }
 
 export function createDiagramRenderer(): DiagramRenderer {
-  const background = createBackgroundCache()
+  const background = document.createElement('canvas')
   let last: { diagram: Diagram; surface: Surface; below: Scene; above: Scene } | null = null
   return {
     paint(canvas, diagram, surface) {
@@ -24,9 +24,9 @@ export function createDiagramRenderer(): DiagramRenderer {
           : null
       if (kept && areSame(dynamicSources(kept.diagram), dynamicSources(diagram))) return
       const context = clearedContext(canvas, surface)
-      if (last?.surface !== surface) background.resize(canvas.width, canvas.height)
       last = { diagram, surface, below: kept?.below ?? staticLayer(diagram), above: dynamicLayer(diagram) }
-      context.drawImage(background.paint(last.below, palette, scale), 0, 0)
+      if (!kept) paintScene(clearedContext(background, surface), last.below, palette, scale)
+      context.drawImage(background, 0, 0)
       paintScene(context, last.above, palette, scale)
     },
     painted: () =>

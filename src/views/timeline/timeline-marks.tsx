@@ -1,7 +1,7 @@
 /** The event marks above the timeline, and the goal line of a challenge. */
 import { memo, useMemo } from 'react'
 import type { RunProps } from '../../session/session.ts'
-import { labelWidth } from '../../ui/draw/label-width.ts'
+import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { NARROW, NO_LANES, useMedia } from '../../ui/use-media.ts'

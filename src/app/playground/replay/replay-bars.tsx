@@ -7,9 +7,9 @@ import { useStore } from '../../../ui/use-store.ts'
 import { signOf } from '../../../views/cluster/logged-events.ts'
 import { EventMark, LogLineText } from '../../../views/events/event-row.tsx'
 import { describeEvent } from '../../../views/incident/describe.ts'
-import { type ReplayProps, useReplay } from '../../../views/incident/use-replay.ts'
 import { Legend } from '../../../views/legend/legend.tsx'
 import { route } from '../../route.ts'
+import { type ReplayProps, useReplay } from './use-replay.ts'
 
 type PartProps = RunProps & ReplayProps
 

@@ -4,10 +4,10 @@ import { useId } from 'react'
 import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { EventLog } from '../../../views/events/event-log.tsx'
-import { MemberDetails } from '../../../views/incident/member-details.tsx'
-import { type ReplayProps, useReplay } from '../../../views/incident/use-replay.ts'
 import { Legend } from '../../../views/legend/legend.tsx'
 import { IncidentPanel } from '../logs/incident-panel.tsx'
+import { MemberDetails } from './member-details.tsx'
+import { type ReplayProps, useReplay } from './use-replay.ts'
 
 const PANELS = ['findings', 'events'] as const
 

@@ -2,9 +2,9 @@
 import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { loggedClock } from '../../../views/incident/describe.ts'
-import { type ReplayProps, useReplay } from '../../../views/incident/use-replay.ts'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { TransportBar } from '../transport/transport.tsx'
+import { type ReplayProps, useReplay } from './use-replay.ts'
 
 export function ReplayTransport({ run, replay }: RunProps & ReplayProps) {
   const words = useMessages().replay.transport

@@ -9,7 +9,7 @@ import {
   scaled,
 } from '../../../ui/draw/geometry.ts'
 import { createPen } from '../../../ui/draw/pen.ts'
-import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import type { ShownMessage } from '../../cluster/cluster.ts'
 import { arrowShapes, PLAIN_ARROW } from '../arrows.ts'
@@ -66,17 +66,9 @@ export function messageShapes(input: SceneInput): Shape[] {
     const { kind, loss, isNews, isStream } = message
     if (loss !== null) {
       const length = Math.min(travelled, SHORT_TRAIL)
+      const trail = line(x - heading.x * length, y - heading.y * length, x, y, 'alarm', 1.5)
       heads.push(
-        {
-          shape: 'line',
-          x1: x - heading.x * length,
-          y1: y - heading.y * length,
-          x2: x,
-          y2: y,
-          ink: 'alarm',
-          width: 1.5,
-          opacity: 0.6 * loss,
-        },
+        { ...trail, opacity: 0.6 * loss },
         { shape: 'cross', x, y, size: 0.65 * size, ink: 'alarm', width: 0.28 * size, opacity: loss },
       )
       continue

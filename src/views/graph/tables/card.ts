@@ -7,7 +7,7 @@ import { nodeName } from '../../../locales/node-name.ts'
 import type { Point, Size } from '../../../ui/draw/geometry.ts'
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
-import type { MessageRow } from '../../lists/changes.ts'
+import type { MessageRow } from '../../lists/member-lists.ts'
 import { excerpt } from './table.ts'
 
 /** Lengths are at scale 1, from the card's top left corner. */

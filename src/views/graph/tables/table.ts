@@ -6,8 +6,7 @@ import type { Size } from '../../../ui/draw/geometry.ts'
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
 import type { Muted } from '../../legend/visibility.ts'
-import type { RowChanges } from '../../lists/member-lists.ts'
-import type { MemberListRow, MemberLists } from '../../lists/rows.ts'
+import type { MemberListRow, MemberLists, RowChanges } from '../../lists/member-lists.ts'
 
 export interface TableFormat {
   readonly size: Size

@@ -1,6 +1,6 @@
-import { useMessages } from '../../ui/messages.ts'
-import { loggedLine } from '../cluster/logged-events.ts'
-import { EventRow } from '../events/event-row.tsx'
+import { useMessages } from '../../../ui/messages.ts'
+import { loggedLine } from '../../../views/cluster/logged-events.ts'
+import { EventRow } from '../../../views/events/event-row.tsx'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 
 /** The event log's line for the event at an index, for lists of evidence. */

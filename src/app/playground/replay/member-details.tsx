@@ -1,11 +1,11 @@
 /** The selected member of an incident: its full name, and what each log last said about it. */
-import '../panel/panel-head.css'
+import '../../../views/panel/panel-head.css'
 import './member-details.css'
-import { useMessages } from '../../ui/messages.ts'
-import { RoundButton } from '../../ui/round-button.tsx'
-import { beliefName } from '../beliefs.ts'
-import { BeliefMark } from '../legend/belief-mark.tsx'
-import { drawnBelief, eventTime, fullName } from './describe.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { beliefName } from '../../../views/beliefs.ts'
+import { drawnBelief, eventTime, fullName } from '../../../views/incident/describe.ts'
+import { BeliefMark } from '../../../views/legend/belief-mark.tsx'
 import { type ReplayProps, useLoggedFrame } from './use-replay.ts'
 
 const MAX_OBSERVERS = 8

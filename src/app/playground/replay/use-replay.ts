@@ -1,6 +1,6 @@
-import type { Replay, ReplayState } from '../../session/incident/replay.ts'
-import { useVisible } from '../../ui/painters.ts'
-import { useStore } from '../../ui/use-store.ts'
+import type { Replay, ReplayState } from '../../../session/incident/replay.ts'
+import { useVisible } from '../../../ui/painters.ts'
+import { useStore } from '../../../ui/use-store.ts'
 
 export interface ReplayProps {
   readonly replay: Replay
