@@ -26,6 +26,8 @@ export const enOverlay = ({ number, plural, list }: Format) => {
       `Each running node is in ${least === most ? '' : `${number(least)} to `}${count(most, 'view', 'views')}.`,
     deadLinks: (dead: number, links: number): string =>
       `${number(dead)} of ${count(links, 'link', 'links')} still ${plural(dead, 'leads', 'lead')} to a dead node.`,
+    split: (parts: number, links: string | null): string =>
+      `The overlay has split into ${number(parts)} parts.${links ? ` ${links}` : ''}`,
     fates: { heading: 'result', sent: 'sent', added: 'added', kept: 'kept', dropped: 'dropped' },
     merged: (
       from: number,

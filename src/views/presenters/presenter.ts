@@ -128,6 +128,8 @@ export interface Wiring {
   readonly meaning?: string
   /** Set if the links have a direction and keep changing. `shape` is then only how they start. */
   readonly isOverlay?: true
+  /** The groups of an overlay that no link connects. */
+  parts?(): readonly (readonly number[])[]
   /** Null links every pair that has an entry. */
   pairs(): readonly NodePair[] | null
   /** Whether a node can call a member for which it has no entry. */

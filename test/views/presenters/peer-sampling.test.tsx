@@ -81,6 +81,20 @@ test('a ring has a hole, which has filled up after some rounds of stepping', asy
   expect(await holeAt(12 * ROUND)).toBeLessThan(0.2)
 })
 
+test('parts that have forgotten each other stand apart, and the caption says so', async () => {
+  const partition = { at: ROUND, kind: 'partition', members: '0-15', forTicks: 0 }
+  const run = await open(32, 1, { policy: 'healer', overlay: 'random' }, [partition])
+  const options = { stage: createStage(), viewport: viewportOf() }
+  let input = null
+  for (let round = 1; round <= 30; round++) {
+    await drawAt(run, round * ROUND)
+    input = drawCluster(run, readTracedCluster(run, enLazy), options).input
+  }
+  const xs = input.places.map(({ x }) => x)
+  expect(Math.max(...xs.slice(0, 16))).toBeLessThan(Math.min(...xs.slice(16)))
+  expect(input.cluster.caption()).toBe('The overlay has split into 2 parts.')
+})
+
 test('the caption, the dashed arrows and the panel count the same links to dead nodes, until none is left', async () => {
   const run = await open(24, 0, { policy: 'healer' }, killOdd(24, 4 * ROUND))
   const counts = []

@@ -54,9 +54,29 @@ export function inDegreesOf(state: Pick<Frame, 'nodes' | 'beliefs'>): number[] {
   return degrees
 }
 
+/** Returns the groups of nodes that are up and have no link between them, largest first. */
+export function partsOf(state: OverlayState): number[][] {
+  const alive = aliveIn(state)
+  const neighbours = neighboursOf(state, alive)
+  const unseen = new Set(alive)
+  const parts: number[][] = []
+  for (const start of unseen) {
+    const part = [start]
+    unseen.delete(start)
+    for (const node of part)
+      for (const next of neighbours[node] ?? []) if (unseen.delete(next)) part.push(next)
+    parts.push(part)
+  }
+  return parts.sort((a, b) => b.length - a.length)
+}
+
+function aliveIn({ up }: OverlayState): number[] {
+  return [...up.keys()].filter((node) => up[node] === 1)
+}
+
 /** `members` counts the nodes that have ever joined. */
 export function measureOverlay(state: OverlayState, members = state.nodes): Overlay {
-  const alive = [...state.up.keys()].filter((node) => state.up[node] === 1)
+  const alive = aliveIn(state)
   const allDegrees = inDegreesOf(state)
   const degrees = alive.map((node) => allDegrees[node] as number)
   const links = sum(allDegrees)
@@ -74,7 +94,8 @@ export function measureOverlay(state: OverlayState, members = state.nodes): Over
       mean(degrees.map((degree) => (degree - meanDegree) * (degree - meanDegree))),
     ),
     clustering: mean(alive.map((node) => clusteringAt(node, neighbours))),
-    ...walkFromEach(alive, neighbours),
+    parts: partsOf(state).map(({ length }) => length),
+    pathLength: meanPathLength(alive, neighbours),
     random: randomGraph(alive.length, meanDegree, members),
   }
 }
@@ -104,11 +125,7 @@ function clusteringAt(node: number, neighbours: Neighbours): number {
 }
 
 /** Runs a breadth-first search from every node. */
-function walkFromEach(
-  alive: readonly number[],
-  neighbours: Neighbours,
-): Pick<Overlay, 'parts' | 'pathLength'> {
-  const parts: number[] = []
+function meanPathLength(alive: readonly number[], neighbours: Neighbours): number | null {
   let totalHops = 0
   let pairs = 0
   for (const start of alive) {
@@ -125,10 +142,8 @@ function walkFromEach(
       }
     }
     pairs += reached.length - 1
-    // Each part is counted once, at its first node.
-    if (reached.every((node) => node >= start)) parts.push(reached.length)
   }
-  return { parts: parts.sort((a, b) => b - a), pathLength: pairs === 0 ? null : totalHops / pairs }
+  return pairs === 0 ? null : totalHops / pairs
 }
 
 function randomGraph(nodes: number, degree: number, members: number): RandomGraph {

@@ -2,7 +2,8 @@
  * The layout of an overlay, whose links keep changing. It has no seats: the links pull and the nodes repel each
  * other, so the picture takes whatever shape the partial views have.
  */
-import { forceCollide, forceLink, forceManyBody, forceX, forceY } from 'd3'
+import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY, packSiblings } from 'd3'
+import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { type Body, createForces, type Layout } from './layout.ts'
 import type { Link } from './links.ts'
@@ -10,13 +11,15 @@ import { seatGroups } from './seats.ts'
 
 const SPACING = 1.3
 const CHARGE = -0.2
-/** Keeps the parts of a split overlay near each other, and side by side. */
+/** Holds each part around its centre, and a ring wider than high. */
 const GRAVITY = { x: 0.05, y: 0.08 }
-/** Holds a node without links just outside the others. */
-const LONE_GRAVITY = 0.11
+/** A part of so many nodes has about this radius, times the root of their number. */
+const RADIUS_PER_ROOT = 0.85
+/** Draws a node without links to a circle around the others. */
+const RIM_PULL = 0.5
 /**
- * Most changes of a well mixed overlay are chance. With so little heat they cancel out, while a lasting change, such
- * as a split, adds up over a few rounds.
+ * Most changes of a well mixed overlay are chance. With so little heat they cancel out, while a lasting change
+ * adds up over a few rounds.
  */
 const HEAT_PER_RENEWAL = 0.1
 /** Less heat than this would not start the simulation, so it is saved up. */
@@ -36,28 +39,23 @@ export function createOverlayLayout(first: Cluster): Layout {
   let heat = 0
   const keyOf = ({ a, b }: Link): number => a * first.size + b
 
+  let centres = new Map<number, Point>()
+  let partCount = 1
+
   const applyForces = (): void => {
-    const degrees = new Array<number>(first.size).fill(0)
-    for (const { a, b } of links) for (const node of [a, b]) degrees[node] = (degrees[node] as number) + 1
-    const meanDegree = (2 * links.length) / degrees.filter((degree) => degree > 0).length
-    const loneliness = ({ node }: Body): number =>
-      Math.max(0, 1 - (degrees[node] as number) / meanDegree) ** 2
+    const linked = new Set(links.flatMap(({ a, b }) => [a, b]))
     const springs = links.map(({ a, b }) => ({ source: a, target: b }))
+    // All springs are alike, so a node drifts outwards as it loses them.
+    const stiffness = linked.size / (2 * links.length)
+    const rim = RADIUS_PER_ROOT * Math.sqrt(partCount * linked.size) + SPACING
+    const centreOf = ({ node }: Body): Point => centres.get(node) ?? { x: 0, y: 0 }
     simulation
-      // All springs are alike, so a node drifts outwards as it loses them.
+      .force('link', forceLink(springs).distance(SPACING).strength(stiffness))
+      .force('x', forceX<Body>((body) => centreOf(body).x).strength(GRAVITY.x))
+      .force('y', forceY<Body>((body) => centreOf(body).y).strength(GRAVITY.y))
       .force(
-        'link',
-        forceLink(springs)
-          .distance(SPACING)
-          .strength(1 / meanDegree),
-      )
-      .force(
-        'x',
-        forceX<Body>().strength((body) => GRAVITY.x + LONE_GRAVITY * loneliness(body)),
-      )
-      .force(
-        'y',
-        forceY<Body>().strength((body) => GRAVITY.y + LONE_GRAVITY * loneliness(body)),
+        'rim',
+        forceRadial<Body>(rim).strength(({ node }) => (linked.has(node) ? 0 : RIM_PULL)),
       )
   }
 
@@ -81,7 +79,11 @@ export function createOverlayLayout(first: Cluster): Layout {
       }
       const kept = links.filter((link) => before.has(keyOf(link))).length
       const renewal = 1 - kept / Math.max(links.length, before.size)
-      heat += before.size === 0 ? 1 : HEAT_PER_RENEWAL * renewal
+      const parts = (cluster.wiring.parts?.() ?? []).filter(({ length }) => length > 1)
+      const isNew = before.size === 0 || parts.length > partCount
+      centres = centresOf(parts)
+      partCount = Math.max(1, parts.length)
+      heat += isNew ? 1 : HEAT_PER_RENEWAL * renewal
       if (heat < MIN_HEAT) return false
       applyForces()
       reheat(Math.min(1, heat))
@@ -89,4 +91,15 @@ export function createOverlayLayout(first: Cluster): Layout {
       return true
     },
   }
+}
+
+/** Springs alone would leave parts that share no link mixed up, so each gets a centre of its own, by node. */
+function centresOf(parts: readonly (readonly number[])[]): Map<number, Point> {
+  // In the order of their first nodes, so that two parts do not change places as their sizes change.
+  const circles = parts
+    .toSorted((a, b) => Math.min(...a) - Math.min(...b))
+    .map((members) => ({ members, r: RADIUS_PER_ROOT * Math.sqrt(members.length) }))
+  return new Map(
+    packSiblings(circles).flatMap(({ members, x, y }) => members.map((node) => [node, { x, y }])),
+  )
 }

@@ -1,8 +1,9 @@
 /** Peer sampling: a list holds a few members and their ages, the links are those lists, and the shade is the in-degree. */
+import { sum } from 'd3'
 import { UNKNOWN } from '../../../sim/core/belief.ts'
 import { createFrameReader } from '../../../sim/trace/derived.ts'
-import { countUp, type Frame } from '../../../sim/trace/frame.ts'
-import { inDegreesOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
+import type { Frame } from '../../../sim/trace/frame.ts'
+import { inDegreesOf, partsOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { noteOf } from '../notes.ts'
@@ -84,17 +85,19 @@ export const peerSampling: Partial<Presenter> = {
       isOverlay: true,
       shape: STARTING_SHAPES[String(run.schedule.scenario.params.overlay)] ?? 'mesh',
       pairs: () => [...frame.up.keys()].flatMap(pairsFrom),
+      parts: () => partsOf(overlayAt(source)),
       knowsAddress: (node, member) => holds(source, node, member),
     }
   },
 
   describeStatus({ frame, t }) {
+    const { length: parts } = partsOf(frame)
+    if (parts === 0) return t.views.truth.nobody
     const degrees = inDegreesOf(frame)
     const alive = degrees.filter((_, node) => frame.up[node] === 1)
-    const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
-    if (countUp(frame) === 0) return t.views.truth.nobody
     const deadLinks = sum(degrees) - sum(alive)
-    if (deadLinks > 0) return t.overlay.deadLinks(deadLinks, sum(degrees))
-    return t.overlay.inDegrees(Math.min(...alive), Math.max(...alive))
+    const links = deadLinks > 0 ? t.overlay.deadLinks(deadLinks, sum(degrees)) : null
+    if (parts > 1) return t.overlay.split(parts, links)
+    return links ?? t.overlay.inDegrees(Math.min(...alive), Math.max(...alive))
   },
 }
