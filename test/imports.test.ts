@@ -63,7 +63,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   element: ['session', 'app'],
   locales: ['sim/core'],
   // The building blocks of pictures and of the UI, which do not depend on a run.
-  'ui/draw': ['locales', 'react'],
+  'ui/draw': ['locales', 'react', 'react-dom'],
   ui: ['locales', 'react'],
   'ui/chart': ['ui/draw', 'ui', 'locales', 'react', 'd3'],
   views: [
@@ -99,6 +99,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'sim/script',
     'react',
     'react-dom',
+    'd3',
     'lean-qr',
   ],
   // Only this connects the shell to the threads.
