@@ -1,8 +1,9 @@
-/** The fuzzer passes the listings of anti-entropy and push-sum, and catches a bug planted in one line of them. */
+/** The fuzzer passes the listings of anti-entropy, push-sum and peer sampling, and catches a bug planted in one line of them. */
 import { expect, test } from 'vitest'
 import { checkFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { DATA_INVARIANTS } from '../../src/sim/invariants/data.ts'
+import { PARTIAL_VIEW_INVARIANTS } from '../../src/sim/invariants/partial-views.ts'
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
 import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { drawListingCase, protocolListingOf } from '../support/listings.ts'
@@ -29,13 +30,17 @@ function firstViolation(
   }
 }
 
-test.each(['anti-entropy', 'push-sum'])(
+test.each(['anti-entropy', 'push-sum', 'peer-sampling'])(
   '%s violates nothing',
   (protocol) => expect(firstViolation(protocol, share(200))).toBeUndefined(),
   TIMEOUT_MS,
 )
 
+const OWN_INVARIANTS = [...DATA_INVARIANTS, ...PARTIAL_VIEW_INVARIANTS]
+
 const BUGS = [
+  ['partial', 'peer-sampling', 'if (entry.member === self) return', ''],
+  ['partial', 'peer-sampling', 'view.length - viewSize)', 'view.length - viewSize - 1)'],
   ['newest', 'anti-entropy', 'theirVersion > versions[key]', 'theirVersion > ABSENT'],
   ['newest', 'anti-entropy', 'now() - tombstoneMs', 'now()'],
   ['written', 'anti-entropy', 'values[key] = body[key]', 'values[key] = body[key] + 1'],
@@ -46,10 +51,10 @@ const BUGS = [
 ]
 
 test('every invariant about data has a planted bug', () => {
-  expect(new Set(BUGS.map(([law]) => law))).toEqual(new Set(DATA_INVARIANTS.map(({ name }) => name)))
+  expect(new Set(BUGS.map(([law]) => law))).toEqual(new Set(OWN_INVARIANTS.map(({ name }) => name)))
 })
 
 test.each(BUGS)('%s fails in %s if `%s` becomes `%s`', (law, protocol, line, planted) => {
-  const only = DATA_INVARIANTS.filter(({ name }) => name === law)
+  const only = OWN_INVARIANTS.filter(({ name }) => name === law)
   expect(firstViolation(protocol, 60, only, line, planted)).toMatch(new RegExp(`^${law}:`))
 })

@@ -18,6 +18,7 @@ import type { WindowReport } from '../../src/sim/engine/tick-window.ts'
 import { DATA_INVARIANTS } from '../../src/sim/invariants/data.ts'
 import type { Invariant } from '../../src/sim/invariants/invariant.ts'
 import { NEIGHBOUR_INVARIANTS } from '../../src/sim/invariants/neighbours.ts'
+import { PARTIAL_VIEW_INVARIANTS } from '../../src/sim/invariants/partial-views.ts'
 import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from '../../src/sim/invariants/real-systems.ts'
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
 import { type TimestampsState, timestamps } from '../../src/sim/protocols/timestamps.ts'
@@ -204,11 +205,12 @@ describe('a bug is caught by one invariant alone:', () => {
 
   test('there is one for every invariant', () => {
     const covered = new Set(Object.values(BUGS).flatMap(({ invariants }) => invariants))
-    // The invariants about data, neighbours and real systems have their own planted bugs.
+    // The invariants about data, partial views, neighbours and real systems have their own planted bugs.
     const all = INVARIANTS.filter(
       (invariant) =>
         ![
           ...DATA_INVARIANTS,
+          ...PARTIAL_VIEW_INVARIANTS,
           ...NEIGHBOUR_INVARIANTS,
           ...REAL_SYSTEM_INVARIANTS,
           ...AGREEMENT_INVARIANTS,

@@ -68,7 +68,7 @@ describe.each(names)('the fast engine, with %s', (protocol) => {
     for (const engine of [early, late]) engine.run(303)
     expect(stateOf(early)).toEqual(stateOf(late))
     const whole = createLocalEngine({ scenario, registry })
-    whole.run(160)
+    whole.run(200)
     const further = createFastEngine({ scenario, registry, from: whole.checkpoint() })
     further.run(303)
     expect(stateOf(further)).toEqual(stateOf(late))
