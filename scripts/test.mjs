@@ -11,6 +11,9 @@ if (isFull) process.env.TEST_SAMPLE ??= '0.1'
 /** @param {string} name */
 const project = (name) => () => vitest(['--mode', 'full', '--project', name])
 
+/** @param {readonly string[]} args */
+const knip = (args) => runTool('node_modules/knip/bin/knip.js', ['--no-progress', ...args])
+
 /** Otherwise Playwright compiles every test file to look for the tag, which takes ten seconds. */
 const smokeFiles = () =>
   readdirSync(inProject('test/browser'))
@@ -20,6 +23,7 @@ const smokeFiles = () =>
 /** @type {Record<string, () => boolean | 'no browser'>} */
 const steps = isFull
   ? {
+      'Source files that only tests use': () => knip(['--production', '--files']),
       [`Property tests and statistics (sample ${process.env.TEST_SAMPLE})`]: project('properties'),
       'The package, Firefox and WebKit': project('portability'),
       'Real clusters': project('live'),
@@ -28,6 +32,7 @@ const steps = isFull
   : {
       'Type check': () => runTool('node_modules/typescript/bin/tsc', ['-b']),
       Lint: () => runTool('node_modules/@biomejs/biome/bin/biome', ['check', '--error-on-warnings']),
+      'Unused files, exports and packages': () => knip([]),
       'Unit tests': () => vitest([]),
       'Chromium smoke tests (test/browser, tagged @smoke)': () =>
         playwright(['--grep', '@smoke', ...smokeFiles()]),
