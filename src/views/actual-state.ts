@@ -55,7 +55,7 @@ export function describeNodeState(run: Run, node: number, t: OpeningMessages): s
 }
 
 /** Counts the running nodes that a partition separates from this one. */
-export function countUnreachable(run: Run, node: number): number {
+function countUnreachable(run: Run, node: number): number {
   const sides = actualSides(run)
   if (sides[node] === NO_SIDE) return 0
   return sides.filter((side) => side !== NO_SIDE && side !== sides[node]).length

@@ -26,7 +26,7 @@ export interface PlanDraft {
 }
 
 /** More lines than this cannot be told apart. */
-export const MAX_LINES = 7
+const MAX_LINES = 7
 const MAX_VALUES = 12
 
 /** The page's scenario and its registry. */
@@ -70,12 +70,12 @@ export function suggestAxisValues(parameter: Parameter, { scenario }: PageCluste
 }
 
 /** Returns some powers of two and the current node count. */
-export function nodesAround(nodes: number): string {
+function nodesAround(nodes: number): string {
   return [...new Set([8, 16, 32, 64, nodes])].sort((a, b) => a - b).join(' ')
 }
 
 /** Parses an axis's values; null if the input is invalid. */
-export function parseAxisValues(parameter: Parameter, typed: string): readonly ParameterValue[] | null {
+function parseAxisValues(parameter: Parameter, typed: string): readonly ParameterValue[] | null {
   if (parameter.kind === 'choice') return parameter.choices
   if (parameter.kind === 'switch') return [false, true]
   const reading = parameter.kind === 'number' ? parseNumberList(typed, parameter) : null

@@ -8,7 +8,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 import { type TheoryMismatch, theoryForScenario } from '../../views/spread/applicability.ts'
 
 /** The theory that gives the value, which also decides how to read it. */
-export type TheoryName = 'spread' | 'mistake' | 'firstDetection' | 'lists' | 'baseline'
+type TheoryName = 'spread' | 'mistake' | 'firstDetection' | 'lists' | 'baseline'
 
 export interface ExpectedValues {
   /** By cell; null where no theory applies. */

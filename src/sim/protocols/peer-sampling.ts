@@ -23,7 +23,7 @@ import { ok } from '../core/result.ts'
 import { pickSome } from '../core/rng.ts'
 import { beginsRound, firstRound, type RoundState } from './parts/rounds.ts'
 
-export interface ViewEntry {
+interface ViewEntry {
   readonly member: number
   /** Starts at 0 when the member offers itself, and grows by one in each exchange of a node that holds it. */
   readonly age: number

@@ -28,7 +28,7 @@ export interface FollowedUpdate {
   curve(): UpdateCurve | string
 }
 
-export interface UpdateCurve extends Pick<SpreadCurve, 'counts' | 'now'> {
+interface UpdateCurve extends Pick<SpreadCurve, 'counts' | 'now'> {
   /** How many nodes there are to reach. */
   readonly nodes: number
   readonly applicability: TheoryApplicability

@@ -71,7 +71,7 @@ export interface MemberLists {
 /** Returns null if the observer has no stamp for the member. */
 export type StampAge = (observer: number, member: number) => number | null
 
-export interface WholeList {
+interface WholeList {
   /** In the order in which to show them. */
   readonly members: readonly number[]
   /** For a list that is too long to read: its counts by belief, and whom the node talked to in this round. */
@@ -113,7 +113,7 @@ export interface Merge {
   readonly caption?: string
 }
 
-export interface TableRow {
+interface TableRow {
   readonly value: string
   /** The second column; empty if there is none. */
   readonly detail: string

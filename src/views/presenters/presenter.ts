@@ -48,7 +48,7 @@ export interface Presenter {
 }
 
 /** A partition that has healed, while its sides still hold each other for failed. */
-export interface Apart {
+interface Apart {
   readonly params: ScenarioParams
   /** The tick at which it began. */
   readonly cutTick: number

@@ -33,7 +33,7 @@ export interface Overlay extends OverlayShape {
  * The expected values if each node had drawn the overlay's mean number of live links at random. Its links to dead
  * nodes are those of a sample of all members, from which none is ever dropped.
  */
-export interface RandomGraph extends OverlayShape {
+interface RandomGraph extends OverlayShape {
   /** Whether it is almost surely connected, which takes two links per node (Fenner and Frieze 1982). */
   readonly isConnected: boolean
 }

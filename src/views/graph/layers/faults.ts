@@ -11,7 +11,7 @@ import { polar } from '../layout/seats.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 import { drawnLinks } from './links.ts'
 
-export const WALL_WIDTH = 3
+const WALL_WIDTH = 3
 /** More sides than this get neither walls nor sectors. */
 const MAX_WALLED_SIDES = 8
 
@@ -22,7 +22,7 @@ export function sidesShown({ sideA, cluster }: SceneInput): ((node: number) => n
   return sides && ((node) => sides[node] as number)
 }
 
-export function sideLetter(side: number): string {
+function sideLetter(side: number): string {
   return side < 26 ? String.fromCharCode(65 + side) : String(side + 1)
 }
 

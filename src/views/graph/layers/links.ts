@@ -8,7 +8,7 @@ import { placeOf, type SceneInput } from '../scene-input.ts'
 import { accusationsIn } from './accusations.ts'
 import { overlayLinks, overlayShapes } from './overlay.ts'
 
-export const WEAK_DASH = [5, 4]
+const WEAK_DASH = [5, 4]
 /** Of the links inside a large mesh, about this many are drawn. */
 const MAX_SAMPLED = 90
 

@@ -11,7 +11,7 @@ import { MAX_LINKED } from './links.ts'
 import { polar } from './seats.ts'
 
 /** Nodes without a reading stand on the dial's rim. */
-export const RIM = OUTERMOST + 0.07
+const RIM = OUTERMOST + 0.07
 
 /** From a reading to a radius of the dial. The middle is left to the focus member. */
 export const dialRadius = scaleLinear([0, RIM], [0.15, 1])

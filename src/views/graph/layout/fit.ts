@@ -7,7 +7,7 @@ import type { Layout } from './layout.ts'
 import { listBox, OUTLINE_REACH, placeLists, RING_REACH } from './list-placement.ts'
 import { NO_ZOOM, type Projection, project, projectionFor, type Viewport, zoomed } from './projection.ts'
 
-export type DetailLevel = 'table' | 'strip' | 'number' | 'dot'
+type DetailLevel = 'table' | 'strip' | 'number' | 'dot'
 
 /** A level that is on offer, with the size of each node's list at scale 1. */
 export interface ListSizes {

@@ -25,7 +25,7 @@ export interface Seating {
 }
 
 const TURN = 2 * Math.PI
-export const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5))
+const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5))
 
 /** Clockwise from twelve o'clock. */
 export function polar(radius: number, angle: number): Point {

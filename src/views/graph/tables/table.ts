@@ -20,7 +20,7 @@ export interface TableFormat {
 }
 
 export const HEAD_HEIGHT = 26
-export const ROW_HEIGHT = 20
+const ROW_HEIGHT = 20
 export const TEXT_SIZE = 14
 export const SMALL_TEXT = 11
 export const CORNER = 8
@@ -93,7 +93,7 @@ function rowsOf(lists: MemberLists, observer: number): readonly number[] {
 }
 
 /** The members that an observer's table shows. */
-export function membersShown(
+function membersShown(
   { lists, changes, focus }: TableInput,
   observer: number,
   lines: number,
