@@ -62,9 +62,8 @@ export function createLessonNavigator(
     const name = nameOf(scenarios.findIndex((one) => isSameScenario(one, scenario)))
     // A stop that plays on from the previous one must not show the empty cluster of round 0 first.
     const continues = viewed === at - 1 && viewed >= 0 && (context.currentQuestion()?.askedTick ?? 0) > 0
-    const isStop = context.currentQuestion()?.form.kind === 'none'
     const opening = loading.then(
-      () => request === latestRequest && openScenarioBranch(run, scenario, name, continues && isStop),
+      () => request === latestRequest && openScenarioBranch(run, scenario, name, continues),
     )
     loading = opening.catch(() => undefined)
     const hasSwitched = await opening

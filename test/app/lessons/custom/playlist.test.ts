@@ -299,15 +299,19 @@ describe('the editor', () => {
   })
 })
 
-test('a stop that adds a fault to the run before it never goes back to the empty cluster', async () => {
-  const { run } = openSmallRun()
-  const killed = { ...scenario, actions: [{ at: 25, kind: 'kill', node: 1 }] }
-  const session = present(run, still, { ...clip, scenario: killed })
-  await settled(run)
-  const ticks = new Set<number>()
-  run.player.store.watch(() => ticks.add(run.player.store.get().cursorTick))
-  session.next()
-  await expect.poll(() => run.player.store.get().playing).toBe(true)
-  expect(run.store.get().scenario.actions).toHaveLength(1)
-  expect(Math.min(...ticks)).toBe(20)
-})
+test.each([{}, { question: 'Who?', form }])(
+  'a stop that adds a fault to the run before it never goes back to the empty cluster: %o',
+  async (asks) => {
+    const { run } = openSmallRun()
+    const killed = { ...scenario, actions: [{ at: 25, kind: 'kill', node: 1 }] }
+    const session = present(run, still, { ...clip, ...asks, scenario: killed })
+    await settled(run)
+    const ticks = new Set<number>()
+    run.player.store.watch(() => ticks.add(run.player.store.get().cursorTick))
+    session.next()
+    if ('question' in asks) await settled(run).then(session.next)
+    await expect.poll(() => run.player.store.get().playing).toBe(true)
+    expect(run.store.get().scenario.actions).toHaveLength(1)
+    expect(Math.min(...ticks)).toBe(20)
+  },
+)
