@@ -61,6 +61,7 @@ export const enGuide = {
     `The nodes are hearing of each other. Keep going${offersFive ? ', or choose 5 nodes at the top' : ''}.`,
   choose: (_facts: GuideFacts): string => 'All nodes know each other. Now select one.',
   kill: ({ node }: GuideFacts): string => `Kill ${nodeName(node)}. Nobody will be told.`,
+  rewound: ({ node }: GuideFacts): string => `${nodeName(node)} has not been killed yet. Keep going.`,
   wait: ({ node, timeout }: GuideFacts): string =>
     `${nodeName(node)}’s timestamp has stopped. Keep going until it is over ${timeout} old.`,
   noticed: ({ node, timeout, offersFive }: GuideFacts): string =>

@@ -54,6 +54,7 @@ export const zhGuide: typeof enGuide = {
   spread: ({ offersFive }) => `节点正在互相发现。请继续${offersFive ? '，或在顶部选 5 个节点' : ''}。`,
   choose: () => '所有节点都已互相认识。现在选一个节点。',
   kill: ({ node }) => `终止 ${nodeName(node)}。其他节点不会收到通知。`,
+  rewound: ({ node }) => `此时 ${nodeName(node)} 尚未被终止。请继续。`,
   wait: ({ node, timeout }) => `${nodeName(node)} 的时间戳不再更新。请继续，直到它距今超过 ${timeout}。`,
   noticed: ({ node, timeout, offersFive }) =>
     `${timeout}没有新的时间戳，所有节点都将 ${nodeName(node)} 标记为过期。${offersFive ? '再到顶部试试 5 个节点。' : ''}`,

@@ -20,9 +20,9 @@ export function Guide({ run, close }: Props) {
   const playing = usePlayer(run, (state) => state.playing)
   const now = guideStepOf(run)
   const step = now?.step
-  // If the run is paused, highlight Play.
-  const waits = step === 'spread' || step === 'wait'
-  const next = waits && !playing ? 'play' : step
+  // If the run is paused, highlight Next round again.
+  const waits = step === 'spread' || step === 'rewound' || step === 'wait'
+  const next = waits && !playing ? 'step' : step
   useEffect(() => {
     const { dataset } = document.documentElement
     dataset.next = next ?? ''

@@ -3,7 +3,7 @@ import type { Run } from '../../../session/session.ts'
 import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detection.ts'
 
 /** The guide's steps, from the first click to a failure that every node has detected. */
-type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'wait' | 'noticed'
+type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'rewound' | 'wait' | 'noticed'
 
 /** Returns the current step and its node; null once the user has left the guided path. */
 export function guideStepOf(run: Run): { readonly step: GuideStep; readonly node: number } | null {
@@ -16,7 +16,8 @@ export function guideStepOf(run: Run): { readonly step: GuideStep; readonly node
   if (first !== undefined) {
     if (others.length > 0 || first.kind !== 'kill') return null
     const { truth, believers, detected, node } = detectionCountsOf(frame, Number(first.node))
-    return { step: truth === 'down' && believers === 0 && detected > 0 ? 'noticed' : 'wait', node }
+    if (truth !== 'down') return { step: 'rewound', node }
+    return { step: believers === 0 && detected > 0 ? 'noticed' : 'wait', node }
   }
   const node = selected ?? 0
   if (cursorTick === 0 && !playing) return { step: 'step', node }
