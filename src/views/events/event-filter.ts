@@ -6,6 +6,7 @@ import { faultAffects } from '../../sim/trace/queries/fault-events.ts'
 import type { IconName } from '../../ui/icon.tsx'
 import type { EventFilter } from '../cluster/events.ts'
 import { faultIcon } from '../fault-icon.ts'
+import { isSuspicion } from '../timeline/marks.ts'
 
 type EventCategory = keyof Messages['eventLog']['kinds']
 
@@ -26,7 +27,8 @@ const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, IconName>
 
 export function eventIcon(item: LogEvent): IconName {
   if (item.kind === 'fault-begun') return faultIcon(item.activeFault.fault)
-  return 'wrongly' in item && item.wrongly ? 'alarm' : ICONS[item.kind]
+  if ('wrongly' in item && item.wrongly) return 'alarm'
+  return isSuspicion(item) ? 'eye' : ICONS[item.kind]
 }
 
 export function eventCategory(item: LogEvent): EventCategory {

@@ -21,9 +21,12 @@ export function eventRows({ length, line }: Omit<EventList, 'reached'>, start: n
 export function EventRow({ line }: { readonly line: EventLine }) {
   const { eventLog } = useMessages()
   const [isOpen, setOpen] = useState(false)
-  const { time, seconds, parts } = line
+  const { time, seconds, parts, sign } = line
   return (
-    <li className={`event-line ${line.isLater ? 'later' : (line.kind ?? '')}`}>
+    <li
+      className={`event-line ${line.isLater ? 'later' : (line.kind ?? '')}`}
+      data-icon={'icon' in sign ? sign.icon : undefined}
+    >
       <button
         type="button"
         className="bare"
@@ -32,7 +35,7 @@ export function EventRow({ line }: { readonly line: EventLine }) {
         aria-expanded={parts && isOpen}
         onClick={parts ? () => setOpen(!isOpen) : line.go}
       >
-        <EventMark sign={parts && isOpen ? { icon: 'up' } : line.sign} />
+        <EventMark sign={parts && isOpen ? { icon: 'up' } : sign} />
         <span className="what">
           <WholeNames text={line.text} />
         </span>

@@ -33,6 +33,11 @@ export function timelineMarks(events: readonly ClusterEvent[], t: Messages): Tim
   })
 }
 
+/** Nobody believes the node alive, but all or some may only suspect it, which is no detection yet. */
+export function isSuspicion(item: LogEvent): boolean {
+  return item.kind === 'all-noticed' && (item.to === SUSPECT || item.to === null)
+}
+
 type MarkContent = Omit<TimelineMark, 'key' | 'tick'>
 
 function falsePositivesMark(items: readonly LogEvent[], { transport }: Messages): MarkContent | null {
@@ -64,6 +69,7 @@ function eventMark(item: LogEvent, t: Messages): MarkContent | null {
       const text = transport.allNoticed(item.node, item.to === null ? null : beliefName(item.to))
       const rank = item.to === SUSPECT ? 3 : 2
       if (item.wrongly) return { look: 'stale', icon: 'alarm', text, rank }
+      if (isSuspicion(item)) return { look: 'stale', icon: 'eye', text, rank }
       return { look: 'ok', icon: 'check', text, rank }
     }
     case 'first-noticed':

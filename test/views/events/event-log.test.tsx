@@ -4,7 +4,7 @@ import type { Messages } from '../../../src/locales/index.ts'
 import { zhLazy } from '../../../src/locales/zh-lazy.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { withTies } from '../../../src/sim/trace/queries/event-log.ts'
-import { matchesFilter } from '../../../src/views/events/event-filter.ts'
+import { eventIcon, matchesFilter } from '../../../src/views/events/event-filter.ts'
 import { EventLog, EventLogSection } from '../../../src/views/events/event-log.tsx'
 import { timelineMarks } from '../../../src/views/timeline/marks.ts'
 import { incidentOf, OUTAGE } from '../../support/incidents.ts'
@@ -29,6 +29,16 @@ test('there is no section until the cursor has passed an event', async () => {
   expect(markupOf(<EventLogSection run={run} />, enLazy)).toContain('<h2>Events<')
   await drawAt(run, 0)
   expect(markupOf(<EventLogSection run={run} />, enLazy)).toBe('')
+})
+
+test.each([
+  ['swim', ['eye', 'check']],
+  ['timestamps', ['check']],
+])('under %s, only a detection by all gets a tick', async (protocol, icons) => {
+  const { events } = await runWithKill(450, protocol)
+  const byAll = events.filter(({ kind }) => kind === 'all-noticed' || kind === 'all-declared')
+  expect(byAll.map(eventIcon)).toEqual(icons)
+  expect(timelineMarks(byAll, enLazy).map(({ icon }) => icon)).toEqual(icons)
 })
 
 test('only a long log has filters', async () => {
