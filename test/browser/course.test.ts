@@ -25,7 +25,7 @@ test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', a
   await page.setViewportSize({ width: 390, height: 720 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('/?lesson=clock')
-  await expect(page.getByText('Select a node to read its whole table here.')).toBeVisible()
+  await expect(page.getByText('Select a node to read its table below.')).toBeVisible()
   await expect(page.locator('.graph-node'), 'the lesson’s run is loading').not.toHaveCount(12)
   // The selection is cleared once that run has started.
   await expect(async () => {
@@ -93,6 +93,7 @@ test.describe('on a phone', () => {
     expect(await violations(page)).toEqual([])
     await more.click()
     await expectInSight(page.locator('.choice-answer').last())
+    await expectInSight(page.locator('.lesson-tables'))
     await expect(more).toBeHidden()
     await page.getByRole('radio').first().check()
     await page.getByRole('button', { name: 'Run it' }).click()

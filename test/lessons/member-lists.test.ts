@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { lesson as clock } from '../../src/lessons/clock-skew/lesson.ts'
 import { lesson as noticing } from '../../src/lessons/failure-detection/lesson.ts'
 import type { Question } from '../../src/lessons/lesson.ts'
+import { LESSONS } from '../../src/lessons/registry.ts'
 import { lesson as suspicion } from '../../src/lessons/swim-suspicion/lesson.ts'
 import { lesson as zombies } from '../../src/lessons/zombies/lesson.ts'
 import { SUSPECT } from '../../src/sim/core/belief.ts'
@@ -43,4 +44,13 @@ test('every other table shows the paused node as suspect when it resumes', () =>
   const question = suspicion.questions[1]
   const { nodes, beliefs } = frameAt(traceFor(question), question?.askedTick ?? 0)
   expect([0, 1, 2, 3, 4].map((observer) => beliefs[observer * nodes + 5])).toEqual(Array(5).fill(SUSPECT))
+})
+
+test.each(LESSONS)('$name points at no row, since a phone shows strips instead', async ({ load }) => {
+  const [, { en, zh }] = await load()
+  for (const text of [en, zh].flatMap(({ questions, turn }) => [
+    ...questions.map(({ scene }) => scene),
+    turn,
+  ]))
+    expect(text).not.toMatch(/watch [^.]*\brow|留意[^。]*所在的行/i)
 })

@@ -98,7 +98,11 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
       )}
       {showsProperties && <DetectorProperties run={run} />}
       {asked && <SelectedList run={run} />}
-      <PhaseFocus key={`${question} ${phase}`} card={container} />
+      {/* A link may open the answer before it is known. */}
+      <PhaseFocus
+        key={`${question} ${phase} ${phase === 'reveal' && !state.outcomes[question]}`}
+        card={container}
+      />
       <div className="lesson-ends">
         {(question > 0 || (phase !== 'ask' && phasesOf(asked)[0] !== 'reveal')) && (
           <button type="button" className="quiet" onClick={session.back}>
@@ -178,7 +182,7 @@ function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) 
       card.current?.closest('.panel')?.scrollTo({ top: 0 })
       // On a phone the question is below the graph, and the student needs to see the graph now.
       window.scrollTo({ top: 0 })
-      bringIntoView(card.current?.querySelector('.lesson-reply'))
+      bringIntoView(card.current?.querySelector('.lesson-reply, .past ~ .number-guess'))
     }
   }, [card])
   return null

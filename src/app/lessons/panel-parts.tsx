@@ -38,15 +38,21 @@ export function SelectedNodePanel({ run }: RunProps) {
   return selected === null ? null : <NodePanel key={selected} run={run} node={selected} />
 }
 
-/** The texts speak of tables, for which the graph may have no room. This shows the selected node's, or says how. */
+function useHasLists(run: Run): boolean {
+  const isPresented = useViewState(run, (viewState) => viewState.present)
+  return useRun(run, ({ replay }) => replay === null && detectsFailures(run.protocol)) && !isPresented
+}
+
+/** The texts speak of tables, for which the graph may have no room. This says how to read one. */
+export function ListHint({ run }: RunProps) {
+  const { lessons } = useMessages()
+  return useHasLists(run) && <p className="note lesson-tables">{lessons.tables}</p>
+}
+
 export function SelectedList({ run }: RunProps) {
   useChanges(run)
-  const { lessons } = useMessages()
   const selected = useViewState(run, (viewState) => viewState.selected)
-  const hasLists = useRun(run, ({ replay }) => replay === null && detectsFailures(run.protocol))
-  const isPresented = useViewState(run, (viewState) => viewState.present)
-  if (!hasLists || isPresented) return null
-  if (selected === null) return <p className="note lesson-tables">{lessons.tables}</p>
+  if (!useHasLists(run) || selected === null) return null
   return (
     <section className="node-list">
       <NodeList run={run} node={selected} />

@@ -17,6 +17,7 @@ import { OrderGuess } from './guess/order-guess.tsx'
 import { MoreBelow } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { type LessonState, phasesOf } from './lesson-state.ts'
+import { ListHint } from './panel-parts.tsx'
 
 interface Props {
   readonly run: Run
@@ -80,6 +81,7 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
           </LiveCount>
         </p>
       )}
+      {phase === 'ask' && <ListHint run={run} />}
       <PhaseButtons
         // Remount, so that a click meant for one phase's button cannot hit the next phase's.
         key={phase}

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node reads its own clock and writes the time into its own row as a timestamp. A member whose timestamp is 5 seconds old times out and is marked stale. Now n3’s clock is set back by 6 seconds. Watch n3’s row in every table.',
+        'Each node reads its own clock and writes the time into its own row as a timestamp. A member whose timestamp is 5 seconds old times out and is marked stale. Now n3’s clock is set back by 6 seconds. Watch the timestamp that the others hold for n3.',
       question: 'Who will be marked stale?',
       choices: [
         {

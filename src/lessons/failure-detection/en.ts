@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each table is one node’s member list, with the newest timestamp it has for every member. Every round, each node sends its list to one other node. When a timestamp is 5 seconds old, the timeout expires and the member is marked stale. n5 has just been killed: watch its row.',
+        'Each node keeps a table, its member list, with the newest timestamp it has for every member. Every round, each node sends its list to one other node. When a timestamp is 5 seconds old, the timeout expires and the member is marked stale. n5 has just been killed: watch its timestamp.',
       question: 'How will the others detect the failure?',
       choices: [
         {

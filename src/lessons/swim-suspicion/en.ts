@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'These nodes run SWIM, and send no heartbeats. Once a second, each node pings one other node and waits for an ack. Messages can get lost, so one missing ack proves little. Each table shows a state and an incarnation number for every member. n5 is about to be killed: watch its row.',
+        'These nodes run SWIM, and send no heartbeats. Once a second, each node pings one other node and waits for an ack. Messages can get lost, so one missing ack proves little. Each node’s table holds a state and an incarnation number for every member. n5 is about to be killed: watch its state.',
       question: 'In which order will these five things happen?',
       events: [
         'A suspicion timer runs out: n5 is declared dead',

@@ -5,7 +5,7 @@ export const zh: LessonText = {
   questions: [
     {
       scene:
-        '这些节点运行 SWIM，不发送心跳。每个节点每秒向另一个节点发送一次 ping 并等待 ack。消息可能丢失，所以一次未收到 ack 不足以判定失效。每张表记录各成员的状态和 incarnation 编号。n5 即将被终止，请留意它所在的行。',
+        '这些节点运行 SWIM，不发送心跳。每个节点每秒向另一个节点发送一次 ping 并等待 ack。消息可能丢失，所以一次未收到 ack 不足以判定失效。每个节点的表记录各成员的状态和 incarnation 编号。n5 即将被终止，请留意它的状态。',
       question: '下面五件事会按什么顺序发生？',
       events: [
         '怀疑计时器到期，n5 被判定失效',

@@ -154,7 +154,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   finished: 'You have finished this lesson.',
   nextLesson: 'Next lesson',
   toYourRun: 'Back to your run',
-  tables: 'Select a node to read its whole table here.',
+  tables: 'Bars stand in for tables that do not fit. Select a node to read its table below.',
   hands: 'Raise your hands: who expects what?',
   away: 'This is not the lesson’s run. Look around as long as you like.',
   comeBack: 'Back to the lesson',

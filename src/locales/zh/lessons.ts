@@ -148,7 +148,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   finished: '你已完成本课。',
   nextLesson: '下一课',
   toYourRun: '回到你的运行',
-  tables: '点选节点，可在此查看它的整张表。',
+  tables: '放不下的表以竖条表示。点选节点，可在下方查看它的整张表。',
   hands: '请举手：谁选哪一个？',
   away: '这不是本课的运行。你可以随意看看。',
   comeBack: '回到本课',
