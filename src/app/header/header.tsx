@@ -52,6 +52,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
             <span>
               {hasLinks ? describeScenario(scenario, t) : protocolName(t.protocolNames, scenario.protocol)}
             </span>
+            {!narrow && <span className="seed">{` · ${t.header.seed(scenario.seed)}`}</span>}
           </button>
           <SizePresets run={run} />
         </>
@@ -202,7 +203,7 @@ function SizePresets({ run }: { readonly run: Run }) {
   )
 }
 
-/** Summarises a scenario in one line: node count, real system or protocol and gossip mode, and seed. */
+/** Summarises a scenario in one line: node count, and real system or protocol and gossip mode. */
 function describeScenario(scenario: Scenario, t: OpeningMessages): string {
   const protocol = DECLARATIONS.find(({ name }) => name === scenario.protocol)
   const choices = (protocol ? parametersOf(protocol) : []).filter(({ kind }) => kind === 'choice')
@@ -213,5 +214,5 @@ function describeScenario(scenario: Scenario, t: OpeningMessages): string {
   const modes = shown.map(({ name }) => choiceLabel(t.choices, name, String(scenario.params[name])))
   const name = protocolName(t.protocolNames, scenario.protocol)
   const system = systemOf(scenario)
-  return t.header.summary(scenario.nodes, system ?? name, system ? [name] : modes, scenario.seed)
+  return t.header.summary(scenario.nodes, system ?? name, system ? [name] : modes)
 }

@@ -28,8 +28,9 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       frozen: (forMs: number): string => `paused for ${roughly(forMs)}`,
     },
     header: {
-      summary: (count: number, protocol: string, gossipMode: readonly string[], seed: number): string =>
-        `${nodes(count)} · ${[protocol, ...gossipMode].join(', ')} · seed ${seed}`,
+      summary: (count: number, protocol: string, gossipMode: readonly string[]): string =>
+        `${nodes(count)} · ${[protocol, ...gossipMode].join(', ')}`,
+      seed: (seed: number): string => `seed ${seed}`,
       change: 'Change settings',
       pages: 'Pages',
       share: 'Share',

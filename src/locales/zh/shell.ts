@@ -27,8 +27,9 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     frozen: (forMs) => `已暂停 ${roughly(forMs)}`,
   },
   header: {
-    summary: (count, protocol, gossipMode, seed) =>
-      `${number(count)} 个节点 · ${[protocol, ...gossipMode].join('，')} · 随机种子 ${seed}`,
+    summary: (count, protocol, gossipMode) =>
+      `${number(count)} 个节点 · ${[protocol, ...gossipMode].join('，')}`,
+    seed: (seed) => `随机种子 ${seed}`,
     change: '更改设置',
     pages: '页面',
     share: '分享',
