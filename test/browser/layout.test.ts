@@ -37,6 +37,8 @@ for (const [width, height, share] of [
     await expectStill('Kill n4')
     await page.getByRole('button', { name: 'Kill n4', exact: true }).click()
     await expectStill('timestamp has stopped')
+    await expect(page.locator('html'), 'Next round is highlighted').toHaveAttribute('data-next', 'step')
+    if (width > 390) await expect(page.locator('.run-on')).toBeInViewport({ ratio: 1 })
     await call(page, 'step', 10)
     await expectStill('all marked n4 stale')
     await page.getByRole('button', { name: '5 nodes', exact: true }).click()
@@ -79,4 +81,35 @@ test('the legend has at most five entries, and the rest behind a button', async 
   expect(shown).toBeLessThanOrEqual(5)
   await more.click()
   expect(await entries.count()).toBeGreaterThan(shown)
+})
+
+test('a phone shows the whole explanation, then a member list, and covers neither', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const edgesOf = (selector: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((element): DOMRect => element.getBoundingClientRect().toJSON())
+  await openPage(page, '/')
+  await expect(page.locator('.guide')).toContainText('Press Next round')
+  await expect(page.locator('.intro p')).toBeInViewport({ ratio: 1 })
+  await call(page, 'step', 8)
+  await page.getByRole('button', { name: '5 nodes', exact: true }).click()
+  expect((await edgesOf('.toast')).top).toBeGreaterThanOrEqual((await edgesOf('aside')).bottom)
+  await expect(page.locator('.member-list tbody tr').first()).toBeInViewport({ ratio: 1 })
+  await call(page, 'act', { kind: 'kill', node: 3 })
+  await expect(page.locator('.lanes')).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)')
+  expect((await edgesOf('.lane-bar .icon')).top).toBeGreaterThanOrEqual((await edgesOf('.axis span')).bottom)
+  await page.goto('/?lesson=rumour&at=1-reveal')
+  await expect(page.locator('.number-scale small')).toHaveText(['5', '10', '15', '20'])
+  await expect
+    .poll(async () => (await edgesOf('.lesson-foot')).top - (await edgesOf('.number-scale small')).bottom)
+    .toBeGreaterThan(16)
+})
+
+test('a long summary of the settings keeps its seed', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 800 })
+  await openPage(page)
+  await call(page, 'load', { protocol: 'rumour', seed: 42 })
+  await expect(page.locator('.chip').getByText('seed 42')).toBeInViewport({ ratio: 1 })
 })

@@ -3,6 +3,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { RunProps } from '../../session/session.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { useEventFeed } from '../../views/events/event-feed.ts'
 
 /** Speech takes time, so events within this interval are announced together. */
@@ -53,7 +54,7 @@ export function LiveRegion({ run }: RunProps) {
   }, [count])
   return (
     <p className="unseen" aria-live="polite">
-      {text}
+      <Names>{text}</Names>
     </p>
   )
 }

@@ -44,7 +44,7 @@ export function Toast({ run }: RunProps) {
       onBlur={() => setHeld(false)}
     >
       {shown && (
-        <div className="toast">
+        <div className="toast started">
           <p>{t.toast.started}</p>
           <button type="button" onClick={() => void run.restore()}>
             {t.toast.restore}

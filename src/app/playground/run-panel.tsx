@@ -36,28 +36,34 @@ export function RunPanel({ run, guided, endGuide }: Props) {
   const canGuide = useViewState(run, ({ present, hide }) => !present && !hide.includes('playback'))
   const isEditing = useStore(route, ({ at }) => at === PLAYLIST)
   const isNarrow = useMedia(NARROW)
+  const isGuided = guided && canGuide && !isEditing
+  const isSmall = useRun(run, ({ scenario }) => scenario.nodes <= 5)
+  // A phone's sheet starts low. It shows what there is to do, and then the explanation or the member list,
+  // which takes over when the guide has ended or has led to five nodes.
+  const listsFirst = isNarrow && (!isGuided || isSmall)
   const intro = !isEditing && <Intro run={run} />
   const status = isLargeCluster && <SampleStatus run={run} />
   return (
     <div className="run-panel">
       {isEditing && <PlaylistEditor run={run} />}
       {!isNarrow && intro}
-      {guided && canGuide && !isEditing && <Guide run={run} close={endGuide} />}
+      {isGuided && <Guide run={run} close={endGuide} />}
       {hasScript && <ScriptPanel run={run} />}
       {selected !== null && (
         <NodePanel key={selected} run={run} node={selected}>
           {status}
         </NodePanel>
       )}
-      {/* A phone's sheet starts low, so what there is to do comes before what there is to read. */}
-      {isNarrow && intro}
+      {isNarrow && !listsFirst && intro}
       {selected === null && status}
       <DefaultList run={run} />
+      {isNarrow && <Legend run={run} />}
+      {listsFirst && intro}
       <ClusterSummary run={run} />
       {isNew && !guided && !isEditing && <LessonOffer />}
       <EventLogSection run={run} />
       <FailedFocus run={run} />
-      <Legend run={run} />
+      {!isNarrow && <Legend run={run} />}
       {isNarrow && <HistoryTools run={run} />}
     </div>
   )

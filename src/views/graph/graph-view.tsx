@@ -102,7 +102,13 @@ export function GraphView({ run }: RunProps) {
         <canvas className="graph-canvas" />
         <canvas className="graph-canvas" />
         {/* biome-ignore lint/a11y/useSemanticElements: SVG text has no table element. */}
-        <svg className="graph-text notranslate" role="group" aria-label={t.lists.label} textAnchor="middle" />
+        <svg
+          className="graph-text notranslate"
+          {...{ translate: 'no' }}
+          role="group"
+          aria-label={t.lists.label}
+          textAnchor="middle"
+        />
         {cluster &&
           (isDense ? [stop] : cluster.order).map((node) => (
             <NodeButton

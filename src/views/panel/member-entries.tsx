@@ -9,6 +9,7 @@ import { isRunning } from '../../sim/trace/frame.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { capabilitiesOf } from '../cluster/capabilities.ts'
 import { memberListsOf } from '../cluster/lists.ts'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
@@ -33,15 +34,25 @@ export function MemberEntries({ run, member, level }: Props) {
   const [shown, more] = useFirstRows(run, others)
   if (!lists.covers(member)) return null
   const rows = shown.map((node) => ({ node, row: lists.row(node, member) }))
-  const isAwaited =
-    capabilitiesOf(run).hasTrace &&
-    detectsFailures(run.protocol) &&
-    !isRunning(frame, member) &&
-    rows.some(({ row }) => row.belief === LIVE)
+  // The button stays after the wait, so that the table below it does not jump.
+  const canRunOn = capabilitiesOf(run).hasTrace && detectsFailures(run.protocol) && !isRunning(frame, member)
+  const isAwaited = rows.some(({ row }) => row.belief === LIVE)
   if (!lists.members.includes(member) || rows.length === 0) return null
   return (
     <section className="member-entries">
-      <h3 aria-level={level}>{entries.heading(member)}</h3>
+      <h3 aria-level={level}>
+        <Names>{entries.heading(member)}</Names>
+      </h3>
+      {canRunOn && (
+        <button
+          type="button"
+          className="run-on"
+          disabled={!isAwaited}
+          onClick={() => void run.player.runToEvent()}
+        >
+          <Icon name="step" /> {entries.runOn} <kbd translate="no">N</kbd>
+        </button>
+      )}
       <table className="member-list">
         <EntryHeadings first={t.tableView.node} headings={lists.headings} />
         <tbody>
@@ -60,11 +71,6 @@ export function MemberEntries({ run, member, level }: Props) {
         <p className="note">
           <Explained>{lists.rule}</Explained>
         </p>
-      )}
-      {isAwaited && (
-        <button type="button" className="run-on" onClick={() => void run.player.runToEvent()}>
-          <Icon name="step" /> {entries.runOn} <kbd translate="no">N</kbd>
-        </button>
       )}
     </section>
   )

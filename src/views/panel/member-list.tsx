@@ -6,6 +6,7 @@ import type { Run } from '../../session/session.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import { hasStamps } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { focusMember } from '../cluster/focus.ts'
 import { memberListsOf } from '../cluster/lists.ts'
 import { describeStamp } from '../presenters/stamps.ts'
@@ -32,7 +33,9 @@ export function MemberList({ run, observer }: Props) {
       {list.summary && <p className="note figure">{list.summary}</p>}
       <table className="member-list">
         <caption>
-          {t.members.caption(observer, t.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}
+          <Names>
+            {t.members.caption(observer, t.format.seconds(run.schedule.clockOf(observer).at(frame.tick)))}
+          </Names>
         </caption>
         <EntryHeadings first={t.members.member} headings={lists.headings} />
         <tbody>
@@ -71,7 +74,11 @@ export function MemberList({ run, observer }: Props) {
         </tbody>
       </table>
       {more}
-      {list.contacts !== undefined && <p className="note contacts">{list.contacts}</p>}
+      {list.contacts !== undefined && (
+        <p className="note contacts">
+          <Names>{list.contacts}</Names>
+        </p>
+      )}
     </>
   )
 }

@@ -5,6 +5,7 @@ import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../sim/core/clock.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { elementCentre } from '../context-menu.ts'
 import { faultIcon } from '../fault-icon.ts'
 import type { PlacedBar } from './lane-layout.ts'
@@ -107,7 +108,7 @@ export function LaneBar(props: Props) {
         <Icon name={faultIcon(activeFault.fault)} />
         {bar.labelWidth >= MIN_LABEL_PX && (
           <span className="label" style={{ maxWidth: `${bar.labelWidth}px` }}>
-            {actionLabel(t.faultMessages, activeFault.action, timeBase)}
+            <Names>{actionLabel(t.faultMessages, activeFault.action, timeBase)}</Names>
           </span>
         )}
       </button>

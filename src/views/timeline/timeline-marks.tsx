@@ -4,6 +4,7 @@ import type { RunProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { NARROW, NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import type { Events, StrokeKind } from '../cluster/events.ts'
@@ -46,7 +47,11 @@ export function TimelineMarks({ run, track, width }: RunProps & TrackProps) {
               onClick={() => void run.controls.seek(tick + 1)}
             >
               <Icon name={icon} />
-              {label !== '' && <span>{label}</span>}
+              {label !== '' && (
+                <span>
+                  <Names>{label}</Names>
+                </span>
+              )}
             </button>
           )
         })}

@@ -72,7 +72,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
         <summary>{t.node.details}</summary>
         <p className="note figure">
           {t.node.address} <span translate="no">{nodeAddress(node)}</span>
-          {hasTrace && ` · ${t.node.worker(workerName(node, frame.nodes))}`}
+          {hasTrace && <Names>{` · ${t.node.worker(workerName(node, frame.nodes))}`}</Names>}
         </p>
         {isRunning(frame, node) && <MemberEntries run={run} member={node} />}
       </details>
@@ -172,7 +172,10 @@ function ObserverButton({ run, node }: NodeProps) {
       title={t.seeTitle}
       onClick={() => run.viewState.set({ observer: sees ? null : node })}
     >
-      <Icon name="eye" /> {t.see(node)}
+      <Icon name="eye" />{' '}
+      <span>
+        <Names>{t.see(node)}</Names>
+      </span>
     </button>
   )
 }
