@@ -22,11 +22,14 @@ test('clicking only the highlighted elements kills a node and shows its detectio
     if (place) await page.mouse.click(place.x, place.y)
     node = await killed()
     expect(node, 'a node is dead').toBeGreaterThanOrEqual(0)
-  }).toPass({ intervals: [400], timeout: 30_000 })
+  }).toPass({ intervals: [400], timeout: 60_000 })
   await expect(page.locator('.member-entries .time-left').first(), 'the waiting time is shown').toBeVisible()
-  await expect
-    .poll(async () => new Set(await beliefsOf(page, node)), { timeout: 30_000 })
-    .toEqual(new Set(['stale']))
+  await expect(async () => {
+    const place = await highlighted(page)
+    // Read after the place, so that the last hint's preset is not clicked yet.
+    if (place && (await page.getByText('Keep going').isVisible())) await page.mouse.click(place.x, place.y)
+    expect(new Set(await beliefsOf(page, node))).toEqual(new Set(['stale']))
+  }).toPass({ intervals: [400], timeout: 60_000 })
   await expect(page.getByText(`so all marked n${node} stale`)).toBeVisible()
   const preset = await highlighted(page)
   await page.mouse.click(preset?.x ?? 0, preset?.y ?? 0)

@@ -52,7 +52,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
             <span>
               {hasLinks ? describeScenario(scenario, t) : protocolName(t.protocolNames, scenario.protocol)}
             </span>
-            {!narrow && <span className="seed">{` · ${t.header.seed(scenario.seed)}`}</span>}
+            {hasLinks && <span className="seed">{` · ${t.header.seed(scenario.seed)}`}</span>}
           </button>
           <SizePresets run={run} />
         </>
