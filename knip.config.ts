@@ -1,0 +1,18 @@
+import type { KnipConfig } from 'knip'
+
+// A path that ends in `!` also counts in `knip --production`, which leaves out the tests.
+export default {
+  entry: [
+    'src/{main.tsx,index.ts,cli/main.ts,element/index.ts}!',
+    // These are loaded by their paths.
+    'scripts/scorm/{lesson.js,package.ts}',
+    'test/bench/main.ts',
+    'test/bench/page/page.ts!',
+    'test/engines/entry.ts',
+    'test/support/build.ts',
+  ],
+  project: ['src/**!', '{scripts,test}/**'],
+  // Knip reports unused style sheets only if it has a compiler for them. Ours import nothing.
+  compilers: { css: () => '' },
+  ignoreBinaries: ['apt-get', 'parallel'],
+} satisfies KnipConfig
