@@ -81,7 +81,7 @@ export const enFaultMenu = ({ plural, number }: Format) => {
       name: 'Fault storm',
       brief: 'Many random faults from one seed.',
       does: (duration: string): string => `Random faults for the next ${duration}.`,
-      expect: 'When it is over, the cluster should converge again.',
+      expect: 'When it is over, watch whether the cluster recovers by itself.',
       intensity: 'Intensity',
       intensities: { breeze: 'Light', gale: 'Strong', hurricane: 'Extreme' },
       start: 'Start the storm',

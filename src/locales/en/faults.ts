@@ -173,7 +173,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   garble: {
     name: 'Corrupt messages',
-    does: 'In a share of the messages, one bit of one timestamp is flipped.',
+    does: 'In a share of the messages, one bit of one member’s entry is flipped.',
     expect:
       'A timestamp far in the future keeps a failed member alive in the lists, unless such timestamps are rejected.',
     of: (action, { number }) => `${number(Number(action.percent))} % corrupted${linksLabel(action)}`,
@@ -251,7 +251,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   flip: {
     name: 'Flip a bit',
-    does: 'One bit of one timestamp in this message is flipped.',
+    does: 'One bit of one member’s entry in this message is flipped.',
     expect: 'Flipping a high bit creates a timestamp in the future, which hides a failure.',
     of: (action, { number }) =>
       `Flip bit ${number(Number(action.bit))} of ${nodeLabel(action.subject)} in ${messageLabel(action)}`,
@@ -288,7 +288,7 @@ export const enFaultFields: ByName<ParameterText> = {
   ticks: { label: 'Delay', hint: 'The extra time.' },
   members: { label: 'Members', hint: 'The selected nodes are side A, the rest side B.' },
   seq: { label: 'Message', hint: 'Its sequence number at the sender.' },
-  subject: { label: 'Whose timestamp', hint: 'The member whose timestamp is flipped.' },
+  subject: { label: 'Whose entry', hint: 'The member whose timestamp, counter or age is flipped.' },
   key: { label: 'Key', hint: 'Every node has a replica of it.' },
   value: { label: 'Value', hint: 'A whole number from 0 to 99.' },
   bit: { label: 'Bit', hint: 'Which bit to flip, counted from the lowest.' },

@@ -18,6 +18,8 @@ export const enOverlay = ({ number, plural, list }: Format) => {
     viewOf: (node: number): string => `${nodeName(node)}’s partial view`,
     gauge: 'in-degree',
     shadeKey: 'The more purple a node, the more views hold it.',
+    sampled: 'Only some links are drawn.',
+    inDegreeOf: (node: number): string => `${nodeName(node)}’s in-degree`,
     distanceKey: 'The further in a node, the more views hold it.',
     heldBy: (views: number): string => `in ${count(views, 'view', 'views')}`,
     link: 'arrow: to a member of its view',

@@ -82,7 +82,7 @@ export const enParameters: ByName<ParameterText> = {
   },
   exchange: {
     label: 'Exchange',
-    hint: 'Push sends the node’s list, pull requests the peer’s, push-pull does both.',
+    hint: 'In push a node tells its peer, in pull it asks, and in push-pull it does both.',
   },
   fanout: { label: 'Fanout', hint: 'How many members a node contacts each round.' },
   topology: {

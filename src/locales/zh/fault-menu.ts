@@ -81,7 +81,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       name: '故障风暴',
       brief: '由一个随机种子生成的多个故障。',
       does: (duration) => `接下来 ${duration}内随机发生故障。`,
-      expect: '风暴结束后，集群应重新收敛。',
+      expect: '风暴结束后，观察集群能否自行恢复。',
       intensity: '强度',
       intensities: { breeze: '弱', gale: '强', hurricane: '极强' },
       start: '开始风暴',

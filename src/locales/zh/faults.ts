@@ -161,7 +161,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   garble: {
     name: '消息损坏',
-    does: '一部分消息中，某个时间戳有一个比特翻转。',
+    does: '一部分消息中，某个成员的条目有一个比特翻转。',
     expect: '远超当前时间的时间戳会让失效成员一直显示为存活，除非拒收这类时间戳。',
     of: (action, { number }) => `${number(Number(action.percent))} % 损坏${linksLabel(action)}`,
   },
@@ -234,7 +234,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   flip: {
     name: '比特翻转',
-    does: '这条消息中，某个时间戳有一个比特翻转。',
+    does: '这条消息中，某个成员的条目有一个比特翻转。',
     expect: '翻转高位会产生未来的时间戳，从而掩盖失效。',
     of: (action, { number }) =>
       `${messageLabel(action)}中 ${nodeLabel(action.subject)} 的第 ${number(Number(action.bit))} 位翻转`,
@@ -264,7 +264,7 @@ export const zhFaultFields: ByName<ParameterText> = {
   ticks: { label: '延迟', hint: '额外增加的时间。' },
   members: { label: '成员', hint: '选中的节点为 A 侧，其余为 B 侧。' },
   seq: { label: '消息', hint: '发送方分配的序号。' },
-  subject: { label: '谁的时间戳', hint: '时间戳被改动的成员。' },
+  subject: { label: '谁的条目', hint: '时间戳、计数或年龄被改动的成员。' },
   key: { label: '键', hint: '每个节点都有它的副本。' },
   value: { label: '值', hint: '0 到 99 的整数。' },
   bit: { label: '比特位', hint: '要翻转的位，从最低位数起。' },

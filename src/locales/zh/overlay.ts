@@ -16,6 +16,8 @@ export const zhOverlay = ({ number }: Format): ReturnType<typeof enOverlay> => {
     viewOf: (node) => `${nodeName(node)} 的局部视图`,
     gauge: '入度',
     shadeKey: '节点的紫色越浓，包含它的视图越多。',
+    sampled: '只画出了部分连线。',
+    inDegreeOf: (node) => `${nodeName(node)} 的入度`,
     distanceKey: '节点越靠内，包含它的视图越多。',
     heldBy: (views) => `在 ${number(views)} 个视图中`,
     link: '箭头：指向视图中的成员',

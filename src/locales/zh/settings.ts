@@ -69,7 +69,7 @@ export const zhParameters: ByName<ParameterText> = {
   spread: { label: '传播方式', hint: 'Gossip 每轮发给几个随机成员，广播发给所有被认为存活的成员。' },
   exchange: {
     label: '交换方式',
-    hint: '推（push）发送自己的列表，拉（pull）请求对方的列表，推拉（push-pull）两者兼有。',
+    hint: '推（push）是告诉对方，拉（pull）是询问对方，推拉（push-pull）两者兼有。',
   },
   fanout: { label: '扇出（fanout）', hint: '节点每轮联系的成员数。' },
   topology: { label: '拓扑', hint: '节点只从邻居中选择通信对象。全连接时，所有节点互为邻居。' },

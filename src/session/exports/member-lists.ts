@@ -17,7 +17,7 @@ export const memberLists: ExportFormat = {
     const isTime = counts === 'timestamp'
     return {
       head: `round,time_ms,observer,member,belief,${isTime ? 'timestamp_ms' : counts},age_ms\n`,
-      round(_words, { nodes, tick, beliefs, stamps, learnedTicks }) {
+      round(_words, { nodes, tick, beliefs, stamps, learnedTicks, notes }) {
         const round = Math.ceil(tick / ticksPerRound)
         const timeMs = clockAt(tick, { roundMs, ticksPerRound })
         const lines: string[] = []
@@ -28,7 +28,9 @@ export const memberLists: ExportFormat = {
           const stamp = stamps[pair] as number
           const clock = isTime ? schedule.clockOf(observer) : schedule.monotonicOf(observer)
           const sinceMs = isTime ? stamp : clock.at(learnedTicks[pair] as number)
-          const seen = stamp === ABSENT ? ',' : `${stamp},${clock.at(tick) - sinceMs}`
+          let seen = stamp === ABSENT ? ',' : `${stamp},${clock.at(tick) - sinceMs}`
+          // An entry of a partial view counts its age in exchanges, in the protocol's only note.
+          if (counts === 'age') seen = `${notes[0]?.[pair]},`
           lines.push(`${round},${timeMs},n${observer},n${pair % nodes},${BELIEFS[belief]},${seen}\n`)
         }
         return lines.join('')

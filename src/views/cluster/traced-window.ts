@@ -1,7 +1,8 @@
 /** Collects a trace's steps, messages and lifetimes within a range of ticks. */
+import { LIVE } from '../../sim/core/belief.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { InfectionInterval } from '../../sim/trace/queries/infection.ts'
-import { type Lanes, lanesOf } from '../../sim/trace/queries/lanes.ts'
+import { type Lanes, lanesOf, type NodeStep } from '../../sim/trace/queries/lanes.ts'
 import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
 import type { Arrow, HistoryWindow, Lane, SpanState, TickRange } from './history.ts'
@@ -53,11 +54,17 @@ function arrowsIn(rounds: readonly Lanes[]): Arrow[] {
       for (const { to, seq, dueTick: endTick, isStream } of sent)
         arrows.set(`${from} ${seq}`, { from, to, seq, sentTick, endTick, isStream, end: 'under-way' })
     for (const { from, seq, to, dueTick } of diversions) update(from, seq, to, dueTick, 'under-way')
-    for (const { kind, from, seq, node, tick, learned } of steps)
-      if (kind === 'deliver') update(from, seq, node, tick, learned > 0 ? 'update' : 'old')
+    for (const step of steps)
+      if (step.kind === 'deliver')
+        update(step.from, step.seq, step.node, step.tick, isUpdate(step) ? 'update' : 'old')
     for (const { from, seq, to, tick } of losses) update(from, seq, to, tick, 'lost')
   }
   return [...arrows.values()]
+}
+
+/** A partial view has no stamps to learn, so what is new to it is a member. */
+function isUpdate({ learned, judged }: NodeStep): boolean {
+  return learned > 0 || judged.some(({ to }) => to === LIVE)
 }
 
 /** Derives from the events when each node's process existed, and when it was paused. */

@@ -2,6 +2,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { type Comparison, msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { summarizeRun } from '../../sim/trace/queries/summary.ts'
@@ -103,9 +104,11 @@ function runMetrics(run: Run, perSecond: boolean): Readonly<Record<RunMetric, nu
   const curve = followed && spreadCurve(trace, followed, frame.tick)
   const { roundMs } = runTimeBase(run)
   const rounds = curve && roundsToReach(curve, countUp(frame))
+  const detects = detectsFailures(run.protocol)
   const rate = perSecond ? 1000 / roundMs : 1
   return {
-    ...counts,
+    noticed: detects ? counts.noticed : null,
+    doubts: detects ? counts.doubts : null,
     messages: counts.messages * rate,
     bytes: counts.bytes * rate,
     firstDetection: scale(firstTicks, tickMs),

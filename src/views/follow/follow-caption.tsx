@@ -15,11 +15,10 @@ export function FollowCaption({ run }: RunProps) {
   const { hasStamps } = useCapabilities(run)
   const { selected } = useStore(run.viewState)
   const update = hasStamps ? readFollowedUpdate(run, t) : null
-  const heading = update?.heading ?? t.views.needsMembers(t.members.followTitle)
   return (
     <section className="follow-caption" aria-label={t.members.followTitle}>
       <p>
-        <strong>{t.followed.announced(heading)}</strong> {update?.reach}{' '}
+        <strong>{update ? t.followed.announced(update.heading) : t.views.needsStamps}</strong> {update?.reach}{' '}
         {selected !== null && update?.path(selected)}
       </p>
       <RoundButton

@@ -39,12 +39,13 @@ export function graphScene(input: SceneInput): GraphScene {
     ...accusationShapes(input),
   ]
   let groups: Group[] = []
+  const isList = input.level === 'table' || !cluster.wiring.isOverlay
+  const titleOf = isList ? cluster.lists?.title : input.t.overlay.inDegreeOf
   for (const [node, body] of bodies) {
     const own = [...listShapes(input, tables, node), ...body]
     const texts = own.filter(isLabel)
     shapes.push(...own.filter((shape) => !isLabel(shape)))
-    if (texts.length > 0)
-      groups.push({ kind: 'list', label: cluster.lists?.title(node) ?? null, shapes: texts })
+    if (texts.length > 0) groups.push({ kind: 'list', label: titleOf?.(node) ?? null, shapes: texts })
   }
   const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))
   const marks = [...(isDial ? dialLabels(input, taken()) : []), ...markShapes(input)]

@@ -1,9 +1,11 @@
 import { mean } from 'd3'
 import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { memberLists } from '../../../src/session/exports/member-lists.ts'
 import { inDegreesOf, viewOf } from '../../../src/sim/trace/queries/overlay.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
+import { traceWindow } from '../../../src/views/cluster/traced-window.ts'
 import { drawnLinks } from '../../../src/views/graph/layers/links.ts'
 import { createStage } from '../../../src/views/graph/stage.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
@@ -139,6 +141,21 @@ test.each(['blind', 'healer', 'swapper'])(
     expect(drops).toBeGreaterThan(0)
   },
 )
+
+test('space–time draws a message that adds a member as an update', async () => {
+  const run = await open(12, 3 * ROUND, { viewSize: 4 })
+  const { arrows } = traceWindow(run.trace, run.events, { fromTick: 0, spanTicks: 2 * ROUND }, 1)
+  expect(arrows.filter(({ end }) => end === 'update').length).toBeGreaterThan(arrows.length / 4)
+})
+
+test('the export of the member lists has the ages', async () => {
+  const run = await open(5, ROUND, { viewSize: 2 })
+  const { head, round } = memberLists.open({ ...run, scenario: run.schedule.scenario })
+  const [member] = viewOf(run.frame, 0)
+  expect(head + round(null, run.frame)).toMatch(
+    `belief,age,age_ms\n1,250,n0,n${member},live,${run.frame.notes[0][member]},\n`,
+  )
+})
 
 test('nothing speaks of failure detection, rumours or followed updates', async () => {
   const run = await open(12, 6 * ROUND, {}, killOdd(12, ROUND))

@@ -34,7 +34,7 @@ export interface Overlay extends OverlayShape {
  * nodes are those of a sample of all members, from which none is ever dropped.
  */
 interface RandomGraph extends OverlayShape {
-  /** Whether it is almost surely connected, which takes two links per node (Fenner and Frieze 1982). */
+  /** Whether it is almost surely connected. */
   readonly isConnected: boolean
 }
 
@@ -96,7 +96,7 @@ export function measureOverlay(state: OverlayState, members = state.nodes): Over
     clustering: mean(alive.map((node) => clusteringAt(node, neighbours))),
     parts: partsOf(state).map(({ length }) => length),
     pathLength: meanPathLength(alive, neighbours),
-    random: randomGraph(alive.length, meanDegree, members),
+    random: randomGraph(alive.length, meanDegree, members, deadLinks > 0),
   }
 }
 
@@ -146,12 +146,14 @@ function meanPathLength(alive: readonly number[], neighbours: Neighbours): numbe
   return pairs === 0 ? null : totalHops / pairs
 }
 
-function randomGraph(nodes: number, degree: number, members: number): RandomGraph {
+function randomGraph(nodes: number, degree: number, members: number, hasDeadLinks: boolean): RandomGraph {
   const others = Math.max(0, nodes - 1)
   const chance = others === 0 ? 0 : degree / others
   const eitherWay = 1 - (1 - chance) * (1 - chance)
+  // Two links per node are enough (Fenner and Frieze 1982), but by chance all of a node's links may be dead.
+  const isolated = hasDeadLinks ? nodes * (binomial(others, eitherWay)[0] as number) : 0
   return {
-    isConnected: degree >= Math.min(2, others),
+    isConnected: degree >= Math.min(2, others) && isolated < 0.05,
     deadShare: members < 2 || nodes === 0 ? 0 : (members - nodes) / (members - 1),
     inDegreeCounts: binomial(others, chance).map((share) => share * nodes),
     inDegreeDeviation: Math.sqrt(degree * (1 - chance)),

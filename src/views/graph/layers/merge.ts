@@ -115,7 +115,7 @@ export function mergeScene({ viewport, t }: SceneInput, input: TableInput, merge
         pen.text(sent.row(from, member).brief, senderWidth - 8, lineY(line), {
           size: TEXT_SIZE,
           anchor: 'end',
-          maxWidth: 46,
+          maxWidth: 41,
         })
       }
   })

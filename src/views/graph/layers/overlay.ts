@@ -1,6 +1,7 @@
 /** Draws an overlay's links as arrows, from a node to the members of its partial view. */
 import { clamp, distance } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
 import type { Link } from '../layout/links.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 
@@ -10,13 +11,17 @@ const MAX_DRAWN = 640
 /** From a node's centre to the tips of the arrows, in radii. */
 const TIP_REACH = 1.35
 
+/** The share of the links that is drawn; 1 or more if all are. It stays the same throughout a run. */
+export function drawnShare({ size, lists }: Cluster): number {
+  return MAX_DRAWN / (size * (lists?.capacity ?? 1))
+}
+
 /** Returns an observer's links, or else all or an even sample of them. The selected node's are never left out. */
 export function overlayLinks({ cluster, layout, observer }: SceneInput): readonly Link[] {
   if (observer !== null) return layout.links.filter(({ a }) => a === observer)
-  const share = MAX_DRAWN / (cluster.size * (cluster.lists?.capacity ?? 1))
+  const share = drawnShare(cluster)
   // The choice depends on the pair alone, so that a link is drawn for as long as it lasts.
   const isSampled = ({ a, b }: Link): boolean => (0.7549 * a + 0.5698 * b) % 1 < share
-  if (layout.links.length <= MAX_DRAWN) return layout.links
   return layout.links.filter((link) => link.a === cluster.selected || isSampled(link))
 }
 

@@ -34,6 +34,12 @@ test('a link to a dead node counts as dead, and connects nothing', () => {
   expect(measureOverlay(state)).toMatchObject({ parts: [2, 1], links: 4, deadShare: 0.75, pathLength: 1 })
 })
 
+test('a random graph is not called connected if its dead links may well isolate a node', () => {
+  const withHalfDead = (size: number) =>
+    stateOf(ids(256).map((node) => (node % 2 ? null : ids(size).map((step) => (node + 1 + step) % 256))))
+  expect([6, 12].map((size) => measureOverlay(withHalfDead(size)).random.isConnected)).toEqual([false, true])
+})
+
 test.each([[[null, null]], [[[], null]], [[[1], [0]]], [[[], []]]])('%j has only finite measures', (views) =>
   expect(
     JSON.stringify(measureOverlay(stateOf(views)), (_, value) => (Number.isNaN(value) ? 'NaN' : value)),
