@@ -9,6 +9,7 @@ import { drawnLinks } from '../../../src/views/graph/layers/links.ts'
 import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { LIMIT } from '../../../src/views/presenters/presenter.ts'
+import { IS_FULL } from '../../support/cases.ts'
 import { drawGraph, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -43,85 +44,83 @@ const gapBetween = (one, other) => Math.min(...one.flatMap((a) => other.map((b) 
 const furthestMove = (before, after) =>
   Math.max(...before.places.map((place, node) => distance(place, after.places[node])))
 
-describe.each([
-  [5, 8],
-  [12, 8],
-  [40, 12],
-  [256, 16],
-])('with %i nodes', (nodes, timeoutRounds) => {
-  const params = {
-    exchange: 'push-pull',
-    tFailMs: 250 * timeoutRounds,
-    latencyMinTicks: 4,
-    latencyMaxTicks: 4,
-  }
-  const joined = timeoutRounds + 4
-  const evens = [...Array(nodes).keys()].filter((node) => node % 2 === 0)
-
-  test('a healthy cluster rests, a kill moves nothing, and its detection puts the node outside', async () => {
-    const faultRound = joined + 8
-    const { until } = watch({ nodes, params, actions: [{ at: faultRound * TICKS, kind: 'kill', node: 3 }] })
-    const rest = await until(joined)
-    for (let round = joined; round <= faultRound + 1; round++)
-      expect(furthestMove(rest, await until(round)), `round ${round}`).toBe(0)
-
-    const { places, spacing } = await until(faultRound + timeoutRounds + 2)
-    const others = places.filter((_, node) => node !== 3)
-    expect(polygonContains(hullOf(others), [places[3].x, places[3].y])).toBe(false)
-    expect(gapBetween([places[3]], others)).toBeGreaterThan(1.3 * spacing)
-  })
-
-  test('interleaved sides separate once they give each other up, and merge after healing', async () => {
-    const forTicks = (timeoutRounds + 2) * TICKS
-    const { until } = watch({
-      nodes,
-      params,
-      actions: [{ at: joined * TICKS, kind: 'partition', members: evens.join(), forTicks }],
-    })
-    const sidesIn = ({ places }) => [0, 1].map((side) => places.filter((_, node) => node % 2 === side))
-    const rest = await until(joined)
-    expect(furthestMove(rest, await until(joined + 1))).toBe(0)
-
-    const apart = await until(joined + timeoutRounds + 2)
-    const [even, odd] = sidesIn(apart)
-    const xs = (side) => side.map(({ x }) => x)
-    const corridor = Math.max(
-      Math.min(...xs(even)) - Math.max(...xs(odd)),
-      Math.min(...xs(odd)) - Math.max(...xs(even)),
-    )
-    expect(corridor).toBeGreaterThan(apart.spacing)
-
-    const healed = await until(joined + 3 * timeoutRounds)
-    expect(healed.layout.links.filter(({ bond }) => bond === 0)).toEqual([])
-    expect(gapBetween(...sidesIn(healed))).toBeLessThan(1.3 * healed.spacing)
-    expect(distance(...sidesIn(healed).map(centroid))).toBeLessThan(distance(centroid(even), centroid(odd)))
-  })
-
-  test('by age, the distance is that of the frame, and crossing the circle is detection', async () => {
-    const { run, step } = watch({ nodes, params, actions: [{ at: joined * TICKS, kind: 'kill', node: 3 }] })
-    run.viewState.set({ arrange: 'age', focus: 3 })
-    const seen = new Set()
-    for (const round of [joined, joined + 3, joined + timeoutRounds - 2, joined + timeoutRounds + 1]) {
-      await drawAt(run, round * TICKS)
-      const { places, projection, layout } = step()
-      const { stamps, beliefs } = run.frame
-      expect(distance(places[3], projection.offset)).toBe(0)
-      for (const node of places.keys()) {
-        if (node === 3) continue
-        const radius = distance(places[node], projection.offset) / projection.scale.x
-        const belief = beliefs[node * nodes + 3]
-        seen.add(belief)
-        expect(radius > dialRadius(LIMIT), `n${node} in round ${round}`).toBe(belief !== LIVE)
-        if (belief !== LIVE) continue
-        const share = (250 * round - stamps[node * nodes + 3]) / params.tFailMs
-        // Within the node's own size, or in a large cluster within a round.
-        const tolerance = Math.max(0.61 * layout.spacing, 0.7 / timeoutRounds)
-        expect(Math.abs(radius - dialRadius(0.95 * share))).toBeLessThanOrEqual(tolerance)
-      }
+describe.each([[5, 8], [12, 8], [40, 12], ...(IS_FULL ? [[256, 16]] : [])])(
+  'with %i nodes',
+  (nodes, timeoutRounds) => {
+    const params = {
+      exchange: 'push-pull',
+      tFailMs: 250 * timeoutRounds,
+      latencyMinTicks: 4,
+      latencyMaxTicks: 4,
     }
-    expect([...seen].sort()).toEqual([LIVE, STALE])
-  })
-})
+    const joined = timeoutRounds + 4
+    const evens = [...Array(nodes).keys()].filter((node) => node % 2 === 0)
+
+    test('a healthy cluster rests, a kill moves nothing, and its detection puts the node outside', async () => {
+      const faultRound = joined + 8
+      const { until } = watch({ nodes, params, actions: [{ at: faultRound * TICKS, kind: 'kill', node: 3 }] })
+      const rest = await until(joined)
+      for (let round = joined; round <= faultRound + 1; round++)
+        expect(furthestMove(rest, await until(round)), `round ${round}`).toBe(0)
+
+      const { places, spacing } = await until(faultRound + timeoutRounds + 2)
+      const others = places.filter((_, node) => node !== 3)
+      expect(polygonContains(hullOf(others), [places[3].x, places[3].y])).toBe(false)
+      expect(gapBetween([places[3]], others)).toBeGreaterThan(1.3 * spacing)
+    })
+
+    test('interleaved sides separate once they give each other up, and merge after healing', async () => {
+      const forTicks = (timeoutRounds + 2) * TICKS
+      const { until } = watch({
+        nodes,
+        params,
+        actions: [{ at: joined * TICKS, kind: 'partition', members: evens.join(), forTicks }],
+      })
+      const sidesIn = ({ places }) => [0, 1].map((side) => places.filter((_, node) => node % 2 === side))
+      const rest = await until(joined)
+      expect(furthestMove(rest, await until(joined + 1))).toBe(0)
+
+      const apart = await until(joined + timeoutRounds + 2)
+      const [even, odd] = sidesIn(apart)
+      const xs = (side) => side.map(({ x }) => x)
+      const corridor = Math.max(
+        Math.min(...xs(even)) - Math.max(...xs(odd)),
+        Math.min(...xs(odd)) - Math.max(...xs(even)),
+      )
+      expect(corridor).toBeGreaterThan(apart.spacing)
+
+      const healed = await until(joined + 3 * timeoutRounds)
+      expect(healed.layout.links.filter(({ bond }) => bond === 0)).toEqual([])
+      expect(gapBetween(...sidesIn(healed))).toBeLessThan(1.3 * healed.spacing)
+      expect(distance(...sidesIn(healed).map(centroid))).toBeLessThan(distance(centroid(even), centroid(odd)))
+    })
+
+    test('by age, the distance is that of the frame, and crossing the circle is detection', async () => {
+      const { run, step } = watch({ nodes, params, actions: [{ at: joined * TICKS, kind: 'kill', node: 3 }] })
+      run.viewState.set({ arrange: 'age', focus: 3 })
+      const seen = new Set()
+      for (const round of [joined, joined + 3, joined + timeoutRounds - 2, joined + timeoutRounds + 1]) {
+        await drawAt(run, round * TICKS)
+        const { places, projection, layout } = step()
+        const { stamps, beliefs } = run.frame
+        expect(distance(places[3], projection.offset)).toBe(0)
+        for (const node of places.keys()) {
+          if (node === 3) continue
+          const radius = distance(places[node], projection.offset) / projection.scale.x
+          const belief = beliefs[node * nodes + 3]
+          seen.add(belief)
+          expect(radius > dialRadius(LIMIT), `n${node} in round ${round}`).toBe(belief !== LIVE)
+          if (belief !== LIVE) continue
+          const share = (250 * round - stamps[node * nodes + 3]) / params.tFailMs
+          // Within the node's own size, or in a large cluster within a round.
+          const tolerance = Math.max(0.61 * layout.spacing, 0.7 / timeoutRounds)
+          expect(Math.abs(radius - dialRadius(0.95 * share))).toBeLessThanOrEqual(tolerance)
+        }
+      }
+      expect([...seen].sort()).toEqual([LIVE, STALE])
+    })
+  },
+)
 
 const pairsOf = (links) => links.map(({ a, b }) => `${Math.min(a, b)}-${Math.max(a, b)}`).sort()
 

@@ -9,7 +9,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { contains } from '../../../src/ui/draw/geometry.ts'
 import { recentFlights } from '../../../src/views/cluster/traced-messages.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
-import { share } from '../../support/cases.ts'
+import { IS_FULL, share } from '../../support/cases.ts'
 import { areasByLevel, drawGraph, labelsAt, labelsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -198,7 +198,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
   for (const { name } of LOCAL_REGISTRY.protocols.filter(hasStamps))
     invariant(
       `with ${name}`,
-      share(60),
+      IS_FULL ? share(60) : 1,
       { protocols: [name], nodes: { min: 4, max: 7 }, rounds: { min: 4, max: 24 } },
       async ({ scenario, rounds }, rng) => {
         const run = openLocalRun(scenario)

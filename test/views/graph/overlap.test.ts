@@ -4,7 +4,7 @@ import { zh } from '../../../src/locales/zh.ts'
 import { distance, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
-import { someOf } from '../../support/cases.ts'
+import { IS_FULL, someOf } from '../../support/cases.ts'
 import { drawGraph, labelsOf, SCREENS } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -56,7 +56,7 @@ function expectNoOverlap({ input, scene }, where) {
   expect(nearest, `nodes, ${where}`).toBeGreaterThan(2 * radius)
 }
 
-describe.each([4, 5, 12, 24, 40, 256])('with %i nodes', (nodes) => {
+describe.each(IS_FULL ? [4, 5, 12, 24, 40, 256] : [5, 12, 40])('with %i nodes', (nodes) => {
   const setups = nodes > 40 ? ['timestamps', 'rumour'] : Object.keys(SETUPS)
   test.each(someOf(setups, nodes > 12 ? 1 : 3))('nothing on the graph of %s overlaps', async (name) => {
     const { ticksPerRound } = scenarioOf(SETUPS[name]).params
