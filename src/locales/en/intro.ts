@@ -22,7 +22,7 @@ export const enIntro = ({ number, duration }: Format) => {
   const dropped: ByName<string> = {
     blind: 'random entries',
     healer: 'its oldest entries',
-    swapper: 'the entries that it last offered',
+    swapper: 'first what it last offered',
   }
   const accounts: ByName<Account> = {
     timestamps: (params, timeout) =>

@@ -16,7 +16,11 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
     if (params.exchange === 'digest') return `与${peers(params)}比较${what}中的版本`
     return `把${what}发给${peers(params)}`
   }
-  const dropped: ByName<string> = { blind: '随机的条目', healer: '最老的条目', swapper: '上次发出的条目' }
+  const dropped: ByName<string> = {
+    blind: '随机的条目',
+    healer: '最老的条目',
+    swapper: '条目，首先是上次发出的',
+  }
   const undetected = '该协议不做故障检测。'
   return {
     heading: '协议的工作方式',

@@ -25,6 +25,7 @@ import {
 
 export function simulatedParts(run: Run, t: OpeningMessages) {
   const { frame, protocol, viewState } = run
+  const presenter = presenterFor(protocol)
   return {
     size: frame.nodes,
     recording: run.trace,
@@ -39,7 +40,7 @@ export function simulatedParts(run: Run, t: OpeningMessages) {
     observes: (node: number) => isRunning(frame, node),
     beliefs: beliefsShown(protocol),
     detectsFailures: detectsFailures(protocol),
-    wiring: presenterFor(protocol).wiring({ run, frame, t }),
+    wiring: presenter.wiring({ run, frame: presenter.frameOf(run), t }),
     network: networkAt(run.schedule, Math.floor(frame.tick)),
     accusations: () => [],
     note: (node: number) => describeActualState(frame, node, runTimeBase(run), t),

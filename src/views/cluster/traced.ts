@@ -22,10 +22,11 @@ import { graphCaption } from './traced-caption.ts'
 import { tracedMessages } from './traced-messages.ts'
 
 export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
-  const { frame, protocol, trace } = run
-  const { nodes, beliefs, stamps } = frame
+  const { protocol, trace } = run
   const presenter = presenterFor(protocol)
   const lists = readMemberLists(run, t)
+  const { frame } = lists
+  const { nodes, beliefs, stamps } = frame
   const capabilities = tracedCapabilities(protocol)
   // Without stamps there is nothing to follow, whatever a link or the protocol before it asked for.
   const followed = capabilities.hasStamps ? (presenter.follows ?? run.viewState.get().followed) : null
@@ -51,7 +52,7 @@ export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
   return {
     ...capabilities,
     ...simulatedParts(run, t),
-    moment: [trace, frame.tick, trace.wordsOf(round), run.schedule, run.details.version, focus, followed],
+    moment: [trace, run.frame.tick, trace.wordsOf(round), run.schedule, run.details.version, focus, followed],
     focus,
     belief,
     left: lists.left,
@@ -94,7 +95,7 @@ function describeNode(run: Run, node: number, t: OpeningMessages): string {
   if (node >= run.frame.nodes) return name
   if (observer !== null && node !== observer)
     return `${name}: ${describeCell(run, { observer, subject: node }, t)}`
-  const opinions = beliefCountsOf(run.frame, node)
+  const opinions = beliefCountsOf(presenterFor(run.protocol).frameOf(run), node)
   const sentences = beliefsShown(run.protocol).map((belief) =>
     t.graph.opinions[beliefName(belief)](opinions[belief] as number),
   )

@@ -10,6 +10,7 @@ import { type Column, DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { experimentRequest } from '../experiment-request.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { roundsToReach, spreadCurve } from '../spread/curve.ts'
 import { useChanges } from '../use-run.ts'
 import { areInSync } from './divergence.ts'
@@ -51,7 +52,7 @@ export function MetricsTable({ run, otherRun, comparison }: Props) {
     return (other > one ? '+' : '−') + formatMetric(name, Math.abs(other - one))
   }
   const metricColumn = (name: RunMetric): Column<string> | null => {
-    const one = here[name]
+    const one = here[name] ?? null
     const other = there?.[name] ?? null
     if (one === null && other === null) return null
     const cells = [formatMetric(name, one), formatMetric(name, other), formatDifference(name, one, other)]
@@ -96,7 +97,7 @@ function roundToThreeDigits(value: number): number {
  * Returns the run's metrics up to the cursor; null for what has not happened. Detection times are in ms.
  * Traffic is per round and the spread in rounds or, with `perSecond`, per second and in ms.
  */
-function runMetrics(run: Run, perSecond: boolean): Readonly<Record<RunMetric, number | null>> {
+function runMetrics(run: Run, perSecond: boolean): Partial<Record<RunMetric, number | null>> {
   const { trace, frame, store, viewState } = run
   const { firstTicks, detectionTicks, declaringTicks, ...counts } = summarizeRun(trace, frame.tick)
   const tickMs = msPerTick(store.get().scenario)
@@ -107,6 +108,7 @@ function runMetrics(run: Run, perSecond: boolean): Readonly<Record<RunMetric, nu
   const detects = detectsFailures(run.protocol)
   const rate = perSecond ? 1000 / roundMs : 1
   return {
+    ...presenterFor(run.protocol).compared?.(frame),
     noticed: detects ? counts.noticed : null,
     doubts: detects ? counts.doubts : null,
     messages: counts.messages * rate,

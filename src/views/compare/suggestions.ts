@@ -11,7 +11,16 @@ import { presenterFor } from '../presenters/registry.ts'
 
 interface Suggestion {
   /** Selects the question that the comparison answers. */
-  readonly kind: 'fault' | 'faults' | 'exchange' | 'protocol' | 'timeout' | 'loss' | 'fanout' | 'seed'
+  readonly kind:
+    | 'fault'
+    | 'faults'
+    | 'exchange'
+    | 'policy'
+    | 'protocol'
+    | 'timeout'
+    | 'loss'
+    | 'fanout'
+    | 'seed'
   readonly difference: Difference
 }
 
@@ -43,6 +52,8 @@ export function suggestionsFor(scenario: Scenario, registry: Registry): readonly
     suggestions.push({ kind: 'fault', difference: { ...NO_DIFFERENCE, without: actions.slice(-1) } })
   if (actions.length > 1)
     suggestions.push({ kind: 'faults', difference: { ...NO_DIFFERENCE, without: actions } })
+  if (find('policy')?.kind === 'choice')
+    change('policy', 'policy', params.policy === 'healer' ? 'swapper' : 'healer')
   if (exchange?.kind === 'choice') {
     const other = params.exchange === 'push' ? exchange.choices.at(-1) : 'push'
     change('exchange', exchange.name, other)

@@ -13,7 +13,11 @@ import { formatStamp, hasMeaningfulAge, stampAges } from '../presenters/stamps.t
 import { idsUpTo, type MemberListRow, type MemberLists, NOT_LISTED, type StampAge } from './member-lists.ts'
 
 /** The member lists of a frame, by default the one that is drawn. */
-export function readMemberLists(run: Run, t: OpeningMessages, frame: Frame = run.frame): MemberLists {
+export function readMemberLists(
+  run: Run,
+  t: OpeningMessages,
+  frame: Frame = presenterFor(run.protocol).frameOf(run),
+): MemberLists {
   const source = { run, frame, t }
   const presenter = presenterFor(run.protocol)
   if (presenter.table) return tableLists(source, presenter.table(source))

@@ -15,6 +15,8 @@ function timeoutMsOf({ run }: Source): number | null {
 }
 
 export const DEFAULT_PRESENTER: Presenter = {
+  frameOf: (run) => run.frame,
+
   columns(source) {
     const { run, t } = source
     const failMs = timeoutMsOf(source)

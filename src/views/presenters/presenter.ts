@@ -13,6 +13,8 @@ import type { NodeProps } from '../use-run.ts'
 export type Source = TableSource
 
 export interface Presenter {
+  /** The frame whose lists are shown. */
+  frameOf(run: Source['run']): Source['frame']
   columns(source: Source): Columns
   /** Replaces the columns, in a protocol whose nodes hold data instead of a member list. */
   table?(source: Source): TablePresenter
@@ -39,6 +41,8 @@ export interface Presenter {
   describeHealth?(source: Source, node: number): string | null
   /** Whether the Code view offers the Go program that the protocol follows. */
   readonly hasGoOriginal?: true
+  /** Its own rows in a comparison. */
+  compared?(frame: Source['frame']): Readonly<Record<string, number>>
   /** The protocol to suggest for a comparison. */
   readonly rival: string
   /** How a row differs from the plain one in a large cluster, whose samples hold no notes. */

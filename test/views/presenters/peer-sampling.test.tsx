@@ -1,11 +1,13 @@
 import { mean } from 'd3'
 import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { memberLists } from '../../../src/session/exports/member-lists.ts'
 import { inDegreesOf, viewOf } from '../../../src/sim/trace/queries/overlay.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
 import { traceWindow } from '../../../src/views/cluster/traced-window.ts'
+import { MetricsTable } from '../../../src/views/compare/metrics-table.tsx'
 import { drawnLinks } from '../../../src/views/graph/layers/links.ts'
 import { createStage } from '../../../src/views/graph/stage.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
@@ -49,6 +51,34 @@ test('before the first tick the graph shows the starting overlay', async () => {
     '2→0',
     '3→0',
     '4→0',
+  ])
+})
+
+test('before the first tick the list, the description and the measures agree with it', async () => {
+  const run = await open(12, 1, { viewSize: 4 })
+  await drawAt(run, 0)
+  const { lists, describe } = readTracedCluster(run, enLazy)
+  expect(lists.wholeList(0).members).toEqual([1, 2, 10, 11])
+  expect(describe(0)).toMatch(/4 believe it is alive/)
+  expect(textsIn(<OverlaySummary run={run} />, enLazy, /<\/th><td>(.+?)<\/td>/g).slice(0, 4)).toEqual([
+    'yes',
+    '0%',
+    '0.0',
+    '0.50',
+  ])
+})
+
+test('a comparison has the overlay’s measures, and none of failure detection', async () => {
+  const [run, otherRun] = await Promise.all(
+    ['healer', 'blind'].map((policy) => open(16, 9 * ROUND, { policy }, killOdd(16, ROUND))),
+  )
+  const table = <MetricsTable run={run} otherRun={otherRun} comparison={NO_DIFFERENCE} />
+  expect(textsIn(table, enLazy, /<th scope="col">(.+?)<\/th>/g)).toEqual([
+    'Links to dead nodes',
+    'In-degree, std. dev.',
+    'Clustering',
+    'Messages per node and round',
+    'Bytes per node and round',
   ])
 })
 

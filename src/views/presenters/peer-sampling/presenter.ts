@@ -1,28 +1,19 @@
 /** Peer sampling: a list holds a few members and their ages, the links are those lists, and the shade is the in-degree. */
 import { sum } from 'd3'
 import { UNKNOWN } from '../../../sim/core/belief.ts'
-import { createFrameReader } from '../../../sim/trace/derived.ts'
-import type { Frame } from '../../../sim/trace/frame.ts'
-import { inDegreesOf, partsOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
+import { inDegreesOf, measureOverlay, partsOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { noteOf } from '../notes.ts'
 import { LIMIT, type NodePair, OUTERMOST, type Presenter, type Source, type Wiring } from '../presenter.ts'
 import { retellExchange } from './exchange.ts'
+import { overlayFrame } from './frame.ts'
 
 const STARTING_SHAPES: Readonly<Record<string, Wiring['shape']>> = { ring: 'ring', star: 'star' }
-
-const firstFrame = createFrameReader()
 
 /** A view cannot hold more than all the other nodes. */
 function capacityOf({ run, frame }: Source): number {
   return Math.min(Number(run.schedule.scenario.params.viewSize), frame.nodes - 1)
-}
-
-/** The nodes start in the first tick. Until then the graph shows the overlay that they are configured with. */
-function overlayAt({ run, frame }: Source): Frame {
-  const isKnown = run.trace.rounds > 0 && run.trace.missing({ from: 0, to: 1 }) === null
-  return frame.tick === 0 && isKnown ? firstFrame(run.trace, 1) : frame
 }
 
 function holds({ frame }: Source, node: number, member: number): boolean {
@@ -33,6 +24,12 @@ export const peerSampling: Partial<Presenter> = {
   Summary: lazy(async () => (await import('./summary.tsx')).OverlaySummary),
   sendsFirst: true,
   retell: retellExchange,
+  frameOf: overlayFrame,
+
+  compared(frame) {
+    const { deadLinks, inDegreeDeviation, clustering } = measureOverlay(frame)
+    return { deadLinks, inDegreeDeviation, clustering }
+  },
 
   columns(source) {
     const { run, frame, t } = source
@@ -53,10 +50,10 @@ export const peerSampling: Partial<Presenter> = {
   },
 
   gauge(source) {
-    const { t } = source
+    const { frame, t } = source
     let degrees: readonly number[] | undefined
     const degreeOf = (node: number): number => {
-      degrees ??= inDegreesOf(overlayAt(source))
+      degrees ??= inDegreesOf(frame)
       return degrees[node] ?? 0
     }
     // Full views give a mean in-degree of their size, which lies in the middle of the scale.
@@ -79,13 +76,12 @@ export const peerSampling: Partial<Presenter> = {
 
   wiring(source) {
     const { run, frame } = source
-    const pairsFrom = (node: number): NodePair[] =>
-      viewOf(overlayAt(source), node).map((member) => [node, member])
+    const pairsFrom = (node: number): NodePair[] => viewOf(frame, node).map((member) => [node, member])
     return {
       isOverlay: true,
       shape: STARTING_SHAPES[String(run.schedule.scenario.params.overlay)] ?? 'mesh',
       pairs: () => [...frame.up.keys()].flatMap(pairsFrom),
-      parts: () => partsOf(overlayAt(source)),
+      parts: () => partsOf(frame),
       knowsAddress: (node, member) => holds(source, node, member),
     }
   },

@@ -9,10 +9,11 @@ import { Explained } from '../../../ui/explained.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
+import { overlayFrame } from './frame.ts'
 
 export function OverlaySummary({ run }: RunProps) {
   const { overlay: t, views, format } = useMessages()
-  const { frame } = run
+  const frame = overlayFrame(run)
   // No node has a view before the first tick.
   if (frame.tick === 0) return null
   const members = [...frame.up.keys()].filter((node) => !hasNotJoined(frame, node))
