@@ -105,8 +105,7 @@ export interface Design {
 
 export const design: Exercise<Design> = {
   draw(rng) {
-    // With a period of 1 s, a count per period would pass for a rate.
-    const [nodes, crashes, period] = [4 * between(rng, 4, 12), between(rng, 2, 5), oneOf(rng, [4, 4, 2])]
+    const [nodes, crashes, period] = [4 * between(rng, 4, 12), between(rng, 2, 5), oneOf(rng, [1, 1, 2])]
     const timeout = period * between(rng, 3, 6)
     return {
       given: { nodes, crashes, period, timeout },
@@ -270,8 +269,7 @@ export interface Quorum {
 
 export const quorum: Exercise<Quorum> = {
   draw(rng) {
-    // Of four masters, a majority is also all the others. Narrowing the range would change every seed.
-    const masters = Math.max(5, between(rng, 4, 10))
+    const masters = between(rng, 4, 10)
     const given = {
       masters,
       replicas: masters * between(rng, 1, 2),

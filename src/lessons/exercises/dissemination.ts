@@ -40,8 +40,7 @@ export const endgame: Exercise<Endgame> = {
                 [before * exp(-1), t.allPush],
                 [0, t.noWaste],
               ] as const)
-            : []),
-          ...(exchange === 'pull' && rounds > 1 ? ([[(before * left) / nodes, t.oldShare]] as const) : []),
+            : ([[(before * left) / nodes, t.oldShare]] as const)),
         ],
       })
     }
@@ -62,9 +61,8 @@ export interface PushSumStep {
 
 export const pushSum: Exercise<PushSumStep> = {
   draw(rng) {
-    // The weights differ, and neither becomes 1, where a sum would pass for an estimate.
-    const a = { sum: between(rng, 9, 24), weight: oneOf(rng, [1, 1, 0.5]) }
-    const b = { sum: between(rng, 1, 4), weight: oneOf(rng, [2, 2, 1.5]) }
+    const a = { sum: between(rng, 9, 24), weight: oneOf(rng, [1, 1, 2]) }
+    const b = { sum: between(rng, 1, 4), weight: oneOf(rng, [1, 1, 0.5]) }
     const scenario = { protocol: 'push-sum', nodes: 5, seed: rng.below(1000) }
     const demo = { scenario, viewState: { view: 'graph' }, roundsPerSecond: 1, askedTick: 0, until: 150 }
     return { given: { a, b }, demo }

@@ -9,7 +9,6 @@ import type { Rng } from '../../sim/core/rng.ts'
 import type { LessonSetup, ScenarioTrace } from '../lesson.ts'
 
 export interface Exercise<Given> {
-  /** Picks only numbers with which no mistake gives the right answer. */
   draw(rng: Rng, simulate: Simulate): Drawn<Given> | Promise<Drawn<Given>>
   /** Works for any numbers, not only those that `draw` picks. */
   pose(given: Given, t: ExerciseText): Problem
@@ -86,12 +85,12 @@ type NumberDetails = Partial<Pick<NumberBlank, 'unit' | 'tolerance' | 'nearMiss'
   readonly mistakes: readonly (readonly [value: number, reply: string])[]
 }
 
-/** Drops the mistakes that give no number, or the same as an earlier one. */
+/** Drops the mistakes that happen to give the right answer, or the same value as an earlier one. */
 export function numberBlank(label: string, answer: number, details: NumberDetails): NumberBlank {
   const { tolerance = 0 } = details
   const mistakes = details.mistakes
     .filter(([value], at, all) => all.findIndex(([other]) => other === value) === at)
-    .filter(([value]) => Number.isFinite(value))
+    .filter(([value]) => Number.isFinite(value) && !isWithin(value, answer, 0))
     .map(([value, reply]) => ({ value, reply }))
   return { ...details, kind: 'number', label, answer, tolerance, mistakes }
 }

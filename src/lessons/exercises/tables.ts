@@ -95,24 +95,22 @@ function rowBlanks(given: Delivery, member: number, after: Entry, { merge: t }: 
   const rowCase = caseOf(given, member)
   const rule = t.rules[rowCase]
   const counter = held?.counter ?? Number.NaN
-  // Keeping and overwriting are each right in some rows. The table has a row of every case to tell them apart.
-  const otherThan = (right: number, ways: [number, string][]) => ways.filter(([value]) => value !== right)
   return [
     numberBlank(t.counterOf(name), after.counter, {
       rule,
-      mistakes: otherThan(after.counter, [
+      mistakes: [
         [counter, t.keptCounter],
         [sent, t.overwrote],
         [after.counter + 1, t.incremented],
-      ]),
+      ],
     }),
     numberBlank(t.timeOf(name), after.time, {
       unit: 'seconds',
       rule,
-      mistakes: otherThan(after.time, [
+      mistakes: [
         [held?.time ?? Number.NaN, t.keptTime],
         [given.now, rowCase === 'equal' ? t.refreshedEqual : rowCase === 'older' ? t.refreshedOlder : rule],
-      ]),
+      ],
     }),
   ]
 }
@@ -181,7 +179,7 @@ export const merge: Exercise<Delivery> = {
 export const expiry: Exercise<Expiry> = {
   draw(rng, simulate) {
     const tFail = 5 * between(rng, 5, 9)
-    const furtherWait = oneOf(rng, [tFail, tFail, tFail - 10, tFail + 5, tFail + 10])
+    const furtherWait = oneOf(rng, [tFail, tFail, tFail - 10, tFail + 5, 0])
     const [member, killRound] = [rng.below(5), between(rng, 12, 40)]
     return drawUntilFound(rng, async (seed) => {
       const scenario = {
@@ -210,7 +208,7 @@ export const expiry: Exercise<Expiry> = {
     const held = given.table[member] ?? null
     const { stale, deleted } = expiryTimes(given)
     const heard = stale - tFail
-    const formerly = held && held.time < heard ? held.time : Number.NaN
+    const formerly = held?.time ?? Number.NaN
     const mistakesAfter = (wait: number): (readonly [number, string])[] => [
       [now + wait, t.fromArrival],
       [formerly + wait, t.fromOldTime],

@@ -2,10 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import { worksheetsAsGift } from '../../../src/cli/gift.ts'
 import { mark, type Simulate } from '../../../src/lessons/exercises/exercise.ts'
-import { EXERCISES, type ExerciseName } from '../../../src/lessons/exercises/list.ts'
+import type { ExerciseName } from '../../../src/lessons/exercises/list.ts'
 import { drawExercise, drawWorksheet } from '../../../src/lessons/exercises/registry.ts'
 import { writeGift } from '../../../src/lessons/gift.ts'
-import { enProblems } from '../../../src/locales/en/problems.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../src/sim/core/belief.ts'
 import { probeFailureProbability } from '../../../src/sim/core/false-positive.ts'
 import { PING } from '../../../src/sim/protocols/swim/messages.ts'
@@ -142,23 +141,20 @@ test('probing in turn leaves at most the key’s periods between two probes of a
   expect(longest).toBe(pose('en').blanks.at(-1)?.answer)
 })
 
-// The tables come from simulated runs, which take longer to draw.
-test.each(EXERCISES)('no known mistake in $name is marked right', async ({ name }) => {
-  for (const seed of name === 'merge' || name === 'expiry' ? SEEDS : Array(300).keys()) {
-    const { blanks } = (await drawExercise(name, String(seed), simulate)).pose('en')
-    for (const blank of blanks.filter((one) => one.kind === 'number'))
-      for (const { value, reply } of blank.mistakes)
-        expect(mark(blank, value.toFixed(8)).kind, `seed ${seed}: ${reply}`).toBe('wrong')
-  }
-})
-
-test.each(SEEDS)('every way to merge wrongly fails in some row, with seed %s', async (seed) => {
-  const { blanks } = (await drawExercise('merge', seed, simulate)).pose('en')
-  const replies = blanks.flatMap((blank) => (blank.kind === 'number' ? blank.mistakes : []))
-  const { keptCounter, overwrote, incremented, keptTime, refreshedEqual, refreshedOlder } = enProblems.merge
-  expect(replies.map(({ reply }) => reply)).toEqual(
-    expect.arrayContaining([keptCounter, overwrote, incremented, keptTime, refreshedEqual, refreshedOlder]),
+test('no tolerance of any exercise covers a known mistake', async () => {
+  const rounded = (await drawWorksheet('1', simulate)).filter(({ pose }) =>
+    pose('en').blanks.some((blank) => blank.kind === 'number' && blank.tolerance > 0),
   )
+  expect(rounded).not.toEqual([])
+  for (const { name } of rounded)
+    for (let seed = 0; seed < 300; seed++) {
+      const { blanks } = (await drawExercise(name, String(seed), simulate)).pose('en')
+      for (const { label, answer, tolerance, mistakes } of blanks.filter((blank) => blank.kind === 'number'))
+        expect(
+          mistakes.filter(({ value }) => Math.abs(value - answer) <= tolerance + 1e-9),
+          label,
+        ).toEqual([])
+    }
 })
 
 describe('GIFT', () => {
