@@ -87,6 +87,7 @@ const parts: Readonly<Record<string, () => unknown>> = {
 /** The names that earlier releases documented. */
 const ALIASES: Readonly<Record<string, string>> = {
   fleet: 'engine',
+  twins: 'compare',
   crowd: 'large',
   'crowd-merge': 'large-merge',
   'crowd-halves': 'large-halves',
