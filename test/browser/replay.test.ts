@@ -2,6 +2,7 @@
 import { violations } from './axe.ts'
 import { showView, startComparing } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { waitForFrames } from './frames.ts'
 
 const LONG = 'payments-ingester-7d9f8b6c5-x4k2p'
 const LOG = [
@@ -12,13 +13,13 @@ const LOG = [
   `2025/03/11 12:00:00 [INFO] serf: EventMemberJoin: ${LONG} 10.0.0.2`,
 ].join('\n')
 
-async function dropLog(page: Page): Promise<void> {
+async function dropLog(page: Page, log = LOG): Promise<void> {
   await expect(page.locator('.toast-place')).toBeAttached()
   await page.evaluate((text) => {
     const dataTransfer = new DataTransfer()
     dataTransfer.items.add(new File([text], 'web-1.log'))
     dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }))
-  }, LOG)
+  }, log)
   await expect(page.locator('.current-event')).toContainText('web-1.log, line 3')
 }
 
@@ -115,4 +116,29 @@ test('closed logs come back by Redo, and from the menu once their notice is dism
   await page.locator('.logs-button').dispatchEvent('click')
   await page.getByRole('dialog').getByRole('button', { name: 'Back to the logs' }).click()
   await expect(current).toContainText('line 3')
+})
+
+test('space–time shows all of a short incident that opens while the end of a long one is in view', async ({
+  page,
+}) => {
+  const start = LOG.split('\n').slice(0, 3)
+  const later = [1, 2, 3, 4].flatMap((minute) =>
+    ['00', '20', '40'].map((second) => start[2].replace('09:00:10', `09:0${minute}:${second}`)),
+  )
+  await openPage(page)
+  await dropLog(page, [...start, ...later].join('\n'))
+  await showView(page, 'space-time')
+  for (const name of ['Zoom in', 'Zoom in', 'Later', 'Later', 'Later'])
+    await page.locator('.space-time-tools').getByRole('button', { name }).click()
+  const slider = page.getByRole('slider')
+  const longEnd = await slider.getAttribute('max')
+  await dropLog(page, start.join('\n'))
+  await expect(slider).not.toHaveAttribute('max', longEnd)
+  const pixels = async () => {
+    await waitForFrames(page, 5)
+    return page.locator('.space-time canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
+  }
+  const opened = await pixels()
+  await page.getByRole('button', { name: 'Follow the cursor' }).click()
+  expect((await pixels()) === opened).toBe(true)
 })

@@ -33,6 +33,8 @@ export function tracedHistory(run: Run, t: Messages, primary: Run, compared: Com
     const endTick = trace.rounds * trace.ticksPerRound
     return withFollowed(window, infectionIntervalsOf(trace, followed.member, followed.stamp, endTick))
   })
+  // Both sides of a comparison take their range from the primary run, so that they show the same time.
+  const ownTicks = (primaryTicks: number): number => (primaryTicks * tickMs(primary)) / tickMs(run)
   return {
     label: t.spaceTime.label,
     cursor: () => run.shownTick,
@@ -40,13 +42,13 @@ export function tracedHistory(run: Run, t: Messages, primary: Run, compared: Com
     horizon: () => furthestTickShown(run),
     msPerTick: () => tickMs(run),
     limits() {
-      const { ticksPerRound } = run.trace
-      const endTick = reachedTick(run) + ticksPerRound
-      return { minSpan: ticksPerRound / 4, maxSpan: MAX_ROUNDS * ticksPerRound, endTick }
+      const { ticksPerRound } = primary.trace
+      const endTick = ownTicks(reachedTick(primary) + ticksPerRound)
+      return { minSpan: ownTicks(ticksPerRound / 4), maxSpan: ownTicks(MAX_ROUNDS * ticksPerRound), endTick }
     },
     following(width) {
       const { first, span } = followedRounds(primary, width)
-      const ticksPerRound = (primary.trace.ticksPerRound * tickMs(primary)) / tickMs(run)
+      const ticksPerRound = ownTicks(primary.trace.ticksPerRound)
       return { fromTick: first * ticksPerRound, spanTicks: span * ticksPerRound }
     },
     window(range) {

@@ -57,10 +57,11 @@ export function useViewport(history: History, cluster: Cluster, surface: Surface
   const range = (): TickRange => {
     const chosen = options.get().time
     if (!chosen) return history.following(size.width)
-    return { fromTick: chosen.fromMs / history.msPerTick(), spanTicks: chosen.spanMs / history.msPerTick() }
+    // It may have been chosen in a longer recording.
+    return withinLimits(history, chosen.fromMs / history.msPerTick(), chosen.spanMs / history.msPerTick())
   }
-  const show = (wantedTick: number, spanTicks: number): void => {
-    const fromTick = clamp(wantedTick, 0, history.limits().endTick - spanTicks)
+  const show = (wantedTick: number, wantedSpan: number): void => {
+    const { fromTick, spanTicks } = withinLimits(history, wantedTick, wantedSpan)
     options.set({ time: { fromMs: fromTick * history.msPerTick(), spanMs: spanTicks * history.msPerTick() } })
   }
   return {
@@ -90,6 +91,12 @@ export function useViewport(history: History, cluster: Cluster, surface: Surface
       if (wanted !== fromTick) show(wanted, spanTicks)
     },
   }
+}
+
+function withinLimits(history: History, fromTick: number, wantedSpan: number): TickRange {
+  const { minSpan, maxSpan, endTick } = history.limits()
+  const spanTicks = clamp(wantedSpan, minSpan, maxSpan)
+  return { fromTick: clamp(fromTick, 0, Math.max(0, endTick - spanTicks)), spanTicks }
 }
 
 function revealRow(options: Store<ViewOptions>, row: number, laneHeight: number, height: number): void {
