@@ -2,7 +2,7 @@
  * The paint callbacks of the animated views. The app's single animation loop calls the visible ones once per
  * frame, so they all show the same cursor.
  */
-import { createContext, useContext, useEffect } from 'react'
+import { createContext, useContext, useEffect, useEffectEvent } from 'react'
 
 const painters = new Set<() => void>()
 
@@ -25,8 +25,9 @@ export function useVisible(): boolean {
   return useContext(VisibleContext)
 }
 
-/** Calls `paint` once per frame while the component is visible. `paint` must be stable across renders. */
+/** Calls `paint` once per frame while the component is visible. */
 export function usePainter(paint: () => void): void {
   const visible = useVisible()
-  useEffect(() => (visible ? addPainter(paint) : undefined), [visible, paint])
+  const paintNow = useEffectEvent(paint)
+  useEffect(() => (visible ? addPainter(paintNow) : undefined), [visible])
 }

@@ -334,3 +334,42 @@ test('the axis of an undetected failure extends to the present', async ({ page }
   const marks = (await part.locator('svg text').allTextContents()).map(Number).filter((mark) => mark > 0)
   expect(Math.max(...marks)).toBeGreaterThanOrEqual(40)
 })
+
+test('the matrix offers to sort by age only where entries have ages', async ({ page }) => {
+  await openPage(page)
+  await showView(page, 'matrix')
+  const sorts = page.locator('.matrix-sort').getByRole('radio')
+  await page.getByRole('radio', { name: 'age' }).check()
+  await call(page, 'load', { protocol: 'swim' })
+  await expect(sorts).toHaveCount(2)
+  await expect(page.getByRole('radio', { name: 'id', exact: true })).toBeChecked()
+})
+
+test('the matrix is painted whenever the tick changes, and not while it rests', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'step', 30)
+  await showView(page, 'matrix')
+  await expect(page.locator('.matrix-caption')).toBeVisible()
+  /** Counts the frames that show another tick than the one before, and those in which cells are painted. */
+  const watch = (frames: number) =>
+    page.locator('.matrix canvas').evaluate(async (canvas: HTMLCanvasElement, frames) => {
+      const context = canvas.getContext('2d')
+      const counts = { ticks: 0, paints: 0 }
+      await new Promise(requestAnimationFrame)
+      context.putImageData = () => void counts.paints++
+      let before = await window.playground.state()
+      for (let i = 0; i < frames; i++) {
+        await new Promise(requestAnimationFrame)
+        const now = await window.playground.state()
+        if (now.tick !== before.tick) counts.ticks++
+        before = now
+      }
+      return counts
+    }, frames)
+  await expect.poll(() => watch(10)).toEqual({ ticks: 0, paints: 0 })
+  await call(page, 'play')
+  const { ticks, paints } = await watch(90)
+  expect(ticks).toBeGreaterThan(0)
+  // The last tick may arrive after its frame.
+  expect(paints).toBeGreaterThanOrEqual(ticks - 1)
+})

@@ -1,4 +1,4 @@
-/** For a canvas that React repaints: its size and theme as state. */
+/** A canvas's size and theme as React state. */
 import { type RefObject, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { clearCanvas } from './canvas.ts'

@@ -40,6 +40,7 @@ export interface Entries {
   readonly selected: Pair | null
   /** The node as which the cluster is viewed. */
   readonly observer: number | null
+  readonly hasAges: boolean
   /** The age of an entry's stamp as a share of the timeout; null if it has no stamp. */
   age(observer: number, member: number): number | null
   /** By node: its side of a partition, actual or believed. */
@@ -92,6 +93,7 @@ function tracedPairs(run: Run, cluster: Cluster, t: Messages, other?: Run): Pair
     entries: {
       selected,
       observer,
+      hasAges: Boolean(lists?.ageMs),
       age(observer, member) {
         if (stampOf(observer, member) === ABSENT) return null
         return (lists?.ageMs?.(observer, member) ?? 0) / oldMs

@@ -1,5 +1,5 @@
 /** Keeps a renderer at work in the graph's element, and the nodes' buttons over the nodes. */
-import { type RefObject, useCallback, useEffect, useRef } from 'react'
+import { type RefObject, useEffect, useRef } from 'react'
 import type { Run } from '../../session/session.ts'
 import { registerPictureSource } from '../../ui/draw/picture-source.ts'
 import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
@@ -58,7 +58,7 @@ export function useRenderer(
   }, [visible])
 
   const placed = useRef<unknown>(null)
-  const paint = useCallback(() => {
+  usePainter(() => {
     const [box, current] = [stage.current, renderer.current]
     current?.paint(context.current, glides)
     const input = current?.input
@@ -72,8 +72,7 @@ export function useRenderer(
     placed.current = input.places
     box.dataset.level = input.level
     for (const button of buttons) placeButton(button, input)
-  }, [stage, glides])
-  usePainter(paint)
+  })
   return renderer
 }
 

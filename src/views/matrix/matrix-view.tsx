@@ -1,23 +1,25 @@
 /** The belief matrix view: a row per observer, a column per member, and in each cell a belief. */
 
-import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
+import { useContext, useEffect, useRef, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import type { RunProps } from '../../session/session.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import type { Pair } from '../../session/view-state.ts'
+import { Choices } from '../../ui/choices.tsx'
 import { clamp, type Point } from '../../ui/draw/geometry.ts'
 import { useSurface } from '../../ui/draw/use-surface.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useVisible } from '../../ui/painters.ts'
+import { usePainter, useVisible } from '../../ui/painters.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { type Cluster, isDown, markedMember } from '../cluster/cluster.ts'
 import { type Pairs, readPairs } from '../cluster/pairs.ts'
-import { useCluster } from '../cluster/read.ts'
+import { readCluster, useCluster } from '../cluster/read.ts'
 import { ComparedRunContext } from '../compared-run.ts'
+import { areSame } from '../graph/stage.ts'
 import { useViewOptions } from '../linked-views.ts'
 import { type TooltipAnchor, ViewTooltip } from '../tooltip.tsx'
 import { usePictureSource } from '../use-picture-source.ts'
-import { type MatrixSort, pairAt, positionOf, SORTS, sortAxes } from './axes.ts'
+import { pairAt, positionOf, SORTS, sortAxes } from './axes.ts'
 import { blockPicture } from './blocks.ts'
 import {
   boxOf,
@@ -31,7 +33,6 @@ import {
 import { MatrixGrid } from './matrix-grid.tsx'
 import { type MatrixPicture, matrixScene, paintMatrix } from './picture.ts'
 import { pairPicture } from './scene.ts'
-import '../../ui/form.css'
 import './matrix.css'
 
 export function MatrixView({ run }: RunProps) {
@@ -40,21 +41,24 @@ export function MatrixView({ run }: RunProps) {
   // The other run of a comparison may reach the cursor later.
   useCluster(other ?? run)
   const pairs = readPairs(run, cluster, useMessages(), other)
-  return pairs && <Matrix cluster={cluster} pairs={pairs} />
+  return pairs && <Matrix run={run} other={other} cluster={cluster} pairs={pairs} />
 }
 
-interface Props {
+interface Props extends RunProps {
+  readonly other: Run | undefined
   /** Null while a large cluster's round is being computed. */
   readonly cluster: Cluster | null
   readonly pairs: Pairs
 }
 
-function Matrix({ cluster, pairs }: Props) {
+function Matrix({ run, other, cluster, pairs }: Props) {
   const t = useMessages()
   const visible = useVisible()
   const coarse = useMedia('(pointer: coarse)')
   const options = useViewOptions()
-  const sort = useStore(options, (all) => all.sort)
+  const { entries, blocks } = pairs
+  const sorts = SORTS.filter((each) => each !== 'age' || entries?.hasAges)
+  const sort = useStore(options, (all) => (sorts.includes(all.sort) ? all.sort : 'id'))
   const stage = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const scroller = useRef<HTMLDivElement>(null)
@@ -66,31 +70,49 @@ function Matrix({ cluster, pairs }: Props) {
   const [hasFocus, setHasFocus] = useState(false)
   const [scroll, setScroll] = useState<Point>({ x: 0, y: 0 })
 
-  const { entries, blocks } = pairs
-  const axes = sortAxes(pairs, sort, (node) => cluster !== null && isDown(cluster, node))
-  const cursor = positionOf(axes, reached) ?? blocks?.initial ?? FIRST_CELL
-  const cursorPair = pairAt(axes, cursor)
-  const active = positionOf(axes, hovered) ?? (hasFocus ? cursor : null)
-  const described = active ? pairAt(axes, active) : entries?.selected
-
-  const draw = (): MatrixPicture | null => {
-    if (!surface || !visible) return null
-    if (blocks) return blockPicture(blocks, pairs.hidden, surface, t.largeCluster.blocks)
-    if (!cluster) return null
-    const viewport = { ...surface, textScale: surface.palette.textScale, coarse }
-    const layout = cluster.hasShortNames
-      ? fittedLayout(cluster.size, viewport, positionOf(axes, magnified ?? described))
-      : scrollingLayout(axes.columns.map(cluster.name), axes.rows.length, viewport, scroll)
-    return pairPicture({ cluster, pairs, axes, layout, active, isFocused: hasFocus && !hovered })
+  const arrange = (cluster: Cluster | null, pairs: Pairs) => {
+    const axes = sortAxes(pairs, sort, (node) => cluster !== null && isDown(cluster, node))
+    const cursor = positionOf(axes, reached) ?? pairs.blocks?.initial ?? FIRST_CELL
+    const active = positionOf(axes, hovered) ?? (hasFocus ? cursor : null)
+    const described = active ? pairAt(axes, active) : pairs.entries?.selected
+    const draw = (): MatrixPicture | null => {
+      if (!surface || !visible) return null
+      if (pairs.blocks) return blockPicture(pairs.blocks, pairs.hidden, surface, t.largeCluster.blocks)
+      if (!cluster) return null
+      const viewport = { ...surface, textScale: surface.palette.textScale, coarse }
+      const layout = cluster.hasShortNames
+        ? fittedLayout(cluster.size, viewport, positionOf(axes, magnified ?? described))
+        : scrollingLayout(axes.columns.map(cluster.name), axes.rows.length, viewport, scroll)
+      return pairPicture({ cluster, pairs, axes, layout, active, isFocused: hasFocus && !hovered })
+    }
+    return { axes, cursor, active, described, picture: draw() }
   }
-  const picture = draw()
-  useLayoutEffect(() => {
-    if (canvas.current && picture && surface) paintMatrix(canvas.current, picture, surface)
+  const { axes, cursor, active, described, picture } = arrange(cluster, pairs)
+  const cursorPair = pairAt(axes, cursor)
+
+  // Renders are throttled and would skip rounds, so the canvas reads the cluster for itself.
+  const painted = useRef<{ sources: unknown[]; picture: MatrixPicture; lead: string }>(null)
+  usePainter(() => {
+    const now = readCluster(run, t)
+    const moments = [now?.moment, other && readCluster(other, t)?.moment, blocks?.sample].flat()
+    const marked = [run.viewState.get(), now?.selected, hovered, reached, magnified, hasFocus]
+    const sources = [...moments, ...marked, sort, scroll, coarse, surface, t]
+    if (areSame(sources, painted.current?.sources ?? [])) return
+    const pairs = readPairs(run, now, t, other)
+    const picture = pairs && arrange(now, pairs).picture
+    if (!canvas.current || !picture || !surface) return
+    paintMatrix(canvas.current, picture, surface)
+    painted.current = { sources, picture, lead: pairs.lead }
   })
   usePictureSource(canvas, () => {
-    if (!picture || !surface) return null
-    const caption = blocks && { caption: pairs.lead }
-    return { scene: matrixScene(picture), palette: surface.palette, size: surface, ...caption }
+    if (!painted.current || !surface) return null
+    const caption = blocks && { caption: painted.current.lead }
+    return {
+      scene: matrixScene(painted.current.picture),
+      palette: surface.palette,
+      size: surface,
+      ...caption,
+    }
   })
 
   const selectBlock = blocks?.select
@@ -122,7 +144,7 @@ function Matrix({ cluster, pairs }: Props) {
       return
     }
     const pair = pairAt(axes, position)
-    // Each render repaints, so one is spared while the pointer stays in a cell or only passes over blocks.
+    // A repaint is spared while the pointer stays in a cell or only passes over blocks.
     const isNew = pair.observer !== hovered?.observer || pair.subject !== hovered.subject
     if (isNew && !blocks) setHovered(pair)
     // The lens stays put while the pointer is inside it.
@@ -135,7 +157,20 @@ function Matrix({ cluster, pairs }: Props) {
   return (
     <div className={cluster?.hasShortNames === false ? 'matrix long-names' : 'matrix'}>
       <div className="matrix-head">
-        {entries && <SortControl sort={sort} change={(next) => options.set({ sort: next })} />}
+        {entries && (
+          <div className="matrix-sort">
+            <span className="word" aria-hidden="true">
+              {t.matrix.sort}
+            </span>
+            <Choices
+              aria-label={t.matrix.sort}
+              options={sorts}
+              value={sort}
+              labelOf={(each) => t.matrix.sorts[each]}
+              change={(next) => options.set({ sort: next })}
+            />
+          </div>
+        )}
         <p className="matrix-caption">{described ? pairs.describe(described) : pairs.lead}</p>
       </div>
       <div className="matrix-stage" ref={stage}>
@@ -180,30 +215,4 @@ function reveal(
 function anchorOf(grid: Grid, position: CellPosition): TooltipAnchor {
   const { x, y, width, height } = boxOf(grid, position)
   return { x: x + width / 2, top: y, bottom: y + height }
-}
-
-interface SortControlProps {
-  readonly sort: MatrixSort
-  change(sort: MatrixSort): void
-}
-
-/** Selects the order of rows and columns. */
-function SortControl({ sort, change }: SortControlProps) {
-  const { matrix } = useMessages()
-  const name = useId()
-  return (
-    <div className="matrix-sort" role="radiogroup" aria-label={matrix.sort}>
-      <span className="word" aria-hidden="true">
-        {matrix.sort}
-      </span>
-      <div className="choices">
-        {SORTS.map((each) => (
-          <label key={each}>
-            <input type="radio" name={name} checked={sort === each} onChange={() => change(each)} />
-            <span>{matrix.sorts[each]}</span>
-          </label>
-        ))}
-      </div>
-    </div>
-  )
 }

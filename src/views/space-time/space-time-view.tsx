@@ -2,12 +2,13 @@
  * The space–time view: a lane per node, and time running to the right. Where steps are recorded, messages are arrows,
  * and the selected step has its causal past and future. Otherwise a lane shows what the others believed.
  */
-import { useEffect, useEffectEvent, useId, useRef, useState } from 'react'
+import { useId, useRef, useState } from 'react'
 import type { RunProps } from '../../session/session.ts'
 import { useSurface } from '../../ui/draw/use-surface.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { addPainter, useVisible } from '../../ui/painters.ts'
+import { usePainter } from '../../ui/painters.ts'
+import { RoundButton } from '../../ui/round-button.tsx'
 import { type Cluster, markedMember } from '../cluster/cluster.ts'
 import type { History } from '../cluster/history.ts'
 import { useCluster } from '../cluster/read.ts'
@@ -39,7 +40,7 @@ function SpaceTime({ cluster, history }: { readonly cluster: Cluster; readonly h
   const gestures = useGestures(stage, viewport, commands.click)
 
   const [renderer] = useState(createDiagramRenderer)
-  const paint = useEffectEvent(() => {
+  usePainter(() => {
     if (!canvas.current || !surface) return
     const range = viewport.range()
     const layout = viewport.layout()
@@ -56,8 +57,6 @@ function SpaceTime({ cluster, history }: { readonly cluster: Cluster; readonly h
     }
     renderer.paint(canvas.current, diagram, surface)
   })
-  const visible = useVisible()
-  useEffect(() => (visible ? addPainter(paint) : undefined), [visible])
   usePictureSource(canvas, renderer.painted)
 
   const details = steps && { steps, range: viewport.range(), commands }
@@ -99,26 +98,12 @@ function ViewportTools({ viewport, commands }: { readonly viewport: Viewport; re
   const { spaceTime } = useMessages()
   const { followsCursor, followCursor, allLanes, showAllLanes, pan } = viewport
   const { left, right, maxScroll } = viewport.layout()
-  const buttons = [
-    { name: spaceTime.earlier, icon: 'back', press: () => pan((left - right) / 2, 0) },
-    { name: spaceTime.later, icon: 'step', press: () => pan((right - left) / 2, 0) },
-    { name: spaceTime.closer, icon: 'plus', press: commands.zoomIn },
-    { name: spaceTime.wider, icon: 'minus', press: commands.zoomOut },
-  ] as const
   return (
     <>
-      {buttons.map(({ name, icon, press }) => (
-        <button
-          key={name}
-          type="button"
-          className="quiet round"
-          aria-label={name}
-          title={name}
-          onClick={press}
-        >
-          <Icon name={icon} />
-        </button>
-      ))}
+      <RoundButton icon="back" label={spaceTime.earlier} onClick={() => pan((left - right) / 2, 0)} />
+      <RoundButton icon="step" label={spaceTime.later} onClick={() => pan((right - left) / 2, 0)} />
+      <RoundButton icon="plus" label={spaceTime.closer} onClick={commands.zoomIn} />
+      <RoundButton icon="minus" label={spaceTime.wider} onClick={commands.zoomOut} />
       <Switch name={spaceTime.withCursor} icon="target" isOn={followsCursor} press={followCursor} />
       {(allLanes || maxScroll > 0) && (
         <Switch name={spaceTime.allLanes} icon="rows" isOn={allLanes} press={() => showAllLanes(!allLanes)} />
