@@ -4,9 +4,9 @@ import type { Replay } from '../../session/incident/replay.ts'
 import { countUpTo } from '../../session/incident/time-axis.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
 import { beliefName } from '../beliefs.ts'
-import { gapPlaces } from '../incident/axis-labels.ts'
-import { describeEvent, drawnBelief, eventTime, involves } from '../incident/describe.ts'
 import type { EventFilter, EventLine, EventSign, Events, StrokeKind } from './events.ts'
+import { gapPlaces } from './logged-axis.ts'
+import { describeEvent, drawnBelief, eventTime, involves } from './logged-text.ts'
 
 export function loggedEvents(replay: Replay, selected: number | null, t: Messages): Events {
   const { axis, incident, order, shortNames, store } = replay

@@ -2,9 +2,9 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { UNKNOWN } from '../../sim/core/belief.ts'
-import { axisLabels, gapPlaces } from '../incident/axis-labels.ts'
-import { lanesOf } from '../incident/lanes.ts'
 import type { History, Lane } from './history.ts'
+import { axisLabels, gapPlaces } from './logged-axis.ts'
+import { lanesOf } from './logged-lanes.ts'
 
 /** The axis has no label finer than a second. */
 const MIN_SPAN_MS = 2000

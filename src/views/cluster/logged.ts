@@ -5,11 +5,11 @@ import type { Replay } from '../../session/incident/replay.ts'
 import type { Run } from '../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
-import { describeLoggedCell, describeMember, drawnBelief, fullName } from '../incident/describe.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
 import { bandsOf } from '../presenters/gauges.ts'
 import { LOGGED } from './capabilities.ts'
 import { type Accusation, type ActualState, type Cluster, WHOLE_NETWORK } from './cluster.ts'
+import { describeLoggedCell, describeMember, drawnBelief, fullName } from './logged-text.ts'
 
 export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: OpeningMessages): Cluster | null {
   if (replay === null) return null

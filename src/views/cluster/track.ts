@@ -6,9 +6,9 @@ import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { furthestTickShown } from '../events/seen-events.ts'
-import { axisLabels } from '../incident/axis-labels.ts'
-import { loggedClock } from '../incident/describe.ts'
 import { type AxisLabel, roundLabels, timelineSpan } from '../timeline/time-scale.ts'
+import { axisLabels } from './logged-axis.ts'
+import { loggedClock } from './logged-text.ts'
 import { useCluster } from './read.ts'
 
 interface Track {

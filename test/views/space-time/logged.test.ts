@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { createReplay } from '../../../src/session/incident/replay.ts'
 import { loggedHistory } from '../../../src/views/cluster/logged-history.ts'
-import { wallClock } from '../../../src/views/incident/describe.ts'
+import { wallClock } from '../../../src/views/cluster/logged-text.ts'
 import { anyIncident } from '../../support/incidents.ts'
 
 test("a logged member's spans cover the time axis without a hole", () => {

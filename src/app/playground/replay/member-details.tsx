@@ -4,7 +4,7 @@ import './member-details.css'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { beliefName } from '../../../views/beliefs.ts'
-import { drawnBelief, eventTime, fullName } from '../../../views/incident/describe.ts'
+import { drawnBelief, eventTime, fullName } from '../../../views/cluster/logged-text.ts'
 import { BeliefMark } from '../../../views/legend/belief-mark.tsx'
 import { type ReplayProps, useLoggedFrame } from './use-replay.ts'
 

@@ -1,6 +1,6 @@
 /** The labels of an incident's time axis, which is not linear where quiet gaps are shortened. */
 import type { Replay } from '../../session/incident/replay.ts'
-import { spansDays, wallClock } from './describe.ts'
+import { spansDays, wallClock } from './logged-text.ts'
 
 interface AxisLabel {
   readonly x: number

@@ -2,7 +2,7 @@
 import { stopsObserver } from '../../session/incident/logged-frame.ts'
 import { BELIEFS, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { type Incident, isLoggedBelief } from '../../sim/trace/incident.ts'
-import { drawnBelief } from './describe.ts'
+import { drawnBelief } from './logged-text.ts'
 
 interface Lane {
   /** Each state lasts from its event until the next. Before the first, nothing is known. */

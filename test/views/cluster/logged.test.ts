@@ -7,10 +7,8 @@ import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../src/sim/core/bel
 import { LOGGED_BELIEFS, LOGGED_SIGNALS } from '../../../src/sim/trace/incident.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { accusationsOf, readLoggedCluster } from '../../../src/views/cluster/logged.ts'
-import { RING_REACH } from '../../../src/views/graph/layout/list-placement.ts'
-import { graphScene, wholePicture } from '../../../src/views/graph/scene.ts'
-import { areSame } from '../../../src/views/graph/stage.ts'
-import { axisLabels } from '../../../src/views/incident/axis-labels.ts'
+import { axisLabels } from '../../../src/views/cluster/logged-axis.ts'
+import { lanesOf } from '../../../src/views/cluster/logged-lanes.ts'
 import {
   describeEvent,
   describeLoggedCell,
@@ -18,8 +16,10 @@ import {
   drawnBelief,
   eventTime,
   wallClock,
-} from '../../../src/views/incident/describe.ts'
-import { lanesOf } from '../../../src/views/incident/lanes.ts'
+} from '../../../src/views/cluster/logged-text.ts'
+import { RING_REACH } from '../../../src/views/graph/layout/list-placement.ts'
+import { graphScene, wholePicture } from '../../../src/views/graph/scene.ts'
+import { areSame } from '../../../src/views/graph/stage.ts'
 import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
 import { anyIncident, incidentOf, OUTAGE } from '../../support/incidents.ts'
 import { openLocalRun } from '../../support/open-run.ts'
