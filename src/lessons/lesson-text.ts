@@ -12,7 +12,7 @@ export interface LessonText {
   /** In the order of the lesson's questions. */
   readonly questions: readonly QuestionText[]
   /** The closing exercise ("Your turn"). */
-  readonly turn: string
+  readonly practice: string
   readonly notes?: TeacherNotes
 }
 

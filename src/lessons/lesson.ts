@@ -11,7 +11,7 @@ import type { Trace } from '../sim/trace/trace.ts'
 export interface Lesson {
   readonly questions: readonly Question[]
   /** The closing exercise ("Your turn"), which the student runs freely. */
-  readonly turn: LessonSetup
+  readonly practice: LessonSetup
   /** Whether the panel shows the live indicators of completeness and accuracy. */
   readonly showsDetectorProperties?: boolean
 }

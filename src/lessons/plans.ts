@@ -67,11 +67,11 @@ export async function loadLecture(): Promise<readonly [Lesson, LessonTranslation
   if (!last) throw new Error('the lecture has no questions')
   const textIn = (language: keyof LessonTranslations): LessonText => ({
     questions: stops.flatMap(({ texts, index }) => texts[language].questions[index] ?? []),
-    turn: last.texts[language].turn,
+    practice: last.texts[language].practice,
   })
   const asked = stops.flatMap(({ lesson, index }) => lesson.questions[index] ?? [])
   return [
-    { questions: asked, turn: last.lesson.turn },
+    { questions: asked, practice: last.lesson.practice },
     { en: textIn('en'), zh: textIn('zh') },
   ]
 }

@@ -6,7 +6,7 @@ import { connectWorker, type WorkerClient } from '../sim/engine/workers/rpc.ts'
 import { startWorker } from '../sim/engine/workers/start-worker.ts'
 import type { FollowedCall } from '../sim/script/replay-call.ts'
 
-export interface Follower {
+export interface CallStepper {
   /**
    * Steps through a call, or the next call in which a line runs. Only the latest request of each kind
    * resolves; to null if no script code ran or the worker was lost.
@@ -18,7 +18,7 @@ export interface Follower {
 /** Whether a request is for the displayed call or searches for a line. */
 const kindOf = ({ line }: FollowRequest): 'call' | 'line' => (line === undefined ? 'call' : 'line')
 
-export function startFollower(): Follower {
+export function startCallStepper(): CallStepper {
   /** Null after a failure, so that the next request starts a new worker. */
   let client: WorkerClient<FollowerCalls> | null = null
   const connect = (): WorkerClient<FollowerCalls> =>

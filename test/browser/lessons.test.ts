@@ -379,7 +379,7 @@ for (const [lesson, said, verdict] of [
     await page.getByRole('slider', { name: 'Your prediction' }).fill(said)
     await page.locator('.lesson-foot .prime').click()
     await skipRun(page)
-    await expect(page.locator('.number-said')).toHaveText(verdict)
+    await expect(page.locator('.guessed-number')).toHaveText(verdict)
     const truth = await page.locator('.truth-mark').boundingBox()
     const guessed = await page.locator('.guess-mark').boundingBox()
     if (verdict.includes('not right'))

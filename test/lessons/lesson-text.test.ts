@@ -15,8 +15,8 @@ const lengthOf = (text: string, language: 'en' | 'zh') =>
 
 const sentencesOf = (text: string) => text.split(/(?<=[.!?:]["”]?)\s+|(?<=[。！？：])/u)
 
-const textsOf = ({ questions, turn }: LessonText) => [
-  turn,
+const textsOf = ({ questions, practice }: LessonText) => [
+  practice,
   ...questions.flatMap(({ scene, question, happened, why, choices = [], events = [] }) => [
     scene,
     question,

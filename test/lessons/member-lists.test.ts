@@ -26,8 +26,8 @@ function firstDetectors(question: Question | undefined): number {
 
 test.each(Object.entries({ noticing, clock, zombies, suspicion }))(
   '%s has few enough nodes for a full table each',
-  (_, { questions, turn }) => {
-    for (const { scenario } of [...questions, turn]) expect(scenarioOf(scenario).nodes).toBe(6)
+  (_, { questions, practice }) => {
+    for (const { scenario } of [...questions, practice]) expect(scenarioOf(scenario).nodes).toBe(6)
   },
 )
 
@@ -48,9 +48,9 @@ test('every other table shows the paused node as suspect when it resumes', () =>
 
 test.each(LESSONS)('$name points at no row, since a phone shows strips instead', async ({ load }) => {
   const [, { en, zh }] = await load()
-  for (const text of [en, zh].flatMap(({ questions, turn }) => [
+  for (const text of [en, zh].flatMap(({ questions, practice }) => [
     ...questions.map(({ scene }) => scene),
-    turn,
+    practice,
   ]))
     expect(text).not.toMatch(/watch [^.]*\brow|留意[^。]*所在的行/i)
 })

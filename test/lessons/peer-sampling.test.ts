@@ -41,7 +41,7 @@ test(
   'the swapper’s halves merge again in the closing exercise',
   () => {
     for (let seed = 1; seed <= share(20); seed++) {
-      const scenario = { ...lesson.turn.scenario, seed }
+      const scenario = { ...lesson.practice.scenario, seed }
       expect(run({ scenario }, 42).overlayIn(42).parts).toEqual([32])
     }
   },

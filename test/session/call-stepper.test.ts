@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { startFollower } from '../../src/session/call-stepper.ts'
+import { startCallStepper } from '../../src/session/call-stepper.ts'
 import type { FollowRequest } from '../../src/sim/engine/workers/follow/follow-thread.ts'
 import { turn, withDummyWorkers } from '../support/dummy-worker.ts'
 
 const worker = withDummyWorkers()
 
 function open() {
-  const follower = startFollower()
+  const stepper = startCallStepper()
   const answers: unknown[] = []
   const ask = (text: string, line?: number): void =>
-    void follower.follow({ text, line } as FollowRequest).then((answer) => answers.push([text, answer]))
-  return { follower, answers, ask }
+    void stepper.follow({ text, line } as FollowRequest).then((answer) => answers.push([text, answer]))
+  return { stepper, answers, ask }
 }
 
 test('only the latest call request and line request are answered, calls first', async () => {
@@ -45,8 +45,8 @@ test('a line search does not supersede a call request', async () => {
   ])
 })
 
-test('a follower resolves to null when its worker throws, and continues in a new one', async () => {
-  const { follower, answers, ask } = open()
+test('a stepper resolves to null when its worker throws, and continues in a new one', async () => {
+  const { stepper, answers, ask } = open()
   const first = worker()
   ask('a')
   first.throws('lost')
@@ -58,6 +58,6 @@ test('a follower resolves to null when its worker throws, and continues in a new
     ['b', 1],
   ])
   expect([first.isEnded, worker().isEnded]).toEqual([true, false])
-  follower.dispose()
+  stepper.dispose()
   expect(worker().isEnded).toBe(true)
 })

@@ -1,7 +1,7 @@
 /** A run announces every change of what it shows, and only then. */
 import { expect, test, vi } from 'vitest'
-import { openLocalCluster } from '../support/crowd.ts'
 import { OUTAGE } from '../support/incidents.ts'
+import { openLocalCluster } from '../support/local-cluster.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import { SMALL_REGISTRY } from './samples/stub-cluster.ts'

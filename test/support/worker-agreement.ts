@@ -2,7 +2,7 @@
 import { deepStrictEqual } from 'node:assert'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { joinRoundSamples } from '../../src/sim/engine/fast/round-sample.ts'
-import { columnFrom, openLocalCluster } from './crowd.ts'
+import { columnFrom, openLocalCluster } from './local-cluster.ts'
 
 /** One protocol sends its lists in packed buffers, the other sends objects. */
 export const LARGE_SCENARIOS = [

@@ -52,7 +52,7 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
   // The indicators would hint at the answer.
   const showsProperties = lesson.showsDetectorProperties && !(asked && phase === 'ask')
   // A lesson's closing exercise is a step, but the end of a playlist is not a stop.
-  const segments = isPlaylist(lesson) ? lesson.questions : [...lesson.questions, lesson.turn]
+  const segments = isPlaylist(lesson) ? lesson.questions : [...lesson.questions, lesson.practice]
   const takesAnswers = lesson.questions.some(({ form }) => form.kind !== 'none')
   return (
     <div className={`lesson-place ${asked ? 'asking' : 'your-turn'}`} data-led ref={container} tabIndex={-1}>
@@ -86,7 +86,7 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
       {!(asked && text) && (
         <>
           <h2>{ending}</h2>
-          <p>{texts.turn || lessons.tryAnything}</p>
+          <p>{texts.practice || lessons.tryAnything}</p>
           <div className="lesson-foot">
             <button type="button" className="prime" onClick={finish}>
               {lessons.finish}

@@ -60,8 +60,8 @@ export function createLessonContext(
   lesson: Lesson,
   at: Pick<LessonState, 'question' | 'phase'>,
 ): LessonContext {
-  const { questions, turn } = lesson
-  const scenarios = [...questions, turn].map((one) => parseScenario(one, run))
+  const { questions, practice } = lesson
+  const scenarios = [...questions, practice].map((one) => parseScenario(one, run))
   const store = createStore<LessonState>({
     ...at,
     guesses: questions.map(() => null),
@@ -73,7 +73,7 @@ export function createLessonContext(
     run,
     store,
     scenarios,
-    currentSetup: () => questions[store.get().question] ?? turn,
+    currentSetup: () => questions[store.get().question] ?? practice,
     currentQuestion: () => questions[store.get().question] ?? null,
     isRunLoaded: () => isSameScenario(run.store.get().scenario, scenarios[store.get().question] as Scenario),
     showsLogs: () =>

@@ -50,7 +50,8 @@ export const en: LessonText = {
       source: 'Demers et al. 1987',
     },
   ],
-  turn: 'Now tombstones are kept for 30 seconds. Press Play and see whether a stays deleted. Then select a node, and write a key under “Break something”.',
+  practice:
+    'Now tombstones are kept for 30 seconds. Press Play and see whether a stays deleted. Then select a node, and write a key under “Break something”.',
   notes: {
     aim: 'Replicas converge because versions are totally ordered. A delete must be a version too, and forgetting it is safe only once every replica has it.',
     mistakes: [

@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([what]) => what === EVERYWHERE },
     },
   ],
-  turn: replicas({ exchange: 'digest', tombstoneMs: 30_000 }, MISSED_DELETE, 2),
+  practice: replicas({ exchange: 'digest', tombstoneMs: 30_000 }, MISSED_DELETE, 2),
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -33,7 +33,8 @@ export const en: LessonText = {
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'In round 20, the monitor is killed again. Press Play, and restart n0 once it is down. Did the others detect its failure?',
+  practice:
+    'In round 20, the monitor is killed again. Press Play, and restart n0 once it is down. Did the others detect its failure?',
   notes: {
     aim: 'A central monitor is fast and cheap, but nobody watches it. Its failure costs completeness, which is the reason to distribute detection.',
     mistakes: [

@@ -52,7 +52,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 100, holds: ([who]) => who === 2 },
     },
   ],
-  turn: central([{ at: KILLED_TICK, kind: 'kill', node: MONITOR }]),
+  practice: central([{ at: KILLED_TICK, kind: 'kill', node: MONITOR }]),
 }
 
 export const texts: LessonTranslations = { en, zh }

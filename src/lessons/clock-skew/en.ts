@@ -34,7 +34,8 @@ export const en: LessonText = {
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'These tables hold heartbeat counters instead of timestamps. In round 20 (5 s), n3’s clock is set back. Does n3 still time out? Press Play.',
+  practice:
+    'These tables hold heartbeat counters instead of timestamps. In round 20 (5 s), n3’s clock is set back. Does n3 still time out? Press Play.',
   notes: {
     aim: 'Never compare one node’s clock with another’s. A heartbeat counter, timed by the receiver’s own clock, needs no synchronisation.',
     mistakes: [

@@ -65,7 +65,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 100, holds: ([ms = 0]) => ms > 60_000 && ms < 70_000 },
     },
   ],
-  turn: {
+  practice: {
     scenario: {
       protocol: 'heartbeats',
       nodes: 6,

@@ -32,7 +32,7 @@ export const en: LessonText = {
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'This cluster has only 8 nodes, with the same timeout. Press Play and count the false positives.',
+  practice: 'This cluster has only 8 nodes, with the same timeout. Press Play and count the false positives.',
   notes: {
     aim: 'With a fixed timeout, a larger cluster loses accuracy, not speed of detection. The remedy is a longer timeout or a higher fanout.',
     mistakes: [

@@ -70,7 +70,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([count]) => count === FAR_MORE },
     },
   ],
-  turn: healthy(8),
+  practice: healthy(8),
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -43,7 +43,8 @@ export const en: LessonText = {
       source: 'Chandra and Toueg 1996',
     },
   ],
-  turn: 'Now the ring is repaired: nodes skip the members that they know are dead. In round 10, n2, n3 and n4 crash again. Press Play and watch the completeness indicator. Who detects n2, and why so late?',
+  practice:
+    'Now the ring is repaired: nodes skip the members that they know are dead. In round 10, n2, n3 and n4 crash again. Press Play and watch the completeness indicator. Who detects n2, and why so late?',
   notes: {
     aim: 'Completeness and accuracy are separate properties. Completeness is argued from who watches whom, in the worst case. Accuracy cannot be guaranteed once messages can be lost.',
     mistakes: [

@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 100, holds: ([lost]) => lost === 1 },
     },
   ],
-  turn: ring(crashes(THREE), true),
+  practice: ring(crashes(THREE), true),
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -51,7 +51,8 @@ export const en: LessonText = {
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'Press Play, select a node and kill it. Read its time left in one table, and predict when it goes stale. Then restart it.',
+  practice:
+    'Press Play, select a node and kill it. Read its time left in one table, and predict when it goes stale. Then restart it.',
   notes: {
     aim: 'A failure is never announced. Each node infers it from silence, by its own clock, and gossip carries heartbeats around a broken link.',
     mistakes: [

@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([who]) => who === NOBODY_MARKS_IT },
     },
   ],
-  turn: cluster([]),
+  practice: cluster([]),
 }
 
 export const texts: LessonTranslations = { en, zh }

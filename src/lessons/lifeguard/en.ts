@@ -35,7 +35,8 @@ export const en: LessonText = {
       source: 'Lifeguard: Dadgar et al. 2018',
     },
   ],
-  turn: 'Here the nodes track their local health, but the rest of Lifeguard is off. Is that enough? Press Play.',
+  practice:
+    'Here the nodes track their local health, but the rest of Lifeguard is off. Is that enough? Press Play.',
   notes: {
     aim: 'A false positive can be the fault of the observer. Lifeguard, which Consul uses, has a node distrust its own timeouts when many of them expire.',
     mistakes: [

@@ -63,7 +63,7 @@ export const lesson: Lesson = {
     },
     { ...withSlowNodes({}), claim: { minPercent: 95, holds: ([who]) => who === NONE } },
   ],
-  turn: withSlowNodes({ ...NO_LIFEGUARD, awareness: true }),
+  practice: withSlowNodes({ ...NO_LIFEGUARD, awareness: true }),
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -34,7 +34,7 @@ export const zh: LessonText = {
       source: 'Lifeguard：Dadgar 等，2018',
     },
   ],
-  turn: '这里只启用了本地健康度感知，Lifeguard 的其余机制均已关闭。这样够吗？请点击“播放”。',
+  practice: '这里只启用了本地健康度感知，Lifeguard 的其余机制均已关闭。这样够吗？请点击“播放”。',
   notes: {
     aim: '误报也可能是观察者自己的问题。Consul 使用的 Lifeguard 让节点在频繁超时的时候先怀疑自己。',
     mistakes: [

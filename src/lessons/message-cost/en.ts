@@ -20,7 +20,8 @@ export const en: LessonText = {
       source: 'SWIM: Das et al. 2002',
     },
   ],
-  turn: 'These 64 nodes run SWIM. Press Play and open the “Spread” view. “Network load” shows how much they send.',
+  practice:
+    'These 64 nodes run SWIM. Press Play and open the “Spread” view. “Network load” shows how much they send.',
   notes: {
     aim: 'All-to-all heartbeats cost n(n − 1) messages a round, and SWIM about 2n. A constant load per node is what lets a cluster grow.',
     mistakes: [

@@ -42,7 +42,7 @@ export const lesson: Lesson = {
     },
     { ...faultFree('swim', 20, 32), claim: { minPercent: 100, holds: ([messages]) => messages === 2 } },
   ],
-  turn: faultFree('swim', 20, 64),
+  practice: faultFree('swim', 20, 64),
 }
 
 export const texts: LessonTranslations = { en, zh }

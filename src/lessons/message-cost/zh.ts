@@ -20,7 +20,7 @@ export const zh: LessonText = {
       source: 'SWIM：Das 等，2002',
     },
   ],
-  turn: '这 64 个节点运行 SWIM。请点击“播放”并打开“传播”视图，在“网络开销”中查看消息量。',
+  practice: '这 64 个节点运行 SWIM。请点击“播放”并打开“传播”视图，在“网络开销”中查看消息量。',
   notes: {
     aim: '全互联心跳每轮需要 n(n − 1) 条消息，SWIM 只需约 2n 条。每个节点的负载恒定，集群才能扩大。',
     mistakes: [

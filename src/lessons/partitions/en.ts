@@ -40,7 +40,8 @@ export const en: LessonText = {
       source: 'HashiCorp memberlist',
     },
   ],
-  turn: 'These are the same SWIM nodes, but the partition lasts only 8 seconds. Do the halves merge again? Press Play.',
+  practice:
+    'These are the same SWIM nodes, but the partition lasts only 8 seconds. Do the halves merge again? Press Play.',
   notes: {
     aim: 'To each half, a partition looks like the failure of the other. The cluster reunites only if some node contacts a member that it believes dead.',
     mistakes: [

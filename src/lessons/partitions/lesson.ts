@@ -76,7 +76,10 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([how]) => how === APART },
     },
   ],
-  turn: { ...partitionQuestion({ ...memberlist, durationRounds: 8, observeRounds: 60 }), roundsPerSecond: 2 },
+  practice: {
+    ...partitionQuestion({ ...memberlist, durationRounds: 8, observeRounds: 60 }),
+    roundsPerSecond: 2,
+  },
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -40,7 +40,7 @@ export const zh: LessonText = {
       source: 'HashiCorp memberlist',
     },
   ],
-  turn: '仍是这些 SWIM 节点，但网络分区只持续 8 秒。两侧还能重新合并吗？请点击“播放”。',
+  practice: '仍是这些 SWIM 节点，但网络分区只持续 8 秒。两侧还能重新合并吗？请点击“播放”。',
   notes: {
     aim: '在每一半看来，分区就像另一半全部失效。只有某个节点去联系它认为已失效的成员，集群才能重新合并。',
     mistakes: [

@@ -75,7 +75,8 @@ export const en: LessonText = {
       source: 'Jelasity et al. 2007',
     },
   ],
-  turn: 'The same partition is about to begin, but these nodes use the swapper. Do the halves merge again? Press Play, and watch the links between them.',
+  practice:
+    'The same partition is about to begin, but these nodes use the swapper. Do the halves merge again? Press Play, and watch the links between them.',
   notes: {
     aim: 'A small random sample of the members is enough to hold a cluster together. What a view drops trades fast repair against even load and surviving a partition.',
     mistakes: [

@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([how]) => how === APART },
     },
   ],
-  turn: cluster({ policy: 'swapper', overlay: 'ring' }, [PARTITION], 4),
+  practice: cluster({ policy: 'swapper', overlay: 'ring' }, [PARTITION], 4),
 }
 
 export const texts: LessonTranslations = { en, zh }

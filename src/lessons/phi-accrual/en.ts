@@ -40,7 +40,8 @@ export const en: LessonText = {
       source: 'Hayashibara et al. 2004',
     },
   ],
-  turn: 'Here the timeout is fixed again, but at 2 seconds. Is that enough, and what does it cost? Press Play.',
+  practice:
+    'Here the timeout is fixed again, but at 2 seconds. Is that enough, and what does it cost? Press Play.',
   notes: {
     aim: 'No fixed timeout suits every network. A phi accrual detector, as in Cassandra and Akka, derives it from the intervals that it has observed.',
     mistakes: [

@@ -53,7 +53,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([how]) => how === ADAPTS },
     },
   ],
-  turn: detector('all-to-all', { tFailMs: 2000 }),
+  practice: detector('all-to-all', { tFailMs: 2000 }),
 }
 
 export const texts: LessonTranslations = { en, zh }

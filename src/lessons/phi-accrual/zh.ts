@@ -40,7 +40,7 @@ export const zh: LessonText = {
       source: 'Hayashibara 等，2004',
     },
   ],
-  turn: '这里重新采用固定超时，但延长到 2 秒。这样够吗？代价是什么？请点击“播放”。',
+  practice: '这里重新采用固定超时，但延长到 2 秒。这样够吗？代价是什么？请点击“播放”。',
   notes: {
     aim: '没有哪个固定的超时适合所有网络。Cassandra 和 Akka 使用的 phi 累积检测器根据观察到的心跳间隔来确定超时。',
     mistakes: [

@@ -26,7 +26,7 @@ export const en: LessonText = {
       source: 'Dadgar et al. 2018',
     },
   ],
-  turn: 'Here n5 is paused for only 3 seconds. Is any node marked stale? Press Play.',
+  practice: 'Here n5 is paused for only 3 seconds. Is any node marked stale? Press Play.',
   notes: {
     aim: 'From outside, a paused node looks dead. From inside, everyone else does. Garbage collection and suspended virtual machines cause both.',
     mistakes: [

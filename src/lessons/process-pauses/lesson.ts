@@ -46,7 +46,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 100, holds: ([who]) => who === ALL },
     },
   ],
-  turn: {
+  practice: {
     scenario: {
       nodes: 12,
       seed: 7,

@@ -20,7 +20,8 @@ export const en: LessonText = {
       source: 'Demers et al. 1987',
     },
   ],
-  turn: 'These nodes use pull from the very first round. Press Play and watch how slowly the rumour starts to spread.',
+  practice:
+    'These nodes use pull from the very first round. Press Play and watch how slowly the rumour starts to spread.',
   notes: {
     aim: 'Push is fast at the start and pull at the end. With a share p still uninformed, a round of pull leaves p², and a round of push about p/e once p is small.',
     mistakes: [

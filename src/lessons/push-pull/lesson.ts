@@ -58,7 +58,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([rounds = 0]) => rounds <= 3 },
     },
   ],
-  turn: spreading('pull', 4),
+  practice: spreading('pull', 4),
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -45,7 +45,8 @@ export const en: LessonText = {
       source: 'Kempe et al. 2003',
     },
   ],
-  turn: 'Kill a node in the first round, and see what the others agree on. Then start again, and kill it after 20 rounds. Why does that do no harm?',
+  practice:
+    'Kill a node in the first round, and see what the others agree on. Then start again, and kill it after 20 rounds. Why does that do no harm?',
   notes: {
     aim: 'Push-sum is correct because of an invariant: the total sum and weight never change. Unlike a rumour or a heartbeat, its messages must arrive exactly once.',
     mistakes: [

@@ -102,7 +102,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([what]) => what === BIASED },
     },
   ],
-  turn: { ...six([]), roundsPerSecond: 1 },
+  practice: { ...six([]), roundsPerSecond: 1 },
 }
 
 export const texts: LessonTranslations = { en, zh }

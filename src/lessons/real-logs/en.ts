@@ -59,7 +59,8 @@ export const en: LessonText = {
       source: 'Chandra and Toueg 1996',
     },
   ],
-  turn: 'Here are the same faults in the simulator: n1 is paused, then n3 is killed. Press Play. What can you see here that the logs did not show?',
+  practice:
+    'Here are the same faults in the simulator: n1 is paused, then n3 is killed. Press Play. What can you see here that the logs did not show?',
   notes: {
     aim: 'Students learn to read logs as the beliefs of their writers. A missing line is evidence too, and a failure detector treats a pause and a crash alike.',
     mistakes: [

@@ -110,7 +110,7 @@ function howCrashDiffers(): Question {
 
 export const lesson: Lesson = {
   questions: [whenDeclared(), whatIsRuledOut(), howCrashDiffers()],
-  turn: simulated,
+  practice: simulated,
 }
 
 export const texts: LessonTranslations = { en, zh }

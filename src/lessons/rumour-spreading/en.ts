@@ -19,7 +19,8 @@ export const en: LessonText = {
       source: 'Pittel 1987',
     },
   ],
-  turn: 'This cluster has 32 nodes. How many rounds will the rumour take to reach them all? Make a guess, then press Play and count.',
+  practice:
+    'This cluster has 32 nodes. How many rounds will the rumour take to reach them all? Make a guess, then press Play and count.',
   notes: {
     aim: 'Gossip reaches n nodes in O(log n) rounds, with no coordinator and one message per node per round. Every later timeout has to allow for this time.',
     mistakes: [

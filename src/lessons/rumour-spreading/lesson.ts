@@ -54,7 +54,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: (known) => known.length - 1 >= 9 && known.length - 1 <= 14 },
     },
   ],
-  turn: gossip(32, 1),
+  practice: gossip(32, 1),
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -41,7 +41,8 @@ export const en: LessonText = {
       source: 'SWIM: Das et al. 2002',
     },
   ],
-  turn: 'In round 10 (10 s), n5 is paused for 15 seconds. Does it resume before the suspicion timers run out? Press Play.',
+  practice:
+    'In round 10 (10 s), n5 is paused for 15 seconds. Does it resume before the suspicion timers run out? Press Play.',
   notes: {
     aim: 'SWIM guards twice against a false verdict: indirect probes cover a bad path, and suspicion covers a slow member. Incarnation numbers order the claims.',
     mistakes: [

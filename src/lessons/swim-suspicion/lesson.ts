@@ -102,7 +102,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([how]) => how === BY_REFUTING },
     },
   ],
-  turn: {
+  practice: {
     scenario: {
       protocol: 'swim',
       nodes: 6,

@@ -41,7 +41,7 @@ export const zh: LessonText = {
       source: 'SWIM：Das 等，2002',
     },
   ],
-  turn: '第 10 轮（10 秒），n5 会暂停 15 秒。它能在怀疑计时器到期前恢复吗？请点击“播放”。',
+  practice: '第 10 轮（10 秒），n5 会暂停 15 秒。它能在怀疑计时器到期前恢复吗？请点击“播放”。',
   notes: {
     aim: 'SWIM 用两道防线避免误判：间接探测应对有问题的路径，怀疑机制应对变慢的成员。incarnation 编号决定各种说法的先后。',
     mistakes: [

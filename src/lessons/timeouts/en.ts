@@ -20,7 +20,8 @@ export const en: LessonText = {
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'This cluster has 20 nodes. Open the settings at the top left. Raise the timeout, “Stale after (T_fail)”, until the false positives stop.',
+  practice:
+    'This cluster has 20 nodes. Open the settings at the top left. Raise the timeout, “Stale after (T_fail)”, until the false positives stop.',
   notes: {
     aim: 'A timeout must exceed the time that a heartbeat needs to spread. A shorter one detects failures sooner, but marks healthy members stale.',
     mistakes: [

@@ -65,7 +65,7 @@ export const lesson: Lesson = {
     },
     { ...healthy(40), accepted: [45, 60], claim: { minPercent: 95, holds: ([share = 0]) => share >= 45 } },
   ],
-  turn: healthy(20),
+  practice: healthy(20),
 }
 
 export const texts: LessonTranslations = { en, zh }

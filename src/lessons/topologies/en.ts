@@ -20,7 +20,8 @@ export const en: LessonText = {
       source: 'Feige et al. 1990',
     },
   ],
-  turn: 'Here are two subnets of 16 nodes. Within each, all nodes are linked, but only n15 and n16 join the two. The diameter is just 3. Press Play. Where does the rumour wait, and for how long on average?',
+  practice:
+    'Here are two subnets of 16 nodes. Within each, all nodes are linked, but only n15 and n16 join the two. The diameter is just 3. Press Play. Where does the rumour wait, and for how long on average?',
   notes: {
     aim: 'The O(log n) of gossip comes from partners chosen across the whole cluster. With local partners the diameter sets the time, and a single link between subnets is a bottleneck.',
     mistakes: [

@@ -48,7 +48,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 20 && rounds <= 36 },
     },
   ],
-  turn: gossip('subnets', 32, 1),
+  practice: gossip('subnets', 32, 1),
 }
 
 export const texts: LessonTranslations = { en, zh }

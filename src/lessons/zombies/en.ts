@@ -41,7 +41,8 @@ export const en: LessonText = {
       source: 'van Renesse et al. 1998',
     },
   ],
-  turn: 'Here stale rows stay in the tables, but they are still sent to others. Is that enough? Press Play and watch what the others hold for n5.',
+  practice:
+    'Here stale rows stay in the tables, but they are still sent to others. Is that enough? Press Play and watch what the others hold for n5.',
   notes: {
     aim: 'A node that has forgotten a member cannot tell old gossip from a new member. That is why T_cleanup follows T_fail.',
     mistakes: [

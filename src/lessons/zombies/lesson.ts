@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([what]) => what === FORGOTTEN },
     },
   ],
-  turn: death({ tCleanupMs: 16_000, withhold: false }),
+  practice: death({ tCleanupMs: 16_000, withhold: false }),
 }
 
 export const texts: LessonTranslations = { en, zh }

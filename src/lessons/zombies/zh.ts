@@ -40,7 +40,7 @@ export const zh: LessonText = {
       source: 'van Renesse 等，1998',
     },
   ],
-  turn: '这里过期的行会留在表中，但仍会发给其他节点。这样够吗？请点击“播放”，留意其他节点对 n5 的记录。',
+  practice: '这里过期的行会留在表中，但仍会发给其他节点。这样够吗？请点击“播放”，留意其他节点对 n5 的记录。',
   notes: {
     aim: '节点一旦忘记某个成员，就分不清旧消息和新成员。这就是 T_fail 之后还需要 T_cleanup 的原因。',
     mistakes: [

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { resize } from '../../../src/app/playground/commands.ts'
-import { openLocalCluster } from '../../support/crowd.ts'
+import { openLocalCluster } from '../../support/local-cluster.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -59,8 +59,8 @@ export function readCustomLesson(raw: unknown, registry: Registry, rules?: numbe
     }))
     return {
       title: lesson.title,
-      lesson: { questions, turn: questions.at(-1) as Question },
-      texts: { questions: lesson.questions.map(toTexts), turn: '' },
+      lesson: { questions, practice: questions.at(-1) as Question },
+      texts: { questions: lesson.questions.map(toTexts), practice: '' },
       written: { ...lesson, questions: written },
       warnings: root.source.warnings,
     }

@@ -35,7 +35,7 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   return (
     <div className="number-guess">
       {(change || value !== undefined) && (
-        <output className={value === undefined ? 'number-said none' : 'number-said'}>
+        <output className={value === undefined ? 'guessed-number none' : 'guessed-number'}>
           {value === undefined ? lessons.unset : label(lessons.units[unit](value))}
           {verdict && ` ${lessons.verdicts[verdict]}`}
         </output>

@@ -2,7 +2,7 @@
  * Hooks that find the handler call at the cursor, move between calls, and replay a call to record its steps.
  */
 import { useEffect, useRef, useState } from 'react'
-import { type Follower, startFollower } from '../../../session/call-stepper.ts'
+import { type CallStepper, startCallStepper } from '../../../session/call-stepper.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import type { FollowedCall, ReplayedCall } from '../../../sim/script/replay-call.ts'
@@ -95,28 +95,28 @@ const NO_CALL = { kind: 'wake', node: -1, from: -1, seq: -1 } as const
 /** Replays the call at the cursor to record its steps. */
 export function useCallReplay(run: Run, text: string, call: Call | null): CallReplayState {
   const scenario = useRun(run, (state) => state.scenario)
-  const [follower, setFollower] = useState<Follower | null>(null)
+  const [stepper, setStepper] = useState<CallStepper | null>(null)
   const [shown, setShown] = useState<ShownCall | null>(null)
   useEffect(() => {
-    const started = startFollower()
-    setFollower(started)
+    const started = startCallStepper()
+    setStepper(started)
     return () => started.dispose()
   }, [])
   const isOfRun = shown?.scenario === scenario && shown.text === text
   const isReplayed = isOfRun && shown.call.position === call?.position && shown.call.node === call.node
   useEffect(() => {
-    if (follower === null || call === null || isReplayed) return
+    if (stepper === null || call === null || isReplayed) return
     let isCurrent = true
-    void follower.follow({ scenario, text, call }).then((followed) => {
+    void stepper.follow({ scenario, text, call }).then((followed) => {
       if (isCurrent) setShown({ scenario, text, call, followed })
     })
     return () => {
       isCurrent = false
     }
-  }, [follower, scenario, text, call, isReplayed])
+  }, [stepper, scenario, text, call, isReplayed])
   return {
     shown: isOfRun ? shown : null,
     find: async (after, line) =>
-      follower?.follow({ scenario, text, line, call: { ...NO_CALL, ...after } }) ?? null,
+      stepper?.follow({ scenario, text, line, call: { ...NO_CALL, ...after } }) ?? null,
   }
 }

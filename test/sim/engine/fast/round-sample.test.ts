@@ -7,7 +7,7 @@ import { readRoundSample } from '../../../../src/sim/engine/fast/round-sample.ts
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createTrace } from '../../../../src/sim/trace/trace.ts'
 import { share, TIMEOUT_MS } from '../../../support/cases.ts'
-import { columnFrom, openLocalCluster } from '../../../support/crowd.ts'
+import { columnFrom, openLocalCluster } from '../../../support/local-cluster.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 
 const FUZZ_RUNS = share(500)

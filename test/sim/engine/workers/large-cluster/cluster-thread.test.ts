@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../../src/sim/core/scenario.ts'
 import { spreadTheory } from '../../../../../src/sim/core/spread-theory.ts'
 import { compactVariantOf, hasCompactVariant } from '../../../../../src/sim/engine/fast/large-cluster.ts'
 import { pagesFor } from '../../../../../src/sim/protocols/compact/lists.ts'
-import { columnFrom, openLocalCluster } from '../../../../support/crowd.ts'
+import { columnFrom, openLocalCluster } from '../../../../support/local-cluster.ts'
 import { scenarioOf } from '../../../../support/play.ts'
 
 const NODES = 1000

@@ -27,10 +27,10 @@ export function openLocalCluster(shards: number): ClusterWorkers {
 
 /** @throws if the cluster is lost or rejects the request. */
 export async function columnFrom(
-  crowd: ClusterWorkers,
+  workers: ClusterWorkers,
   order: Pick<SampleRequest, 'scenario' | 'rounds'> & Partial<SampleRequest>,
 ): Promise<RoundSample> {
-  const told = await crowd.run({ member: 0, close: null, block: null, ...order })
+  const told = await workers.run({ member: 0, close: null, block: null, ...order })
   if ('round' in told) return told
   throw new Error(`the large cluster has stopped: ${JSON.stringify(told)}`)
 }
