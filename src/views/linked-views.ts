@@ -3,7 +3,6 @@
  * own.
  */
 import { createContext, useContext, useEffect, useMemo } from 'react'
-import type { Run } from '../session/session.ts'
 import { createStore, type Store } from '../session/store.ts'
 import { useStore } from '../ui/use-store.ts'
 import type { MatrixSort } from './matrix/axes.ts'
@@ -25,20 +24,18 @@ export interface LinkedView {
   /** The extent that each side needs for each scale. */
   readonly extents: Store<Extents>
   readonly side: 'here' | 'there'
-  /** The primary run. */
-  readonly first: Run | null
 }
 
 /** Null outside a comparison. */
 export const LinkedViewContext = createContext<LinkedView | null>(null)
 
 /** Creates the shared state for both sides of a comparison. */
-export function createLinkedViews(first: Run | null = null): readonly [LinkedView, LinkedView] {
+export function createLinkedViews(): readonly [LinkedView, LinkedView] {
   const choices = createStore<ViewOptions>({ sort: 'id', time: null, scroll: 0, allLanes: false })
   const extents = createStore<Extents>({})
   return [
-    { choices, extents, first, side: 'here' },
-    { choices, extents, first, side: 'there' },
+    { choices, extents, side: 'here' },
+    { choices, extents, side: 'there' },
   ]
 }
 
@@ -47,11 +44,6 @@ export function useViewOptions(): Store<ViewOptions> {
   const common = useContext(LinkedViewContext)
   const own = useMemo(() => createLinkedViews()[0].choices, [])
   return common?.choices ?? own
-}
-
-/** Returns the run that drives the time axis: the primary run in a comparison, otherwise `run`. */
-export function usePrimaryRun(run: Run): Run {
-  return useContext(LinkedViewContext)?.first ?? run
 }
 
 /** Returns a scale's extent: the larger of what this view and the linked view need. */

@@ -2,7 +2,7 @@ import { useContext, useMemo } from 'react'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { ComparedRunContext } from '../compared-run.ts'
-import { usePrimaryRun } from '../linked-views.ts'
+import { LinkedViewContext } from '../linked-views.ts'
 import { useRun } from '../use-run.ts'
 import type { History } from './history.ts'
 import { loggedHistory } from './logged-history.ts'
@@ -12,8 +12,9 @@ import { tracedHistory } from './traced-history.ts'
 export function useHistory(run: Run): History {
   const t = useMessages()
   const replay = useRun(run, (state) => state.replay)
-  const primary = usePrimaryRun(run)
   const compared = useContext(ComparedRunContext)
+  const isSecond = useContext(LinkedViewContext)?.side === 'there'
+  const primary = isSecond && compared ? compared.run : run
   return useMemo(
     () => (replay ? loggedHistory(replay, t) : tracedHistory(run, t, primary, compared)),
     [run, replay, t, primary, compared],

@@ -27,7 +27,7 @@ export function SideBySide({ run, otherRun, view, heading }: Props) {
   const { compare } = useMessages()
   const wide = useMedia(WIDE)
   const [share, setShare] = useState(50)
-  const [here, there] = useMemo(() => createLinkedViews(run), [run])
+  const [here, there] = useMemo(createLinkedViews, [])
   const openMenu = useOpenMenu()
   // Actions chosen in the comparison run's view apply to the comparison run.
   const openOtherMenu = useMemo(

@@ -1,3 +1,5 @@
+// biome-ignore-all lint/a11y/useSemanticElements: a table of all cells would be too large, and could not be painted.
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant.
 /** Keyboard, pointer and screen reader access to the canvas matrix. */
 import type { KeyboardEvent, PointerEvent, Ref } from 'react'
 import { clamp, type Point, type Size } from '../../ui/draw/geometry.ts'
@@ -61,7 +63,6 @@ export function MatrixGrid({ ref, axes, cursor, ...props }: Props) {
     props.onPoint(isOnScrollbar ? null : at, isClick)
   }
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a table of all cells would be too large, and could not be painted.
     <div
       ref={ref}
       className="matrix-grid"
@@ -83,16 +84,10 @@ export function MatrixGrid({ ref, axes, cursor, ...props }: Props) {
       }
     >
       <div style={props.extent} />
-      {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
-      {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
       <div role="row" className="unseen" aria-rowindex={cursor.row + 1}>
-        {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
-        {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
         <span role="rowheader" aria-colindex={1}>
           {props.rowName}
         </span>
-        {/* biome-ignore lint/a11y/useSemanticElements: the grid is not a table. */}
-        {/* biome-ignore lint/a11y/useFocusableInteractive: the grid keeps the focus and uses aria-activedescendant. */}
         <span
           role="gridcell"
           id={id}

@@ -4,6 +4,7 @@ import { type FormEvent, useId, useState } from 'react'
 import { KEYS, MAX_VALUE } from '../../sim/core/node-table.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../number-field.tsx'
 import type { NodeProps } from '../use-run.ts'
 import { presenterOf } from './registry.ts'
@@ -42,11 +43,7 @@ function WriteForm({ run, node }: NodeProps) {
   return (
     <form onSubmit={write} noValidate>
       <label htmlFor={`${id}-key`}>{faultFields.key?.label}</label>
-      <select id={`${id}-key`} value={key} onChange={(event) => setKey(event.target.value)}>
-        {KEYS.map((name) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
+      <Select id={`${id}-key`} options={KEYS} value={key} labelOf={String} change={setKey} />
       <label htmlFor={id}>{faultFields.value?.label}</label>
       <NumberField id={id} spec={{ minimum: 0, maximum: MAX_VALUE }} value={value} change={setValue} />
       <span className="actions">

@@ -11,6 +11,7 @@ import { NumberField } from '../../../views/number-field.tsx'
 import { isTickDuration } from '../../../views/rounds-input.ts'
 import { ParameterField, RoundsField } from '../settings/parameter-field.tsx'
 import { type DraftValue, parseDraftNumber } from '../settings/settings-draft.ts'
+import '../../../ui/form.css'
 import './fault-form.css'
 
 interface Props {

@@ -7,8 +7,9 @@ import { LOG_SYSTEMS } from '../../../interop/logs/systems.ts'
 import { unmatchedHosts } from '../../../interop/logs/unmatched.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { Run } from '../../../session/session.ts'
-import type { LoggedEvent, LoggedSystem } from '../../../sim/trace/incident.ts'
+import type { LoggedEvent } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { Select } from '../../../ui/select.tsx'
 import { WholeNames } from '../../../views/events/event-row.tsx'
 import { NumberField } from '../../../views/number-field.tsx'
 import { LoggedEventItem } from '../replay/event-item.tsx'
@@ -101,16 +102,12 @@ function Questions({ replay, imported, correct }: PartProps) {
       {summary.pools.length > 1 && (
         <label className="import-question">
           {logs.whichPool}
-          <select
+          <Select
+            options={summary.pools}
             value={replay.incident.system}
-            onChange={({ target }) => correct({ pool: target.value as LoggedSystem })}
-          >
-            {summary.pools.map((pool) => (
-              <option key={pool} value={pool}>
-                {LOG_SYSTEMS[pool].name}
-              </option>
-            ))}
-          </select>
+            labelOf={(pool) => LOG_SYSTEMS[pool].name}
+            change={(pool) => correct({ pool })}
+          />
         </label>
       )}
       {unnamed.map((host) => (
@@ -152,19 +149,15 @@ function WriterQuestion({
   correct,
 }: PartProps & { readonly host: Host }) {
   const { logs } = useMessages()
-  const choose = (name: string): void => correct({ writers: new Map([[host.id, name]]) })
   return (
     <label className="import-question">
       {host.namedBy === 'label' ? logs.whichMember(host.id) : logs.whoWrote(host.id)}
-      <select
+      <Select
+        options={['', ...summary.mentioned]}
         value={corrections.writers?.get(host.id) ?? host.inferred ?? ''}
-        onChange={({ target }) => choose(target.value)}
-      >
-        <option value="">{logs.otherHost}</option>
-        {summary.mentioned.map((name) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
+        labelOf={(name) => name || logs.otherHost}
+        change={(name) => correct({ writers: new Map([[host.id, name]]) })}
+      />
     </label>
   )
 }

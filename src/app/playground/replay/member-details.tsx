@@ -1,20 +1,22 @@
 /** The selected member of an incident: its full name, and what each log last said about it. */
 import '../../../views/panel/panel-head.css'
 import './member-details.css'
+import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { beliefName } from '../../../views/beliefs.ts'
 import { drawnBelief, eventTime, fullName } from '../../../views/cluster/logged-text.ts'
 import { BeliefMark } from '../../../views/legend/belief-mark.tsx'
-import { type ReplayProps, useLoggedFrame } from './use-replay.ts'
+import { useChanges } from '../../../views/use-run.ts'
+import { type ReplayProps, useReplay } from './use-replay.ts'
 
 const MAX_OBSERVERS = 8
 
-export function MemberDetails({ replay }: ReplayProps) {
-  useLoggedFrame(replay)
+export function MemberDetails({ run, replay }: RunProps & ReplayProps) {
+  useChanges(run)
   const { member: words, beliefs, states } = useMessages().replay
   const { frame, incident, order, shortNames } = replay
-  const member = replay.store.get().selected
+  const member = useReplay(replay, (state) => state.selected)
   if (member === null) return null
   const others = order.filter((each) => each !== member && frame.isObserver(each))
   // Of many logs, those that have mentioned the member come first.

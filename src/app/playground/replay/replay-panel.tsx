@@ -1,7 +1,6 @@
 /** The side panel of an incident: its findings, or its events with the selected member. */
-import '../../../ui/form.css'
-import { useId } from 'react'
 import type { RunProps } from '../../../session/session.ts'
+import { Choices } from '../../../ui/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { EventLog } from '../../../views/events/event-log.tsx'
 import { Legend } from '../../../views/legend/legend.tsx'
@@ -14,22 +13,16 @@ const PANELS = ['findings', 'events'] as const
 export function ReplayPanel({ run, replay }: RunProps & ReplayProps) {
   const { panel: words } = useMessages().replay
   const panel = useReplay(replay, (state) => state.panel)
-  const name = useId()
   return (
     <>
-      <div className="choices replay-panels" role="radiogroup" aria-label={words.label}>
-        {PANELS.map((each) => (
-          <label key={each}>
-            <input
-              type="radio"
-              name={name}
-              checked={panel === each}
-              onChange={() => replay.showPanel(each)}
-            />
-            <span>{words[each]}</span>
-          </label>
-        ))}
-      </div>
+      <Choices
+        className="replay-panels"
+        aria-label={words.label}
+        options={PANELS}
+        value={panel}
+        labelOf={(each) => words[each]}
+        change={replay.showPanel}
+      />
       <div hidden={panel !== 'findings'}>
         <IncidentPanel run={run} />
       </div>
@@ -43,7 +36,7 @@ export function ReplayEvents({ run, replay }: RunProps & ReplayProps) {
   const { panel } = useMessages().replay
   return (
     <>
-      <MemberDetails replay={replay} />
+      <MemberDetails run={run} replay={replay} />
       <section className="event-log" aria-label={panel.events}>
         <EventLog run={run} />
       </section>

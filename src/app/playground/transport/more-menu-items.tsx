@@ -7,6 +7,7 @@ import type { Run } from '../../../session/session.ts'
 import { CLICKER_STEPS } from '../../../session/view-state.ts'
 import { Choices } from '../../../ui/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { Select } from '../../../ui/select.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
 import { addMoment } from '../../lessons/custom/playlist.ts'
@@ -56,16 +57,12 @@ export function MoreMenuItems({ run, onRecording }: Props) {
       <div className="until">
         <label>
           {more.untilEvent}
-          <select
+          <Select
+            options={EVENT_FILTERS}
             value={wanted}
-            onChange={(event) => run.player.setEventFilter(event.target.value as EventFilter)}
-          >
-            {EVENT_FILTERS.map((each) => (
-              <option key={each} value={each}>
-                {more.conditions[each]}
-              </option>
-            ))}
-          </select>
+            labelOf={(each) => more.conditions[each]}
+            change={run.player.setEventFilter}
+          />
         </label>
         <button
           type="button"

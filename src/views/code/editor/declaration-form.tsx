@@ -11,6 +11,7 @@ import {
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { Select } from '../../../ui/select.tsx'
 import { NumberField } from '../../number-field.tsx'
 
 interface Props {
@@ -40,16 +41,13 @@ export function DeclarationForm({ draft, error, change }: Props) {
         onChange={({ target }) => change({ ...draft, messages: target.value })}
       />
       <label htmlFor={`${id}-stamp`}>{declaring.holds}</label>
-      <select
+      <Select
         id={`${id}-stamp`}
+        options={['timestamp', 'heartbeat']}
         value={draft.stamp}
-        onChange={({ target }) =>
-          change({ ...draft, stamp: target.value === 'heartbeat' ? 'heartbeat' : 'timestamp' })
-        }
-      >
-        <option value="timestamp">{declaring.timestamps}</option>
-        <option value="heartbeat">{declaring.counters}</option>
-      </select>
+        labelOf={(stamp) => (stamp === 'timestamp' ? declaring.timestamps : declaring.counters)}
+        change={(stamp) => change({ ...draft, stamp })}
+      />
       {settings.map((one, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the name changes while it is being typed.
         <fieldset key={at}>
