@@ -68,7 +68,10 @@ export const enKeywords: ByName<ReferenceEntry> = {
   self: { written: 'self', means: 'The number of the node that runs this script.' },
   nodes: { written: 'nodes', means: 'The number of nodes, including this one.' },
   seeds: { written: 'seeds', means: 'The seed nodes: the members that every node knows at the start.' },
-  absent: { written: 'absent', means: 'The members that are not there at the start, and may join later.' },
+  lateJoiners: {
+    written: 'lateJoiners',
+    means: 'The members that are not there at the start, and may join later.',
+  },
   memberList: {
     written: 'memberList',
     means: 'The member list: for each member its last timestamp or counter. The views display it.',

@@ -59,7 +59,7 @@ export const zhKeywords: ByName<ReferenceEntry> = {
   self: { written: 'self', means: '运行这段代码的节点的编号。' },
   nodes: { written: 'nodes', means: '节点总数，包括自己。' },
   seeds: { written: 'seeds', means: '种子节点，即每个节点启动时已知的成员。' },
-  absent: { written: 'absent', means: '开始时不在集群中、之后可能加入的成员。' },
+  lateJoiners: { written: 'lateJoiners', means: '开始时不在集群中、之后可能加入的成员。' },
   memberList: { written: 'memberList', means: '成员列表：每个成员最近的时间戳或计数。各视图据此显示。' },
   beliefs: { written: 'beliefs', means: '节点对每个成员的判断。各视图据此显示。' },
   alarm: { written: 'alarm', means: '节点下次检查列表的时间：now() 一超过它，就调用 onAlarm。' },

@@ -64,7 +64,7 @@ export const SPECIAL_GLOBALS = {
 /** Names added after the language was published. Older scripts may use them for something of their own. */
 export const REDEFINABLE_NAMES: readonly string[] = [
   'neighbours',
-  'absent',
+  'lateJoiners',
   ...LATER_PARAMETERS.keys(),
   // The parameters of rules edition 6.
   'tcpPackets',
@@ -92,7 +92,7 @@ export function predefinedNames(declaration: Declaration): ReadonlyMap<string, (
     ['nodes', ({ env }) => env.nodes],
     // A copy, so that the script cannot change the node's list.
     ['seeds', ({ env }) => [...env.seeds]],
-    ['absent', ({ env }) => [...env.absent]],
+    ['lateJoiners', ({ env }) => [...env.absent]],
     ['ABSENT', () => ABSENT],
     ['Infinity', () => Number.POSITIVE_INFINITY],
   ])

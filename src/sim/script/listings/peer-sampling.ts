@@ -95,7 +95,7 @@ function firstMembers() {
   const others = []
   for (let step = 1; step < nodes; step += 1) {
     const member = (self + step) % nodes
-    if (!absent.includes(member)) others.push(member)
+    if (!lateJoiners.includes(member)) others.push(member)
   }
   if (overlay === 'random') return pick(others, viewSize, 'overlay')
   // Keep the nearest members on both sides.
