@@ -367,6 +367,7 @@ test('the matrix is painted whenever the tick changes, and not while it rests', 
       return counts
     }, frames)
   await expect.poll(() => watch(10)).toEqual({ ticks: 0, paints: 0 })
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '8 rounds/s' })
   await call(page, 'play')
   const { ticks, paints } = await watch(90)
   expect(ticks).toBeGreaterThan(0)
