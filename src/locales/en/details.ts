@@ -119,16 +119,6 @@ export const enHeartbeats = (format: Format) => ({
     summary: (highest: string, threshold: number, reached: number, all: number): string =>
       `highest ${highest} · ${format.number(reached)} of ${format.number(all)} reached ${format.number(threshold)}`,
   },
-  rumour: {
-    heading: 'Rumour',
-    phases: [
-      'susceptible: has not heard it',
-      'infected: is spreading it',
-      'removed: has stopped spreading it',
-    ],
-    sent: (times: number, misses: number): string =>
-      `sent ${format.number(times)} ${format.plural(times, 'time', 'times')} · ${format.number(misses)} useless in a row`,
-  },
   /** The probability of a false positive. */
   mistake: {
     unbounded:

@@ -45,6 +45,12 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
       watched: 'watched',
       sent: 'sent',
       phases: ['susceptible', 'infected', 'removed'] as readonly string[],
+      phaseMeanings: [
+        'susceptible: has not heard it',
+        'infected: is spreading it',
+        'removed: has stopped spreading it',
+      ] as readonly string[],
+      misses: (misses: number): string => `${count(misses, 'useless contact', 'useless contacts')} in a row`,
       more: (amount: number): string => `+${number(amount)} more`,
     },
     merge: {

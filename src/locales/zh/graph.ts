@@ -30,6 +30,8 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       watched: '受监视',
       sent: '已发送',
       phases: ['易感', '已感染', '已移除'],
+      phaseMeanings: ['易感：尚未收到', '感染：正在传播', '移除：已停止传播'],
+      misses: (misses) => `连续 ${number(misses)} 次无效联系`,
       more: (count) => `另有 ${number(count)} 个`,
     },
     merge: {

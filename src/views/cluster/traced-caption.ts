@@ -8,17 +8,16 @@ import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { detectionCountsOf } from '../../sim/trace/queries/detection.ts'
-import { isInFlight } from '../../sim/trace/queries/in-flight-message.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { Merge } from '../lists/member-lists.ts'
 import { mergeOf } from '../lists/merge.ts'
 import { readMemberLists } from '../lists/rows.ts'
+import { messagesInFlight } from '../messages-in-flight.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeStamp, hasMeaningfulAge } from '../presenters/stamps.ts'
 import type { Phase } from './cluster.ts'
 import { focusMember } from './focus.ts'
 import { describeTrouble } from './simulated.ts'
-import { recentFlights } from './traced-messages.ts'
 
 export interface GraphCaption {
   readonly phase: Phase | null
@@ -62,7 +61,7 @@ function mergeInWords(merge: Merge, { narration }: OpeningMessages): string {
 
 /** What the tick that is being drawn is about; null if nothing happens in it. */
 function phaseOf(run: Run, { narration }: OpeningMessages): GraphCaption | null {
-  const { trace, shownTick, frame, protocol } = run
+  const { trace, shownTick, protocol } = run
   const now = Math.floor(shownTick)
   const senders = new Set<number>()
   const updated = new Set<string>()
@@ -91,7 +90,7 @@ function phaseOf(run: Run, { narration }: OpeningMessages): GraphCaption | null 
   })
   if (deliveries > 0) return { phase: 'merge', text: narration.merging(deliveries, updated.size) }
   if (senders.size > 0) return { phase: 'pick', text: narration.picking(senders.size) }
-  const flights = recentFlights(run).filter((flight) => isInFlight(flight, frame, shownTick))
+  const flights = messagesInFlight(run)
   if (flights.length === 0) return null
   return flights.every(({ kind }) => protocol.messageKinds[kind]?.shape === 'answer')
     ? { phase: 'reply', text: narration.replying(flights.length) }

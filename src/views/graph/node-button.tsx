@@ -39,7 +39,7 @@ export const NodeButton = memo(function NodeButton({
     if (at || isHeld.current) renderer.current?.hold(node, at)
     isHeld.current = at !== null
   }
-  const drag = useDrag(hold)
+  const { wasDrag, ...dragHandlers } = useDrag(hold)
   const point = useOpenMenu()
   const cutting = usePartitionDraft()
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
@@ -66,15 +66,12 @@ export const NodeButton = memo(function NodeButton({
       tabIndex={isStop ? 0 : -1}
       onFocus={() => reach(node)}
       onBlur={() => hold(null)}
-      onPointerDown={drag.onPointerDown}
-      onPointerMove={drag.onPointerMove}
-      onPointerUp={drag.onPointerUp}
-      onPointerCancel={drag.onPointerCancel}
+      {...dragHandlers}
       onKeyDown={onKeyDown}
       onKeyUp={({ key }) => key === 'Shift' && hold(null)}
       onClick={() => {
         if (cutting) cutting.setSideA(toggleSide(cutting.sideA, node))
-        else if (!drag.wasDrag()) renderer.current?.input?.cluster.select(selected ? null : node)
+        else if (!wasDrag()) renderer.current?.input?.cluster.select(selected ? null : node)
       }}
     />
   )

@@ -6,13 +6,13 @@ import { isRunning } from '../../sim/trace/frame.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../number-field.tsx'
+import { presenterFor } from '../presenters/registry.ts'
 import type { NodeProps } from '../use-run.ts'
-import { presenterOf } from './registry.ts'
 
 export function TablePanel({ run, node, level }: NodeProps & { readonly level: number }) {
   const t = useMessages()
   const { frame } = run
-  const presenter = presenterOf(run, t)
+  const presenter = presenterFor(run.protocol).table?.({ run, frame, t })
   if (!presenter || frame.up[node] !== 1) return null
   return (
     <section className="table-panel">

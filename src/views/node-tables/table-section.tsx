@@ -6,9 +6,9 @@ import { type Column, DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
 import { useSharedExtent, useSharedRounds } from '../linked-views.ts'
+import { presenterFor } from '../presenters/registry.ts'
 import { useRoundAxis } from '../spread/round-axis.ts'
 import type { RoundSample } from './presenter.ts'
-import { presenterOf } from './registry.ts'
 
 interface Props {
   readonly run: Run
@@ -25,7 +25,7 @@ export function TableSection({ run, rounds, width }: Props) {
   const t = useMessages()
   const { trace, frame } = run
   const { roundMs } = runTimeBase(run)
-  const presenter = presenterOf(run, t)
+  const presenter = presenterFor(run.protocol).table?.({ run, frame, t })
   const last = Math.floor(frame.tick / trace.ticksPerRound)
   const first = Math.max(last - rounds, trace.heldFrom(last))
   const samples: RoundSample[] = []

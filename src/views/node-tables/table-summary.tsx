@@ -2,6 +2,7 @@
 import type { RunProps } from '../../session/session.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Figure } from '../panel/figure.tsx'
 import type { TablePresenter, TableSource } from './presenter.ts'
 
 interface Props extends RunProps {
@@ -23,14 +24,10 @@ export function TableSummary({ run, present }: Props) {
         <span>{presenter.about}</span>
       </p>
       <dl>
-        {[[truth.up(paused, 0, 0), truth.upOf(countUp(frame), frame.nodes)], ...figures].map(
-          ([label, figure]) => (
-            <div key={label}>
-              <dt>{label}</dt>
-              <dd>{figure}</dd>
-            </div>
-          ),
-        )}
+        <Figure label={truth.up(paused, 0, 0)} value={truth.upOf(countUp(frame), frame.nodes)} />
+        {figures.map(([label, value]) => (
+          <Figure key={label} label={label} value={value} />
+        ))}
       </dl>
     </section>
   )

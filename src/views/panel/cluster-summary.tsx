@@ -25,11 +25,9 @@ import { useCapabilities } from '../cluster/capabilities.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { hasMeaningfulAge, isTimestamp, stampAges } from '../presenters/stamps.ts'
 import { actualSides } from '../sides.ts'
-
 import { useChanges } from '../use-run.ts'
-
+import { Figure, OldestFigure } from './figure.tsx'
 import { SampleSummary } from './sample-summary.tsx'
-import './cluster-summary.css'
 
 const DetectorProperties = lazy(async () => (await import('./detector-properties.tsx')).DetectorProperties)
 
@@ -64,6 +62,9 @@ function TraceSummary({ run }: RunProps) {
   const nodes = [...frame.up.keys()].filter((node) => frame.up[node] === 1)
   const slow = nodes.filter((node) => slowdownOf(run, node) > 1).length
   const wrongClocks = nodes.filter((node) => clockSkewMs(run, node) !== 0).length
+  const count = (label: string, amount: number, tone: 'alarm' | 'warn') => (
+    <Figure label={label} tone={amount > 0 ? tone : 'calm'} value={format.number(amount)} />
+  )
   return (
     <section className="belief-truth">
       <h2>{truth.heading}</h2>
@@ -80,32 +81,14 @@ function TraceSummary({ run }: RunProps) {
         </span>
       </p>
       <dl>
-        <div>
-          <dt>{truth.up(metrics.frozen, slow, wrongClocks)}</dt>
-          <dd>{truth.upOf(metrics.up, frame.nodes)}</dd>
-        </div>
-        {detects && (
-          <>
-            <div>
-              <dt>{truth.right}</dt>
-              <dd translate="no">{truth.rightOf(metrics.right, metrics.pairs)}</dd>
-            </div>
-            <div className={metrics.unnoticed > 0 ? 'alarm' : 'calm'}>
-              <dt>{truth.unnoticed}</dt>
-              <dd translate="no">{format.number(metrics.unnoticed)}</dd>
-            </div>
-            <div className={metrics.falseAlarms > 0 ? 'warn' : 'calm'}>
-              <dt>{truth.falseAlarms}</dt>
-              <dd translate="no">{format.number(metrics.falseAlarms)}</dd>
-            </div>
-          </>
-        )}
-        {isCut && metrics.acrossCut > 0 && (
-          <div>
-            <dt>{truth.acrossCut}</dt>
-            <dd translate="no">{format.number(metrics.acrossCut)}</dd>
-          </div>
-        )}
+        <Figure
+          label={truth.up(metrics.frozen, slow, wrongClocks)}
+          value={truth.upOf(metrics.up, frame.nodes)}
+        />
+        {detects && <Figure label={truth.right} value={truth.rightOf(metrics.right, metrics.pairs)} />}
+        {detects && count(truth.unnoticed, metrics.unnoticed, 'alarm')}
+        {detects && count(truth.falseAlarms, metrics.falseAlarms, 'warn')}
+        {metrics.acrossCut > 0 && <Figure label={truth.acrossCut} value={format.number(metrics.acrossCut)} />}
         {hasMeaningfulAge(protocol) && <OldestLiveStamp run={run} />}
         {SummaryRow && <SummaryRow run={run} />}
       </dl>
@@ -128,20 +111,9 @@ function describeCondition(
   return unmet ? truth.unmet(...unmet) : truth[condition]
 }
 
-interface DetectionListProps {
-  readonly metrics: Metrics
-  /** The frame that the metrics describe. */
-  readonly frame: Frame
-}
-
 /** Declaring a frozen node dead is a false positive, however many observers agree. */
-function iconOf({
-  truth,
-  detected,
-  suspicious,
-  declaredDead,
-  observers,
-}: DetectionCounts): 'alarm' | 'check' | 'cross' {
+function iconOf(counts: DetectionCounts): 'alarm' | 'check' | 'cross' {
+  const { truth, detected, suspicious, declaredDead, observers } = counts
   if (truth === 'frozen' && declaredDead > 0) return 'alarm'
   return detected - suspicious === observers ? 'check' : 'cross'
 }
@@ -158,7 +130,7 @@ const MAX_DETECTION_LINES = 4
  * Lists the down or frozen nodes with how many observers have detected them, then the running nodes that are
  * suspected.
  */
-function DetectionList({ metrics, frame }: DetectionListProps) {
+function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly frame: Frame }) {
   const { truth } = useMessages().views
   const { silent, alarms } = metrics
   const lines = [
@@ -193,30 +165,17 @@ function DetectionList({ metrics, frame }: DetectionListProps) {
  * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
  */
 function OldestLiveStamp({ run }: RunProps) {
-  const { views, format } = useMessages()
-  const { frame, protocol } = run
-  const oldest = oldestTrusted(frame, stampAges(run))
+  const { truth } = useMessages().views
+  const found = oldestTrusted(run.frame, stampAges(run))
+  const oldest = found && {
+    ms: found.age,
+    name: truth.oldestOf(found.observer, found.subject),
+    select: () => selectPair(run.viewState, { observer: found.observer, subject: found.subject }),
+  }
   return (
-    <div className={oldest === null ? 'calm' : 'oldest'}>
-      <dt>{views.truth.oldest[isTimestamp(protocol) ? 'timestamp' : 'heartbeat']}</dt>
-      <dd>
-        {oldest === null ? (
-          views.truth.noneTrusted
-        ) : (
-          <>
-            {format.seconds(oldest.age)}{' '}
-            <button
-              type="button"
-              className="quiet"
-              onClick={() =>
-                selectPair(run.viewState, { observer: oldest.observer, subject: oldest.subject })
-              }
-            >
-              <Names>{views.truth.oldestOf(oldest.observer, oldest.subject)}</Names>
-            </button>
-          </>
-        )}
-      </dd>
-    </div>
+    <OldestFigure
+      label={truth.oldest[isTimestamp(run.protocol) ? 'timestamp' : 'heartbeat']}
+      oldest={oldest}
+    />
   )
 }

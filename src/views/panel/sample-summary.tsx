@@ -1,5 +1,4 @@
 /** The side panel's cluster summary for a large cluster, whose samples cover one member. */
-import './cluster-summary.css'
 import { type FormEvent, useId, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
@@ -8,6 +7,7 @@ import { useCluster } from '../cluster/read.ts'
 import { nextUpdateOf } from '../follow/followed.ts'
 import { NumberField } from '../number-field.tsx'
 import { hasMeaningfulAge, stampName } from '../presenters/stamps.ts'
+import { Figure } from './figure.tsx'
 
 export function SampleSummary({ run }: { readonly run: Run }) {
   const counts = useCluster(run)?.overview?.counts
@@ -26,11 +26,6 @@ export function SampleSummary({ run }: { readonly run: Run }) {
     event.preventDefault()
     if (typed < frame.nodes) viewState.set({ selected: typed })
   }
-  const figures = [
-    [views.truth.up(paused, 0, 0), views.truth.upOf(up, frame.nodes)],
-    suspicious > 0 && [largeCluster.suspecting(node), format.number(suspicious)],
-    declaredDead > 0 && [largeCluster.givenUp(node), format.number(declaredDead)],
-  ].filter((figure) => figure !== false)
   return (
     <section className="belief-truth">
       <h2>{views.truth.heading}</h2>
@@ -52,12 +47,11 @@ export function SampleSummary({ run }: { readonly run: Run }) {
         )}
       </div>
       <dl>
-        {figures.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
+        <Figure label={views.truth.up(paused, 0, 0)} value={views.truth.upOf(up, frame.nodes)} />
+        {suspicious > 0 && <Figure label={largeCluster.suspecting(node)} value={format.number(suspicious)} />}
+        {declaredDead > 0 && (
+          <Figure label={largeCluster.givenUp(node)} value={format.number(declaredDead)} />
+        )}
       </dl>
     </section>
   )

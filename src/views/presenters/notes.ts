@@ -1,20 +1,13 @@
-/**
- * Reads the extra values that a protocol records per member, such as SWIM's health score and suspicion
- * confirmations.
- */
-import type { Declaration } from '../../sim/core/protocol.ts'
-import type { Frame } from '../../sim/trace/frame.ts'
+/** Reads the extra values that a protocol records per member, such as SWIM's health score. */
+import type { Source } from './presenter.ts'
 
-type WithNotes = Pick<Declaration, 'notes'>
-
-/** Returns an observer's named note about a member, or null if the protocol has no such note. */
+/** Returns an observer's named note about a member, or null if it is not recorded. */
 export function noteOf(
-  { notes }: WithNotes,
-  frame: Frame,
+  { run, frame }: Pick<Source, 'run' | 'frame'>,
   name: string,
   observer: number,
   member: number,
 ): number | null {
-  const at = notes?.indexOf(name) ?? -1
-  return at < 0 ? null : (frame.notes[at]?.[observer * frame.nodes + member] ?? null)
+  const at = run.protocol.notes?.indexOf(name) ?? -1
+  return frame.notes[at]?.[observer * frame.nodes + member] ?? null
 }

@@ -16,7 +16,7 @@ export const redis: Partial<Presenter> = {
       stateText: (belief) => words[belief],
       inWords: ({ state }) => state,
       cells(observer, member, { state, value }) {
-        const reports = noteOf(run.protocol, frame, 'confirmations', observer, member) ?? 0
+        const reports = noteOf({ run, frame }, 'confirmations', observer, member) ?? 0
         const isListed = observer !== member && value !== NOT_LISTED
         return { value: isListed ? String(reports) : NOT_LISTED, brief: state }
       },

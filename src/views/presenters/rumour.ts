@@ -3,7 +3,6 @@
 import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/belief.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { informedIn } from '../../sim/trace/queries/metrics.ts'
-import { lazy } from '../../ui/lazy.tsx'
 import { NOT_LISTED } from '../lists/member-lists.ts'
 import { stateGauge } from './gauges.ts'
 import { noteOf } from './notes.ts'
@@ -15,17 +14,22 @@ const PHASE_BELIEFS = [UNKNOWN, LIVE, REMOVED]
 const SHADES: Readonly<Record<number, number>> = { [LIVE]: 1, [REMOVED]: 0.3 }
 
 export const rumour: Partial<Presenter> = {
-  NodeSection: lazy(async () => (await import('./rumour-state.tsx')).RumourState),
   follows: { member: ORIGIN, stamp: 1 },
 
   describeStatus: ({ frame, t }) => t.narration.informed(informedIn(frame), countUp(frame)),
+
+  describeHealth({ run, frame, t: { lists } }, node) {
+    const note = (name: string): number | null => noteOf({ run, frame }, name, node, node)
+    const phase = note('phase')
+    return phase === null ? null : `${lists.phaseMeanings[phase]} · ${lists.misses(note('misses') ?? 0)}`
+  },
 
   columns: ({ run, frame, t }) => ({
     headings: { value: t.lists.stamps.rumour, detail: t.lists.sent, state: t.lists.state },
     members: [ORIGIN],
     title: t.members.held,
     cells(observer) {
-      const note = (name: string): number => noteOf(run.protocol, frame, name, observer, observer) ?? 0
+      const note = (name: string): number => noteOf({ run, frame }, name, observer, observer) ?? 0
       const state = t.lists.phases[note('phase')] ?? ''
       const belief = PHASE_BELIEFS[note('phase')] ?? UNKNOWN
       return { belief, detail: String(note('told')), state, brief: state }

@@ -31,7 +31,7 @@ export const swim: Partial<Presenter> = {
         brief: state,
       }),
       remark(observer, member) {
-        const note = (name: string): number => noteOf(run.protocol, frame, name, observer, member) ?? 0
+        const note = (name: string): number => noteOf({ run, frame }, name, observer, member) ?? 0
         const remarks: string[] = []
         if (note('confirmations') > 0) remarks.push(t.swim.confirmed(note('confirmations')))
         if (note('conflicts') > 0) remarks.push(t.swim.conflict)
@@ -59,7 +59,7 @@ export const swim: Partial<Presenter> = {
 
   /** Lifeguard's local health score. */
   describeHealth({ run, frame, t }, node) {
-    const score = noteOf(run.protocol, frame, 'health', node, node)
+    const score = noteOf({ run, frame }, 'health', node, node)
     if (score === null || run.schedule.scenario.params.awareness !== true) return null
     return score === 0 ? t.swim.healthy : t.swim.slow(score)
   },

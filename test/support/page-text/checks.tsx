@@ -182,7 +182,7 @@ const acked: TextCheck = {
   name: 'the longest silence',
   says: (run, t) =>
     run.protocol.stamp === 'incarnation'
-      ? textsOf(<LastAcked run={run} />, t, /<dd>(.*?)(?:<button.*?)?<\/dd>/g)
+      ? textsOf(<LastAcked run={run} />, t, /<dd[^>]*>(.*?)(?:<button.*?)?<\/dd>/g)
       : [],
   should(witness, run, t) {
     if (run.protocol.stamp !== 'incarnation') return []

@@ -51,7 +51,7 @@ const summary: TextCheck = {
     textsOf(
       <TableSummary run={run} present={presenterFor(run.protocol).table} />,
       t,
-      /<dt>(.*?)<\/dt><dd>(.*?)<\/dd>/g,
+      /<dt>(.*?)<\/dt><dd[^>]*>(.*?)<\/dd>/g,
     ).slice(1),
   should: (witness, run) =>
     (run.protocol.table?.name === 'keys' ? keyFigures : shareFigures)(witness).map(plain),

@@ -77,17 +77,12 @@ export function linkShapes(input: SceneInput): Shape[] {
   const thick = clamp(radius / 9, 1, 2.5 * viewport.textScale)
   // The more lines cross, the fainter each must be. Broken links count too, so that the others do not darken.
   const crowding = Math.sqrt(input.layout.links.filter(({ bond }) => bond !== null).length)
+  const areManyWeak = pairs.weak.length > 40
   const shapes = [
     strokes(pairs.mesh, 'soft', thin, clamp(2.2 / crowding, 0.14, 0.55)),
     strokes(pairs.selected, 'soft', thin, 0.55),
     strokes(pairs.outline, 'soft', thick, 0.55),
-    strokes(
-      pairs.weak,
-      'stale',
-      pairs.weak.length > 40 ? 1 : 1.6 * thin,
-      pairs.weak.length > 40 ? 0.6 : 1,
-      WEAK_DASH,
-    ),
+    strokes(pairs.weak, 'stale', areManyWeak ? 1 : 1.6 * thin, areManyWeak ? 0.6 : 1, WEAK_DASH),
   ]
   if (layoutName !== 'age' && cluster.spread?.tellings) {
     const { tellings } = cluster.spread

@@ -1,6 +1,6 @@
 /** Draws an overlay's links as arrows, from a node to the members of its partial view. */
 import { clamp, distance } from '../../../ui/draw/geometry.ts'
-import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import type { Shape, Strokes } from '../../../ui/draw/shape.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { Link } from '../layout/links.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
@@ -37,32 +37,22 @@ export function overlayShapes(input: SceneInput): Shape[] {
   const thin = Math.sqrt(viewport.textScale)
   const faint = clamp(5.5 / Math.sqrt(links.length), 0.22, 0.55) * (own.length > 0 ? 0.6 : 1)
   const isLive = (link: Link): boolean => !isDead(link)
+  const live = { ink: 'soft', width: thin, opacity: faint, dash: [] } as const
+  const dead = { ink: 'alarm', width: thin, opacity: Math.min(1, 2.2 * faint), dash: DEAD_LINK_DASH } as const
+  const bold = { width: 1.75 * thin, opacity: 1 }
   return [
-    ...arrows(input, others.filter(isLive), { ink: 'soft', width: thin, opacity: faint, dash: [] }),
-    ...arrows(input, others.filter(isDead), {
-      ink: 'alarm',
-      width: thin,
-      opacity: Math.min(1, 2.2 * faint),
-      dash: DEAD_LINK_DASH,
-    }),
-    ...arrows(input, own.filter(isLive), { ink: 'ink', width: 1.75 * thin, opacity: 1, dash: [] }),
-    ...arrows(input, own.filter(isDead), {
-      ink: 'alarm',
-      width: 1.75 * thin,
-      opacity: 1,
-      dash: DEAD_LINK_DASH,
-    }),
+    ...arrows(input, others.filter(isLive), live),
+    ...arrows(input, others.filter(isDead), dead),
+    ...arrows(input, own.filter(isLive), { ...live, ...bold, ink: 'ink' }),
+    ...arrows(input, own.filter(isDead), { ...dead, ...bold }),
   ]
 }
 
-interface Style {
-  readonly ink: Ink
-  readonly width: number
-  readonly opacity: number
-  readonly dash: readonly number[]
-}
-
-function arrows(input: SceneInput, links: readonly Link[], style: Style): Shape[] {
+function arrows(
+  input: SceneInput,
+  links: readonly Link[],
+  style: Omit<Strokes, 'shape' | 'points'>,
+): Shape[] {
   if (links.length === 0) return []
   const { radius } = input
   const length = clamp(0.5 * radius, 4, 9) * Math.sqrt(style.width)
@@ -78,14 +68,9 @@ function arrows(input: SceneInput, links: readonly Link[], style: Style): Shape[
     lines.push(from.x, from.y, base.x, base.y)
     heads.push(tip.x, tip.y, base.x - half * dy, base.y + half * dx, base.x + half * dy, base.y - half * dx)
   }
+  const opacity = Math.min(1, 2.2 * style.opacity)
   return [
     { shape: 'strokes', points: lines, ...style },
-    {
-      shape: 'triangles',
-      points: heads,
-      ink: style.ink,
-      opacity: Math.min(1, 2.2 * style.opacity),
-      hollow: false,
-    },
+    { shape: 'triangles', points: heads, ink: style.ink, opacity, hollow: false },
   ]
 }

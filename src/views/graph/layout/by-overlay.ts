@@ -37,10 +37,9 @@ export function createOverlayLayout(first: Cluster): Layout {
   simulation.force('collide', forceCollide(SPACING / 2).strength(0.8))
   let links: readonly Link[] = []
   let heat = 0
-  const keyOf = ({ a, b }: Link): number => a * first.size + b
-
   let centres = new Map<number, Point>()
   let partCount = 1
+  const keyOf = ({ a, b }: Link): number => a * first.size + b
 
   const applyForces = (): void => {
     const linked = new Set(links.flatMap(({ a, b }) => [a, b]))
@@ -49,14 +48,12 @@ export function createOverlayLayout(first: Cluster): Layout {
     const stiffness = linked.size / (2 * links.length)
     const rim = RADIUS_PER_ROOT * Math.sqrt(partCount * linked.size) + SPACING
     const centreOf = ({ node }: Body): Point => centres.get(node) ?? { x: 0, y: 0 }
+    const rimPull = ({ node }: Body): number => (linked.has(node) ? 0 : RIM_PULL)
     simulation
       .force('link', forceLink(springs).distance(SPACING).strength(stiffness))
       .force('x', forceX<Body>((body) => centreOf(body).x).strength(GRAVITY.x))
       .force('y', forceY<Body>((body) => centreOf(body).y).strength(GRAVITY.y))
-      .force(
-        'rim',
-        forceRadial<Body>(rim).strength(({ node }) => (linked.has(node) ? 0 : RIM_PULL)),
-      )
+      .force('rim', forceRadial<Body>(rim).strength(rimPull))
   }
 
   return {

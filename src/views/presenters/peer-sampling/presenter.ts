@@ -34,7 +34,7 @@ export const peerSampling: Partial<Presenter> = {
   columns(source) {
     const { run, frame, t } = source
     const ageOf = (node: number, member: number): number | null =>
-      holds(source, node, member) ? noteOf(run.protocol, frame, 'ages', node, member) : null
+      holds(source, node, member) ? noteOf({ run, frame }, 'ages', node, member) : null
     return {
       headings: { value: t.lists.stamps.age, detail: null, state: '' },
       capacity: capacityOf(source),
