@@ -105,7 +105,7 @@ export interface Dots {
   readonly tint: number
 }
 
-export interface Cross {
+interface Cross {
   readonly shape: 'cross'
   readonly x: number
   readonly y: number
