@@ -42,6 +42,12 @@ test('the links are the views, with their direction, and the shade grows with th
   expect(shades[0]).toBeLessThan(shades.at(-1))
 })
 
+test('a node alone has a shade and a place', async () => {
+  const { gauge } = readTracedCluster(await open(1, ROUND), enLazy)
+  expect(gauge.shade(0)).toBe(0)
+  expect(gauge.distance(0)).toBeGreaterThan(0)
+})
+
 test('before the first tick the graph shows the starting overlay', async () => {
   const run = await open(5, 1, { overlay: 'star' })
   await drawAt(run, 0)

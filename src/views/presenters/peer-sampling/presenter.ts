@@ -57,7 +57,8 @@ export const peerSampling: Partial<Presenter> = {
       return degrees[node] ?? 0
     }
     // Full views give a mean in-degree of their size, which lies in the middle of the scale.
-    const mean = capacityOf(source)
+    // A node alone has no view, and the scale must not divide by zero.
+    const mean = Math.max(1, capacityOf(source))
     const share = (node: number): number => Math.min(1, degreeOf(node) / (2 * mean))
     const distanceAt = (degree: number): number => Math.max(0.15, LIMIT * (1.1 - degree / (2 * mean)))
     return {
