@@ -168,6 +168,8 @@ const TABLE = {
   compared: field<string | null>({ initial: null, read: readView, stays: true }),
   /** How the graph arranges its nodes. A large cluster is always arranged by age. */
   arrange: field<Arrangement>({ initial: 'links', read: readArrangement, stays: true }),
+  /** Whether a presented graph shows only the focus member's row of each list, in large type. */
+  oneRow: field({ initial: false, read: readSwitch, stays: false }),
 }
 
 type FieldName = keyof typeof TABLE
