@@ -10,7 +10,7 @@ import { createRoot } from 'react-dom/client'
 import { loadAllMessages } from '../locales/index.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
 import { prefetchLazyComponents } from '../ui/lazy.tsx'
-import { paintAll } from '../ui/painters.ts'
+import { requestPaint, startPainting } from '../ui/painters.ts'
 import { NARROW, REDUCED_MOTION } from '../ui/use-media.ts'
 import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createApi } from './api/api.ts'
@@ -65,19 +65,14 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   await prefetchLazyComponents()
 }
 
-/** Starts the page's only animation loop. Each frame advances the run and then calls every painter. */
+/** Starts the page's only animation loop, which sleeps while the run stands still. */
 function startDrawing(run: Run): void {
   const reducedMotion = matchMedia(REDUCED_MOTION)
-  let lastMs = performance.now()
-  const drawFrame = (nowMs: number): void => {
-    // Request the next frame first, so that a painter that throws does not stop the loop.
-    requestAnimationFrame(drawFrame)
-    const elapsedMs = Math.max(0, nowMs - lastMs)
+  run.changes.watch(requestPaint)
+  startPainting((elapsedMs) => {
+    if (run.controls.isMoving) requestPaint()
     run.controls.draw(elapsedMs, !reducedMotion.matches)
-    lastMs = nowMs
-    paintAll()
-  }
-  requestAnimationFrame(drawFrame)
+  })
 }
 
 /** A hidden tab gets no animation frames, but its cluster must still start. */

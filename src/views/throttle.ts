@@ -1,7 +1,7 @@
 /** A run changes on every frame. Text follows it only a few times a second, so as not to slow the animation. */
 import type { Run } from '../session/session.ts'
 import { createCounter, type Watched } from '../session/store.ts'
-import { addPainter } from '../ui/painters.ts'
+import { addPainter, requestPaint } from '../ui/painters.ts'
 
 const INTERVAL_MS = 125
 /** Large clusters refresh less often, because their tables are long. */
@@ -29,7 +29,10 @@ function createThrottle(run: Run): Watched<number> {
     hasJustChanged = false
     const intervalMs = run.trace.nodes > MANY_NODES ? LARGE_INTERVAL_MS : INTERVAL_MS
     const nowMs = performance.now()
-    if (isBusy && nowMs - lastMs < intervalMs) return
+    if (isBusy && nowMs - lastMs < intervalMs) {
+      requestPaint()
+      return
+    }
     lastMs = nowMs
     removePainter?.()
     removePainter = null

@@ -25,7 +25,7 @@ export function drawCluster(
   cluster,
   { t = en, stage = createStage(), viewport = viewportOf(), ...context } = {},
 ) {
-  const staging = stage.step(cluster, run.viewState.get().arrange, viewport, AT_ONCE)
+  const staging = stage.step(cluster, run.viewState.get(), viewport, AT_ONCE)
   const input = sceneInputOf(run, cluster, staging, {
     t,
     compared: null,
@@ -60,7 +60,12 @@ export function areasByLevel(run) {
   const areas = new Map()
   for (let height = 2400; height > 60; height /= 1.15) {
     const area = { width: 1.5 * height, height }
-    const { level } = createStage().step(readTracedCluster(run, en), 'links', viewportOf({ area }), AT_ONCE)
+    const { level } = createStage().step(
+      readTracedCluster(run, en),
+      { arrange: 'links' },
+      viewportOf({ area }),
+      AT_ONCE,
+    )
     if (!areas.has(level)) areas.set(level, area)
   }
   return areas

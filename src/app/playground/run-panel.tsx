@@ -9,6 +9,7 @@ import { EventLogSection } from '../../views/events/event-log.tsx'
 import { Legend } from '../../views/legend/legend.tsx'
 import { ClusterSummary } from '../../views/panel/cluster-summary.tsx'
 import { MemberEntries } from '../../views/panel/member-entries.tsx'
+import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { SampleStatus } from '../../views/panel/sample-summary.tsx'
 import { useChanges, useRun, useViewState } from '../../views/use-run.ts'
 import { PLAYLIST, route } from '../route.ts'
@@ -48,6 +49,7 @@ export function RunPanel({ run, guided, endGuide }: Props) {
       {isEditing && <PlaylistEditor run={run} />}
       {!isNarrow && intro}
       {isGuided && <Guide run={run} close={endGuide} />}
+      <MergeTable run={run} />
       {hasScript && <ScriptPanel run={run} />}
       {selected !== null && (
         <NodePanel key={selected} run={run} node={selected}>

@@ -30,7 +30,7 @@ export const enOverlay = ({ number, plural, list }: Format) => {
       `${number(dead)} of ${count(links, 'link', 'links')} still ${plural(dead, 'leads', 'lead')} to a dead node.`,
     split: (parts: number, links: string | null): string =>
       `The overlay has split into ${number(parts)} parts.${links ? ` ${links}` : ''}`,
-    fates: { heading: 'result', sent: 'sent', added: 'added', kept: 'kept', dropped: 'dropped' },
+    fates: { heading: 'result', added: 'added', kept: 'kept', dropped: 'dropped' },
     merged: (
       from: number,
       to: number,

@@ -183,8 +183,9 @@ export const enSpread = ({ number, plural }: Format) => {
       allLanes: 'Show all lanes',
       asTable: 'As a table',
       legend: {
-        update: 'solid: carries updates',
-        old: 'hollow: nothing new',
+        call: 'call',
+        reply: 'reply',
+        old: 'faint: nothing new',
         lost: 'lost',
         up: 'started',
         frozen: 'paused',

@@ -26,7 +26,7 @@ export const zhOverlay = ({ number }: Format): ReturnType<typeof enOverlay> => {
       `存活节点各在 ${least === most ? '' : `${number(least)} 到 `}${number(most)} 个视图中。`,
     deadLinks: (dead, links) => `${number(links)} 条连线中，有 ${number(dead)} 条仍指向宕机节点。`,
     split: (parts, links) => `覆盖网已分裂成 ${number(parts)} 块。${links ?? ''}`,
-    fates: { heading: '结果', sent: '发出', added: '加入', kept: '保留', dropped: '丢弃' },
+    fates: { heading: '结果', added: '加入', kept: '保留', dropped: '丢弃' },
     merged: (from, to, kind, added, dropped) =>
       `${nodeName(to)} 合并 ${nodeName(from)} 的${kind}：${did('加入', added)}，${did('丢弃', dropped)}。`,
     heading: '覆盖网',

@@ -147,8 +147,9 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       allLanes: '显示全部泳道',
       asTable: '以表格显示',
       legend: {
-        update: '实心：带有更新',
-        old: '空心：没有更新',
+        call: '请求',
+        reply: '应答',
+        old: '浅色：没有更新',
         lost: '丢失',
         up: '启动',
         frozen: '暂停',

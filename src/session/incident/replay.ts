@@ -137,6 +137,9 @@ export function createReplay(incident: Incident, corrected: Replay | null = null
     setSpeed: (speed) => store.set({ speed }),
     select: (member) => store.set({ selected: member !== null && member in members ? member : null }),
     showPanel: (panel) => store.set({ panel }),
+    get isMoving() {
+      return store.get().playing
+    },
     draw(elapsedMs) {
       const { playing, backward, speed, position } = store.get()
       if (!playing) return

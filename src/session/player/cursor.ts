@@ -61,7 +61,7 @@ export function createCursor(
   onMove: () => void,
 ): Cursor {
   const store = createStore(INITIAL_PLAYER_STATE)
-  const busy = createBusyTracker(() => store.set({ computing: false }))
+  const busy = createBusyTracker(() => store.set({ computing: false }), onMove)
   let recording = first
   let frame = first.trace.firstFrame()
   let shown = 0
@@ -195,6 +195,7 @@ export function createCursor(
 interface BusyTracker {
   /** Runs potentially slow work. */
   during<T>(work: () => Promise<T>): Promise<T>
+  readonly isBusy: boolean
   /** Whether the current work has exceeded the delay. */
   readonly isSlow: boolean
 }
@@ -202,16 +203,20 @@ interface BusyTracker {
 /** Shorter work shows no indicator. */
 const BUSY_DELAY_MS = 200
 
-/** `onIdle` is called when the outermost piece of work ends. */
-export function createBusyTracker(onIdle: () => void): BusyTracker {
+/** `onBusy` and `onIdle` are called when the outermost piece of work begins and ends. */
+export function createBusyTracker(onIdle: () => void, onBusy?: () => void): BusyTracker {
   let sinceMs: number | null = null
   return {
+    get isBusy() {
+      return sinceMs !== null
+    },
     get isSlow() {
       return sinceMs !== null && performance.now() - sinceMs > BUSY_DELAY_MS
     },
     async during(work) {
       const outermost = sinceMs === null
       sinceMs ??= performance.now()
+      if (outermost) onBusy?.()
       try {
         return await work()
       } finally {

@@ -99,6 +99,10 @@ export function createPlayer(cursor: Cursor, enqueue: Enqueue, onError: (error: 
       const { rounds, ticksPerRound } = cursor.recording.trace
       return rounds * ticksPerRound
     },
+    get isMoving() {
+      const { playing, cursorTick, computing } = store.get()
+      return playing || computing || cursorTick !== cursor.shownTick || cursor.busy.isBusy
+    },
     skip(direction, unit) {
       if (unit === 'message') return player.stepMessage(direction)
       if (unit === 'event') return direction > 0 ? player.runToEvent() : player.backToEvent()

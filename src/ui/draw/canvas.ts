@@ -125,6 +125,19 @@ const PAINTERS: { readonly [Kind in Shape as Kind['shape']]: Painter<Kind> } = {
     context.globalAlpha = 1
   },
 
+  curves(context, { points, ink, width, opacity, dash }, palette) {
+    setStroke(context, palette[ink], width, dash)
+    context.globalAlpha = opacity
+    for (let i = 0; i < points.length; i += 6) {
+      const at = (offset: number): number => points[i + offset] as number
+      context.beginPath()
+      context.moveTo(at(0), at(1))
+      context.quadraticCurveTo(at(2), at(3), at(4), at(5))
+      context.stroke()
+    }
+    context.globalAlpha = 1
+  },
+
   triangles(context, { points, ink, opacity, hollow }, palette) {
     context.globalAlpha = opacity
     context.beginPath()

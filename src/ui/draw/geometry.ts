@@ -27,6 +27,15 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y)
 }
 
+/** The point that lies a share of the way from one point to another. */
+export function between(from: Point, to: Point, share: number): Point {
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }
+}
+
+export function moved({ x, y }: Point, by: Point, times = 1): Point {
+  return { x: x + by.x * times, y: y + by.y * times }
+}
+
 export function scaled({ width, height }: Size, scale: number): Size {
   return { width: width * scale, height: height * scale }
 }
@@ -43,6 +52,10 @@ export function overlaps(a: Box, b: Box, gap = 0): boolean {
 
 export function contains(box: Box, { x, y }: Point): boolean {
   return x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height
+}
+
+export function encloses(outer: Box, { x, y, width, height }: Box): boolean {
+  return contains(outer, { x, y }) && contains(outer, { x: x + width, y: y + height })
 }
 
 /** Moves the box as little as possible so that it lies inside an area anchored at the origin. */

@@ -125,6 +125,11 @@ export interface Strokes {
   readonly dash: readonly number[]
 }
 
+/** A batch of quadratic curves of one style: x and y of the start, the control point and the end of each. */
+export interface Curves extends Omit<Strokes, 'shape'> {
+  readonly shape: 'curves'
+}
+
 /** A batch of triangles of one style: six coordinates for each. */
 export interface Triangles {
   readonly shape: 'triangles'
@@ -135,7 +140,18 @@ export interface Triangles {
   readonly hollow: boolean
 }
 
-export type Shape = Rect | Circle | Arc | Sector | Label | Polygon | Dots | Cross | Strokes | Triangles
+export type Shape =
+  | Rect
+  | Circle
+  | Arc
+  | Sector
+  | Label
+  | Polygon
+  | Dots
+  | Cross
+  | Strokes
+  | Curves
+  | Triangles
 export type Scene = readonly Shape[]
 
 export function filledRect({ x, y, width, height }: Box, fill: Ink, opacity = 1): Rect {

@@ -4,6 +4,7 @@ import type { Size } from './geometry.ts'
 import type { Palette } from './palette.ts'
 import {
   type Arc,
+  type Curves,
   type Dots,
   type Ink,
   POLYGON_LINE,
@@ -83,9 +84,11 @@ export function svgElements(shape: Shape, inks: Inks): readonly SvgElement[] {
       const look = { ...stroke(inks[shape.fill], 2 * shape.r), 'stroke-linecap': 'round' }
       return [path(dotsPath(shape), { ...look, opacity: shape.tint })]
     }
-    case 'strokes': {
+    case 'strokes':
+    case 'curves': {
       const { ink, width, dash, opacity } = shape
-      return [path(strokesPath(shape), { ...stroke(inks[ink], width, dash), opacity })]
+      const d = shape.shape === 'curves' ? curvesPath(shape) : strokesPath(shape)
+      return [path(d, { ...stroke(inks[ink], width, dash), opacity })]
     }
     case 'triangles': {
       const { ink, hollow, opacity } = shape
@@ -108,6 +111,13 @@ function path(d: string, look: Attributes): SvgElement {
 function strokesPath({ points }: Strokes): string {
   let d = ''
   for (let i = 0; i < points.length; i += 4) d += `M${pair(points, i)}L${pair(points, i + 2)}`
+  return d
+}
+
+function curvesPath({ points }: Curves): string {
+  let d = ''
+  for (let i = 0; i < points.length; i += 6)
+    d += `M${pair(points, i)}Q${pair(points, i + 2)} ${pair(points, i + 4)}`
   return d
 }
 

@@ -32,8 +32,11 @@ export function useCanvasHost(
     theme.observe(document.documentElement, { attributes: true, attributeFilter })
     const dark = matchMedia('(prefers-color-scheme: dark)')
     dark.addEventListener('change', repaint)
+    // A canvas that the browser has lost comes back blank. The event does not bubble.
+    box.addEventListener('contextrestored', measure, true)
     measure()
     return () => {
+      box.removeEventListener('contextrestored', measure, true)
       sizes.disconnect()
       stopDensity()
       theme.disconnect()
@@ -50,18 +53,17 @@ export function pixelRatio(): number {
   return Math.min(devicePixelRatio, MAX_PIXEL_RATIO)
 }
 
-/**
- * Calls `changed` when the pixel ratio changes (zoom, or a move to another screen). Polls once per frame,
- * because no event reports this in every browser. Returns a function that stops watching.
- */
+/** Calls `changed` when the pixel ratio changes (zoom, or a move to another screen). Returns a function that stops. */
 function watchPixelRatio(changed: () => void): () => void {
-  let last = devicePixelRatio
-  const poll = (): void => {
-    frame = requestAnimationFrame(poll)
-    if (last === devicePixelRatio) return
-    last = devicePixelRatio
-    changed()
+  const watching = new AbortController()
+  const watch = (): void => {
+    const onChange = (): void => {
+      changed()
+      watch()
+    }
+    const current = matchMedia(`(resolution: ${devicePixelRatio}dppx)`)
+    current.addEventListener('change', onChange, { once: true, signal: watching.signal })
   }
-  let frame = requestAnimationFrame(poll)
-  return () => cancelAnimationFrame(frame)
+  watch()
+  return () => watching.abort()
 }

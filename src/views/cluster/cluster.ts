@@ -58,6 +58,8 @@ export interface Cluster extends Capabilities {
   readonly spread: Spread | null
   readonly network: Network
   messages(): readonly ShownMessage[]
+  /** Who has called whom in the round that is drawn; at the end of a round, in that whole round. */
+  calls(): readonly Call[]
   /** After a step by message: what it changed. */
   readonly merge: Merge | null
   /** Set unless `hasAllPairs`. */
@@ -137,6 +139,17 @@ export interface Network {
 }
 
 export const WHOLE_NETWORK: Network = { sides: null, cutLinks: [], isCut: () => false }
+
+/** A message that is not a reply. */
+export interface Call {
+  readonly from: number
+  readonly to: number
+  /** An index into the protocol's message kinds. */
+  readonly kind?: number
+  /** How far it has got, from 0 at the caller to 1. */
+  readonly progress: number
+  readonly isLost: boolean
+}
 
 export interface ShownMessage {
   readonly from: number

@@ -85,6 +85,7 @@ export interface Arrow {
   readonly sentTick: number
   readonly endTick: number
   readonly isStream: boolean
+  readonly isReply: boolean
   /** The message's fate. One that is not delivered within the settled rounds is still in flight. */
   readonly end: 'update' | 'old' | 'lost' | 'under-way'
 }

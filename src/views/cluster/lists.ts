@@ -35,6 +35,7 @@ export function memberListsOf(run: Run, t: OpeningMessages): MemberLists {
   const state = failMs === null ? t.lists.state : t.lists.timeLeft
   return {
     ...lists,
+    belief: (observer, member) => beliefIn(sample, observer, member),
     left,
     hasNotes: false,
     ageMs: null,

@@ -75,6 +75,7 @@ export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: OpeningMes
     spread: null,
     network: WHOLE_NETWORK,
     messages: () => [],
+    calls: () => [],
     merge: null,
     event: replay.current,
     accusations: () => accusationsOf(replay).drawn,

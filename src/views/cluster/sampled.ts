@@ -71,6 +71,7 @@ export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null
         messageAt(call, sample.round * run.trace.ticksPerRound, progress),
       )
     },
+    calls: () => [],
     merge: null,
     overview: {
       counts: countsIn(sample),

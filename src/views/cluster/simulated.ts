@@ -125,6 +125,7 @@ export function followingGauge(run: Run, t: OpeningMessages, gauge: Gauge, sprea
     ...gauge,
     // A protocol that spreads nothing else knows more about its own update.
     ...(!presenterFor(run.protocol).follows && shading),
+    name: t.picture.arrange.round,
     centre: spread.origin,
     distance(node) {
       const round = spread.round(node)

@@ -26,7 +26,7 @@ export function tracedHistory(run: Run, t: Messages, primary: Run, compared: Com
   const readWindow = memoizeLast((range: TickRange): HistoryWindow => {
     const { trace, events, schedule } = run
     const { followed } = run.viewState.get()
-    const plain = traceWindow(trace, events, range, schedule.flightRounds)
+    const plain = traceWindow(trace, events, range, schedule.flightRounds, run.protocol.messageKinds)
     const marks = laneMarks(plain, createPartitionCheck(run))
     const window = { ...plain, marks, isUnmatched: compared?.lacks }
     if (!followed) return window

@@ -65,8 +65,9 @@ export function markLegend({ protocol, schedule }: Run, t: Messages): LegendItem
     return symbol ? [[symbol.letter, t.beliefs[beliefName(belief)]]] : []
   })
   const items: (LegendItem | false)[] = [
-    ['▲', legend.update],
-    ['△', legend.old],
+    ['▲', legend.call],
+    ['△', legend.reply],
+    ['╱', legend.old],
     Boolean(protocol.streams?.(params)) && ['═', t.legend.stream],
     ['✕', legend.lost],
     ['K', t.ends.killed],

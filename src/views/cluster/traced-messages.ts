@@ -14,7 +14,7 @@ import { messageKey, readEvents } from '../../sim/trace/reader.ts'
 import type { FollowedSpread } from '../follow/followed.ts'
 import { messageRows } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
-import { LOST_AT, type ShownMessage } from './cluster.ts'
+import { type Call, LOST_AT, type ShownMessage } from './cluster.ts'
 
 /** For how many rounds the mark of a lost message is seen. */
 const LOSS_ROUNDS = 0.8
@@ -61,8 +61,6 @@ export function tracedMessages(
     const isVisible =
       mark === null ? isInFlight(flight, frame, shownTick) || isArriving || isUnread(flight) : mark > 0
     if (!isVisible) continue
-    // A message to a dead node gets as far as its door.
-    const reach = loss === null || loss.reason === GONE ? 1 : LOST_AT
     shown.push({
       from,
       to,
@@ -70,7 +68,7 @@ export function tracedMessages(
       kind,
       isStream,
       sentTick,
-      progress: isLost ? reach : reach * messageProgress(flight, shownTick),
+      progress: shownProgress(flight, shownTick),
       loss: mark,
       isNews: loss === null && bringsNews(flight),
       rows() {
@@ -80,6 +78,29 @@ export function tracedMessages(
     })
   }
   return shown
+}
+
+/** A message to a dead node gets as far as its door, and one that the network drops half-way. */
+function shownProgress(flight: InFlightMessage, shownTick: number): number {
+  const { loss } = flight
+  const reach = loss === null || loss.reason === GONE ? 1 : LOST_AT
+  return loss !== null && loss.tick < shownTick ? reach : reach * messageProgress(flight, shownTick)
+}
+
+export function tracedCalls({ trace, shownTick, protocol }: Run): Call[] {
+  const round = Math.ceil(shownTick / trace.ticksPerRound) - 1
+  return messagesSentBetween(trace, round, round)
+    .filter(({ kind, bornTick }) => bornTick < shownTick && protocol.messageKinds[kind]?.shape !== 'answer')
+    .map((flight) => {
+      const { from, to, kind, loss } = flight
+      return {
+        from,
+        to,
+        kind,
+        progress: shownProgress(flight, shownTick),
+        isLost: loss !== null && loss.tick < shownTick,
+      }
+    })
 }
 
 /** Inside a tick, a message that is due stays in sight until its own step. */

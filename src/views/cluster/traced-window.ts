@@ -1,5 +1,6 @@
 /** Collects a trace's steps, messages and lifetimes within a range of ticks. */
 import { LIVE } from '../../sim/core/belief.ts'
+import type { MessageKind } from '../../sim/core/protocol.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { InfectionInterval } from '../../sim/trace/queries/infection.ts'
 import { type Lanes, lanesOf, type NodeStep } from '../../sim/trace/queries/lanes.ts'
@@ -13,6 +14,7 @@ export function traceWindow(
   events: readonly ClusterEvent[],
   { fromTick, spanTicks }: TickRange,
   flightRounds: number,
+  kinds: readonly MessageKind[],
 ): Omit<HistoryWindow, 'marks'> {
   const toTick = fromTick + spanTicks
   const roundsWithin = (reach: number): number[] => {
@@ -20,7 +22,10 @@ export function traceWindow(
     const last = Math.min(trace.rounds - 1, Math.floor(toTick / trace.ticksPerRound) + reach)
     return Array.from({ length: last - first + 1 }, (_, at) => first + at)
   }
-  const arrows = arrowsIn(roundsWithin(flightRounds).map((round) => lanesOf(trace, round)))
+  const arrows = arrowsIn(
+    roundsWithin(flightRounds).map((round) => lanesOf(trace, round)),
+    kinds,
+  )
   return {
     lanes: lifetimes(trace.firstFrame().up, events),
     arrows: arrows.filter(({ sentTick, endTick }) => endTick >= fromTick && sentTick <= toTick),
@@ -31,7 +36,7 @@ export function traceWindow(
 }
 
 /** Returns the messages that were sent in some consecutive rounds, each with its last known fate. */
-function arrowsIn(rounds: readonly Lanes[]): Arrow[] {
+function arrowsIn(rounds: readonly Lanes[], kinds: readonly MessageKind[]): Arrow[] {
   const arrows = new Map<string, Arrow>()
   const update = (from: number, seq: number, to: number, endTick: number, end: Arrow['end']): void => {
     const known = arrows.get(`${from} ${seq}`)
@@ -46,13 +51,25 @@ function arrowsIn(rounds: readonly Lanes[]): Arrow[] {
       sentTick: sent.sentTick,
       endTick,
       isStream,
+      isReply: sent.isReply,
       end,
     })
   }
   for (const { steps, diversions, losses } of rounds) {
     for (const { node: from, tick: sentTick, sent } of steps)
-      for (const { to, seq, dueTick: endTick, isStream } of sent)
-        arrows.set(`${from} ${seq}`, { from, to, seq, sentTick, endTick, isStream, end: 'under-way' })
+      for (const { to, seq, dueTick: endTick, isStream, kind } of sent) {
+        const isReply = kinds[kind]?.shape === 'answer'
+        arrows.set(`${from} ${seq}`, {
+          from,
+          to,
+          seq,
+          sentTick,
+          endTick,
+          isStream,
+          isReply,
+          end: 'under-way',
+        })
+      }
     for (const { from, seq, to, dueTick } of diversions) update(from, seq, to, dueTick, 'under-way')
     for (const step of steps)
       if (step.kind === 'deliver')

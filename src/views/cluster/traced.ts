@@ -19,7 +19,7 @@ import type { Cluster, Spread } from './cluster.ts'
 import { focusMember } from './focus.ts'
 import { followingGauge, simulatedParts } from './simulated.ts'
 import { graphCaption } from './traced-caption.ts'
-import { tracedMessages } from './traced-messages.ts'
+import { tracedCalls, tracedMessages } from './traced-messages.ts'
 
 export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
   const { protocol, trace } = run
@@ -61,6 +61,7 @@ export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
     changes: () => merge?.changes ?? changesInRound(run, t, lists),
     spread,
     messages: () => tracedMessages(run, lists, focus, following),
+    calls: () => tracedCalls(run),
     merge,
     describe: (node) => lists.table?.describeNode(node) ?? describeNode(run, node, t),
     describePair: (pair) => describeCell(run, pair, t),

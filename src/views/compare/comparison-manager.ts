@@ -11,7 +11,7 @@ import type { Run } from '../../session/session.ts'
 import { createStore, type Watched } from '../../session/store.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { addPainter } from '../../ui/painters.ts'
+import { addPainter, requestPaint } from '../../ui/painters.ts'
 
 export interface ComparisonState {
   /** Null if nothing is being compared. */
@@ -58,12 +58,14 @@ function createManager(run: Run): ComparisonManager {
     close()
     target = scenario
     opened = openComparisonRun(run, scenario)
+    opened.run.changes.watch(requestPaint)
     return withComparisonCommands(run, opened.run)
   }
   const update = async (current: ComparisonRun, scenario: Scenario): Promise<void> => {
     isUpdating = true
     const isUpdated = await current.switchScenario(scenario)
     isUpdating = false
+    requestPaint()
     if (!isUpdated && opened === current) store.set({ otherRun: open(scenario) })
   }
   const change = (): void => {
@@ -90,6 +92,7 @@ function createManager(run: Run): ComparisonManager {
       change()
     }
     opened?.follow()
+    if (opened?.run.player.isMoving) requestPaint()
   }
 
   return {

@@ -1,6 +1,7 @@
 /** The graph's tooltip, which describes the node under the pointer or with the keyboard's focus. */
 import { type RefObject, useEffect, useState } from 'react'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
+import { usePainter } from '../../ui/painters.ts'
 import { ViewTooltip } from '../tooltip.tsx'
 import { OUTLINE_REACH } from './layout/list-placement.ts'
 import type { GraphRenderer } from './renderer.ts'
@@ -38,6 +39,9 @@ export function GraphTooltip({ stage, renderer }: Props) {
     for (const type of ['pointerleave', 'pointerdown', 'focusout'] as const) listen(type, hide)
     return () => over.abort()
   }, [stage])
+  // It follows its node, and goes when that has moved out from under the pointer.
+  const [, setPlaces] = useState<unknown>(null)
+  usePainter(() => spot && setPlaces(renderer.current?.input?.places))
   const input = renderer.current?.input
   if (!spot || !input) return null
   const isFocused = spot instanceof HTMLElement

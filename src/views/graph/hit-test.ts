@@ -1,12 +1,16 @@
 /** Finds the message, node or link under the pointer. */
-import { least } from 'd3'
+import { pairs as consecutive, least } from 'd3'
+import { pointOn } from '../../ui/draw/curve.ts'
 import { clamp, contains, distance, type Point } from '../../ui/draw/geometry.ts'
 import type { MenuTarget } from '../context-menu.ts'
+import type { PlacedCard } from './layers/cards.ts'
 import { cutLinks } from './layers/faults.ts'
 import { drawnLinks } from './layers/links.ts'
 import { listBoxOf } from './layers/lists.ts'
-import { messagePosition, type PlacedCard } from './layers/messages.ts'
+import { messagePosition } from './layers/messages.ts'
+import { isGivenUp } from './layout/links.ts'
 import { RING_REACH } from './layout/list-placement.ts'
+import { wayBetween } from './routes.ts'
 import { placeOf, radiusOf, type SceneInput } from './scene-input.ts'
 
 /** Hit radii. Touch is less precise than a mouse. */
@@ -44,12 +48,16 @@ export function targetAt(
   const node = body ?? cluster.order.find(isOnList)
   if (node !== undefined) return { kind: 'node', node }
 
-  const pairs = cluster.takesFaults
-    ? [...cutLinks(input), ...drawnLinks(input).map(({ a, b }) => [a, b] as const)]
-    : []
-  const pair = nearest(pairs, LINK_PX[by], ([a, b]) =>
-    distanceToSegment(placeOf(input, a), placeOf(input, b), at),
-  )
+  const held = drawnLinks(input).filter(({ grips }) => !grips?.every(isGivenUp))
+  const pairs = cluster.takesFaults ? [...cutLinks(input), ...held.map(({ a, b }) => [a, b] as const)] : []
+  const pair = nearest(pairs, LINK_PX[by], ([a, b]) => {
+    // A healthy link is straight, and any other may bend.
+    const way = wayBetween(input, a, b)
+    const bent = consecutive([0, 0.25, 0.5, 0.75, 1].map((share) => pointOn(way, share)))
+    return Math.min(
+      ...[[way[0], way[2]] as const, ...bent].map(([from, to]) => distanceToSegment(from, to, at)),
+    )
+  })
   return pair ? { kind: 'link', from: Math.min(...pair), to: Math.max(...pair) } : { kind: 'cluster' }
 }
 

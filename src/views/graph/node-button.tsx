@@ -1,10 +1,11 @@
 /** The transparent button over each node of the graph, for focus, selection and dragging. */
-import { type KeyboardEvent, memo, type RefObject, useRef } from 'react'
-import type { Point } from '../../ui/draw/geometry.ts'
+import { type D3DragEvent, drag, select } from 'd3'
+import { type KeyboardEvent, memo, type RefObject, useEffect, useEffectEvent, useRef } from 'react'
+import { distance, type Point } from '../../ui/draw/geometry.ts'
 import { elementCentre, useOpenMenu } from '../context-menu.ts'
 import { toggleSide, usePartitionDraft } from '../partition-draft.ts'
 import type { GraphRenderer } from './renderer.ts'
-import type { DragHandlers } from './use-pointer.ts'
+import { CLICK_DISTANCE } from './use-zoom.ts'
 
 interface Props {
   readonly node: number
@@ -39,7 +40,8 @@ export const NodeButton = memo(function NodeButton({
     if (at || isHeld.current) renderer.current?.hold(node, at)
     isHeld.current = at !== null
   }
-  const { wasDrag, ...dragHandlers } = useDrag(hold)
+  const button = useRef<HTMLButtonElement>(null)
+  useDrag(button, hold)
   const point = useOpenMenu()
   const cutting = usePartitionDraft()
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
@@ -58,6 +60,7 @@ export const NodeButton = memo(function NodeButton({
   }
   return (
     <button
+      ref={button}
       type="button"
       className="graph-node"
       data-node={node}
@@ -66,49 +69,48 @@ export const NodeButton = memo(function NodeButton({
       tabIndex={isStop ? 0 : -1}
       onFocus={() => reach(node)}
       onBlur={() => hold(null)}
-      {...dragHandlers}
       onKeyDown={onKeyDown}
       onKeyUp={({ key }) => key === 'Shift' && hold(null)}
       onClick={() => {
         if (cutting) cutting.setSideA(toggleSide(cutting.sideA, node))
-        else if (!wasDrag()) renderer.current?.input?.cluster.select(selected ? null : node)
+        else renderer.current?.input?.cluster.select(selected ? null : node)
       }}
     />
   )
 })
 
-/** Smaller movements count as a click. */
-const SLACK_PX = 5
-
-/** Reports drag positions relative to the element's parent, and null at the end. `wasDrag` tells a drag from a click. */
-function useDrag(moved: (at: Point | null) => void): DragHandlers & { wasDrag(): boolean } {
-  const start = useRef<{ readonly x: number; readonly y: number } | null>(null)
-  const dragged = useRef(false)
-  const letGo = (): void => {
-    start.current = null
-    moved(null)
-  }
-  return {
-    onPointerDown(event) {
-      if (event.button !== 0) return
-      start.current = { x: event.clientX, y: event.clientY }
-      dragged.current = false
-      event.currentTarget.setPointerCapture(event.pointerId)
-    },
-    onPointerMove(event) {
-      if (start.current === null) return
-      const far = Math.hypot(event.clientX - start.current.x, event.clientY - start.current.y) > SLACK_PX
-      if (far) dragged.current = true
-      const box = event.currentTarget.parentElement?.getBoundingClientRect()
-      if (dragged.current && box) moved({ x: event.clientX - box.left, y: event.clientY - box.top })
-    },
-    onPointerUp: letGo,
-    onPointerCancel: letGo,
-    wasDrag() {
-      // The next click may come from the keyboard.
-      const was = dragged.current
-      dragged.current = false
-      return was
-    },
-  }
+/** Reports where the button's centre is dragged to in the graph, and null at the end. */
+function useDrag(button: RefObject<HTMLElement | null>, moved: (at: Point | null) => void): void {
+  const onMove = useEffectEvent(moved)
+  useEffect(() => {
+    const element = button.current
+    const graph = element?.parentElement
+    if (!element || !graph) return
+    let isDragging = false
+    const centre = (): Point => {
+      const [{ x, y }, origin] = [elementCentre(element), graph.getBoundingClientRect()]
+      return { x: x - origin.x, y: y - origin.y }
+    }
+    const behaviour = drag<HTMLElement, unknown, Point>()
+      .container(graph)
+      .subject(centre)
+      .clickDistance(CLICK_DISTANCE)
+      .touchable(true)
+      .on('drag', (event: D3DragEvent<HTMLElement, unknown, Point>) => {
+        isDragging ||= distance(event, event.subject) > CLICK_DISTANCE
+        if (isDragging) onMove({ x: event.x, y: event.y })
+      })
+    const letGo = (): void => {
+      isDragging = false
+      onMove(null)
+    }
+    select(element).call(behaviour.on('end', letGo))
+    // A second finger makes it a pinch, which the zoom takes over.
+    const letGoInPinch = ({ touches }: TouchEvent): void => void (touches.length > 1 && letGo())
+    window.addEventListener('touchstart', letGoInPinch, { capture: true, passive: true })
+    return () => {
+      select(element).on('.drag', null)
+      window.removeEventListener('touchstart', letGoInPinch, true)
+    }
+  }, [button])
 }

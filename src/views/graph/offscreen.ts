@@ -5,6 +5,7 @@ import type { Size } from '../../ui/draw/geometry.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { readTracedCluster } from '../cluster/traced.ts'
 import { NO_ZOOM } from './layout/projection.ts'
+import { publishMarks } from './marks.ts'
 import { wholePicture } from './scene.ts'
 import { sceneInputOf } from './scene-input.ts'
 import { AT_ONCE, createStage } from './stage.ts'
@@ -18,9 +19,10 @@ export function createOffscreenGraph(
   size: Size,
   t: Messages,
   frameMs: number,
+  roundsPerSecond: number,
 ): () => Promise<Scene> {
   const viewport = { size, room: { x: 0, y: 0, ...size }, textScale: 1, zoom: NO_ZOOM }
-  const context = { t, compared: null, pointed: null, sideA: null }
+  const context = { t, compared: null, pointed: null, sideA: null, roundsPerSecond }
   const stage = createStage()
   let elapsedMs = AT_ONCE
   return async () => {
@@ -28,8 +30,10 @@ export function createOffscreenGraph(
     for (let reads = 1; ; reads++) {
       const { version, capacity } = run.details
       const cluster = readTracedCluster(run, t)
-      const staging = stage.step(cluster, run.viewState.get().arrange, viewport, elapsedMs)
-      const scene = wholePicture(sceneInputOf(run, cluster, staging, context))
+      const staging = stage.step(cluster, run.viewState.get(), viewport, elapsedMs)
+      const input = sceneInputOf(run, cluster, staging, context)
+      const scene = wholePicture(input)
+      publishMarks(run, input)
       if (elapsedMs !== AT_ONCE) elapsedMs = 0
       await run.details.idle()
       if (run.details.version !== version && reads <= capacity) continue

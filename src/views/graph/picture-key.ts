@@ -11,11 +11,14 @@ export function pictureKey(
   arrange: Arrangement,
   { picture, overlay }: OpeningMessages,
 ): readonly [string, string?] {
-  const { gauge, spread, lists, focus } = cluster
+  const { gauge, spread } = cluster
   const hasTimeout = gauge.circles.some(({ isTimeout, label }) => isTimeout && label)
   if (layoutFor(cluster, arrange) === 'age')
     return hasTimeout ? [gauge.distanceKey, picture.beyond] : [gauge.distanceKey]
   if (cluster.wiring.isOverlay && drawnShare(cluster) < 1) return [`${gauge.shadeKey} ${overlay.sampled}`]
+  const isPurple = (node: number): boolean =>
+    node !== gauge.centre && cluster.observes(node) && gauge.shade(node) > 0
+  if (!spread && !cluster.order.some(isPurple)) return [cluster.detectsFailures ? picture.links : '']
   if (spread) return [gauge.shadeKey, picture.tree]
-  return lists && cluster.hasStamps ? [gauge.shadeKey, picture.news(focus)] : [gauge.shadeKey]
+  return [gauge.shadeKey]
 }

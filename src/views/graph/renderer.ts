@@ -10,14 +10,15 @@ import { readPalette } from '../../ui/draw/palette.ts'
 import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { patchGroups } from '../../ui/draw/svg-layer.ts'
+import { requestPaint } from '../../ui/painters.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { readCluster } from '../cluster/read.ts'
 import type { MenuTarget } from '../context-menu.ts'
 import { type Pointer, targetAt } from './hit-test.ts'
-import { messageShapes } from './layers/messages.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { NO_ZOOM, type Viewport, type Zoom } from './layout/projection.ts'
-import { areMessagesOnTop, flattenScene, type GraphScene, graphScene, wholePicture } from './scene.ts'
+import { publishMarks } from './marks.ts'
+import { flattenScene, type GraphScene, graphScene, trafficOf, wholePicture } from './scene.ts'
 import { type SceneContext, type SceneInput, sceneInputOf } from './scene-input.ts'
 import { AT_ONCE, areSame, createStage } from './stage.ts'
 
@@ -36,8 +37,8 @@ export interface GraphRenderer {
   readonly input: SceneInput | null
   readonly isAtRest: boolean
   readonly maxZoom: number
-  /** Paints the run's drawn moment, if anything has changed. */
-  paint(context: PageContext, glides: boolean): void
+  /** Paints the run's drawn moment, if anything has changed. Returns whether it did. */
+  paint(context: PageContext, glides: boolean): boolean
   resize(size: Size, density: number): void
   /** Measures the room again, after a banner has taken some or given it back. */
   remeasure(): void
@@ -60,6 +61,7 @@ export interface GraphRenderer {
 const MAX_CONTINUOUS_ROUNDS = 2
 /** After a longer gap, as in a hidden tab, the nodes glide on from where they were. */
 const MAX_FRAME_MS = 100
+const USUAL_FRAME_MS = 17
 /** While a larger cluster plays, its lists are read only this often. */
 const READ_INTERVAL_MS = 240
 /** Zooming ends where neighbours stand this many pixels apart, which leaves room for the longest table. */
@@ -88,6 +90,7 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
       height: room.offsetHeight || 1,
     }
     viewport = { size, room: box, textScale: palette.textScale, zoom: viewport?.zoom ?? NO_ZOOM }
+    requestPaint()
   }
   const remeasure = (): void => {
     if (viewport) measure(viewport.size)
@@ -130,37 +133,42 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
     },
     paint(page, glides) {
       const nowMs = performance.now()
-      const elapsedMs = glides && drawn ? Math.min(nowMs - lastMs, MAX_FRAME_MS) : AT_ONCE
+      // The first frame after a rest has no frame before it.
+      const sinceMs = Math.min(nowMs - lastMs, stage.isAtRest ? USUAL_FRAME_MS : MAX_FRAME_MS)
+      const elapsedMs = glides && drawn ? sinceMs : AT_ONCE
       lastMs = nowMs
       const settings = [viewport, palette, pointed, page, run.viewState.get()]
       const now = [...settings, run.changes.get()]
-      if (viewport === null || (stage.isAtRest && !forgets && areSame(now, sources))) return
+      if (viewport === null || (stage.isAtRest && !forgets && areSame(now, sources))) return false
       const current = readCluster(run, page.t)
-      if (current === null) return
+      if (current === null) return false
       sources = now
 
       const cluster = throttled(current, nowMs)
       const isStill = cluster.motion === 'still'
       if (hasJumped(drawn?.input.cluster, cluster) || (forgets && isStill)) stage.forget()
       if (isStill) forgets = false
-      const staging = stage.step(cluster, run.viewState.get().arrange, viewport, elapsedMs)
+      const staging = stage.step(cluster, run.viewState.get(), viewport, elapsedMs)
       const input = sceneInputOf(run, cluster, staging, { ...page, pointed })
-      messageCanvas.classList.toggle('on-top', areMessagesOnTop(input))
+      const traffic = trafficOf(input)
+      messageCanvas.classList.toggle('on-top', traffic.isOnTop)
 
       // Laying out SVG text costs more than all the painting, so text that keeps changing is on the canvas.
       const isMoving = !isStill || !stage.isAtRest
       const paintsText = cluster.motion === 'playing' || (isMoving && cluster.size > MAX_FULLY_LINKED)
       // While the nodes move too, they share a canvas with the messages, so that only one is composited.
       const isShared = paintsText && !stage.isAtRest
-      if (!isShared || !wasShared) repaint(messageCanvas, isShared ? [] : messageShapes(input))
+      if (!isShared || !wasShared) repaint(messageCanvas, isShared ? [] : traffic.shapes)
       wasShared = isShared
       const ofNodes = [...settings, ...sceneSources(input), staging, paintsText, isShared]
       const scene = drawn && areSame(ofNodes, nodeSources) ? drawn.scene : graphScene(input)
       if (isShared) repaint(canvas, wholePicture(input, scene))
       else if (scene !== drawn?.scene) repaint(canvas, paintsText ? flattenScene(scene) : scene.shapes)
       if (scene !== drawn?.scene) patchGroups(texts, paintsText ? [] : scene.groups)
+      if (scene !== drawn?.scene) publishMarks(run, input)
       nodeSources = ofNodes
       drawn = { input, scene }
+      return true
     },
     resize(size, nextDensity) {
       measure(size)
@@ -179,16 +187,18 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
     },
     zoomTo(zoom) {
       viewport &&= { ...viewport, zoom }
+      requestPaint()
     },
     forget() {
       forgets = true
+      requestPaint()
     },
     painted: () => drawn && paintedOf(drawn.input, drawn.scene),
     settled() {
       const cluster = drawn && readCluster(run, drawn.input.t)
       if (!drawn || !cluster) return null
       const { t, compared, viewport } = drawn.input
-      const staging = createStage().step(cluster, run.viewState.get().arrange, viewport, AT_ONCE)
+      const staging = createStage().step(cluster, run.viewState.get(), viewport, AT_ONCE)
       const input = sceneInputOf(run, cluster, staging, { t, compared, pointed: null, sideA: null })
       return paintedOf(input, graphScene(input))
     },
@@ -196,10 +206,12 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
     highlight(target) {
       const next = target?.kind === 'message' || target?.kind === 'link' ? target : null
       if (JSON.stringify(next) !== JSON.stringify(pointed)) pointed = next
+      requestPaint()
     },
     hold(node, at) {
       stage.hold(node, at)
       sources = []
+      requestPaint()
     },
   }
 }
@@ -209,7 +221,7 @@ function sceneSources({ cluster, pointed }: SceneInput): readonly unknown[] {
   const { moment, selected, merge, motion, position } = cluster
   // A card stands where its message is.
   const hasCards = motion === 'still' || pointed?.kind === 'message'
-  return [moment, selected, merge?.flight.from, merge?.flight.seq, hasCards ? position : null]
+  return [moment, selected, merge?.position, motion, hasCards ? position : null]
 }
 
 function hasJumped(before: Cluster | undefined, now: Cluster): boolean {

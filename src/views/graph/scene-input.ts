@@ -2,12 +2,13 @@
 import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
-import { type Point, type Size, scaled } from '../../ui/draw/geometry.ts'
-import type { Cluster, ShownMessage } from '../cluster/cluster.ts'
+import type { Point } from '../../ui/draw/geometry.ts'
+import type { Call, Cluster, ShownMessage } from '../cluster/cluster.ts'
 import type { ComparedRun } from '../compared-run.ts'
 import type { MenuTarget } from '../context-menu.ts'
 import { type Muted, mutedOf } from '../legend/visibility.ts'
 import { type Arrow, arrowsOf } from './arrows.ts'
+import { MAX_FULLY_LINKED } from './layout/links.ts'
 import type { Staging } from './stage.ts'
 
 /** What the page adds to the cluster. */
@@ -19,6 +20,8 @@ export interface SceneContext {
   readonly pointed: MenuTarget | null
   /** The nodes on side A while a partition is being drawn. */
   readonly sideA: ReadonlySet<number> | null
+  /** The speed of playback, if it is not the player's. */
+  readonly roundsPerSecond?: number
 }
 
 export interface SceneInput extends Staging, SceneContext {
@@ -29,10 +32,16 @@ export interface SceneInput extends Staging, SceneContext {
   /** The member of the selected observer–member pair. */
   readonly asked: number | null
   readonly messages: readonly ShownMessage[]
+  readonly calls: readonly Call[]
+  /** Whether the picture rests at the end of a round, which it then sums up. */
+  readonly isRoundOver: boolean
+  /** Whether messages move slowly enough to be read. */
+  readonly isSlow: boolean
   /** By kind of message. */
-  readonly kinds: readonly { readonly name: string; readonly arrow: Arrow }[]
+  readonly kinds: readonly { readonly key: string; readonly name: string; readonly arrow: Arrow }[]
 }
 
+const MAX_SLOW_ROUNDS_PER_SECOND = 0.5
 /** More messages than this cannot be told apart. */
 const MAX_MESSAGES = 160
 /** In a larger cluster, and on the dial, only the messages that concern the focus member are drawn. */
@@ -49,11 +58,22 @@ export function sceneInputOf(
   const muted = mutedOf(cluster.takesFaults ? hidden : [], protocol.messageKinds)
   const arrows = arrowsOf(protocol, schedule.scenario.params)
   const hasMembers = cluster.lists !== null && !cluster.lists.table
+  const { motion, position, spread, merge } = cluster
+  const isRoundOver = motion === 'still' && Number.isInteger(position)
   const own = cluster.selected ?? cluster.focus
   const showsAll = cluster.size <= MAX_NODES_WITH_ALL_MESSAGES && staging.layoutName !== 'age'
-  const matters = ({ from, to, isNews }: ShownMessage): boolean => isNews || from === own || to === own
-  let messages = cluster.merge ? [] : cluster.messages().filter(({ kind }) => !muted.kinds.has(kind ?? -1))
-  if (!showsAll || messages.length > MAX_MESSAGES) messages = messages.filter(matters)
+  const shown = <Item extends Call | ShownMessage>(items: readonly Item[]): readonly Item[] => {
+    const visible = items.filter(({ kind }) => !muted.kinds.has(kind ?? -1))
+    if (showsAll && visible.length <= MAX_MESSAGES) return visible
+    const matters = (item: Item): boolean =>
+      item.from === own || item.to === own || ('isNews' in item && item.isNews)
+    return visible.filter(matters).slice(0, MAX_MESSAGES)
+  }
+  // A late reply points against the call that it answers, which is what a finished round shows.
+  const isLateReply = ({ kind }: ShownMessage): boolean =>
+    isRoundOver && arrows[kind ?? -1]?.isHollow === true
+  const isCrowded = cluster.size > MAX_FULLY_LINKED && (motion === 'playing' || spread !== null)
+  const speed = context.roundsPerSecond ?? run.player.speed
   return {
     ...staging,
     ...context,
@@ -61,8 +81,12 @@ export function sceneInputOf(
     muted,
     observer: hasMembers ? observer : null,
     asked: hasMembers ? (pair?.subject ?? null) : null,
-    messages: messages.slice(0, MAX_MESSAGES),
+    messages: merge ? [] : shown(cluster.messages().filter((message) => !isLateReply(message))),
+    calls: merge || isCrowded ? [] : shown(cluster.calls()),
+    isRoundOver,
+    isSlow: motion === 'stepping' || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
     kinds: protocol.messageKinds.map((kind, index) => ({
+      key: kind.name,
       name: kindName(context.t.messageKinds, kind),
       arrow: arrows[index] as Arrow,
     })),
@@ -81,10 +105,4 @@ export function radiusOf({ radius, layoutName, cluster, viewport }: SceneInput, 
   if (!isCentre) return radius
   const { width, height } = viewport.room
   return Math.max(radius, Math.min(CENTRE_RADIUS * viewport.textScale, 0.035 * Math.min(width, height)))
-}
-
-/** The room that the layout has made for a node's list, in pixels. */
-export function listSizeOf({ formats, level, scale }: SceneInput, node: number): Size | null {
-  const sizes = formats.lists.find((each) => each.level === level)
-  return sizes ? scaled(sizes.sizeOf(node), scale) : null
 }

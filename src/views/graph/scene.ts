@@ -1,16 +1,17 @@
 /** Stacks the graph's layers into a scene. Shapes go on a canvas and text on the page; together they make an export. */
 import { type Box, overlaps } from '../../ui/draw/geometry.ts'
 import { boxOfLabel } from '../../ui/draw/pen.ts'
-import type { Label, Scene, Shape } from '../../ui/draw/shape.ts'
+import { filledRect, type Label, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Group } from '../../ui/draw/svg-layer.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
 import { accusationShapes } from './layers/accusations.ts'
+import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/cards.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'
+import { exchangeScene } from './layers/exchange.ts'
 import { faultShapes, wallsOf } from './layers/faults.ts'
 import { linkShapes } from './layers/links.ts'
 import { listShapes } from './layers/lists.ts'
-import { mergeScene } from './layers/merge.ts'
-import { cardGroup, messageShapes, type PlacedCard, placeCards } from './layers/messages.ts'
+import { messageShapes } from './layers/messages.ts'
 import { markShapes, nodeShapes } from './layers/nodes.ts'
 import type { SceneInput } from './scene-input.ts'
 import type { TableInput } from './tables/table.ts'
@@ -38,10 +39,14 @@ export function graphScene(input: SceneInput): GraphScene {
     ...faultShapes(input, walls),
     ...accusationShapes(input),
   ]
+  const { merge } = cluster
+  // The sender and the receiver of a merge are drawn above the veil.
+  const ends = merge && tables ? [merge.flight.from, merge.flight.to] : []
   let groups: Group[] = []
   const isList = input.level === 'table' || !cluster.wiring.isOverlay
   const titleOf = isList ? cluster.lists?.title : input.t.overlay.inDegreeOf
   for (const [node, body] of bodies) {
+    if (ends.includes(node)) continue
     const own = [...listShapes(input, tables, node), ...body]
     const texts = own.filter(isLabel)
     shapes.push(...own.filter((shape) => !isLabel(shape)))
@@ -54,22 +59,15 @@ export function graphScene(input: SceneInput): GraphScene {
     { kind: 'outlines', label: null, shapes: marks },
   ]
 
-  if (cluster.merge && tables) {
-    const { from, to } = cluster.merge.flight
-    const merge = mergeScene(input, tables, cluster.merge)
-    // The sender and the receiver are drawn again above the veil.
-    const veil = {
-      x: 0,
-      y: 0,
-      ...viewport.size,
-      fill: 'paper',
-      opacity: VEIL_OPACITY,
-      ink: null,
-      line: 0,
-    } as const
-    const ends = [from, to].flatMap((node) => bodies.get(node) ?? [])
-    groups.push({ kind: 'veil', label: null, shapes: [{ shape: 'rect', ...veil }, ...ends] })
-    return { shapes, groups: [...uncovered(groups, [merge.box]), ...merge.groups], cards: [] }
+  if (merge && tables) {
+    const exchange = exchangeScene(input, tables, merge)
+    const veil = filledRect({ x: 0, y: 0, ...viewport.size }, 'paper', VEIL_OPACITY)
+    const above = {
+      kind: 'veil',
+      label: null,
+      shapes: [veil, ...ends.flatMap((node) => bodies.get(node) ?? [])],
+    }
+    return { shapes, groups: [...uncovered(groups, exchange.covers), above, ...exchange.groups], cards: [] }
   }
   const cards = placeCards(input)
   const covers = cards.map(({ box }) => box)
@@ -87,7 +85,8 @@ function isLabel(shape: Shape): shape is Label {
 function tableInputOf({ cluster, muted, level, t }: SceneInput): TableInput | null {
   const { lists, focus } = cluster
   if (lists === null) return null
-  const changes = level === 'table' || cluster.merge ? cluster.changes() : NO_CHANGES
+  const isMarked = level === 'table' || (level === 'strip' && cluster.motion !== 'playing')
+  const changes = isMarked && !cluster.merge ? cluster.changes() : NO_CHANGES
   return { lists, changes, focus: cluster.hasStamps ? focus : null, muted, more: t.lists.more }
 }
 
@@ -99,9 +98,23 @@ function uncovered(groups: readonly Group[], covers: readonly Box[]): readonly G
   return groups.map((group) => ({ ...group, shapes: group.shapes.filter(isVisible) }))
 }
 
-/** Messages pass behind the nodes and their lists, so that they hide no name or number, but not behind thousands of dots. */
-export function areMessagesOnTop({ layoutName, level }: SceneInput): boolean {
-  return layoutName === 'age' && level === 'dot'
+/** What moves on every frame. */
+export interface Traffic {
+  readonly shapes: Scene
+  /** Messages pass behind the nodes and their lists, so that they hide no number, but copies of lists do not. */
+  readonly isOnTop: boolean
+}
+
+export function trafficOf(input: SceneInput): Traffic {
+  const copies = flyingCopies(input)
+  const messages = input.messages.filter((message) => !copies.some((copy) => copy.message === message))
+  const shapes = [
+    ...messageShapes({ ...input, messages }),
+    ...copies.flatMap((copy) => cardGroup(input, copy).shapes),
+  ]
+  // Thousands of dots would hide the messages.
+  const isAmongDots = input.layoutName === 'age' && input.level === 'dot'
+  return { shapes, isOnTop: isAmongDots || copies.length > 0 }
 }
 
 /** The nodes with their text, from back to front. */
@@ -111,6 +124,7 @@ export function flattenScene({ shapes, groups }: GraphScene): Scene {
 
 /** The whole picture, from back to front. */
 export function wholePicture(input: SceneInput, scene = graphScene(input)): Scene {
-  const layers = [messageShapes(input), flattenScene(scene)]
-  return (areMessagesOnTop(input) ? layers.reverse() : layers).flat()
+  const { shapes, isOnTop } = trafficOf(input)
+  const layers = [shapes, flattenScene(scene)]
+  return (isOnTop ? layers.reverse() : layers).flat()
 }

@@ -2,23 +2,22 @@
  * The graph's state between frames: which layout is in use, where it puts the nodes, and how far they have glided
  * towards there. It uses no DOM.
  */
-import type { Arrangement } from '../../session/view-state.ts'
-import { distance, type Point } from '../../ui/draw/geometry.ts'
+import type { Arrangement, ViewState } from '../../session/view-state.ts'
+import { between, distance, type Point } from '../../ui/draw/geometry.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { createAgeLayout } from './layout/by-age.ts'
-import { createLinkLayout, createSeatedLayout } from './layout/by-links.ts'
+import { createLinkLayout } from './layout/by-links.ts'
 import { createOverlayLayout } from './layout/by-overlay.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
-import { fitLayout, type Geometry } from './layout/fit.ts'
+import { type FitOptions, fitLayout, type Geometry } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
-import { MAX_LINKED } from './layout/links.ts'
 import { project, unproject, type Viewport } from './layout/projection.ts'
-import { type ListFormats, listFormats } from './list-formats.ts'
+import { listFormats } from './list-formats.ts'
+import { createTransitions, FINISHED, type Progress } from './transitions.ts'
 
 const LAYOUTS = {
   links: (cluster: Cluster) =>
     cluster.wiring.isOverlay ? createOverlayLayout(cluster) : createLinkLayout(cluster),
-  seats: createSeatedLayout,
   tree: createTreeLayout,
   age: createAgeLayout,
 }
@@ -27,7 +26,6 @@ export type LayoutName = keyof typeof LAYOUTS
 
 export function layoutFor(cluster: Cluster, arrange: Arrangement): LayoutName {
   if (arrange === 'age' || !cluster.hasAllPairs) return 'age'
-  if (cluster.size > MAX_LINKED) return 'seats'
   // A topology's shape says more than the tree, which is then drawn on it.
   return cluster.spread && cluster.wiring.shape === 'mesh' ? 'tree' : 'links'
 }
@@ -36,16 +34,20 @@ export function layoutFor(cluster: Cluster, arrange: Arrangement): LayoutName {
 export interface Staging extends Geometry {
   readonly layoutName: LayoutName
   readonly layout: Layout
-  readonly formats: ListFormats
+  readonly formats: FitOptions
   readonly viewport: Viewport
+  readonly progress: Progress
 }
+
+/** The part of the view state that the stage follows. */
+type StageState = Pick<ViewState, 'arrange'> & Partial<Pick<ViewState, 'oneRow' | 'present'>>
 
 export interface Stage {
   /**
    * Follows the cluster and lets the nodes glide for so long; with AT_ONCE they jump to rest. Returns the same
    * staging as before if nothing has moved.
    */
-  step(cluster: Cluster, arrange: Arrangement, viewport: Viewport, elapsedMs: number): Staging
+  step(cluster: Cluster, state: StageState, viewport: Viewport, elapsedMs: number): Staging
   /** Makes the next step lay the nodes out from the fixed start, as if the picture had no history. */
   forget(): void
   /** Holds a node at a point of the screen, or with null lets it go. */
@@ -55,7 +57,7 @@ export interface Stage {
 
 export const AT_ONCE = Number.POSITIVE_INFINITY
 /** The time in which a node covers all but 1/e of its way. */
-const GLIDE_MS = 170
+const GLIDE_MS = 240
 /** A node that is this near its place has arrived, in pixels. */
 const ARRIVED = 0.3
 
@@ -67,10 +69,13 @@ export function createStage(): Stage {
   let shown: Staging | null = null
   let held: number | null = null
   let isSettling = false
+  let wasOneRow = false
+  let progress = FINISHED
+  const advanceTransitions = createTransitions()
 
   return {
     get isAtRest() {
-      return !isSettling && shown === target
+      return !isSettling && shown === target && progress === FINISHED
     },
     forget() {
       layout = null
@@ -78,12 +83,16 @@ export function createStage(): Stage {
     hold(node, at) {
       held = at && node
       if (target) layout?.hold(node, at && unproject(target.projection, at))
+      // The nodes glide back to their places.
+      if (at === null) target = null
     },
-    step(cluster, arrange, viewport, elapsedMs) {
+    step(cluster, { arrange, oneRow = false, present = false }, viewport, elapsedMs) {
       const layoutName = layoutFor(cluster, arrange)
       const followed = layoutName === 'tree' && cluster.spread?.origin
       const key = [layoutName, cluster.size, cluster.wiring.shape, followed, cluster.recording]
-      let hasMoved = false
+      const isOneRow = oneRow && present
+      let hasMoved = isOneRow !== wasOneRow
+      wasOneRow = isOneRow
       if (layout === null || !areSame(key, layoutKey)) {
         layout = LAYOUTS[layoutName](cluster)
         layoutKey = key
@@ -101,18 +110,26 @@ export function createStage(): Stage {
       if (isSettling) hasMoved = true
       while (isSettling && elapsedMs === AT_ONCE) isSettling = layout.advance()
 
-      const isResized = viewport !== target?.viewport
+      const isResized = viewport !== shown?.viewport
       if (target !== null && held !== null && !isResized) {
         // The picture keeps its scale, so that the node stays under the pointer.
         const { projection } = target
         target = { ...target, places: layout.points.map((point) => project(projection, point)) }
       } else if (target === null || hasMoved || isResized) {
-        const formats = listFormats(cluster, layoutName, layout, viewport)
-        target = { ...fitLayout(layout, viewport, formats), layoutName, layout, formats, viewport }
+        const formats = listFormats(cluster, layoutName, layout, viewport, isOneRow)
+        target = {
+          ...fitLayout(layout, viewport, formats),
+          layoutName,
+          layout,
+          formats,
+          viewport,
+          progress: FINISHED,
+        }
       }
       const jumps = isResized || elapsedMs === AT_ONCE || shown?.places.length !== target.places.length
       shown = jumps || !shown ? target : glide(shown, target, 1 - Math.exp(-elapsedMs / GLIDE_MS), held)
-      return shown
+      progress = advanceTransitions(cluster, layout.links, elapsedMs)
+      return progress === FINISHED ? shown : { ...shown, progress }
     },
   }
 }
@@ -125,20 +142,16 @@ export function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
 function glide(from: Staging, to: Staging, share: number, held: number | null): Staging {
   if (from === to) return to
   let furthest = Math.abs(to.radius - from.radius)
-  const between = (start: Point, end: Point): Point => ({
-    x: start.x + (end.x - start.x) * share,
-    y: start.y + (end.y - start.y) * share,
-  })
   const places = to.places.map((end, node) => {
     const start = from.places[node] as Point
     furthest = Math.max(furthest, Math.abs(end.x - start.x), Math.abs(end.y - start.y))
-    return node === held ? end : between(start, end)
+    return node === held ? end : between(start, end, share)
   })
   const facings = to.facings.map((end, node) => {
     const start = from.facings[node]
     if (!start || !end || distance(start, end) > 1.9) return end
     furthest = Math.max(furthest, 30 * distance(start, end))
-    const { x, y } = between(start, end)
+    const { x, y } = between(start, end, share)
     return { x: x / Math.hypot(x, y), y: y / Math.hypot(x, y) }
   })
   if (furthest < ARRIVED) return to

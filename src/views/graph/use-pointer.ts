@@ -4,17 +4,13 @@ import type { Run } from '../../session/session.ts'
 import { elementCentre, type MenuTarget, useOpenMenu } from '../context-menu.ts'
 import type { GraphRenderer } from './renderer.ts'
 
-/** The pointer handlers of something that can be dragged and clicked. */
-export interface DragHandlers {
+/** The pointer handlers of the graph's container. */
+export interface PointerHandlers {
   onPointerDown(event: PointerEvent<HTMLElement>): void
   onPointerMove(event: PointerEvent<HTMLElement>): void
   onPointerUp(event: PointerEvent<HTMLElement>): void
   /** Called when the system takes over the pointer for its own gesture. */
   onPointerCancel(event: PointerEvent<HTMLElement>): void
-}
-
-/** The pointer handlers of the graph's container. */
-export interface PointerHandlers extends DragHandlers {
   onPointerLeave(event: PointerEvent<HTMLElement>): void
   onContextMenu(event: MouseEvent<HTMLElement>): void
   onClick(event: MouseEvent<HTMLElement>): void
@@ -88,13 +84,19 @@ export function useGraphPointer(run: Run, renderer: RefObject<GraphRenderer | nu
       point({ target, ...at })
     },
     onClick(event) {
+      // A click that ends a text selection is meant for nothing else.
+      if (
+        getSelection()?.isCollapsed === false &&
+        event.currentTarget.contains(getSelection()?.anchorNode ?? null)
+      )
+        return
       const target = targetOf(spotOf(event), 'mouse')
       if (target.kind === 'message' || target.kind === 'link')
         point({ target, x: event.clientX, y: event.clientY })
-      // A click on a node's list does what one on its button does, unless it ends a text selection.
+      // A click on a node's list does what one on its button does.
       const isOnList = event.target instanceof Element && event.target.closest('button, .cut-layer') === null
       const cluster = renderer.current?.input?.cluster
-      if (target.kind === 'node' && isOnList && getSelection()?.isCollapsed !== false)
+      if (target.kind === 'node' && isOnList)
         cluster?.select(cluster.selected === target.node ? null : target.node)
     },
   }

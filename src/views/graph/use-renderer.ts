@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useRef } from 'react'
 import type { Run } from '../../session/session.ts'
 import { registerPictureSource } from '../../ui/draw/picture-source.ts'
 import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
-import { usePainter, useVisible } from '../../ui/painters.ts'
+import { requestPaint, usePainter, useVisible } from '../../ui/painters.ts'
 import { REDUCED_MOTION, useMedia } from '../../ui/use-media.ts'
 import { OUTLINE_REACH } from './layout/list-placement.ts'
 import { createGraphRenderer, type GraphRenderer, type PageContext } from './renderer.ts'
@@ -60,9 +60,13 @@ export function useRenderer(
   const placed = useRef<unknown>(null)
   usePainter(() => {
     const [box, current] = [stage.current, renderer.current]
-    current?.paint(context.current, glides)
+    // One more frame follows each that was painted, until the picture has come to rest.
+    if (current?.paint(context.current, glides)) requestPaint()
     const input = current?.input
-    if (!box || !input || input.places === placed.current) return
+    if (!box || !input) return
+    if (box.dataset.level !== input.level) box.dataset.level = input.level
+    box.toggleAttribute('data-animating', !current.isAtRest)
+    if (input.places === placed.current) return
     const buttons = box.getElementsByClassName('graph-node') as HTMLCollectionOf<HTMLElement>
     // Until then the pointer finds the nodes through the canvas.
     const lags =
@@ -70,7 +74,6 @@ export function useRenderer(
     box.toggleAttribute('data-moving', lags)
     if (lags) return
     placed.current = input.places
-    box.dataset.level = input.level
     for (const button of buttons) placeButton(button, input)
   })
   return renderer

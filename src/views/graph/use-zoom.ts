@@ -1,15 +1,15 @@
 /** Zooming and panning by wheel, pinch, drag and keys. */
-import { zoom as createZoom, select, zoomIdentity, zoomTransform } from 'd3'
+import { zoom as createZoom, select, type ZoomTransform, zoomIdentity, zoomTransform } from 'd3'
 import { type RefObject, useEffect, useMemo, useState } from 'react'
-import type { Point } from '../../ui/draw/geometry.ts'
+import { clamp, type Point } from '../../ui/draw/geometry.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { NO_ZOOM } from './layout/projection.ts'
 import type { GraphRenderer } from './renderer.ts'
-import { onZoomRequest } from './zoom-requests.ts'
+import { onZoomRequest, ZOOM_STEP } from './zoom-requests.ts'
 
 export interface GraphZoom {
   readonly isZoomed: boolean
-  /** Zooms by a factor, around the focus member. */
+  /** Zooms by a factor, towards the selected node or else the focus member. */
   by(factor: number): void
   reset(): void
   /** Pans so that a point of the screen moves to the middle. */
@@ -17,7 +17,9 @@ export interface GraphZoom {
 }
 
 /** A drag shorter than this is a click, in pixels. */
-const CLICK_DISTANCE = 5
+export const CLICK_DISTANCE = 5
+/** How far a zoomed picture can be panned past its edge, so that a node there has room for its table, in pixels. */
+const MAX_OVERSCROLL = 260
 
 /** Another number of nodes starts unzoomed. */
 export function useZoom(
@@ -31,7 +33,9 @@ export function useZoom(
     const behaviour = createZoom<HTMLElement, unknown>()
       .clickDistance(CLICK_DISTANCE)
       .touchable(true)
-      .filter((event: Event) => isZoomGesture(event, zoomTransform(limited().node() as HTMLElement).k))
+      .wheelDelta(wheelDelta)
+      .constrain((transform) => constrained(transform, element()))
+      .filter((event: Event) => isZoomGesture(event, limited().node() as HTMLElement))
       .on('zoom', ({ transform }) => {
         // Zooming in and out by the same steps leaves a rounding error.
         const zoom = transform.k > 1.001 ? transform : NO_ZOOM
@@ -44,18 +48,17 @@ export function useZoom(
         [0, 0],
         [element().clientWidth, element().clientHeight],
       ]
-      behaviour
-        .scaleExtent([1, renderer.current?.maxZoom ?? 1])
-        .extent(extent)
-        .translateExtent(extent)
+      behaviour.scaleExtent([1, renderer.current?.maxZoom ?? 1]).extent(extent)
       return select(element())
     }
     return {
       behaviour,
       by(factor: number): void {
         const input = renderer.current?.input
-        const around = input?.places[input.cluster.focus]
-        behaviour.scaleBy(limited(), factor, around && [around.x, around.y])
+        const place = input?.places[input.cluster.selected ?? input.cluster.focus]
+        const towards = place && factor > 1 && zoomTransform(element()).invert([place.x, place.y])
+        behaviour.scaleBy(limited(), factor)
+        if (towards) behaviour.translateTo(limited(), ...towards)
       },
       reset: (): void => behaviour.transform(limited(), zoomIdentity),
       centreOn: ({ x, y }: Point): void =>
@@ -67,11 +70,21 @@ export function useZoom(
     const element = stage.current
     if (!element || nodes === 0) return
     const target = select(element).call(control.behaviour).on('dblclick.zoom', null)
-    const sizes = new ResizeObserver(() => stage.current && control.by(1))
+    // A node's drag would keep its finger from the zoom, so the zoom sees touches first.
+    for (const type of ['touchstart', 'touchmove', 'touchend', 'touchcancel']) {
+      const listener = target.on(`${type}.zoom`)
+      if (listener) target.on(`${type}.zoom`, listener, { capture: true, passive: false })
+    }
+    // At either limit d3 leaves a pinch to the browser, which would zoom the whole page.
+    target.on('wheel.pinch', (event: WheelEvent) => event.ctrlKey && event.preventDefault(), {
+      passive: false,
+    })
+    // A hidden frame has no size, and must keep its pan for when it is shown again.
+    const sizes = new ResizeObserver(() => element.clientWidth > 0 && stage.current && control.by(1))
     sizes.observe(element)
     return () => {
       control.behaviour.transform(target, zoomIdentity)
-      target.on('.zoom', null)
+      target.on('.zoom .pinch', null)
       sizes.disconnect()
     }
   }, [stage, control, nodes])
@@ -80,18 +93,39 @@ export function useZoom(
   return { ...control, isZoomed }
 }
 
+function constrained({ k, x, y }: ZoomTransform, { clientWidth, clientHeight }: HTMLElement): ZoomTransform {
+  const past = MAX_OVERSCROLL * Math.min(1, (k - 1) / (ZOOM_STEP - 1))
+  const within = (at: number, length: number): number => clamp(at, length * (1 - k) - past, past)
+  return zoomIdentity.translate(within(x, clientWidth), within(y, clientHeight)).scale(k)
+}
+
+/** A pinch on a trackpad arrives as many small turns with Ctrl, which d3 scales up. A mouse's notch must not be. */
+function wheelDelta({ deltaY, deltaMode, ctrlKey }: WheelEvent): number {
+  const perUnit = [0.002, 0.05, 1][deltaMode] as number
+  const limit = Math.log2(ZOOM_STEP)
+  return clamp(-deltaY * perUnit * (ctrlKey ? 10 : 1), -limit, limit)
+}
+
+/** Whether the wheel has something to scroll: a host page, or this one when it is larger than its window. */
+function canScroll(element: HTMLElement | null): boolean {
+  if (element === null) return window.parent !== window
+  const isScroller =
+    element === document.scrollingElement || /auto|scroll/.test(getComputedStyle(element).overflowY)
+  return (isScroller && element.scrollHeight > element.clientHeight + 1) || canScroll(element.parentElement)
+}
+
 /**
  * Dragging a node moves it and dragging over text selects it. Until it is zoomed, one finger swipes between
- * views.
+ * views, and a drag across the background moves nothing but is no click either.
  */
-function isZoomGesture(event: Event, k: number): boolean {
+function isZoomGesture(event: Event, element: HTMLElement): boolean {
+  const { k } = zoomTransform(element)
   if (event instanceof WheelEvent) {
-    // In a frame, the wheel scrolls the host page. A pinch on a trackpad arrives with Ctrl.
-    const scrollsHost = window.parent !== window && k === 1 && !event.ctrlKey
-    return !scrollsHost && Math.abs(event.deltaY) > Math.abs(event.deltaX)
+    const scrolls = k === 1 && !event.ctrlKey && canScroll(element)
+    return !scrolls && Math.abs(event.deltaY) > Math.abs(event.deltaX)
   }
   const isOn = (selector: string): boolean =>
     event.target instanceof Element && event.target.closest(selector) !== null
-  if (event instanceof MouseEvent) return k > 1 && event.button === 0 && !isOn('button, text, .cut-layer')
+  if (event instanceof MouseEvent) return event.button === 0 && !isOn('button, text, .cut-layer')
   return (event as TouchEvent).touches.length > 1 || (k > 1 && !isOn('button, .cut-layer'))
 }

@@ -1,7 +1,4 @@
-/**
- * Lists the legend's items, the most important first. They depend on the run and the view but never on the cursor,
- * so the legend stands still while the picture moves. The page and exported pictures share the list.
- */
+/** Lists the legend's items, the most important first. The page and exported pictures share the list. */
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
@@ -10,16 +7,14 @@ import { UNKNOWN } from '../../sim/core/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { beliefName, beliefsShown } from '../beliefs.ts'
 import { capabilitiesOf } from '../cluster/capabilities.ts'
-import { followedIn } from '../cluster/samples/spread.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
-import { VERDICT_INKS } from '../graph/layers/body.ts'
+import { marksOf } from '../graph/marks.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import {
   arrowSymbol,
   beliefSymbol,
-  circle,
   drawn,
   hopsSymbol,
   LEGEND_SYMBOLS,
@@ -37,6 +32,8 @@ export interface LegendItem {
    * again.
    */
   readonly hides?: true
+  /** Set if it is not on the screen, and is listed only so that it can be hidden or shown. */
+  readonly isAbsent?: true
 }
 
 type Items = readonly (LegendItem | false | undefined)[]
@@ -50,26 +47,25 @@ export function legendItems(run: Run, t: OpeningMessages): LegendItem[] {
     text: t.ends.killed,
     hides: true,
   }
-  const isDial = !capabilitiesOf(run).hasAllPairs || run.viewState.get().arrange === 'age'
-  let items: Items = [
-    ...beliefItems(run, t, beliefSymbol),
+  const items = (all: Items): LegendItem[] => all.filter((item) => item !== false && item !== undefined)
+  if (signs !== 'all')
+    return items([...beliefItems(run, t), killed, ...stateItems(t, ['frozen', 'left', 'absent'])])
+  const all = items([
+    { name: 'call', sign: LEGEND_SYMBOLS.call, text: t.picture.legend.call },
+    ...linkItems(run, t),
+    ...listItems(run, t),
+    ...messageItems(run, t),
     killed,
-    ...stateItems(t, ['frozen', 'left', 'absent']),
+    ...stateItems(t, ['lost', 'frozen', 'cut', 'slow', 'clock', 'left', 'absent']),
+    { name: 'wall', sign: LEGEND_SYMBOLS.wall, text: t.picture.legend.wall },
+    ...beliefItems(run, t),
+  ])
+  const { names } = marksOf(run).get()
+  const absent = all.filter(({ name, hides }) => hides && !names?.has(name))
+  return [
+    ...all.filter(({ name }) => names?.has(name)),
+    ...absent.map((item) => ({ ...item, isAbsent: true as const })),
   ]
-  if (signs === 'all')
-    items = [
-      ...(isDial ? dialItems(run, t) : linkItems(run, t)),
-      ...messageItems(run, t),
-      killed,
-      ...detailItems(run, t, isDial),
-      ...stateItems(t, ['lost', 'frozen', 'cut', 'slow', 'clock', 'left', 'absent']),
-      { name: 'wall', sign: LEGEND_SYMBOLS.wall, text: t.picture.legend.wall },
-    ]
-  return items.filter((item) => item !== false && item !== undefined)
-}
-
-function isFollowing(run: Run): boolean {
-  return capabilitiesOf(run).hasStamps && followedIn(run) !== null
 }
 
 function linkItems(run: Run, t: OpeningMessages): Items {
@@ -83,43 +79,26 @@ function linkItems(run: Run, t: OpeningMessages): Items {
       { name: 'dead link', sign: LEGEND_SYMBOLS.deadLink, text: t.overlay.deadLink },
     ]
   const isMesh = shape === 'mesh'
-  const { drains, rule } = readMemberLists(run, t)
-  const hasLinks = !isMesh || !isFollowing(run)
   return [
-    detects && observer === null && { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: t.legend.ring },
-    detects &&
-      observer !== null && { name: 'body', sign: LEGEND_SYMBOLS.body, text: t.views.observer.body(observer) },
-    isFollowing(run) && { name: 'told', sign: LEGEND_SYMBOLS.told, text: legend.told },
-    hasLinks && {
+    observer !== null && { name: 'body', sign: LEGEND_SYMBOLS.body, text: t.views.observer.body(observer) },
+    { name: 'told', sign: LEGEND_SYMBOLS.told, text: legend.told },
+    { name: 'snapped', sign: LEGEND_SYMBOLS.snappedLink, text: legend.snapped },
+    { name: 'stretched', sign: LEGEND_SYMBOLS.stretchedLink, text: legend.stretched },
+    { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
+    {
       name: 'link',
       sign: LEGEND_SYMBOLS.link,
       text: meaning ?? (detects && isMesh ? legend.link : legend.neighbours),
     },
-    hasLinks && detects && { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
-    !isFollowing(run) &&
-      drains && {
-        name: 'bar',
-        sign: LEGEND_SYMBOLS.bar,
-        text: rule === null ? t.legend.headroom : t.legend.timeLeft,
-      },
-    isFollowing(run) && !isMesh && { name: 'hops', sign: hopsSymbol(t.legend.hopsSign), text: t.legend.hops },
+    observer === null && { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: t.legend.ring },
+    !isMesh && { name: 'hops', sign: hopsSymbol(t.legend.hopsSign), text: t.legend.hops },
   ]
 }
 
-/** On the dial, a node's colour is its belief about the focus member. */
-function dialItems(run: Run, t: OpeningMessages): Items {
-  if (!detectsFailures(run.protocol) || isFollowing(run)) return []
-  const dot = (belief: number): LegendSymbol => {
-    const ink = VERDICT_INKS[belief] ?? 'follow'
-    return belief === UNKNOWN ? circle(4, null, 'removed', 1) : circle(5, ink, ink, 1)
-  }
-  return beliefItems(run, t, dot)
-}
-
-function beliefItems(run: Run, t: OpeningMessages, symbolOf: (belief: number) => LegendSymbol): Items {
+function beliefItems(run: Run, t: OpeningMessages): Items {
   const { stateText } = readMemberLists(run, t)
   return beliefsShown(run.protocol).map((belief) => {
-    const item = { name: beliefName(belief), sign: symbolOf(belief), text: stateText(belief) }
+    const item = { name: beliefName(belief), sign: beliefSymbol(belief), text: stateText(belief) }
     return belief === UNKNOWN ? item : { ...item, hides: true }
   })
 }
@@ -129,36 +108,32 @@ function messageItems(run: Run, t: OpeningMessages): Items {
   const { legend } = t.picture
   const news = { name: 'news', sign: arrowSymbol(PLAIN_ARROW, 'follow'), text: legend.news }
   if (!capabilitiesOf(run).hasTrace)
-    return [
-      isFollowing(run) && news,
-      { name: 'message', sign: arrowSymbol(PLAIN_ARROW, 'ink'), text: legend.message },
-    ]
+    return [news, { name: 'message', sign: arrowSymbol(PLAIN_ARROW, 'ink'), text: legend.message }]
   const { params } = schedule.scenario
   const arrows = arrowsOf(protocol, params)
   const kinds = kindsInUse(protocol, params).map((kind): LegendItem => {
     const sign = arrowSymbol(arrows[protocol.messageKinds.indexOf(kind)] as Arrow, 'ink')
     return { name: mutedMessage(kind.name), sign, text: kindName(t.messageKinds, kind), hides: true }
   })
-  const streams = protocol.streams?.(params) === true
-  return [
-    capabilitiesOf(run).hasStamps && news,
-    ...kinds,
-    streams && { name: 'stream', sign: LEGEND_SYMBOLS.stream, text: t.legend.stream },
-  ]
+  return [news, ...kinds, { name: 'stream', sign: LEGEND_SYMBOLS.stream, text: t.legend.stream }]
 }
 
-/** The signs in the lists, and in the rings. */
-function detailItems(run: Run, t: OpeningMessages, isDial: boolean): Items {
-  const { table } = readMemberLists(run, t)
-  if (isDial || isFollowing(run)) return []
+/** The signs in the lists. */
+function listItems(run: Run, t: OpeningMessages): Items {
+  const { table, drains, rule } = readMemberLists(run, t)
   const symbol = table?.symbol
   return [
-    ...beliefItems(run, t, beliefSymbol),
     symbol && {
       name: 'symbol',
       sign: drawn((pen) => pen.text(symbol.sign, 0, 0, { size: 15, anchor: 'middle' })),
       text: symbol.text,
     },
+    drains && {
+      name: 'bar',
+      sign: LEGEND_SYMBOLS.bar,
+      text: rule === null ? t.legend.headroom : t.legend.timeLeft,
+    },
+    { name: 'struck', sign: LEGEND_SYMBOLS.refused, text: t.legend.refused },
     { name: 'changed', sign: LEGEND_SYMBOLS.changed, text: t.legend.changed },
     { name: 'new', sign: LEGEND_SYMBOLS.newRow, text: t.legend.isNew },
   ]

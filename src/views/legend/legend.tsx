@@ -8,15 +8,18 @@ import { patchShapes } from '../../ui/draw/svg-layer.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
+import { useStore } from '../../ui/use-store.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { readLegend } from '../cluster/legend.ts'
 import { useCluster } from '../cluster/read.ts'
+import { marksOf } from '../graph/marks.ts'
 import type { LegendItem } from './items.ts'
 import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */
 export function Legend({ run }: RunProps) {
   useCluster(run)
+  useStore(marksOf(run))
   const entries = readLegend(run, useOpeningMessages())
   return entries.length > 0 && <LegendRow run={run} entries={entries} />
 }
@@ -41,7 +44,8 @@ function LegendRow({ run, entries }: RunProps & { readonly entries: readonly Leg
   const { legend, views } = useOpeningMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()
-  const count = width === 0 ? MAX_IN_ROW : countFitting(entries, width)
+  const present = entries.filter(({ isAbsent }) => !isAbsent)
+  const count = width === 0 ? Math.min(MAX_IN_ROW, present.length) : countFitting(present, width)
   const items = entries.map(({ name, sign, text, hides }) => {
     const isShown = !run.viewState.get().muted.includes(name)
     const content = (

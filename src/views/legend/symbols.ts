@@ -38,7 +38,7 @@ const ofNode =
     return shapes
   }
 
-export const circle =
+const circle =
   (r: number, fill: Ink | null, ink: Ink, width: number, dash: readonly number[] = []): LegendSymbol =>
   (centre, scale) => [{ shape: 'circle', ...centre, r: r * scale, fill, ink, width: width * scale, dash }]
 
@@ -57,14 +57,27 @@ export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
   ring: all(arc(0, 0.7, 'live'), arc(0.72, 0.98, 'stale', [2, 1.5])),
   killed: cross(4.5, 'alarm'),
-  link: link('soft'),
+  link: link('bodyEdge'),
   weakLink: link('stale', [4, 2.5]),
+  stretchedLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], 'suspect', 3, [2, 2])),
+  snappedLink: drawn((pen) => pen.strokes([-8, 4, -3, 1.5, 3, -1.5, 8, -4], 'stale', 2.8)),
+  call: drawn((pen) => {
+    pen.strokes([-8, 0, 4, 0], 'ink', 1.25)
+    pen.triangle({ x: 4.5, y: 0 }, { x: 1, y: 0 }, 6, 'ink')
+  }),
+  refused: drawn((pen) => {
+    pen.text('12', 0, 0, { size: 11, anchor: 'middle', ink: 'soft' })
+    pen.strokes([-8, 0, 8, 0], 'soft', 1.25)
+  }),
   arrow: all(
     link('soft'),
     drawn((pen) => pen.triangle({ x: 5, y: -2.5 }, { x: 0.89, y: -0.45 }, 8, 'soft')),
   ),
   deadLink: link('alarm', [4, 3]),
-  told: link('follow'),
+  told: all(
+    link('follow'),
+    drawn((pen) => pen.triangle({ x: 5, y: -2.5 }, { x: 0.89, y: -0.45 }, 8, 'follow')),
+  ),
   bar: drawn((pen) => {
     pen.strokes([-5, 7, -5, -7, 0, 7, 0, -7, 5, 7, 5, -7], 'mute', 4)
     pen.strokes([-5, 7, -5, -6, 0, 7, 0, 2, 5, 7, 5, -2], 'bar', 4)

@@ -45,7 +45,8 @@ export interface MemberLists {
   /** Whether the rows include what a protocol records besides stamps and beliefs. A large cluster's do not. */
   readonly hasNotes: boolean
   row(observer: number, member: number): MemberListRow
-  /** `row(observer, member).left`, without the cost of the texts. */
+  /** The same as in the row, without the cost of the texts. */
+  belief(observer: number, member: number): number
   left(observer: number, member: number): number | null
   /** The stamp that a row shows, or ABSENT. */
   stamp(observer: number, member: number): number
@@ -87,6 +88,10 @@ export interface MessageRow {
   readonly text: string
   /** Whether it is newer than what the receiver holds. */
   readonly isNew: boolean
+  /** Set if the receiver adds it to its own value, instead of choosing between them. */
+  readonly isAdded?: true
+  /** Set if it asks for the receiver's entry, and offers none. */
+  readonly isRequest?: true
 }
 
 /** Returns the row as it was before, or null if it has not changed. */
@@ -95,15 +100,20 @@ export type RowChanges = (observer: number, member: number) => MemberListRow | n
 /** One message, with the lists of its sender and receiver. */
 export interface Merge {
   readonly flight: InFlightMessage
+  /** Of the step, in rounds. */
+  readonly position: number
   readonly kind: string
   readonly isLost: boolean
   /** The lists when the message was sent; null if that round is no longer in memory. */
   readonly sent: MemberLists | null
+  /** What sending changed in a node table, such as push-sum's halving. */
+  readonly sentChanges: RowChanges
   /** Null while the content is being fetched. */
   readonly rows: readonly MessageRow[] | null
   /** Whether a script sent it, in which case it may carry more than its rows. */
   readonly isScripted: boolean
-  /** The lists after the step. */
+  /** The lists before the step, and after it. */
+  readonly before: MemberLists
   readonly merged: MemberLists
   /** What the step changed. */
   readonly changes: RowChanges

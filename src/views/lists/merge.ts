@@ -11,7 +11,8 @@ import { changesBetween, messageRows, NO_CHANGES } from './changes.ts'
 import type { Merge } from './member-lists.ts'
 import { readMemberLists } from './rows.ts'
 
-const [sentFrame, frameBefore, frameAfter] = [createFrameReader(), createFrameReader(), createFrameReader()]
+const [unsentFrame, sentFrame] = [createFrameReader(), createFrameReader()]
+const [frameBefore, frameAfter] = [createFrameReader(), createFrameReader()]
 
 /** Whether the cursor was stepped by message. A link to such a position is the only other way into a tick. */
 export function isSteppingMessages({ player }: Pick<Run, 'player'>): boolean {
@@ -37,21 +38,26 @@ export function mergeOf(run: Run, t: OpeningMessages): Merge | null {
   const old = readMemberLists(run, t, frameBefore(trace, before))
   const merged = readMemberLists(run, t, frameAfter(trace, after))
   const { sendsFirst, retell } = presenterFor(protocol)
-  const sentAt = sendingStep(trace, flight)?.[sendsFirst ? 'before' : 'after'] ?? null
+  const sending = sendingStep(trace, flight)
+  const sent = sending && readMemberLists(run, t, sentFrame(trace, sending[sendsFirst ? 'before' : 'after']))
+  const unsent = sending && merged.table && readMemberLists(run, t, unsentFrame(trace, sending.before))
   const entries = run.details.contentOf(flight, after)
   const changes = isLost ? NO_CHANGES : changesBetween(old, merged, true)
   const merge: Merge = {
     flight,
+    position: after / trace.ticksPerRound,
     isLost,
     isScripted: scriptForNode(run.schedule.scenario, from) !== undefined,
+    before: old,
     merged,
     changes,
     kind: kindName(t.messageKinds, protocol.messageKinds[flight.kind]),
-    sent: sentAt === null ? null : readMemberLists(run, t, sentFrame(trace, sentAt)),
+    sent,
+    sentChanges: sent && unsent ? changesBetween(unsent, sent) : NO_CHANGES,
     rows: entries && messageRows(old, to, entries),
     changed: merged.members.filter((member) => changes(to, member) !== null),
   }
-  return retell?.(merge, old, t) ?? merge
+  return retell?.(merge, t) ?? merge
 }
 
 /** The round in which a node's latest pause began, if that pause ends in this tick. */

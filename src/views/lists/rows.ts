@@ -60,6 +60,7 @@ export function readMemberLists(
     stateText,
     hasNotes: true,
     ageMs: hasMeaningfulAge(run.protocol) ? ageMs : null,
+    belief: (observer, member) => beliefs[observer * nodes + member] as number,
     left: (observer, member) => timeoutOf(observer, member).left,
     inWords(observer, member) {
       const cells = row(observer, member)

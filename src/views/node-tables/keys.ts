@@ -3,6 +3,7 @@ import { ABSENT } from '../../sim/core/belief.ts'
 import { type Entry, entryIn, KEYS, TOMBSTONE, WANTED } from '../../sim/core/node-table.ts'
 import { cellsOf, newestEntry, nodesUp } from '../../sim/trace/queries/node-tables.ts'
 import { seriesStyle } from '../../ui/chart/series.tsx'
+import type { MessageRow } from '../lists/member-lists.ts'
 import type { TablePresenter, TableSource } from './presenter.ts'
 
 const NO_ENTRY = '–'
@@ -59,9 +60,9 @@ export function presentKeys({ frame, t }: TableSource): TablePresenter {
     shading: t.picture.shades.keys,
     symbol: { sign: TOMBSTONE_SIGN, text: keys.tombstone },
     messageRows: (receiver, cells) =>
-      KEYS.flatMap((name, key) => {
+      KEYS.flatMap((name, key): MessageRow[] => {
         const { value, version } = entryIn(cells, key)
-        if (value === WANTED) return [{ member: key, name, text: keys.wanted, isNew: false }]
+        if (value === WANTED) return [{ member: key, name, text: keys.wanted, isNew: false, isRequest: true }]
         if (version === ABSENT) return []
         const text = `${value === ABSENT ? '' : `${valueText(value)} `}@${versionText(version)}`
         return [{ member: key, name, text, isNew: version > entryAt(receiver, key).version }]

@@ -16,6 +16,7 @@ export function tableLists({ run, frame, t }: TableSource, presenter: TablePrese
     isNew: () => false,
     drains: false,
     hasNotes: false,
+    belief: () => UNKNOWN,
     left: () => null,
     stamp: () => ABSENT,
     ageMs: null,

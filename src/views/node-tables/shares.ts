@@ -68,7 +68,9 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
     settled: shares.settled(format.percent(CLOSE)),
     messageRows: (_receiver, cells) =>
       [shares.sum, shares.weight].flatMap((name, member) =>
-        cells[member] === ABSENT ? [] : [{ member, name, text: text(cells[member] as number), isNew: true }],
+        cells[member] === ABSENT
+          ? []
+          : [{ member, name, text: text(cells[member] as number), isNew: true, isAdded: true }],
       ),
     status() {
       const range = estimateRange(frame)

@@ -1,4 +1,5 @@
 /** The gauges that several protocols share. */
+import { nodeName } from '../../locales/node-name.ts'
 import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { TablePresenter } from '../node-tables/presenter.ts'
 import { type DialCircle, type FocusEntries, type Gauge, LIMIT, OUTERMOST, type Source } from './presenter.ts'
@@ -12,7 +13,7 @@ function distanceOutside(belief: number): number | null {
   return belief === REMOVED ? OUTERMOST : GIVEN_UP
 }
 
-interface Countdown extends Pick<Gauge, 'shadeKey' | 'distanceKey'> {
+interface Countdown extends Pick<Gauge, 'name' | 'shadeKey' | 'distanceKey'> {
   readonly limitLabel: string
   readonly halfLabel: string
   /** How many different readings lie between the centre and the limit. */
@@ -81,8 +82,10 @@ export function bandsOf({
 export function stateGauge({ run, t }: Source, entries: FocusEntries): Gauge {
   const { focus, lists, belief } = entries
   const left = (node: number): number | null => lists.left(node, focus)
+  const word = (held: number): string => t.picture.thinks(nodeName(focus), lists.stateText(held)).join(' ')
   return {
-    ...bandsOf({ beliefs: run.protocol.beliefs, belief, left, word: lists.stateText }),
+    ...bandsOf({ beliefs: run.protocol.beliefs, belief, left, word }),
+    name: t.picture.arrange.belief,
     centre: focus,
     shade: (node) => (belief(node) === LIVE ? 0.45 : 0),
     text: (node) => lists.stateText(belief(node)),
@@ -97,6 +100,7 @@ const SETTLED = 0.42
 export function progressGauge({ t }: Source, table: TablePresenter): Gauge {
   const [near, far] = [SETTLED + 0.12, OUTERMOST]
   return {
+    name: t.picture.arrange.progress,
     centre: null,
     shade: table.progress,
     text: table.brief,

@@ -41,6 +41,7 @@ export const phi: Partial<Presenter> = {
     const { lists, format, picture } = source.t
     const { threshold } = rulesOf(source)
     return countdownGauge(entries, {
+      name: lists.phi,
       limitLabel: picture.threshold(format.number(threshold)),
       halfLabel: `${lists.phi} ${format.number(threshold / 2)}`,
       steps: 20,

@@ -35,8 +35,8 @@ export interface Presenter {
   describeStatus?(source: Source): string
   /** Whether a message shows its sender's list as it was before the step that sent it, and not after. */
   readonly sendsFirst?: true
-  /** Shows a merge in the protocol's own terms. `before` has the lists as the message found them. */
-  retell?(merge: Merge, before: MemberLists, t: Source['t']): Merge
+  /** Shows a merge in the protocol's own terms. */
+  retell?(merge: Merge, t: Source['t']): Merge
   /** A line under a running node's actions. */
   describeHealth?(source: Source, node: number): string | null
   /** Whether the Code view offers the Go program that the protocol follows. */

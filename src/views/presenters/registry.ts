@@ -22,8 +22,8 @@ function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
     Summary: ({ run }) => createElement(TableSummary, { run, present: table }),
     gauge: (source) => progressGauge(source, table(source)),
     describeStatus: (source) => table(source).status(),
-    retell(merge, before, t) {
-      const { flight, kind, changed } = merge
+    retell(merge, t) {
+      const { flight, kind, before, changed } = merge
       const names = changed.flatMap((row) => before.table?.rowNames[row] ?? [])
       return { ...merge, caption: t.tables.received(flight.from, flight.to, kind, names) }
     },

@@ -43,16 +43,13 @@ export const swim: Partial<Presenter> = {
   gauge(source, entries) {
     const { focus, lists, belief, stamp, newest } = entries
     const gauge = stateGauge(source, entries)
-    // The incarnation tells something only once a refutation has raised it.
-    if (newest() <= 0) return gauge
+    // The incarnation tells something only once a refutation has raised it, or a question is about it.
+    if (newest() <= 0 && !source.run.viewState.get().oneRow) return gauge
     const { picture } = source.t
     return {
       ...gauge,
       shade: (node) => (belief(node) === LIVE && stamp(node) === newest() ? 1 : gauge.shade(node)),
-      text: (node) =>
-        belief(node) === LIVE
-          ? picture.incarnation(gauge.text(node), lists.stampText(stamp(node)))
-          : gauge.text(node),
+      text: (node) => picture.incarnation(gauge.text(node), lists.stampText(stamp(node))),
       shadeKey: picture.shades.incarnation(focus),
     }
   },

@@ -35,8 +35,7 @@ function strokeFor(style: ArrowStyle, arrows: number): Stroke {
 const HEAD_LANE_PX = 7
 
 /**
- * Draws the visible arrows. A filled head brought an update, a hollow one nothing new, and a cross marks a
- * lost message.
+ * Draws the visible arrows. As in the graph, a reply has a hollow head, and a cross marks a lost message.
  */
 export function arrowShapes(
   arrows: readonly Arrow[],
@@ -65,18 +64,18 @@ function addGroup(shapes: Shape[], arrows: readonly Arrow[], layout: DiagramLayo
   const hollow: number[] = []
   const crosses: number[] = []
   const head = layout.laneHeight < HEAD_LANE_PX ? 0 : Math.min(3, layout.laneHeight * 0.14) + stroke.width
-  for (const { from, to, sentTick, endTick, isStream, end } of arrows) {
+  for (const { from, to, sentTick, endTick, isStream, isReply, end } of arrows) {
     const [x1, y1, x2, y2] = [layout.xOf(sentTick), layout.yOf(from), layout.xOf(endTick), layout.yOf(to)]
     if (isStream) addRails(lines, x1, y1, x2, y2, stroke.width + RAIL_PX)
     else lines.push(x1, y1, x2, y2)
     if (end === 'lost') addCross(crosses, x2, y2, Math.max(2.5, head))
-    else if (head > 0 && end !== 'under-way') addHead(end === 'update' ? full : hollow, x1, y1, x2, y2, head)
+    else if (head > 0 && end !== 'under-way') addHead(isReply ? hollow : full, x1, y1, x2, y2, head)
   }
   shapes.push({ shape: 'strokes', points: lines, ...stroke })
   if (full.length > 0)
-    shapes.push({ shape: 'triangles', points: full, ink, opacity: Math.max(opacity, 0.7), hollow: false })
+    shapes.push({ shape: 'triangles', points: full, ink, opacity: Math.sqrt(opacity), hollow: false })
   if (hollow.length > 0)
-    shapes.push({ shape: 'triangles', points: hollow, ink, opacity: Math.max(opacity, 0.5), hollow: true })
+    shapes.push({ shape: 'triangles', points: hollow, ink, opacity: Math.sqrt(opacity), hollow: true })
   if (crosses.length > 0)
     shapes.push({ shape: 'strokes', points: crosses, ink: 'alarm', width: 2, opacity: 1, dash: [] })
 }

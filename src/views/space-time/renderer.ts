@@ -3,6 +3,7 @@ import { paintScene } from '../../ui/draw/canvas.ts'
 import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { clearedContext, type Surface } from '../../ui/draw/use-surface.ts'
+import { requestPaint } from '../../ui/painters.ts'
 import { areSame } from '../graph/stage.ts'
 import { type Diagram, dynamicLayer, staticLayer } from './scene.ts'
 
@@ -15,6 +16,10 @@ interface DiagramRenderer {
 export function createDiagramRenderer(): DiagramRenderer {
   const background = document.createElement('canvas')
   let last: { diagram: Diagram; surface: Surface; below: Scene; above: Scene } | null = null
+  background.addEventListener('contextrestored', () => {
+    last = null
+    requestPaint()
+  })
   return {
     paint(canvas, diagram, surface) {
       const { palette, scale } = surface

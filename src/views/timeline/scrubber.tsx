@@ -1,7 +1,7 @@
 /** The timeline's slider, which moves the cursor. */
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import type { Controls } from '../../session/player/controls.ts'
-import { addPainter } from '../../ui/painters.ts'
+import { addPainter, requestPaint } from '../../ui/painters.ts'
 import type { TrackProps } from '../cluster/track.ts'
 import './timeline.css'
 
@@ -90,6 +90,7 @@ function createSeeker(controls: Controls): Seeker {
       }
     } finally {
       busy = false
+      requestPaint()
     }
   }
   return {

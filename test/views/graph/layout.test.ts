@@ -22,7 +22,7 @@ function watch(raw) {
   const run = openLocalRun(scenarioOf(raw))
   const stage = createStage()
   const step = (elapsedMs = AT_ONCE) =>
-    stage.step(readTracedCluster(run, en), run.viewState.get().arrange, viewport, elapsedMs)
+    stage.step(readTracedCluster(run, en), run.viewState.get(), viewport, elapsedMs)
   let round = -1
   return {
     run,

@@ -73,7 +73,8 @@ async function encodeFrames(
   await run.player.seek(fromTick)
   run.player.draw(0, false)
   run.player.play()
-  const sceneNow = createOffscreenGraph(run, LAYOUT, t, 1000 / framesPerSecond)
+  const roundsPerSecond = request.ticksPerSecond / run.trace.ticksPerRound
+  const sceneNow = createOffscreenGraph(run, LAYOUT, t, 1000 / framesPerSecond, roundsPerSecond)
   const positions = framePositions(request, framesPerSecond)
   for (const [index, position] of positions.entries()) {
     if (!(await playTo(run, position, signal))) return 'failed'

@@ -39,7 +39,8 @@ function footerOf(run: Run, t: Messages, { size, palette, caption }: PaintedScen
     y += LINE_HEIGHT
   }
   let x = 0
-  for (const { sign, text } of legendItems(run, t).slice(0, MAX_LEGEND_ITEMS)) {
+  const items = legendItems(run, t).filter(({ isAbsent }) => !isAbsent)
+  for (const { sign, text } of items.slice(0, MAX_LEGEND_ITEMS)) {
     const itemWidth = SYMBOL_SIZE + 4 + textWidth(text, TEXT_SIZE)
     if (x > 0 && x + itemWidth > width) [x, y] = [0, y + LINE_HEIGHT]
     shapes.push(...sign({ x: origin.x + (x + SYMBOL_SIZE / 2) * scale, y: origin.y + y * scale }, scale))

@@ -1,22 +1,9 @@
 /** Draws a node's body. One that is not running shows why; one that is running is shaded by the gauge. */
-import { DEAD, LIVE, REMOVED, STALE, SUSPECT } from '../../../sim/core/belief.ts'
+import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Circle, Ink, Label, Shape } from '../../../ui/draw/shape.ts'
 import type { ActualState } from '../../cluster/cluster.ts'
 import { addJoinSymbol, addLeftSymbol, addPauseSymbol } from '../node-symbols.ts'
-
-export interface Shading {
-  readonly fill: Ink
-  readonly tint: number
-}
-
-/** The colours of the beliefs that give a member up, or are about to. */
-export const VERDICT_INKS: Readonly<Record<number, Ink>> = {
-  [SUSPECT]: 'suspect',
-  [STALE]: 'stale',
-  [DEAD]: 'dead',
-  [REMOVED]: 'removed',
-}
 
 export function disc(
   { x, y }: Point,

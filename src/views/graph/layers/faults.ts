@@ -1,13 +1,15 @@
 /** Draws the facts about the network: cut links, and the walls of a partition. They never look like beliefs. */
 import { extent, group, max, mean, min, range } from 'd3'
+import { coordinatesOf, headingOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { distance, type Point } from '../../../ui/draw/geometry.ts'
-import { createPen, type Pen } from '../../../ui/draw/pen.ts'
-import type { Shape } from '../../../ui/draw/shape.ts'
+import { createPen } from '../../../ui/draw/pen.ts'
+import { line, type Shape } from '../../../ui/draw/shape.ts'
 import type { NodePair } from '../../presenters/presenter.ts'
 import { dialAngle, dialOrder } from '../layout/by-age.ts'
 import { MAX_FULLY_LINKED, MAX_LINKED } from '../layout/links.ts'
 import { project } from '../layout/projection.ts'
 import { polar } from '../layout/seats.ts'
+import { arrowheads, routeBetween } from '../routes.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 import { drawnLinks } from './links.ts'
 
@@ -39,8 +41,7 @@ export function cutLinks(input: SceneInput): readonly NodePair[] {
 
 export function faultShapes(input: SceneInput, walls: readonly Wall[]): Shape[] {
   const shapes: Shape[] = []
-  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
-  for (const pair of cutLinks(input)) drawCut(pen, input, pair)
+  for (const pair of cutLinks(input)) drawCut(shapes, input, pair)
   if (input.cluster.size > MAX_LINKED) drawSectors(shapes, input)
   drawWalls(shapes, input, walls)
   return shapes
@@ -49,19 +50,27 @@ export function faultShapes(input: SceneInput, walls: readonly Wall[]): Shape[] 
 const GAP_PX = 6
 const BAR_PX = 7
 
-/** A bar across the link stops each direction that is cut, so a one-way cut has only one. */
-function drawCut(pen: Pen, input: SceneInput, [a, b]: NodePair): void {
+/**
+ * A bar across the link stops each direction that is cut. An arrow runs up to it, and where only one direction is
+ * cut, a dotted line goes on to the node that is not reached.
+ */
+function drawCut(shapes: Shape[], input: SceneInput, [a, b]: NodePair): void {
+  const { isCut } = input.cluster.network
   for (const [from, to] of [
     [a, b],
     [b, a],
   ] as const) {
-    if (!input.cluster.network.isCut(from, to)) continue
-    const [start, end] = [placeOf(input, from), placeOf(input, to)]
-    const length = distance(start, end) || 1
-    const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length]
-    const [x, y] = [start.x + dx * (length / 2 - GAP_PX / 2), start.y + dy * (length / 2 - GAP_PX / 2)]
-    pen.strokes([start.x, start.y, x, y], 'alarm', 1)
-    pen.strokes([x - dy * BAR_PX, y + dx * BAR_PX, x + dy * BAR_PX, y - dx * BAR_PX], 'alarm', 2.5)
+    if (!isCut(from, to)) continue
+    const route = routeBetween(input, from, to)
+    const stop = 0.5 - GAP_PX / 2 / (distance(route[0], route[2]) || 1)
+    const open = sliceOf(route, 0, stop)
+    const [{ x, y }, { x: dx, y: dy }] = [open[2], headingOn(route, stop)]
+    const style = { shape: 'curves', ink: 'alarm', width: 1.25, opacity: 1 } as const
+    shapes.push({ ...style, points: coordinatesOf([open]), dash: [] })
+    shapes.push(line(x - dy * BAR_PX, y + dx * BAR_PX, x + dy * BAR_PX, y - dx * BAR_PX, 'alarm', 2.5))
+    if (isCut(to, from)) continue
+    shapes.push({ ...style, points: coordinatesOf([sliceOf(route, 0.5, 1)]), dash: [2, 4] })
+    shapes.push(arrowheads([open, route], 1.5 * BAR_PX, 'alarm'))
   }
 }
 

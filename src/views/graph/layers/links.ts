@@ -1,98 +1,178 @@
-/** Draws the links: grey while they hold, amber and dashed while they weaken, and purple where an update went. */
+/**
+ * Draws the links: faint while they hold, amber while they weaken, and as stubs once they have snapped. Each half
+ * of a link is the entry of the node at that end. Where an update went, they are purple.
+ */
+import { mean } from 'd3'
 import { secondSubnet } from '../../../sim/core/topology.ts'
-import { clamp, distance } from '../../../ui/draw/geometry.ts'
-import type { Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
+import { type Curve, coordinatesOf, curveThrough, sliceOf } from '../../../ui/draw/curve.ts'
+import { between, clamp, distance } from '../../../ui/draw/geometry.ts'
+import type { Curves, Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
 import type { NodePair } from '../../presenters/presenter.ts'
-import { type Link, MAX_FULLY_LINKED, trustOf } from '../layout/links.ts'
+import { type Grip, isGivenUp, type Link, linkBetween, MAX_FULLY_LINKED } from '../layout/links.ts'
+import { arrowheads, routeBetween, wayBetween } from '../routes.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
+import { endKey } from '../transitions.ts'
 import { accusationsIn } from './accusations.ts'
 import { overlayLinks, overlayShapes } from './overlay.ts'
 
-const WEAK_DASH = [5, 4]
-/** Of the links inside a large mesh, about this many are drawn. */
-const MAX_SAMPLED = 90
+/** Of the healthy links inside a large mesh about this many are drawn, and as many again of the others. */
+const MAX_SAMPLED = 70
 
-/** Returns the links that are drawn, with the bond that they show. */
+export function isHealthy({ grips }: Link): boolean {
+  return grips?.every((grip) => grip === 'firm') ?? true
+}
+
+/** Returns the links that are drawn, if only as stubs. */
 export function drawnLinks(input: SceneInput): readonly Link[] {
   const { cluster, layout, layoutName, observer } = input
   if (layoutName !== 'links') return []
   if (cluster.wiring.isOverlay) return overlayLinks(input)
-  if (observer !== null) {
-    const others = cluster.order.filter((node) => node !== observer)
-    return others
-      .map((b) => ({ a: observer, b, bond: trustOf(cluster, observer, b) }))
-      .filter(({ bond }) => bond)
-  }
-  const { length } = layout.links.filter(({ bond }) => bond !== null)
-  const every = cluster.size > MAX_FULLY_LINKED ? Math.ceil(length / MAX_SAMPLED) : 1
+  const isListed = ({ grips }: Link): boolean => grips?.some((grip) => grip !== 'removed') ?? false
+  if (observer !== null)
+    return cluster.order
+      .filter((node) => node !== observer)
+      .map((node) => linkBetween(cluster, observer, node, false))
+      .filter(isListed)
+  const listed = layout.links.filter(isListed)
+  if (cluster.size <= MAX_FULLY_LINKED) return listed
+  const isFew = listed.filter((link) => !isHealthy(link)).length <= MAX_SAMPLED
+  const every = Math.ceil(listed.length / MAX_SAMPLED)
   // The choice depends on the pair alone, so that links do not flicker as others come and go.
-  const isSampled = ({ a, b }: Link): boolean => (Math.max(a, b) + 31 * Math.min(a, b)) % every === 0
-  return layout.links.filter((link) => link.bond && (isSampled(link) || givesShape(input, link)))
+  const isSampled = ({ a, b }: Link): boolean => ((0.7549 * a + 0.5698 * b) % 1) * every < 1
+  return listed.filter((link) => isSampled(link) || (isFew && !isHealthy(link)) || givesShape(input, link))
 }
 
 /** Whether a link belongs to a topology's outline, rather than to a mesh or to a grid's shortcuts. */
 function givesShape({ cluster, layout }: SceneInput, { a, b }: Link): boolean {
   const { shape } = cluster.wiring
+  const places = layout.drift?.seats ?? layout.points
   if (shape === 'subnets') return b === secondSubnet(cluster.size) && a === b - 1
-  if (shape === 'grid')
-    return distance(placeOf({ places: layout.points }, a), placeOf({ places: layout.points }, b)) < 1.35
+  if (shape === 'grid') return distance(placeOf({ places }, a), placeOf({ places }, b)) < 1.35
   return shape !== 'mesh'
 }
 
 export function linkShapes(input: SceneInput): Shape[] {
-  const { cluster, radius, pointed, layoutName, viewport } = input
-  const strokes = (
-    pairs: readonly NodePair[],
-    ink: Ink,
-    width: number,
-    opacity: number,
-    dash: readonly number[] = [],
-  ): Strokes => {
-    const points: number[] = []
-    for (const [a, b] of pairs) {
-      const [from, to] = [placeOf(input, a), placeOf(input, b)]
-      points.push(from.x, from.y, to.x, to.y)
-    }
-    return { shape: 'strokes', points, ink, width, opacity, dash }
+  const { cluster, pointed, layoutName } = input
+  const shapes: Shape[] = []
+  if (cluster.wiring.isOverlay && layoutName === 'links') shapes.push(...overlayShapes(input))
+  else {
+    const links = drawnLinks(input)
+    const troubled = links.filter((link) => !isHealthy(link))
+    shapes.push(...healthyShapes(input, links.filter(isHealthy)), ...troubledShapes(input, troubled))
   }
-  const pairs: Record<'mesh' | 'outline' | 'selected' | 'weak', NodePair[]> = {
-    mesh: [],
-    outline: [],
-    selected: [],
-    weak: [],
-  }
-  // An accusation's arrow takes the place of the link that it weakens.
-  const accused = new Set(accusationsIn(cluster).map(({ from, to }) => from * cluster.size + to))
-  const isAccused = (a: number, b: number): boolean =>
-    accused.has(a * cluster.size + b) || accused.has(b * cluster.size + a)
-  const isOverlay = cluster.wiring.isOverlay && layoutName === 'links'
-  for (const link of isOverlay ? [] : drawnLinks(input)) {
-    const { a, b, bond } = link
-    if (bond !== 1 && isAccused(a, b)) continue
-    if (bond !== 1) pairs.weak.push([a, b])
-    else if (givesShape(input, link)) pairs.outline.push([a, b])
-    else pairs[a === cluster.selected || b === cluster.selected ? 'selected' : 'mesh'].push([a, b])
-  }
-  const thin = cluster.size > MAX_FULLY_LINKED ? 1 : Math.sqrt(viewport.textScale)
-  const thick = clamp(radius / 9, 1, 2.5 * viewport.textScale)
-  // The more lines cross, the fainter each must be. Broken links count too, so that the others do not darken.
-  const crowding = Math.sqrt(input.layout.links.filter(({ bond }) => bond !== null).length)
-  const areManyWeak = pairs.weak.length > 40
-  const shapes = [
-    strokes(pairs.mesh, 'soft', thin, clamp(2.2 / crowding, 0.14, 0.55)),
-    strokes(pairs.selected, 'soft', thin, 0.55),
-    strokes(pairs.outline, 'soft', thick, 0.55),
-    strokes(pairs.weak, 'stale', areManyWeak ? 1 : 1.6 * thin, areManyWeak ? 0.6 : 1, WEAK_DASH),
+  if (layoutName !== 'age' && cluster.spread?.tellings)
+    shapes.push(...treeShapes(input, cluster.spread.tellings))
+  if (pointed?.kind === 'link') shapes.push(straight(input, [[pointed.from, pointed.to]], 'ink', 2.5, 1))
+  return shapes.filter((shape) => !('points' in shape) || shape.points.length > 0)
+}
+
+function straight(
+  input: SceneInput,
+  pairs: readonly NodePair[],
+  ink: Ink,
+  width: number,
+  opacity: number,
+): Strokes {
+  const points = pairs.flatMap((pair) =>
+    pair.flatMap((node) => [placeOf(input, node).x, placeOf(input, node).y]),
+  )
+  return { shape: 'strokes', points, ink, width, opacity, dash: [] }
+}
+
+function curved(
+  curves: readonly Curve[],
+  ink: Ink,
+  width: number,
+  opacity = 1,
+  dash: readonly number[] = [],
+): Curves {
+  return { shape: 'curves', points: coordinatesOf(curves), ink, width, opacity, dash }
+}
+
+/** The more lines cross, the fainter each must be. */
+function healthyOpacity({ cluster }: SceneInput): number {
+  return clamp(0.5 / Math.sqrt(cluster.size), 0.1, 0.22)
+}
+
+function outlineWidth({ radius, viewport }: SceneInput): number {
+  return clamp(radius / 9, 1, 2.5 * viewport.textScale)
+}
+
+function healthyShapes(input: SceneInput, links: readonly Link[]): Shape[] {
+  const pairs: Record<'mesh' | 'outline', NodePair[]> = { mesh: [], outline: [] }
+  for (const link of links) pairs[givesShape(input, link) ? 'outline' : 'mesh'].push([link.a, link.b])
+  return [
+    straight(input, pairs.mesh, 'soft', 1, healthyOpacity(input)),
+    straight(input, pairs.outline, 'soft', 1.5 * outlineWidth(input), 0.22),
   ]
-  if (layoutName !== 'age' && cluster.spread?.tellings) {
-    const { tellings } = cluster.spread
-    shapes.push(
-      strokes(tellings, 'follow', 1.2 * thick, 0.8),
-      strokes(pathTo(cluster.selected, tellings), 'follow', 3 * thick, 1),
-    )
+}
+
+/** How far a snapped link still reaches: a share of its length in the round in which it snapped, and later in radii. */
+const FRESH_STUB = 0.3
+const STUB_RADII = 2.3
+/** How far bundled links are drawn towards their common waist. */
+const BUNDLING = 0.92
+
+function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
+  const { cluster, radius, viewport, progress } = input
+  // An accusation's arrow takes the place of the link that it weakens.
+  const accused = new Set(accusationsIn(cluster).map(({ from, to }) => endKey(from, to)))
+  const links = all.filter(({ a, b }) => !accused.has(endKey(a, b)) && !accused.has(endKey(b, a)))
+  const middleOf = ({ a, b }: Link) => between(placeOf(input, a), placeOf(input, b), 0.5)
+  // More links than one node has would cross in a tangle, so they are gathered into one rope.
+  const isBundled = cluster.wiring.shape === 'mesh' && links.length > Math.max(8, cluster.size - 1)
+  const waist = {
+    x: mean(links, (link) => middleOf(link).x) ?? 0,
+    y: mean(links, (link) => middleOf(link).y) ?? 0,
   }
-  if (pointed?.kind === 'link') shapes.push(strokes([[pointed.from, pointed.to]], 'ink', 2.5, 1))
-  return [...(isOverlay ? overlayShapes(input) : []), ...shapes.filter(({ points }) => points.length > 0)]
+  const changes = links.length > 0 && !isBundled ? cluster.changes() : null
+  const isFresh = (observer: number, member: number): boolean => {
+    const before = changes?.(observer, member)
+    return before != null && before.belief !== cluster.belief(observer, member)
+  }
+
+  const parts: Record<Exclude<Grip, 'removed'>, Curve[]> = { firm: [], overdue: [], suspect: [], broken: [] }
+  for (const link of links) {
+    const { a, b } = link
+    const [atA, atB] = link.grips as readonly [Grip, Grip]
+    const way = isBundled
+      ? curveThrough(placeOf(input, a), placeOf(input, b), between(middleOf(link), waist, BUNDLING))
+      : wayBetween(input, a, b)
+    if (atA === atB && !isGivenUp(atA)) {
+      parts[atA as keyof typeof parts].push(way)
+      continue
+    }
+    const isFreshlySnapped = isFresh(a, b) || isFresh(b, a)
+    const addHalf = (grip: Grip, key: number, [start, control, end]: Curve): void => {
+      if (grip === 'removed') return
+      const stub = Math.min(FRESH_STUB, (STUB_RADII * radius) / (2 * distance(start, control)))
+      const rest = isFreshlySnapped ? FRESH_STUB : stub
+      const recoil = (1 - (progress.snaps.get(key) ?? 1)) ** 2
+      parts[grip].push(
+        sliceOf([start, control, end], 0, grip === 'broken' ? rest + (0.48 - rest) * recoil : 0.5),
+      )
+    }
+    addHalf(atA, endKey(a, b), way)
+    addHalf(atB, endKey(b, a), sliceOf(way, 1, 0))
+  }
+  const width = (isBundled || cluster.size > MAX_FULLY_LINKED ? 0.65 : 1) * Math.sqrt(viewport.textScale)
+  return [
+    curved(parts.firm, 'soft', 1, 2 * healthyOpacity(input)),
+    curved(parts.overdue, 'stale', 1.5 * width, isBundled ? 0.7 : 1, [6, 5]),
+    curved(parts.suspect, 'suspect', 2.6 * width, 1, [2.5, 3]),
+    curved(parts.broken, 'stale', 2.8 * width),
+  ]
+}
+
+function treeShapes(input: SceneInput, tellings: readonly NodePair[]): Shape[] {
+  const width = outlineWidth(input)
+  const routes = tellings.map(([from, to]) => routeBetween(input, from, to))
+  const path = pathTo(input.cluster.selected, tellings).map(([from, to]) => wayBetween(input, from, to))
+  return [
+    curved(routes, 'follow', width, 0.8),
+    curved(path, 'follow', 2.5 * width),
+    arrowheads(routes, 3 + 3.5 * width, 'follow'),
+  ]
 }
 
 /** Returns the tellings through which a node got the update. */

@@ -1,15 +1,24 @@
 /** Draws what stands beside a node: its member list at the level of detail that has room, and its badges. */
-import { LIVE } from '../../../sim/core/belief.ts'
+import { LIVE, UNKNOWN } from '../../../sim/core/belief.ts'
 import { isFalsePositive } from '../../../sim/trace/queries/detection.ts'
-import { type Box, clamp, clampBox, contains, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import {
+  type Box,
+  clamp,
+  clampBox,
+  contains,
+  overlaps,
+  type Size,
+  scaled,
+} from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import type { Badge } from '../../cluster/cluster.ts'
-import { NAMED_RADIUS } from '../layout/fit.ts'
-import { listBox } from '../layout/list-placement.ts'
-import { NOTE_SIZE, NUMBER_HEIGHT, NUMBER_SIZE, namesFocus } from '../list-formats.ts'
+import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
+import { MAX_FULLY_LINKED } from '../layout/links.ts'
+import { distanceToBox, listBox } from '../layout/list-placement.ts'
+import { NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
 import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
-import { listSizeOf, placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
+import { placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { drawBars, drawLines, LINE_HEIGHT } from '../tables/strip.ts'
 import { drawCard, drawTable, stateInk, type TableInput } from '../tables/table.ts'
 
@@ -21,19 +30,18 @@ function showsOwnList({ cluster, observer }: SceneInput, node: number): boolean 
 
 /** Returns the box of what stands beside a node; null if nothing does. */
 export function listBoxOf(input: SceneInput, node: number): Box | null {
-  const { facings, level, scale, layoutName, cluster } = input
+  const { facings, level, sizes, scale, layoutName, cluster } = input
   const facing = facings[node]
-  const room = listSizeOf(input, node)
+  const room = sizes?.sizeOf(node)
   if (!facing || !room) return null
   // The member in the centre has no entry for itself worth showing, and the others come close to it.
   if (layoutName === 'age' && node === cluster.gauge.centre && cluster.state(node) === 'running') return null
-  const note = { width: Math.min(room.width, NOTE_SIZE.width * scale), height: NOTE_SIZE.height * scale }
-  const size = level === 'number' || showsOwnList(input, node) ? room : note
-  return listBox(placeOf(input, node), facing, size, radiusOf(input, node))
+  const size = level === 'number' || showsOwnList(input, node) ? room : noteSize(room)
+  return listBox(placeOf(input, node), facing, scaled(size, scale), radiusOf(input, node))
 }
 
 export function listShapes(input: SceneInput, tables: TableInput | null, node: number): Shape[] {
-  const { cluster, level, scale, formats, muted } = input
+  const { cluster, level, scale, sizes, muted } = input
   const shapes: Shape[] = []
   const box = listBoxOf(input, node)
   const isUp = cluster.state(node) === 'running' || cluster.state(node) === 'paused'
@@ -42,9 +50,9 @@ export function listShapes(input: SceneInput, tables: TableInput | null, node: n
     const size = scaled(box, 1 / scale)
     if (level === 'number' || tables === null) drawNumber(pen, input, node, size)
     else if (!showsOwnList(input, node)) drawNote(pen, input, tables, node, size)
-    else if (level === 'table' && formats.table) {
+    else if (sizes?.table) {
       drawCard(pen, size, node === cluster.selected)
-      drawTable(pen, tables, node, formats.table)
+      drawTable(pen, tables, node, sizes.table)
     } else drawStrip(pen, input, tables, node, size)
   }
   addBadges(shapes, input, node)
@@ -66,22 +74,37 @@ function lineWriter(pen: Pen, { facings }: SceneInput, node: number, width: numb
 }
 
 /** The style in which a node writes what it holds for the focus member. */
-function entryStyle({ cluster }: SceneInput, node: number): { readonly ink: Ink; readonly bold: boolean } {
-  if (!cluster.detectsFailures) return { ink: cluster.gauge.shade(node) > 0 ? 'follow' : 'soft', bold: false }
+function entryStyle({ cluster }: SceneInput, node: number): { readonly ink: Ink } {
+  if (!cluster.detectsFailures) return { ink: cluster.gauge.shade(node) > 0 ? 'follow' : 'soft' }
   const belief = cluster.belief(node, cluster.focus)
   const ink = belief === LIVE ? 'follow' : stateInk(belief)
-  return { ink, bold: ink !== 'follow' && ink !== 'soft' }
+  return { ink }
+}
+
+/**
+ * What a node holds for the focus member, in up to two lines. A belief is always worded as one. Dozens of such
+ * sentences would bury the picture, so a larger cluster shows only numbers.
+ */
+function entryLines({ cluster, layoutName, level, t }: SceneInput, node: number): readonly string[] {
+  const { focus, gauge, lists, detectsFailures } = cluster
+  const text = gauge.text(node)
+  if (!detectsFailures) return [text]
+  const belief = cluster.belief(node, focus)
+  if (belief === UNKNOWN) return []
+  const isState = belief !== LIVE || text.startsWith(lists?.stateText(LIVE) ?? t.beliefs.live)
+  if (level === 'number' && cluster.size > MAX_FULLY_LINKED) return isState ? [] : [text]
+  if (!isState) return layoutName === 'age' ? [text] : [`${cluster.name(focus)}:`, text]
+  return node === focus ? [] : t.picture.thinks(cluster.name(focus), text)
 }
 
 function drawStrip(pen: Pen, input: SceneInput, tables: TableInput, node: number, size: Size): void {
-  const { cluster } = input
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper' })
   if (tables.lists.table) {
     drawLines(pen, tables.lists.table, node, size.width)
     return
   }
-  drawBars(pen, tables, node, size.width)
-  const entry = `${cluster.name(cluster.focus)}: ${cluster.gauge.text(node)}`
+  drawBars(pen, tables, node, { x: 0, y: 0, width: size.width })
+  const entry = entryLines(input, node).join(' ')
   const style = {
     size: NUMBER_SIZE,
     anchor: 'middle',
@@ -98,16 +121,18 @@ function drawNumber(pen: Pen, input: SceneInput, node: number, { width, height }
   const write = lineWriter(pen, input, node, width)
   const row = observer === null || observer === node ? null : cluster.lists?.row(observer, node)
   const name = cluster.name(node)
-  if (row) write(row.brief, height / 2, { ink: stateInk(row.belief) })
-  else if (state === 'running' && namesFocus(cluster, input.layoutName)) {
-    const style = entryStyle(input, node)
-    write(`${cluster.name(cluster.focus)}:`, NUMBER_HEIGHT / 2, style)
-    write(cluster.gauge.text(node), height - NUMBER_HEIGHT / 2, style)
-  } else if (state === 'running') write(cluster.gauge.text(node), height / 2, entryStyle(input, node))
+  // A single line keeps to the edge of the box that is nearer to the node.
+  const lean = clamp(1.5 * (input.facings[node]?.y ?? 0), -1, 1)
+  const writeLines = (lines: readonly string[], style: Partial<TextStyle>): void => {
+    const top = ((1 - lean) * (height - lines.length * NUMBER_HEIGHT)) / 2
+    for (const [line, text] of lines.entries()) write(text, top + (line + 0.5) * NUMBER_HEIGHT, style)
+  }
+  if (row) writeLines([row.brief], { ink: stateInk(row.belief) })
+  else if (state === 'running') writeLines(entryLines(input, node), entryStyle(input, node))
   // A symbol has taken the name's place in the body.
   else if (cluster.hasShortNames)
-    write(name, height / 2, { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
-  else write(name, height / 2, node === cluster.focus ? { ink: 'follow', bold: true } : {})
+    writeLines([name], { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
+  else writeLines([name], node === cluster.focus ? { ink: 'follow', bold: true } : {})
 }
 
 /** Says what became of a node that is down, or what the observer holds for it. */
@@ -128,6 +153,10 @@ function drawNote(pen: Pen, input: SceneInput, { lists }: TableInput, node: numb
 
 const BADGE_SIZE = 12
 const BADGE_HEIGHT = 15
+const ASIDE = [1, -1].flatMap((sign) => [
+  { x: 0, y: sign },
+  { x: sign, y: 0 },
+])
 const ICONS = { clock: addClockSymbol, slow: addSlowSymbol }
 
 /** Badges stand opposite the list. Beside a dot they have room only for their icons. */
@@ -148,9 +177,15 @@ function addBadges(shapes: Shape[], input: SceneInput, node: number): void {
   const scale = Math.min(input.scale, Math.max(0.7, radius / 10))
   const facing = facings[node] ?? { x: 0, y: 1 }
   const place = placeOf(input, node)
-  const beside = listBox(place, { x: -facing.x, y: -facing.y }, scaled(size, scale), radius)
   const isInSight = contains({ x: 0, y: 0, ...viewport.size }, place)
-  const box = isInSight ? clampBox(beside, viewport.size) : beside
+  const boxes = [{ x: -facing.x, y: -facing.y }, ...ASIDE].map((way) => {
+    const beside = listBox(place, way, scaled(size, scale), radius)
+    return isInSight ? clampBox(beside, viewport.size) : beside
+  })
+  // At the edge of the stage, a box may have been pushed back over its node.
+  const list = listBoxOf(input, node)
+  const isClear = (box: Box): boolean => distanceToBox(place, box) > radius && !(list && overlaps(box, list))
+  const box = boxes.find(isClear) ?? (boxes[0] as Box)
   const pen = createPen(shapes, box, scale)
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', opacity: 0.88, radius: 4 })
   for (const [line, badge] of shown.entries()) {

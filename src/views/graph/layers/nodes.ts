@@ -10,9 +10,9 @@ import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_LINKED } from '../layout/links.ts'
 import { OUTLINE_REACH, RING_REACH } from '../layout/list-placement.ts'
 import { placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
-import { addBelievedBody, addIdleBody, bodyLabel, disc, type Shading, VERDICT_INKS } from './body.ts'
+import { addBelievedBody, addIdleBody, bodyLabel, disc } from './body.ts'
 import { addLetter, isLetteredByNode, sidesShown, type Wall } from './faults.ts'
-import { addRing, ringsOf } from './ring.ts'
+import { addRing, type RingPart, ringsShown } from './ring.ts'
 
 /** Smaller bodies are plain dots, which are painted in batches. */
 const OUTLINED_RADIUS = 7
@@ -37,7 +37,7 @@ export function nodeShapes(input: SceneInput, walls: readonly Wall[]): NodeShape
     width: viewport.size.width + 2 * margin,
     height: viewport.size.height + 2 * margin,
   }
-  const hasRings = cluster.hasAllPairs && cluster.detectsFailures
+  const rings = ringsShown(input)
   const isDial = layoutName === 'age'
   const { batches, others } =
     isDial && radius < OUTLINED_RADIUS ? dotsOf(cluster) : { batches: [], others: cluster.order }
@@ -45,8 +45,7 @@ export function nodeShapes(input: SceneInput, walls: readonly Wall[]): NodeShape
   for (const node of others) {
     if (!contains(sight, placeOf(input, node))) continue
     const shapes: Shape[] = []
-    // The dial is about one member, so only that has a ring.
-    addNode(shapes, input, node, hasRings && (!isDial || node === cluster.gauge.centre))
+    addNode(shapes, input, node, rings.get(node))
     addCornerMarks(shapes, input, walls, node)
     bodies.set(node, shapes)
   }
@@ -63,7 +62,7 @@ export function nodeShapes(input: SceneInput, walls: readonly Wall[]): NodeShape
   return { dots, bodies }
 }
 
-interface Batch extends Shading {
+interface Batch extends Pick<Dots, 'fill' | 'tint'> {
   readonly belief: number
   readonly nodes: number[]
 }
@@ -80,7 +79,7 @@ const dotsOf = perMoment((cluster) => {
     const belief = cluster.belief(node, cluster.focus)
     const shading = dotShading(cluster, node)
     // A tint is at most 1, so this is unique.
-    const key = 2 * belief + shading.tint
+    const key = 4 * belief + (shading.fill === 'follow' ? 2 : 0) + shading.tint
     const batch = batches.get(key) ?? { ...shading, belief, nodes: [] }
     batches.set(key, batch)
     batch.nodes.push(node)
@@ -88,24 +87,18 @@ const dotsOf = perMoment((cluster) => {
   return { batches: [...batches.values()], others }
 })
 
-/** On the dial, a node that no longer lists the focus member as alive takes the colour of its verdict. */
-function shadingOf(cluster: Cluster, node: number, isDial: boolean): Shading {
-  const { gauge } = cluster
-  if (node === gauge.centre && !cluster.spread) return { fill: 'follow', tint: 1 }
-  const showsVerdict = isDial && cluster.detectsFailures && !cluster.spread
-  const verdict = showsVerdict ? VERDICT_INKS[cluster.belief(node, cluster.focus)] : undefined
-  return verdict ? { fill: verdict, tint: 0.55 } : { fill: 'follow', tint: gauge.shade(node) }
+function shadeOf({ gauge, spread }: Cluster, node: number): number {
+  return node === gauge.centre && !spread ? 1 : gauge.shade(node)
 }
 
 /** A dot has no outline, so it must not be as pale as a body may. */
-function dotShading(cluster: Cluster, node: number): Shading {
-  const { fill, tint } = shadingOf(cluster, node, true)
-  if (fill !== 'follow') return { fill, tint: 1 }
-  if (tint === 0) return { fill: 'removed', tint: 0.6 }
-  return { fill, tint: 0.45 + (0.55 * Math.ceil(tint * DOT_TINTS)) / DOT_TINTS }
+function dotShading(cluster: Cluster, node: number): Pick<Dots, 'fill' | 'tint'> {
+  const shade = shadeOf(cluster, node)
+  if (shade === 0) return { fill: 'removed', tint: 0.8 }
+  return { fill: 'follow', tint: 0.45 + (0.55 * Math.ceil(shade * DOT_TINTS)) / DOT_TINTS }
 }
 
-function addNode(shapes: Shape[], input: SceneInput, node: number, hasRing: boolean): void {
+function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readonly RingPart[]): void {
   const { cluster, observer, muted, level } = input
   const place = placeOf(input, node)
   const radius = radiusOf(input, node)
@@ -115,22 +108,21 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, hasRing: bool
     return
   }
   // Links must not show between the body and its ring.
-  if (hasRing && level !== 'dot') shapes.push(disc(place, radius * RING_REACH, 'paper', null))
+  if (ring && level !== 'dot') shapes.push(disc(place, radius * RING_REACH, 'paper', null))
   const name = (tint: number): void => {
     if (holdsName(input, node)) shapes.push(bodyLabel(place, cluster.name(node), radius, tint))
   }
   if (observer !== null && observer !== node) {
     const belief = cluster.belief(observer, node)
-    addRing(shapes, place, radius, [{ belief, count: 1, firmness: 1 }], muted.beliefs)
+    addRing(shapes, place, radius, [{ belief, count: 1 }], muted.beliefs)
     if (addBelievedBody(shapes, place, radius, belief)) name(0)
   } else {
-    if (hasRing) addRing(shapes, place, radius, ringsOf(cluster)[node] ?? [], muted.beliefs)
-    // Without a ring, the body takes its room.
-    const r = hasRing || input.layoutName === 'age' ? radius : 1.2 * radius
+    if (ring) addRing(shapes, place, radius, ring, muted.beliefs)
+    // Where there can be no ring, the body takes its room.
+    const r = cluster.detectsFailures || input.layoutName === 'age' ? radius : 1.2 * radius
     if (state === 'running') {
-      const { fill, tint } = shadingOf(cluster, node, input.layoutName === 'age')
-      const edge = tint > 0 ? fill : 'removed'
-      shapes.push({ ...disc(place, r, fill, hasRing && level === 'dot' ? null : edge), tint })
+      const tint = shadeOf(cluster, node)
+      shapes.push({ ...disc(place, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint })
       name(tint)
     } else addIdleBody(shapes, place, Math.max(r, cluster.takesFaults ? SYMBOL_RADIUS : 0), state)
   }

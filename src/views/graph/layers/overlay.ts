@@ -35,7 +35,7 @@ export function overlayShapes(input: SceneInput): Shape[] {
   const others = links.filter((link) => !isOwn(link))
   const own = links.filter(isOwn)
   const thin = Math.sqrt(viewport.textScale)
-  const faint = clamp(5.5 / Math.sqrt(links.length), 0.22, 0.55) * (own.length > 0 ? 0.6 : 1)
+  const faint = clamp(2.4 / Math.sqrt(links.length), 0.16, 0.3) * (own.length > 0 ? 0.6 : 1)
   const isLive = (link: Link): boolean => !isDead(link)
   const live = { ink: 'soft', width: thin, opacity: faint, dash: [] } as const
   const dead = { ink: 'alarm', width: thin, opacity: Math.min(1, 2.2 * faint), dash: DEAD_LINK_DASH } as const

@@ -1,18 +1,16 @@
-/** Draws the ring around a node, which is what the others believe about it. */
+/** Draws the ring around a node, which is what the others believe about it. While all trust the node, it has none. */
 import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { type Cluster, perMoment } from '../../cluster/cluster.ts'
-import { firmness } from '../layout/links.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
+import type { SceneInput } from '../scene-input.ts'
 import { disc } from './body.ts'
 
 /** A part of a ring: so many nodes that hold one belief. */
 export interface RingPart {
   readonly belief: number
   readonly count: number
-  /** From 1 down to 0, as a live entry becomes overdue. */
-  readonly firmness: number
 }
 
 /** What a ring shows, clockwise. */
@@ -20,25 +18,28 @@ const RING_ORDER = [LIVE, SUSPECT, STALE, DEAD, REMOVED, UNKNOWN]
 /** Up to this many observers, a ring on which they disagree has a segment for each. */
 const MAX_SEGMENTS = 16
 
-/** By member. */
-export const ringsOf = perMoment((cluster): readonly (readonly RingPart[])[] => {
+/** Returns the rings that are drawn, by member. The dial is about one member, so only that has a ring there. */
+export function ringsShown({ cluster, layoutName }: SceneInput): ReadonlyMap<number, readonly RingPart[]> {
+  if (!cluster.hasAllPairs || !cluster.detectsFailures) return new Map()
+  const rings = [...ringsOf(cluster).entries()].filter(
+    ([member, parts]) =>
+      (layoutName !== 'age' || member === cluster.gauge.centre) &&
+      parts.some(({ belief }) => belief !== LIVE),
+  )
+  return new Map(rings)
+}
+
+const ringsOf = perMoment((cluster): readonly (readonly RingPart[])[] => {
   const observers = cluster.order.filter(cluster.observes)
   return Array.from({ length: cluster.size }, (_, member) => ringOf(cluster, observers, member))
 })
 
 function ringOf(cluster: Cluster, observers: readonly number[], member: number): RingPart[] {
   if (observers.length <= MAX_SEGMENTS) {
-    const parts = observers.flatMap((observer) => {
-      if (observer === member) return []
-      return {
-        belief: cluster.belief(observer, member),
-        count: 1,
-        firmness: firmness(cluster.left(observer, member)),
-      }
-    })
-    const [first] = parts
-    const isUnanimous = parts.every(({ belief, firmness }) => belief === first?.belief && firmness === 1)
-    return isUnanimous ? parts.slice(0, 1) : parts
+    const parts = observers.flatMap((observer) =>
+      observer === member ? [] : { belief: cluster.belief(observer, member), count: 1 },
+    )
+    return parts.every(({ belief }) => belief === parts[0]?.belief) ? parts.slice(0, 1) : parts
   }
   const counts = BELIEFS.map(() => 0)
   let known = 0
@@ -49,9 +50,7 @@ function ringOf(cluster: Cluster, observers: readonly number[], member: number):
     known++
   }
   counts[UNKNOWN] = observers.length - known - (cluster.observes(member) ? 1 : 0)
-  return RING_ORDER.flatMap((belief) =>
-    counts[belief] ? { belief, count: counts[belief], firmness: 1 } : [],
-  )
+  return RING_ORDER.flatMap((belief) => (counts[belief] ? { belief, count: counts[belief] } : []))
 }
 
 const SEGMENT_GAP = 0.025
@@ -70,7 +69,7 @@ const SMALL_RINGS: Readonly<Record<number, readonly [Ink, number]>> = {
 }
 
 /**
- * Live is solid and thins once it is overdue. Suspect is finely dashed, stale coarsely, dead is notched, removed
+ * Live is solid. Suspect is finely dashed, stale coarsely, dead is notched, removed
  * is hollow and unknown is a dotted line. A belief that the legend has hidden leaves a gap.
  */
 export function addRing(
@@ -87,7 +86,7 @@ export function addRing(
   const isDisputed = parts.some(({ belief }) => belief !== parts[0]?.belief)
   const gap = isDisputed && parts.length === total ? SEGMENT_GAP : 0
   let start = 0
-  for (const { belief, count, firmness } of parts) {
+  for (const { belief, count } of parts) {
     const [from, to] = [start + gap / 2, start + count / total - gap / 2]
     start += count / total
     if (hidden.has(belief)) continue
@@ -102,7 +101,7 @@ export function addRing(
         shapes.push({ shape: 'circle', x, y, r, fill: null, ink, width: thickness, dash })
       else shapes.push({ shape: 'arc', x, y, r, from, to, ink, width: thickness, dash })
     }
-    if (belief === LIVE) add('live', [], firmness * width)
+    if (belief === LIVE) add('live', [], width)
     if (belief === STALE) add('stale', [width * 0.9, width * 0.5], 1.3 * width)
     if (belief === SUSPECT) add('suspect', [width * 0.4, width * 0.4], 1.3 * width)
     if (belief === DEAD) add('dead', [width * 1.6, width * 0.3], width)

@@ -6,8 +6,8 @@ import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY, pa
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { type Body, createForces, type Layout } from './layout.ts'
-import type { Link } from './links.ts'
-import { seatGroups } from './seats.ts'
+import { FIRM, type Link } from './links.ts'
+import { homesOf } from './seats.ts'
 
 const SPACING = 1.3
 const CHARGE = -0.2
@@ -26,9 +26,8 @@ const HEAT_PER_RENEWAL = 0.1
 const MIN_HEAT = 0.015
 
 export function createOverlayLayout(first: Cluster): Layout {
-  const { seats } = seatGroups(first, [first.order])
   // On an exact circle a lattice's links would lie on top of each other, and no force would part them.
-  const starts = seats.map(({ x, y }, node) => {
+  const starts = homesOf(first).map(({ x, y }, node) => {
     const stretch = 1 + (0.5 * ((node % 3) - 1)) / Math.max(1, Math.hypot(x, y))
     return { x: stretch * x, y: stretch * y }
   })
@@ -69,7 +68,7 @@ export function createOverlayLayout(first: Cluster): Layout {
     outward: (node) => bodies[node] as Body,
     update(cluster) {
       const before = new Set(links.map(keyOf))
-      links = (cluster.wiring.pairs() ?? []).map(([a, b]) => ({ a, b, bond: 1 }))
+      links = (cluster.wiring.pairs() ?? []).map(([a, b]) => ({ a, b, grips: FIRM }))
       if (links.length === 0) {
         simulation.alpha(0)
         return false

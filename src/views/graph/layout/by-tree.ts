@@ -6,7 +6,7 @@ import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY } f
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
-import type { Link } from './links.ts'
+import { FIRM, type Link } from './links.ts'
 import { polar, ringAngle } from './seats.ts'
 
 const BRANCH = 1.15
@@ -71,7 +71,7 @@ export function createTreeLayout(first: Cluster): Layout {
       const tellings = spread?.tellings ?? []
       if (!spread || key === `${spread.origin} ${tellings}`) return false
       key = `${spread.origin} ${tellings}`
-      links = tellings.map(([a, b]) => ({ a, b, bond: 1 }))
+      links = tellings.map(([a, b]) => ({ a, b, grips: FIRM }))
       parents = grow(spread.origin)
       const isInTree = ({ node }: Body): boolean => parents.has(node)
       const reach = Math.max(...bodies.filter(isInTree).map(({ x, y }) => Math.hypot(x, y)))

@@ -3,7 +3,9 @@
  * bars, else a number, else it is only a dot. Lists face outwards and never overlap.
  */
 import { type Box, boxAround, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import type { TableFormat } from '../tables/table.ts'
 import type { Layout } from './layout.ts'
+import { MAX_IN_RING } from './links.ts'
 import { listBox, OUTLINE_REACH, placeLists, RING_REACH } from './list-placement.ts'
 import { NO_ZOOM, type Projection, project, projectionFor, type Viewport, zoomed } from './projection.ts'
 
@@ -12,11 +14,15 @@ type DetailLevel = 'table' | 'strip' | 'number' | 'dot'
 /** A level that is on offer, with the size of each node's list at scale 1. */
 export interface ListSizes {
   readonly level: Exclude<DetailLevel, 'dot'>
+  /** Set at the level of tables. */
+  readonly table?: TableFormat
   sizeOf(node: number): Size
 }
 
 export interface Geometry {
   readonly level: DetailLevel
+  /** Null if the nodes are dots. */
+  readonly sizes: ListSizes | null
   /** Of the lists and their text. */
   readonly scale: number
   /** Of a node's body, in pixels. */
@@ -31,6 +37,7 @@ export interface Geometry {
 }
 
 const MAX_RADIUS: Readonly<Record<DetailLevel, number>> = { table: 19, strip: 22, number: 22, dot: 14 }
+const COMPACT_RADIUS = 14
 /** Lists may not squeeze their nodes closer than this, or the messages would have no room. */
 const MIN_SPACING: Readonly<Record<DetailLevel, number>> = { table: 135, strip: 72, number: 0, dot: 0 }
 /** A name is legible in a body of this radius. */
@@ -41,8 +48,10 @@ const MAX_FULL_SIZE_NODES = 128
 const SMALL_RADIUS_PER_SPACING = 0.22
 /** Below 0.8, text is too small to read. */
 const SCALES = [1, 0.9, 0.8]
-/** Up to this many lists are placed one by one. More would change places with every move. */
+/** Up to this many lists are placed one by one. Without seats, more would change places with every move. */
 const MAX_PLACED = 32
+/** Says what became of a node that has no list any more. */
+const NOTE_SIZE: Size = { width: 110, height: 34 }
 /** Up to this many nodes, each link and the messages on it are meant to be followed by eye. */
 const MAX_WITH_CLEAR_LINKS = 8
 
@@ -53,6 +62,19 @@ export interface FitOptions {
   readonly priority: readonly number[]
   /** Whether a list that has no room is left out, instead of lowering the level for all. */
   readonly omits: boolean
+  /** Set if large type matters more than detail. */
+  readonly isLarge?: true
+  /** The nodes that are down and have been given up. Until then they keep the room for their lists. */
+  readonly gone: readonly number[]
+}
+
+/** The size of the note that takes the place of a list, at scale 1. */
+export function noteSize(list: Size): Size {
+  return { width: Math.min(list.width, NOTE_SIZE.width), height: NOTE_SIZE.height }
+}
+
+function placesOneByOne({ points, drift }: Layout): boolean {
+  return points.length <= (drift ? MAX_IN_RING : MAX_PLACED)
 }
 
 /** Zooming in by less than this only enlarges the picture, so that a nudge of the wheel changes no level. */
@@ -62,7 +84,7 @@ export function fitLayout(layout: Layout, viewport: Viewport, options: FitOption
   const whole = mostDetailed({ layout, viewport: { ...viewport, zoom: NO_ZOOM }, options, fixed: null })
   const { zoom } = viewport
   if (zoom.k === 1) return whole
-  const first = options.lists.findIndex(({ level }) => level === whole.level)
+  const first = whole.sizes ? options.lists.indexOf(whole.sizes) : -1
   const lists = zoom.k >= MIN_DETAIL_ZOOM ? options.lists : options.lists.slice(first)
   return mostDetailed({
     layout,
@@ -84,13 +106,12 @@ interface Fitting {
 function mostDetailed(fitting: Fitting): Geometry {
   const { layout, viewport, options, fixed } = fitting
   const { textScale } = viewport
-  const count = layout.points.length
   const numbers = options.lists.at(-1) as ListSizes
   const smallText = 0.9 * textScale
   const margin = squareAround(plainMargin(layout, viewport))
   const plain = fixed ?? projectionFor(layout, viewport, () => margin)
   // On a dial the nodes move all the time, and the level must not change with them.
-  if (layout.dialRadius !== undefined && count <= MAX_PLACED)
+  if (layout.dialRadius !== undefined && placesOneByOne(layout))
     return withLists(fitting, plain, numbers, smallText, true) as Geometry
 
   // In a presentation, a table in smaller type is better than none.
@@ -98,22 +119,32 @@ function mostDetailed(fitting: Fitting): Geometry {
     SCALES.map((scale) => scale * size),
   )
   for (const sizes of options.lists)
-    for (const scale of count > MAX_PLACED ? [smallText] : scales) {
+    for (const scale of placesOneByOne(layout) ? scales : [smallText]) {
+      // A compact table is in small type already.
+      if (sizes.table?.isCompact && scale < 1) continue
+      if (options.isLarge && sizes !== numbers && scale < 0.9 * textScale) continue
       const geometry = withLists(fitting, plain, sizes, scale, false)
       if (geometry) return geometry
     }
-  const dots = geometryOf(layout, plain, 'dot', textScale)
+  const dots = geometryOf(layout, plain, null, textScale)
   const mayOmit = options.omits || (fixed !== null && dots.radius >= NAMED_RADIUS)
   return (mayOmit && withLists(fitting, plain, numbers, smallText, true)) || dots
 }
 
-function geometryOf(layout: Layout, projection: Projection, level: DetailLevel, scale: number): Geometry {
+function geometryOf(
+  layout: Layout,
+  projection: Projection,
+  sizes: ListSizes | null,
+  scale: number,
+): Geometry {
+  const level = sizes?.level ?? 'dot'
   const spacing = layout.spacing * Math.min(projection.scale.x, projection.scale.y)
   const isSmall = layout.points.length > MAX_FULL_SIZE_NODES && layout.dialRadius === undefined
   const share = isSmall ? SMALL_RADIUS_PER_SPACING : RADIUS_PER_SPACING
-  const radius = Math.min(MAX_RADIUS[level] * scale, share * spacing)
+  const largest = sizes?.table?.isCompact ? COMPACT_RADIUS : MAX_RADIUS[level]
+  const radius = Math.min(largest * scale, share * spacing)
   const places = layout.points.map((point) => project(projection, point))
-  return { level, scale, radius, places, facings: [], projection, spacing }
+  return { level, sizes, scale, radius, places, facings: [], projection, spacing }
 }
 
 /** Returns null if the lists have no room and may not be left out. `plain` is the projection without any. */
@@ -126,37 +157,69 @@ function withLists(
 ): Geometry | null {
   const { layout, viewport, options, fixed } = fitting
   const { level } = sizes
-  const count = layout.points.length
-  const sizeOf = (node: number): Size => scaled(sizes.sizeOf(node), scale)
+  const { drift, points } = layout
+  const isPlaced = placesOneByOne(layout)
+  const isAway = (node: number): boolean => drift?.away.has(node) ?? false
+  const fullSizeOf = (node: number): Size => scaled(sizes.sizeOf(node), scale)
+  const sizeOf = (node: number): Size =>
+    level !== 'number' && options.gone.includes(node)
+      ? scaled(noteSize(sizes.sizeOf(node)), scale)
+      : fullSizeOf(node)
   const wishOf = (node: number): Point => {
-    if (count > MAX_PLACED) return DOWN
+    if (!isPlaced) return DOWN
     const { x, y } = layout.outward(node)
     return preferredFacing(plain.isTransposed ? { x: y, y: x } : { x, y }, level, viewport.room)
   }
-  let geometry = geometryOf(layout, plain, level, scale)
-  if (count <= MAX_PLACED && fixed === null && layout.dialRadius === undefined) {
-    const { radius } = geometry
-    const extentOf = (node: number): Box =>
-      union(squareAround(OUTLINE_REACH * radius), listBox(ORIGIN, wishOf(node), sizeOf(node), radius))
-    geometry = geometryOf(layout, projectionFor(layout, viewport, extentOf), level, scale)
+  const withPlaces = (projection: Projection): Geometry | null => {
+    const geometry = geometryOf(layout, projection, sizes, scale)
+    if (!mayOmit && !hasRoom(layout, geometry, fullSizeOf(0))) return null
+    const facings = placeLists(
+      {
+        ...geometry,
+        links: points.length <= MAX_WITH_CLEAR_LINKS ? layout.links : [],
+        // Those that have stayed keep the places of their lists.
+        priority: options.priority.toSorted((a, b) => Number(isAway(a)) - Number(isAway(b))),
+        sizeOf,
+        wishOf,
+        mayFaceInwards: (node) => level === 'number' || fixed !== null || isAway(node),
+        mayOmit,
+      },
+      viewport,
+    )
+    return facings && { ...geometry, facings }
   }
-  if (!mayOmit && !hasRoom(geometry, sizeOf(0), count)) return null
-  const mayFaceInwards = level === 'number' || fixed !== null
-  const links = count <= MAX_WITH_CLEAR_LINKS ? layout.links.filter(({ bond }) => bond) : []
-  const facings = placeLists(
-    { ...geometry, links, priority: options.priority, sizeOf, wishOf, mayFaceInwards, mayOmit },
-    viewport,
+  if (!isPlaced || fixed !== null || layout.dialRadius !== undefined) return withPlaces(plain)
+
+  const seated = { ...layout, ...(drift && { drift: { ...drift, points: drift.seats } }) }
+  const margin = squareAround(plainMargin(layout, viewport))
+  const { radius } = geometryOf(
+    layout,
+    projectionFor(seated, viewport, () => margin),
+    sizes,
+    scale,
   )
-  return facings && { ...geometry, facings }
+  const body = squareAround(OUTLINE_REACH * radius)
+  const extents = points.map((_, node) =>
+    union(body, listBox(ORIGIN, wishOf(node), fullSizeOf(node), radius)),
+  )
+  const extentOf = (node: number): Box => extents[node] as Box
+  // A node that leaves moves into the room of its list, which turns aside if it can.
+  const turning = withPlaces(
+    projectionFor(layout, viewport, extentOf, (node) => (isAway(node) ? body : extentOf(node))),
+  )
+  return turning ?? (drift?.away.size ? withPlaces(projectionFor(layout, viewport, extentOf)) : null)
 }
 
 const ORIGIN: Point = { x: 0, y: 0 }
 const DOWN: Point = { x: 0, y: 1 }
 
 /** Whether the bodies are large enough for names, and in a crowd whether any neighbour leaves room for a list. */
-function hasRoom({ level, radius, spacing, scale }: Geometry, list: Size, count: number): boolean {
-  if (radius < NAMED_RADIUS || spacing < MIN_SPACING[level] * scale) return false
-  if (count <= MAX_PLACED) return true
+function hasRoom(layout: Layout, { level, sizes, radius, spacing, scale }: Geometry, list: Size): boolean {
+  // Sides that part may squeeze the picture further, so that the lists do not vanish at the moment of detection.
+  const give = layout.drift && layout.drift.points !== layout.drift.seats ? 0.7 : 1
+  const minSpacing = give * scale * MIN_SPACING[sizes?.table?.isCompact ? 'strip' : level]
+  if (radius < NAMED_RADIUS || spacing < minSpacing) return false
+  if (placesOneByOne(layout)) return true
   return spacing >= Math.hypot(list.width / 2, list.height + RING_REACH * radius) + RING_REACH * radius
 }
 

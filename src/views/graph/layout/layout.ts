@@ -2,6 +2,7 @@
 import { forceSimulation, type Simulation, type SimulationNodeDatum } from 'd3'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
+import type { Drift } from './drift.ts'
 import type { Link } from './links.ts'
 
 export interface Layout {
@@ -11,6 +12,8 @@ export interface Layout {
   readonly spacing: number
   /** The links at the last update. */
   readonly links: readonly Link[]
+  /** Set if the nodes have seats. The picture is fitted to those, so that one node's move does not move the others. */
+  readonly drift?: Drift
   /** The radius of a layout that is a dial around (0, 0), whose scale must not follow its nodes. */
   readonly dialRadius?: number
   /** Whether the layout may be mirrored along its diagonal, to suit a tall stage. */

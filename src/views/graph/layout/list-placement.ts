@@ -1,6 +1,14 @@
 /** Finds each list a place beside its node where it touches no other list and no node. */
 import { least } from 'd3'
-import { type Box, boxAround, contains, overlaps, type Point, type Size } from '../../../ui/draw/geometry.ts'
+import {
+  type Box,
+  boxAround,
+  contains,
+  encloses,
+  overlaps,
+  type Point,
+  type Size,
+} from '../../../ui/draw/geometry.ts'
 import type { Link } from './links.ts'
 import type { Viewport } from './projection.ts'
 
@@ -44,7 +52,7 @@ interface Placement {
   /** The direction that a list would like best. */
   wishOf(node: number): Point
   /** Whether a list may turn all the way round. A large one that faced inwards would cover the messages. */
-  readonly mayFaceInwards: boolean
+  mayFaceInwards(node: number): boolean
   readonly mayOmit: boolean
 }
 
@@ -56,16 +64,17 @@ export function placeLists(placement: Placement, { room, size, zoom }: Viewport)
   const facings = places.map((): Point | null => null)
   const taken: Box[] = []
   const isFree = (box: Box): boolean =>
-    (zoom.k > 1 || encloses(room, box)) &&
     !taken.some((other) => overlaps(box, other, LIST_GAP)) &&
     !inSight.some((node) => distanceToBox(places[node] as Point, box) < RING_REACH * radius)
-  const detours = mayFaceInwards ? DETOURS : DETOURS.slice(0, 9)
   for (const node of inSight.slice(0, MAX_LISTS_IN_SIGHT)) {
     const boxTowards = (facing: Point): Box => listBox(places[node] as Point, facing, sizeOf(node), radius)
     const boxAt = (turns: number): Box => boxTowards(turned(wishOf(node), turns))
-    const isOpen = (turns: number): boolean => isFree(boxAt(turns))
+    const detours = mayFaceInwards(node) ? DETOURS : DETOURS.slice(0, 9)
+    const isOpen = (turns: number): boolean => encloses(room, boxAt(turns)) && isFree(boxAt(turns))
     const hidden = (turns: number): number => hiddenLinkPoints(boxAt(turns), links, places)
-    const detour = links.length === 0 ? detours.find(isOpen) : least(detours.filter(isOpen), hidden)
+    let detour = links.length === 0 ? detours.find(isOpen) : least(detours.filter(isOpen), hidden)
+    // At the edge of a zoomed picture, a part of a list is better than none.
+    if (zoom.k > 1) detour ??= detours.find((turns) => isFree(boxAt(turns)))
     if (detour === undefined && !mayOmit) return null
     if (detour === undefined) continue
     facings[node] = turned(wishOf(node), detour)
@@ -89,10 +98,6 @@ function hiddenLinkPoints(box: Box, links: readonly Link[], places: readonly Poi
 function turned({ x, y }: Point, turns: number): Point {
   const [cos, sin] = [Math.cos(2 * Math.PI * turns), Math.sin(2 * Math.PI * turns)]
   return { x: x * cos - y * sin, y: x * sin + y * cos }
-}
-
-function encloses(outer: Box, { x, y, width, height }: Box): boolean {
-  return contains(outer, { x, y }) && contains(outer, { x: x + width, y: y + height })
 }
 
 export function distanceToBox({ x, y }: Point, box: Box): number {

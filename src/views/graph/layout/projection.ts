@@ -1,5 +1,5 @@
 /** Maps a layout's units to the pixels of the stage. */
-import type { Box, Point, Size } from '../../../ui/draw/geometry.ts'
+import { type Box, clamp, type Point, type Size } from '../../../ui/draw/geometry.ts'
 import type { Layout } from './layout.ts'
 
 /** A point p of the unzoomed picture is drawn at k · p + (x, y), as in d3-zoom. */
@@ -34,28 +34,37 @@ const SQUEEZED_STRETCH = { along: 1.9, across: 1.5 }
 const MAX_SPACING = 380
 const EDGE = 6
 
-/** Returns the largest projection that keeps each node's extent, a box around (0, 0), inside the room. */
+/** What a node needs around itself, in pixels: a box around (0, 0). */
+export type Extent = (node: number) => Box
+
+/**
+ * Returns the largest projection that keeps each node's extent inside the room. Where nodes have left their seats,
+ * it gives way only as far as it must.
+ */
 export function projectionFor(
-  { points, dialRadius, transposes }: Layout,
+  { points, drift, dialRadius, transposes }: Layout,
   { room, textScale }: Viewport,
-  extentOf: (node: number) => Box,
+  extentOf: Extent,
+  driftedExtentOf = extentOf,
 ): Projection {
   const isTransposed = transposes && room.height > room.width
-  const corners =
-    dialRadius === undefined ? points : [-dialRadius, dialRadius].map((at) => ({ x: at, y: at }))
-  const extents = corners.map((_, node) => extentOf(node))
-  const axisOf = (axis: 'x' | 'y', length: 'width' | 'height'): Axis => {
-    const other = axis === 'x' ? 'y' : 'x'
-    return {
-      start: room[axis] + EDGE,
-      length: room[length] - 2 * EDGE,
-      items: corners.map((point, node) => {
-        const box = extents[node] as Box
-        return { at: point[isTransposed ? other : axis], before: box[axis], after: box[axis] + box[length] }
-      }),
+  const axesOf = (nodes: readonly Point[], extent: Extent): readonly [Axis, Axis] => {
+    const extents = nodes.map((_, node) => extent(node))
+    const axisOf = (axis: 'x' | 'y', length: 'width' | 'height'): Axis => {
+      const other = axis === 'x' ? 'y' : 'x'
+      return {
+        start: room[axis] + EDGE,
+        length: room[length] - 2 * EDGE,
+        items: nodes.map((point, node) => {
+          const box = extents[node] as Box
+          return { at: point[isTransposed ? other : axis], before: box[axis], after: box[axis] + box[length] }
+        }),
+      }
     }
+    return [axisOf('x', 'width'), axisOf('y', 'height')]
   }
-  const [across, down] = [axisOf('x', 'width'), axisOf('y', 'height')]
+  const corners = dialRadius === undefined ? null : [-dialRadius, dialRadius].map((at) => ({ x: at, y: at }))
+  const [across, down] = axesOf(corners ?? drift?.seats ?? points, extentOf)
   const limit = dialRadius === undefined ? MAX_SPACING * textScale : Number.POSITIVE_INFINITY
   const [maxX, maxY] = [largestScale(across, limit), largestScale(down, limit)]
   const stretch = points.length <= MAX_SQUEEZED ? SQUEEZED_STRETCH : MAX_STRETCH
@@ -65,7 +74,19 @@ export function projectionFor(
     x: Math.min(maxX, maxY * (isWide ? along : other)),
     y: Math.min(maxY, maxX * (isWide ? other : along)),
   }
-  return { isTransposed, scale, offset: { x: centring(across, scale.x), y: centring(down, scale.y) } }
+  const offset = { x: centring(across, scale.x), y: centring(down, scale.y) }
+  if (!drift || drift.points === drift.seats) return { isTransposed, scale, offset }
+  const [driftedAcross, driftedDown] = axesOf(drift.points, driftedExtentOf)
+  const x = nearestFit(driftedAcross, scale.x, offset.x)
+  const y = nearestFit(driftedDown, scale.y, offset.y)
+  return { isTransposed, scale: { x: x.scale, y: y.scale }, offset: { x: x.offset, y: y.offset } }
+}
+
+function nearestFit(axis: Axis, wantedScale: number, wantedOffset: number) {
+  const [wantedLow, wantedHigh] = endsAt(axis, wantedScale)
+  const scale = wantedHigh - wantedLow <= axis.length ? wantedScale : largestScale(axis, wantedScale)
+  const [low, high] = endsAt(axis, scale)
+  return { scale, offset: clamp(wantedOffset, axis.start - low, axis.start + axis.length - high) }
 }
 
 interface Axis {

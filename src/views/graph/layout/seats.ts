@@ -1,28 +1,13 @@
 /**
- * Where the nodes of a group rest while all its links hold: the shape of its wiring. The springs take their
- * lengths from these seats. Lengths are in units of the distance between two neighbours, for a wide stage.
+ * Where the nodes rest while all links hold, which is the shape of their wiring, and each one's way out of it.
+ * Lengths are in units of the distance between two neighbours, for a wide stage.
  */
-import { extent, mean, packSiblings } from 'd3'
+import { max, mean } from 'd3'
 import { gridColumns, secondSubnet } from '../../../sim/core/topology.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { Wiring } from '../../presenters/presenter.ts'
-import { MAX_FULLY_LINKED } from './links.ts'
-
-export interface Group {
-  readonly members: readonly number[]
-  readonly centre: Point
-  readonly radius: number
-}
-
-export interface Seating {
-  readonly groups: readonly Group[]
-  /** By node. */
-  readonly seats: readonly Point[]
-  readonly groupOf: readonly Group[]
-  /** Between two groups. */
-  readonly gap: number
-}
+import { MAX_FULLY_LINKED, MAX_IN_RING } from './links.ts'
 
 const TURN = 2 * Math.PI
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5))
@@ -43,6 +28,18 @@ function ringRadius(count: number): number {
 
 function ring(count: number, radius = ringRadius(count), phase = 0): Point[] {
   return Array.from({ length: count }, (_, rank) => polar(radius, ringAngle(rank, count) + phase))
+}
+
+/** The width of the way out of a zigzag, on each side of its middle, and the distance between its two rings. */
+const LANE = 0.74
+const ZIGZAG_DEPTH = 0.78
+
+/** Two rings, which leave larger nodes than one would. Each inner node still has a straight way out. */
+function zigzag(count: number): Point[] {
+  const radius = LANE * ringRadius(count)
+  return Array.from({ length: count }, (_, rank) =>
+    polar(radius - (rank % 2) * ZIGZAG_DEPTH, ringAngle(rank, count)),
+  )
 }
 
 /** A sunflower's seeds, the first in the centre. */
@@ -93,8 +90,13 @@ function star(count: number): Point[] {
   return [{ x: 0, y: 0 }, ...ring(count - 1, Math.max(1.2, ringRadius(count - 1)))]
 }
 
+function mesh(count: number): Point[] {
+  if (count <= MAX_FULLY_LINKED) return ring(count)
+  return count <= MAX_IN_RING ? zigzag(count) : disc(count)
+}
+
 const SHAPES: Readonly<Record<Wiring['shape'], (count: number) => Point[]>> = {
-  mesh: (count) => (count <= MAX_FULLY_LINKED ? ring(count) : disc(count)),
+  mesh,
   ring,
   star,
   line,
@@ -102,71 +104,52 @@ const SHAPES: Readonly<Record<Wiring['shape'], (count: number) => Point[]>> = {
   subnets,
 }
 
-/** Seats each group in its own shape, and the groups next to each other. */
-export function seatGroups(cluster: Cluster, memberships: readonly (readonly number[])[]): Seating {
+/** Returns the seats by node, around (0, 0). */
+export function homesOf({ wiring, size, order }: Cluster): Point[] {
+  const seats = SHAPES[wiring.shape](size)
+  const centre = { x: mean(seats, ({ x }) => x) ?? 0, y: mean(seats, ({ y }) => y) ?? 0 }
   const homes: Point[] = []
-  SHAPES[cluster.wiring.shape](cluster.size).forEach((home, rank) => {
-    homes[cluster.order[rank] as number] = home
-  })
-  const shapes = memberships.map((members) => {
-    const own = members.map((node) => homes[node] as Point)
-    const points = centred(members.length === cluster.size ? own : reseat(cluster, members, own))
-    const radius = Math.max(...points.map(({ x, y }) => Math.hypot(x, y)))
-    const homeX = mean(own, ({ x }) => x) ?? 0
-    // Nodes that are down go to an end of the row, never between two sides.
-    const column = members.some(cluster.observes) ? homeX : (homeX < -1e-6 ? -1 : 1) * cluster.size
-    return { members, points, radius, column }
-  })
-  shapes.sort((a, b) => a.column - b.column)
-  const gap = Math.max(1.7, 0.6 * Math.max(...shapes.map(({ radius }) => radius)))
-  const centres = arrange(shapes, gap)
-  const seats: Point[] = []
-  const groupOf: Group[] = []
-  const groups = shapes.map(({ members, points, radius }, index): Group => {
-    const group = { members, radius, centre: centres[index] as Point }
-    members.forEach((node, rank) => {
-      const { x, y } = points[rank] as Point
-      seats[node] = { x: group.centre.x + x, y: group.centre.y + y }
-      groupOf[node] = group
-    })
-    return group
-  })
-  return { groups, seats, groupOf, gap }
+  for (const [rank, { x, y }] of seats.entries())
+    homes[order[rank] as number] = { x: x - centre.x, y: y - centre.y }
+  return homes
 }
 
-/** A part of a fixed topology keeps its seats. Any other group closes its ranks. */
-function reseat(cluster: Cluster, members: readonly number[], homes: readonly Point[]): readonly Point[] {
-  const { shape } = cluster.wiring
-  const isFixed = shape !== 'mesh' && shape !== 'ring' && members.some(cluster.observes)
-  if (isFixed) return homes
-  if (shape !== 'ring' && cluster.size > MAX_FULLY_LINKED) return disc(members.length)
-  // The ring is turned so that its members move as little as possible.
-  const turns = homes.map(({ x, y }, rank) => Math.atan2(x, -y) - ringAngle(rank, members.length))
-  const phase = Math.atan2(mean(turns, Math.sin) ?? 0, mean(turns, Math.cos) ?? 0)
-  // Two stand above each other, because the stage's width goes to the other groups.
-  return ring(members.length, undefined, members.length === 2 ? TURN / 4 : phase)
+export function isDisc({ wiring, size }: Cluster): boolean {
+  if (wiring.shape === 'mesh') return size > MAX_IN_RING
+  return wiring.shape === 'star' && size > MAX_FULLY_LINKED
 }
 
-function centred(points: readonly Point[]): Point[] {
-  const [x, y] = [mean(points, (point) => point.x) ?? 0, mean(points, (point) => point.y) ?? 0]
-  return points.map((point) => ({ x: point.x - x, y: point.y - y }))
+export function radiusAround(seats: readonly Point[]): number {
+  return max(seats, ({ x, y }) => Math.hypot(x, y)) ?? 0
 }
 
-const MAX_IN_A_ROW = 3
+/** Whether a seat is on the inner ring of a zigzag. */
+export function isInnerSeat(cluster: Cluster, { x, y }: Point, seats: readonly Point[]): boolean {
+  return !isDisc(cluster) && Math.hypot(x, y) < radiusAround(seats) - ZIGZAG_DEPTH / 2
+}
 
-/** Returns the groups' centres: in a row, or packed if there are many. */
-function arrange(
-  shapes: readonly { readonly points: readonly Point[]; readonly radius: number }[],
-  gap: number,
-): Point[] {
-  if (shapes.length > MAX_IN_A_ROW) return packSiblings(shapes.map(({ radius }) => ({ r: radius + gap / 2 })))
-  let edge = 0
-  return centred(
-    shapes.map(({ points }) => {
-      const [left = 0, right = 0] = extent(points, ({ x }) => x)
-      const x = edge - left
-      edge = x + right + gap
-      return { x, y: 0 }
-    }),
-  )
+/** A node that leaves tries these directions, in turns from straight outwards. */
+const EXIT_TURNS = [0, 1, -1, 2, -2, 3, -3, 4, -4].map((sixteenths) => sixteenths / 16)
+/** It keeps this far from the others' centres. */
+const CLEARANCE = 0.68
+/** A node that is walled in, as inside a grid, only steps out of line. */
+const STEP_ASIDE: Point = { x: 0.35, y: 0.35 }
+
+/** Returns the move that takes a node out of the cluster: on its own side, and over no other node. */
+export function exitOf(cluster: Cluster, node: number, seats: readonly Point[]): Point {
+  const seat = seats[node] as Point
+  const outwards = Math.atan2(seat.x, -seat.y)
+  // The larger a cluster, the further out a node must stand to be seen apart from it.
+  const margin = 0.5 * Math.sqrt(radiusAround(seats))
+  if (isDisc(cluster)) return polar(radiusAround(seats) - Math.hypot(seat.x, seat.y) + margin, outwards)
+  for (const turn of EXIT_TURNS) {
+    const way = polar(1, outwards + turn * TURN)
+    const ahead = seats
+      .map(({ x, y }) => ({ x: x - seat.x, y: y - seat.y }))
+      .map(({ x, y }) => ({ along: x * way.x + y * way.y, aside: Math.abs(x * way.y - y * way.x) }))
+      .filter(({ along, aside }) => along > 0 && aside < 1)
+    if (ahead.every(({ aside }) => aside >= CLEARANCE))
+      return polar((max(ahead, ({ along }) => along) ?? 0) + margin, outwards + turn * TURN)
+  }
+  return STEP_ASIDE
 }

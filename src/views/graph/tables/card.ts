@@ -1,73 +1,94 @@
-/**
- * Draws a message as a card: a small copy of the list that it carries, with the entries that are new to its
- * receiver marked.
- */
+/** Draws a message as a card: a copy of the entries that it carries, under a dark heading that no table has. */
 
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Point, Size } from '../../../ui/draw/geometry.ts'
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
 import type { MessageRow } from '../../lists/member-lists.ts'
-import { excerpt } from './table.ts'
+import { lineY, type Metrics } from './table.ts'
+
+/** What became of an entry. In flight it is `plain`, or `new` if it is newer than what its receiver holds. */
+export type Fate = 'plain' | 'new' | 'taken' | 'refused'
 
 /** Lengths are at scale 1, from the card's top left corner. */
 export interface MessageCard {
   readonly size: Size
-  draw(pen: Pen): void
+  /** Where the values end. */
+  readonly valueRight: number
+  draw(pen: Pen, fateOf?: (row: MessageRow) => Fate): void
 }
 
-const PADDING = 6
-const LINE_HEIGHT = 15
-const TEXT_SIZE = 12
-const MARK_WIDTH = 12
-const UP: Point = { x: 0, y: -1 }
+interface CardContent {
+  readonly heading: string
+  /** Null leaves a line empty. */
+  readonly lines: readonly (MessageRow | null)[]
+  /** Stands below the lines, unless it is empty. */
+  readonly note: string
+  readonly ink: Ink
+}
 
-/** A heading, and a line for each entry. */
-export function messageCard(
-  heading: string,
-  rows: readonly MessageRow[],
-  maxLines: number,
-  more: (count: number) => string,
-  edge: Ink,
-): MessageCard {
-  const shown = excerpt(rows, maxLines, ({ isNew }) => (isNew ? 1 : 0))
-  const rest = rows.length > shown.length ? more(rows.length - shown.length) : ''
-  const widest = (texts: readonly string[]): number =>
-    Math.max(0, ...texts.map((text) => textWidth(text, TEXT_SIZE, true)))
+const SMALL: Metrics = { headHeight: 18, rowHeight: 15, textSize: 12 }
+const PADDING = 6
+const MARK_WIDTH = 11
+const CARD_CORNER = 6
+const UP: Point = { x: 0, y: -1 }
+const RIGHT: Point = { x: 1, y: 0 }
+
+/** A kind's name without its explanation, which would make a card twice as wide. */
+export function shortKind(name: string): string {
+  return name.replace(/^.*[(（](.*)[)）]$/, '$1')
+}
+
+/** With a table's metrics, the card's lines are level with that table's. */
+export function messageCard({ heading, lines, note, ink }: CardContent, metrics = SMALL): MessageCard {
+  const { headHeight, rowHeight, textSize } = metrics
+  const rows = lines.filter((row) => row !== null)
+  const widest = (texts: readonly string[], isBold: boolean): number =>
+    Math.max(0, ...texts.map((text) => textWidth(text, textSize, isBold)))
+  const nameOf = ({ member, name }: MessageRow): string => name ?? nodeName(member)
   const rowWidth =
-    widest(shown.map(({ member, name }) => name ?? nodeName(member))) +
+    widest(rows.map(nameOf), false) +
     5 +
-    widest(shown.map(({ text }) => text)) +
+    widest(
+      rows.map(({ text }) => text),
+      true,
+    ) +
     MARK_WIDTH
-  const inner = Math.max(
-    textWidth(heading, TEXT_SIZE - 1),
-    textWidth(rest, TEXT_SIZE - 1),
-    shown.length > 0 ? rowWidth : 0,
-  )
-  const lines = 1 + shown.length + (rest ? 1 : 0)
-  const size = { width: inner + 2 * PADDING, height: lines * LINE_HEIGHT + PADDING }
-  const yOf = (line: number): number => PADDING / 2 + (line + 0.5) * LINE_HEIGHT
+  const small = SMALL.textSize - 1
+  const inner = Math.max(textWidth(heading, small, true), textWidth(note, small), rowWidth)
+  const size = {
+    width: inner + 2 * PADDING,
+    height: headHeight + (lines.length + (note ? 1 : 0)) * rowHeight + 4,
+  }
+  const valueRight = size.width - PADDING - MARK_WIDTH
+
+  const drawRow = (pen: Pen, row: MessageRow, y: number, fate: Fate): void => {
+    const style = { size: textSize, ink: fate === 'refused' ? 'removed' : 'ink' } as const
+    pen.text(nameOf(row), PADDING, y, { ...style, ink: fate === 'refused' ? 'removed' : 'soft' })
+    pen.text(row.text, valueRight, y, { ...style, anchor: 'end', bold: fate === 'new' || fate === 'taken' })
+    const mark = { x: size.width - PADDING - 3, y }
+    if (fate === 'refused') pen.strokes([PADDING - 1, y, valueRight + 2, y], 'soft', 1.25)
+    else if (fate === 'new') pen.triangle(mark, UP, 7, 'ink')
+    else if (fate === 'taken' && row.isAdded)
+      pen.strokes([mark.x - 4, y, mark.x + 4, y, mark.x, y - 4, mark.x, y + 4], 'ink', 2)
+    else if (fate === 'taken') pen.triangle(mark, RIGHT, 8, 'ink')
+  }
   return {
     size,
-    draw(pen) {
-      pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink: edge, radius: 6 })
-      pen.text(heading, PADDING, yOf(0), { size: TEXT_SIZE - 1, ink: 'soft' })
-      for (const [i, row] of shown.entries()) drawMessageRow(pen, row, size.width, yOf(i + 1), TEXT_SIZE)
-      pen.text(rest, PADDING, yOf(lines - 1), { size: TEXT_SIZE - 1, ink: 'soft' })
+    valueRight,
+    draw(pen, fateOf = ({ isNew }) => (isNew ? 'new' : 'plain')) {
+      drawEnvelope(pen, size, heading, Math.min(headHeight - 1, 21), ink)
+      for (const [line, row] of lines.entries()) if (row) drawRow(pen, row, lineY(metrics, line), fateOf(row))
+      pen.text(note, PADDING, lineY(metrics, lines.length), { size: small, ink: 'soft' })
     },
   }
 }
 
-/** One entry across a card. A new one is bold and has a triangle. */
-export function drawMessageRow(
-  pen: Pen,
-  { member, name = nodeName(member), text, isNew }: MessageRow,
-  width: number,
-  y: number,
-  size: number,
-): void {
-  const style = { size, ink: isNew ? 'ink' : 'soft', bold: isNew } as const
-  pen.text(name, PADDING, y, style)
-  pen.text(text, width - PADDING - MARK_WIDTH, y, { ...style, anchor: 'end' })
-  if (isNew) pen.triangle({ x: width - PADDING - 4, y }, UP, 7, 'ink')
+/** Draws a card's outline and heading. */
+export function drawEnvelope(pen: Pen, size: Size, heading: string, headHeight: number, ink: Ink): void {
+  pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink, line: 1.25, radius: CARD_CORNER })
+  pen.rect({ x: 0, y: 0, width: size.width, height: headHeight }, { fill: ink, radius: CARD_CORNER })
+  pen.rect({ x: 0, y: headHeight / 2, width: size.width, height: headHeight / 2 }, { fill: ink })
+  const style = { size: SMALL.textSize - 1, ink: 'paper', bold: true, anchor: 'middle' } as const
+  pen.text(heading, size.width / 2, headHeight / 2, { ...style, maxWidth: size.width - PADDING })
 }

@@ -1,16 +1,17 @@
 /** Draws a member list as a strip: a draining bar for each member, and the focus member's entry as text. */
-import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
-import type { Size } from '../../../ui/draw/geometry.ts'
+import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/belief.ts'
+import type { Point, Size } from '../../../ui/draw/geometry.ts'
 import type { Pen } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
 import type { MemberLists, TableParts } from '../../lists/member-lists.ts'
 import type { TableInput } from './table.ts'
 
-const MIN_WIDTH = 96
+const MIN_WIDTH = 116
 const MIN_PITCH = 4
 const MAX_PITCH = 12
-const BAR_HEIGHT = 20
-const FOOT_HEIGHT = 2.5
+export const BAR_HEIGHT = 20
+/** As a share of a bar's height. */
+const FOOT = 0.125
 export const LINE_HEIGHT = 17
 /** With more members, bars would be too thin to tell apart. */
 const MAX_MEMBERS = 64
@@ -22,36 +23,55 @@ export function stripSize({ members, table, capacity }: MemberLists): Size | nul
   return { width: Math.max(MIN_WIDTH, members.length * MIN_PITCH), height: BAR_HEIGHT + LINE_HEIGHT + 2 }
 }
 
-type BarInk = Extract<Ink, 'mute' | 'bar' | 'follow' | 'stale' | 'dead'>
+type BarInk = Extract<Ink, 'mute' | 'bar' | 'live' | 'follow' | 'stale' | 'dead'>
+
+/** Where a row of bars stands. */
+interface BarArea extends Point {
+  readonly width: number
+}
+
+function pitchOf(width: number, nodes: number): number {
+  return Math.min(MAX_PITCH, width / nodes)
+}
+
+export function barWidth(width: number, nodes: number): number {
+  return 0.76 * pitchOf(width, nodes)
+}
+
+/** Returns the segment of a member's bar that is filled to a share. */
+export function barAt({ x, y, width }: BarArea, nodes: number, member: number, share: number): number[] {
+  const middle = x + width / 2 + (member - (nodes - 1) / 2) * pitchOf(width, nodes)
+  return [middle, y + BAR_HEIGHT, middle, y + BAR_HEIGHT * (1 - share)]
+}
 
 /**
- * A live entry's bar drains, and a suspect's is dashed. One that has run out stays empty, with a mark below it,
- * and a member that is not listed leaves a gap.
+ * A live entry's bar drains, and is dark if it has just been raised. A suspect's is dashed. One that has run out
+ * stays empty, with a mark below it, and a member that is not listed leaves a gap.
  */
 export function drawBars(
   pen: Pen,
-  { lists, focus, muted }: TableInput,
+  { lists, changes, focus, muted }: TableInput,
   observer: number,
-  width: number,
+  area: BarArea,
 ): void {
-  const { nodes, beliefs } = lists.frame
-  const pitch = Math.min(MAX_PITCH, width / nodes)
-  const bars: Record<BarInk, number[]> = { mute: [], bar: [], follow: [], stale: [], dead: [] }
+  const { nodes } = lists.frame
+  const bars: Record<BarInk, number[]> = { mute: [], bar: [], live: [], follow: [], stale: [], dead: [] }
   const suspects: number[] = []
   for (let member = 0; member < nodes; member++) {
-    const belief = beliefs[observer * nodes + member] as number
-    const x = width / 2 + (member - (nodes - 1) / 2) * pitch
-    const bar = (height: number): number[] => [x, BAR_HEIGHT, x, BAR_HEIGHT - height]
-    const left = (): number => BAR_HEIGHT * (lists.left(observer, member) ?? 1)
+    const belief = lists.belief(observer, member)
+    const bar = (share: number): number[] => barAt(area, nodes, member, share)
     const isListed = belief === LIVE || belief === SUSPECT || belief === STALE || belief === DEAD
-    bars.mute.push(...bar(isListed ? BAR_HEIGHT : FOOT_HEIGHT))
-    if (muted.beliefs.has(belief) || belief === UNKNOWN) continue
-    if (belief === LIVE) bars[member === focus ? 'follow' : 'bar'].push(...bar(left()))
-    else if (belief === SUSPECT) suspects.push(...bar(left()))
-    else if (isListed) bars[belief === DEAD ? 'dead' : 'stale'].push(...bar(-FOOT_HEIGHT))
+    bars.mute.push(...bar(isListed ? 1 : FOOT))
+    if (muted.beliefs.has(belief) || !isListed) continue
+    const left = lists.left(observer, member) ?? 1
+    if (belief === SUSPECT) suspects.push(...bar(left))
+    else if (belief !== LIVE) bars[belief === DEAD ? 'dead' : 'stale'].push(...bar(-FOOT))
+    else if (member === focus) bars.follow.push(...bar(left))
+    else bars[changes(observer, member) ? 'live' : 'bar'].push(...bar(left))
   }
-  for (const [ink, points] of Object.entries(bars)) pen.strokes(points, ink as BarInk, pitch * 0.76)
-  pen.strokes(suspects, 'suspect', pitch * 0.76, [2.5, 2])
+  const width = barWidth(area.width, nodes)
+  for (const [ink, points] of Object.entries(bars)) pen.strokes(points, ink as BarInk, width)
+  pen.strokes(suspects, 'suspect', width, [2.5, 2])
 }
 
 /** A node table in two lines, of which the second has the values that matter most. */

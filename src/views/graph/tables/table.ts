@@ -8,10 +8,22 @@ import type { Ink } from '../../../ui/draw/shape.ts'
 import type { Muted } from '../../legend/visibility.ts'
 import type { MemberListRow, MemberLists, RowChanges } from '../../lists/member-lists.ts'
 
-export interface TableFormat {
+/** The measures that a table shares with a card beside it. */
+export interface Metrics {
+  readonly headHeight: number
+  readonly rowHeight: number
+  readonly textSize: number
+}
+
+export interface TableFormat extends Metrics {
   readonly size: Size
+  /** A compact table has small type, and neither the second column nor the old values. */
+  readonly isCompact: boolean
+  /** Set if it shows only the focus member's row. */
+  readonly isOneRow?: true
   /** How many lines there are below the headings. */
   readonly lines: number
+  readonly padding: number
   readonly valueLeft: number
   readonly valueRight: number
   readonly detailRight: number
@@ -19,18 +31,15 @@ export interface TableFormat {
   readonly stateWidth: number
 }
 
-export const HEAD_HEIGHT = 26
-const ROW_HEIGHT = 20
-export const TEXT_SIZE = 14
-export const SMALL_TEXT = 11
-export const CORNER = 8
-const PADDING = 9
+const FULL = { headHeight: 26, rowHeight: 20, textSize: 14, padding: 9, gap: 8, stateWidth: 58 }
+const COMPACT = { headHeight: 15, rowHeight: 14, textSize: 12, padding: 5, gap: 4, stateWidth: 40 }
+const COMPACT_VALUE_WIDTH = 36
+const SMALL_TEXT = 11
+const CORNER = 8
 const FOOT_HEIGHT = 5
-const COLUMN_GAP = 8
 const ARROW_WIDTH = 12
 const BAR_HEIGHT = 8
 const DETAIL_WIDTH = 46
-const STATE_WIDTH = 58
 /** A longer list shows its most relevant rows; the panel has all of them. */
 const MAX_ROWS = 24
 
@@ -39,28 +48,31 @@ function valueWidthOf({ headings, capacity }: MemberLists): number {
   return headings.detail === null ? 88 : 70
 }
 
-/** The columns for a protocol's lists. `wide` leaves room for an old state beside the new one. */
-export function tableFormat(lists: MemberLists, maxHeight: number, wide = false): TableFormat {
-  const { headings, members, frame, table } = lists
-  const fitting = Math.floor((maxHeight - HEAD_HEIGHT - FOOT_HEIGHT) / ROW_HEIGHT)
-  const lines = Math.min(lists.capacity ?? members.length, members.length, MAX_ROWS, Math.max(4, fitting))
-  const hasDetail = headings.detail !== null
+/** How many lines a full table has if it must not be higher than this. */
+export function fittingLines({ capacity, members }: MemberLists, maxHeight: number): number {
+  const fitting = Math.floor((maxHeight - FULL.headHeight - FOOT_HEIGHT) / FULL.rowHeight)
+  return Math.min(capacity ?? members.length, members.length, MAX_ROWS, Math.max(4, fitting))
+}
+
+/** The columns for a protocol's lists. */
+export function tableFormat(lists: MemberLists, lines: number, isCompact = false): TableFormat {
+  const { headings, frame, table } = lists
+  const { gap, stateWidth: wanted, ...metrics } = isCompact ? COMPACT : FULL
   const [nameWidth, valueWidth, detailWidth] = table?.widths ?? [
-    10 * nodeName(frame.nodes - 1).length + 5,
-    valueWidthOf(lists),
-    hasDetail ? COLUMN_GAP + DETAIL_WIDTH : 0,
+    0.72 * metrics.textSize * nodeName(frame.nodes - 1).length + 5,
+    isCompact ? COMPACT_VALUE_WIDTH : valueWidthOf(lists),
+    headings.detail === null || isCompact ? 0 : gap + DETAIL_WIDTH,
   ]
-  const valueLeft = PADDING + nameWidth
+  const valueLeft = metrics.padding + nameWidth
   const valueRight = valueLeft + valueWidth
   const detailRight = valueRight + detailWidth
-  const stateLeft = headings.state ? detailRight + COLUMN_GAP : detailRight
-  let stateWidth = headings.state ? STATE_WIDTH : 0
-  if (wide) stateWidth = 2 * stateWidth + ARROW_WIDTH
+  const stateLeft = headings.state ? detailRight + gap : detailRight
+  const stateWidth = headings.state ? wanted : 0
   const size = {
-    width: stateLeft + stateWidth + PADDING,
-    height: HEAD_HEIGHT + lines * ROW_HEIGHT + FOOT_HEIGHT,
+    width: stateLeft + stateWidth + metrics.padding,
+    height: metrics.headHeight + lines * metrics.rowHeight + FOOT_HEIGHT,
   }
-  return { size, lines, valueLeft, valueRight, detailRight, stateLeft, stateWidth }
+  return { ...metrics, size, isCompact, lines, valueLeft, valueRight, detailRight, stateLeft, stateWidth }
 }
 
 /**
@@ -84,6 +96,8 @@ export interface TableInput {
   /** Null if no member's entry stands out. */
   readonly focus: number | null
   readonly muted: Muted
+  /** Replaces the heading of the values. */
+  readonly heading?: string
   /** The line for the rows that do not fit. */
   more(count: number): string
 }
@@ -96,20 +110,20 @@ function rowsOf(lists: MemberLists, observer: number): readonly number[] {
 function membersShown(
   { lists, changes, focus }: TableInput,
   observer: number,
-  lines: number,
+  { lines, isOneRow }: TableFormat,
 ): readonly number[] {
-  const { nodes, beliefs } = lists.frame
+  if (isOneRow && focus !== null) return [focus]
   return excerpt(rowsOf(lists, observer), lines, (member) => {
     if (member === focus || member === observer) return 3
-    const belief = beliefs[observer * nodes + member]
+    const belief = lists.belief(observer, member)
     if (belief !== LIVE) return belief === UNKNOWN ? -1 : 2
     return changes(observer, member) ? 1 : 0
   })
 }
 
 /** The middle of a line. */
-export function lineY(line: number): number {
-  return HEAD_HEIGHT + (line + 0.5) * ROW_HEIGHT
+export function lineY({ headHeight, rowHeight }: Metrics, line: number): number {
+  return headHeight + (line + 0.5) * rowHeight
 }
 
 export function drawCard(pen: Pen, size: Size, isSelected = false): void {
@@ -123,21 +137,30 @@ export function drawTable(
   input: TableInput,
   observer: number,
   format: TableFormat,
-  members = membersShown(input, observer, format.lines),
+  members = membersShown(input, observer, format),
 ): void {
   const { lists, changes } = input
   const { state } = lists.headings
   const [value, detail] = lists.table?.headings(observer) ?? [lists.headings.value, lists.headings.detail]
   const heading = { size: SMALL_TEXT, ink: 'soft', anchor: 'end' } as const
-  const y = HEAD_HEIGHT / 2 + 1
-  pen.text(value, format.valueRight, y, { ...heading, maxWidth: format.valueRight - format.valueLeft })
-  pen.text(detail ?? '', format.detailRight, y, { ...heading, maxWidth: DETAIL_WIDTH + 3 })
-  pen.text(state, format.stateLeft, y, { ...heading, anchor: 'start', maxWidth: format.stateWidth + 4 })
+  const { padding, valueRight, isCompact } = format
+  const y = format.headHeight / 2 + 1
+  if (isCompact)
+    pen.text(input.heading ?? value, padding, y, {
+      ...heading,
+      anchor: 'start',
+      maxWidth: format.size.width - padding,
+    })
+  else {
+    pen.text(input.heading ?? value, valueRight, y, { ...heading, maxWidth: valueRight - format.valueLeft })
+    pen.text(detail ?? '', format.detailRight, y, { ...heading, maxWidth: DETAIL_WIDTH + 3 })
+    pen.text(state, format.stateLeft, y, { ...heading, anchor: 'start', maxWidth: format.stateWidth + 4 })
+  }
   for (const [line, member] of members.entries())
-    drawRow(pen, input, format, lineY(line), lists.row(observer, member), changes(observer, member))
+    drawRow(pen, input, format, lineY(format, line), lists.row(observer, member), changes(observer, member))
   const hidden = rowsOf(lists, observer).length - members.length
-  if (hidden > 0)
-    pen.text(input.more(hidden), PADDING, lineY(members.length), { size: SMALL_TEXT, ink: 'soft' })
+  if (hidden > 0 && !format.isOneRow)
+    pen.text(input.more(hidden), padding, lineY(format, members.length), { size: SMALL_TEXT, ink: 'soft' })
 }
 
 const STATE_INKS: Readonly<Record<number, Ink>> = {
@@ -164,37 +187,46 @@ function drawRow(
   row: MemberListRow,
   old: MemberListRow | null,
 ): void {
-  const { size, valueLeft, valueRight, detailRight, stateLeft, stateWidth } = format
+  const { size, rowHeight, textSize, padding, valueLeft, valueRight, stateLeft, stateWidth, isCompact } =
+    format
   const isFocus = row.member === focus
   if (old)
     pen.rect(
-      { x: 3, y: y - ROW_HEIGHT / 2 + 1, width: size.width - 6, height: ROW_HEIGHT - 2 },
+      { x: 3, y: y - rowHeight / 2 + 1, width: size.width - 6, height: rowHeight - 2 },
       changeStyle(old, row),
     )
-  pen.text(lists.table?.rowNames[row.member] ?? nodeName(row.member), PADDING, y, {
-    size: TEXT_SIZE,
-    maxWidth: valueLeft - PADDING - 1,
+  pen.text(lists.table?.rowNames[row.member] ?? nodeName(row.member), padding, y, {
+    size: textSize,
+    maxWidth: valueLeft - padding - 1,
     ink: isFocus ? 'follow' : 'soft',
     bold: isFocus,
   })
-  drawChange(pen, old?.value, row.value, { right: valueRight, width: valueRight - valueLeft, y }, 'ink')
-  pen.text(row.detail, detailRight, y, { size: TEXT_SIZE - 1, anchor: 'end', maxWidth: DETAIL_WIDTH })
-  if (stateWidth === 0 || muted.beliefs.has(row.belief)) return
+  const cell = { right: valueRight, width: valueRight - valueLeft, y }
+  if (old && old.value !== row.value && !isCompact) drawChange(pen, old.value, row.value, cell)
+  else pen.text(row.value, valueRight, y, { size: textSize, anchor: 'end', maxWidth: cell.width })
+  if (!isCompact)
+    pen.text(row.detail, format.detailRight, y, { size: textSize - 1, anchor: 'end', maxWidth: DETAIL_WIDTH })
+  // The dash says that a member is not listed.
+  const isUnlisted = lists.capacity === null && row.belief === UNKNOWN
+  if (stateWidth === 0 || isUnlisted || muted.beliefs.has(row.belief)) return
 
   const bar = (top: number, height: number, fill: Ink): void => {
-    const track = { x: stateLeft, y: top, width: STATE_WIDTH, height }
+    const track = { x: stateLeft, y: top, width: stateWidth, height }
     pen.rect(track, { fill: 'mute', radius: 4 })
-    pen.rect({ ...track, width: STATE_WIDTH * (row.left ?? 0) }, { fill, radius: 4 })
+    pen.rect({ ...track, width: stateWidth * (row.left ?? 0) }, { fill, radius: 4 })
   }
-  const ink = stateInk(row.belief)
   if (row.left !== null && row.belief === LIVE)
     bar(y - BAR_HEIGHT / 2, BAR_HEIGHT, isFocus ? 'follow' : 'live')
-  else if (old && old.state !== row.state && stateWidth > STATE_WIDTH)
-    drawChange(pen, old.state, row.state, { right: stateLeft + stateWidth, width: stateWidth, y }, ink)
   else {
-    const style = { size: TEXT_SIZE - 2, ink, bold: ink !== 'soft', maxWidth: stateWidth + 5 }
+    const ink = stateInk(row.belief)
+    const style = {
+      size: Math.max(SMALL_TEXT, textSize - 2),
+      ink,
+      bold: ink !== 'soft',
+      maxWidth: stateWidth + 5,
+    }
     pen.text(row.state, stateLeft, row.left === null ? y : y - 2, style)
-    if (row.left !== null) bar(y + 6, 3, 'suspect')
+    if (row.left !== null) bar(y + rowHeight / 2 - 4, 3, 'suspect')
   }
 }
 
@@ -204,23 +236,13 @@ interface Cell {
   readonly y: number
 }
 
-/** Writes "old → new" against the right edge of a cell, or the value alone if it has not changed. */
-function drawChange(
-  pen: Pen,
-  old: string | undefined,
-  value: string,
-  { right, width, y }: Cell,
-  ink: Ink,
-): void {
-  const style = { size: TEXT_SIZE, anchor: 'end', ink } as const
-  if (old === undefined || old === value) {
-    pen.text(value, right, y, { ...style, maxWidth: width })
-    return
-  }
+/** Writes "old → new" against the right edge of a cell. */
+function drawChange(pen: Pen, old: string, value: string, { right, width, y }: Cell): void {
+  const style = { size: FULL.textSize, anchor: 'end' } as const
   const share = (1.25 * value.length) / (1.25 * value.length + old.length)
   const maxWidth = (width - ARROW_WIDTH) * share
-  const faint = { size: TEXT_SIZE - 2, anchor: 'end', ink: 'soft' } as const
-  const arrowRight = right - Math.min(maxWidth, textWidth(value, TEXT_SIZE, true)) - 1
+  const faint = { size: style.size - 2, anchor: 'end', ink: 'soft' } as const
+  const arrowRight = right - Math.min(maxWidth, textWidth(value, style.size, true)) - 1
   // In reading order, for screen readers and for copying.
   pen.text(old, arrowRight - ARROW_WIDTH + 1, y, { ...faint, maxWidth: width - ARROW_WIDTH - maxWidth })
   pen.text('→', arrowRight, y, { ...faint, size: SMALL_TEXT })

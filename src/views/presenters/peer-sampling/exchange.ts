@@ -3,17 +3,15 @@ import type { OpeningMessages } from '../../../locales/index.ts'
 import { LIVE } from '../../../sim/core/belief.ts'
 import type { MemberLists, Merge } from '../../lists/member-lists.ts'
 
-export function retellExchange(merge: Merge, before: MemberLists, { overlay }: OpeningMessages): Merge {
-  const { flight, kind, sent, merged, isLost } = merge
+export function retellExchange(merge: Merge, { overlay }: OpeningMessages): Merge {
+  const { flight, kind, before, merged, isLost } = merge
   const { from, to } = flight
-  const holds = (lists: MemberLists | null, node: number, member: number): boolean =>
-    lists?.row(node, member).belief === LIVE
+  const holds = (lists: MemberLists, node: number, member: number): boolean =>
+    lists.row(node, member).belief === LIVE
   const isOffered = (member: number): boolean => merge.rows?.some((row) => row.member === member) ?? false
   const wasHeld = (member: number): boolean => holds(before, to, member)
   const isHeld = (member: number): boolean => holds(merged, to, member)
-  const members = merged.members.filter(
-    (member) => isOffered(member) || wasHeld(member) || isHeld(member) || holds(sent, from, member),
-  )
+  const members = merged.members.filter((member) => isOffered(member) || wasHeld(member) || isHeld(member))
   const added = members.filter((member) => isHeld(member) && !wasHeld(member))
   // An offered entry can be dropped as soon as it has arrived.
   const isCandidate = (member: number): boolean =>
@@ -37,7 +35,8 @@ export function retellExchange(merge: Merge, before: MemberLists, { overlay }: O
   const changed = members.filter((member) => added.includes(member) || dropped.includes(member))
   return {
     ...merge,
-    sent: sent && withFates(sent, (member) => (isOffered(member) ? overlay.fates.sent : '')),
+    rows: merge.rows?.map((row) => ({ ...row, isNew: row.isNew && isHeld(row.member) })) ?? null,
+    before: withFates(before, () => ''),
     merged: after,
     changed: added,
     changes: (node, member) =>

@@ -1,0 +1,136 @@
+/** Shows what messages carry on cards: beside those that stand still, and flying from table to table in a slow round. */
+import { extent } from 'd3'
+import {
+  type Box,
+  boxAround,
+  centreOf,
+  clampBox,
+  distance,
+  overlaps,
+  type Point,
+  scaled,
+} from '../../../ui/draw/geometry.ts'
+import { createPen } from '../../../ui/draw/pen.ts'
+import type { Shape } from '../../../ui/draw/shape.ts'
+import type { Group } from '../../../ui/draw/svg-layer.ts'
+import type { ShownMessage } from '../../cluster/cluster.ts'
+import { distanceToBox, listBox, OUTLINE_REACH } from '../layout/list-placement.ts'
+import { eased, flightPoint, routeBetween } from '../routes.ts'
+import { placeOf, type SceneInput } from '../scene-input.ts'
+import { type MessageCard, messageCard, shortKind } from '../tables/card.ts'
+import { excerpt } from '../tables/table.ts'
+import { listBoxOf } from './lists.ts'
+import { arrowSize, isPointed, messagePosition } from './messages.ts'
+
+export interface PlacedCard {
+  readonly message: ShownMessage
+  readonly card: MessageCard
+  readonly box: Box
+}
+
+const CARD_LINES = 8
+/** Tries these directions from a message, as angles from its heading. */
+const CARD_ANGLES = [2, -2, 3, -3, 1, -1, 4].map((eighths) => (eighths * Math.PI) / 4)
+
+function cardScale({ scale }: SceneInput): number {
+  return 0.95 * Math.max(0.9, scale)
+}
+
+/** Returns null while the message's content is being fetched. */
+function cardOf({ t }: SceneInput, message: ShownMessage, heading: string): MessageCard | null {
+  const rows = message.rows()
+  if (rows === null) return null
+  const lines = excerpt(rows, CARD_LINES, ({ isNew }) => (isNew ? 1 : 0))
+  const note = rows.length > lines.length ? t.lists.more(rows.length - lines.length) : ''
+  return messageCard({ heading, lines, note, ink: message.isNews ? 'follow' : 'ink' })
+}
+
+function kindOf({ kinds }: SceneInput, { kind }: ShownMessage): string {
+  return shortKind(kinds[kind ?? -1]?.name ?? '')
+}
+
+/** A message has a card while it is pointed at, and beside full tables while it stands still within its round. */
+export function placeCards(input: SceneInput): PlacedCard[] {
+  const { messages, sizes, cluster, radius, viewport } = input
+  const flying = messages.filter(({ loss }) => loss === null)
+  const pointed = flying.filter((message) => isPointed(input, message))
+  const showsAll = sizes?.table?.isCompact === false && cluster.motion === 'still' && !input.isRoundOver
+  const cards: PlacedCard[] = []
+  let lists: readonly Box[] | null = null
+  const size = arrowSize(input)
+  for (const message of showsAll ? new Set([...pointed, ...flying]) : pointed) {
+    const heading = `${kindOf(input, message)} ${cluster.name(message.from)} → ${cluster.name(message.to)}`
+    const card = cardOf(input, message, heading)
+    if (card === null) continue
+    lists ??= cluster.order.flatMap((node) => listBoxOf(input, node) ?? [])
+    const at = messagePosition(input, message)
+    const boxes = CARD_ANGLES.map((turn) => {
+      const angle = Math.atan2(at.heading.y, at.heading.x) + turn
+      return listBox(
+        at,
+        { x: Math.cos(angle), y: Math.sin(angle) },
+        scaled(card.size, cardScale(input)),
+        0.8 * size,
+      )
+    })
+    const clearsLists = (box: Box): boolean => !lists?.some((list) => overlaps(box, list, 2))
+    const isFree = (box: Box): boolean =>
+      clearsLists(box) &&
+      distance(clampBox(box, viewport.size), box) === 0 &&
+      !cards.some((other) => overlaps(box, other.box, 3)) &&
+      input.places.every((place) => distanceToBox(place, box) > OUTLINE_REACH * radius) &&
+      flying.every((other) => other === message || distanceToBox(messagePosition(input, other), box) > size)
+    let box = boxes.find(isFree)
+    if (isPointed(input, message))
+      box ??= clampBox(boxes.find(clearsLists) ?? (boxes[0] as Box), viewport.size)
+    if (box) cards.push({ message, card, box })
+  }
+  return cards
+}
+
+/** Copies fly together if they would cover at most this share of the room between the nodes. */
+const MAX_COVERED = 0.4
+
+/** Returns the copies that fly from table to table: all if they fit, and otherwise the selected node's. */
+export function flyingCopies(input: SceneInput): PlacedCard[] {
+  const { messages, level, cluster, places, isSlow } = input
+  if (!isSlow || level !== 'table') return []
+  const centreOfList = (node: number): Point => {
+    const box = listBoxOf(input, node)
+    return box ? centreOf(box) : placeOf(input, node)
+  }
+  const copies = messages.flatMap((message): PlacedCard[] => {
+    const { from, to, progress, loss } = message
+    const card = loss === null && progress < 1 ? cardOf(input, message, kindOf(input, message)) : null
+    if (card === null) return []
+    const route = routeBetween(input, from, to)
+    const at = flightPoint(
+      centreOfList(from),
+      route,
+      cluster.observes(to) ? centreOfList(to) : route[2],
+      progress,
+    )
+    // It grows out of the sender's table, and sinks into the receiver's.
+    const growth = 0.5 + 0.5 * Math.min(eased(progress, 0, 0.15), 1 - eased(progress, 0.85, 1))
+    return [{ message, card, box: boxAround(at, scaled(card.size, growth * cardScale(input))) }]
+  })
+  const span = (axis: 'x' | 'y'): number => {
+    const [low = 0, high = 0] = extent(places, (place) => place[axis])
+    return high - low
+  }
+  const largest =
+    Math.max(...copies.map(({ card: { size } }) => size.width * size.height)) * cardScale(input) ** 2
+  if (Math.max(copies.length, cluster.size) * largest <= MAX_COVERED * span('x') * span('y')) return copies
+  const own = cluster.selected ?? cluster.focus
+  return copies.filter(({ message }) => message.from === own || message.to === own)
+}
+
+export function cardGroup({ cluster, t }: SceneInput, { message, card, box }: PlacedCard): Group {
+  const shapes: Shape[] = []
+  card.draw(createPen(shapes, box, box.width / card.size.width))
+  return {
+    kind: 'message',
+    label: t.lists.message(cluster.name(message.from), cluster.name(message.to)),
+    shapes,
+  }
+}

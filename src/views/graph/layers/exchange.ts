@@ -1,0 +1,138 @@
+/**
+ * Draws one message over the faded graph. A copy lifts from its sender's list, flies to its receiver's, and is
+ * merged there. Where it comes to rest, it covers neither node and none of their numbers.
+ */
+import { cross, least, sum } from 'd3'
+import { pointOn, sliceOf } from '../../../ui/draw/curve.ts'
+import {
+  type Box,
+  between,
+  boxAround,
+  centreOf,
+  clamp,
+  distance,
+  moved,
+  overlaps,
+  type Point,
+  type Size,
+  scaled,
+} from '../../../ui/draw/geometry.ts'
+import { createPen, type Pen } from '../../../ui/draw/pen.ts'
+import type { Shape } from '../../../ui/draw/shape.ts'
+import type { Group } from '../../../ui/draw/svg-layer.ts'
+import { LOST_AT } from '../../cluster/cluster.ts'
+import type { Merge } from '../../lists/member-lists.ts'
+import { OUTLINE_REACH } from '../layout/list-placement.ts'
+import { eased, flightPoint, routeBetween } from '../routes.ts'
+import { placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
+import { type Landing, landingOf } from '../tables/landing.ts'
+import type { TableInput } from '../tables/table.ts'
+import { listBoxOf, listShapes } from './lists.ts'
+import { callShapes } from './messages.ts'
+
+export interface ExchangeScene {
+  /** The copy and the receiver's list, which hide what is below them. */
+  readonly covers: readonly Box[]
+  readonly groups: readonly Group[]
+}
+
+/** The parts of the animation, as shares of its length. */
+const LIFT = [0, 0.08] as const
+const FLIGHT = [0.12, 0.52] as const
+const MERGE = [0.55, 1] as const
+
+export function exchangeScene(input: SceneInput, tables: TableInput, merge: Merge): ExchangeScene {
+  const { t, cluster, level, progress } = input
+  const { flight, isLost, sent, sentChanges } = merge
+  const { from, to } = flight
+  const landing = landingOf(input, tables, merge)
+  const { scale, copy, list, anchor } = landing
+  // A message to a node that is down gets as far as its door.
+  const reach = isLost && merge.merged.frame.up[to] === 1 ? LOST_AT : 1
+  const route = sliceOf(routeBetween(input, from, to), 0, reach)
+  const ownBox = listBoxOf(input, to)
+  const isMovedList = list !== null && (level === 'table' || list.y > 0) && ownBox !== null
+  const rest = restingPlace(input, merge, landing, route[2], isMovedList ? ownBox : null)
+
+  const flown = eased(progress.exchange, ...FLIGHT)
+  const merged = clamp((progress.exchange - MERGE[0]) / (MERGE[1] - MERGE[0]), 0, 1)
+  const senderBox = listBoxOf(input, from)
+  const source = senderBox ? centreOf(senderBox) : placeOf(input, from)
+  const half = { x: (copy.width / 2) * scale, y: (copy.height / 2) * scale }
+  const lifted = moved(moved(source, anchor, -scale), { x: 1, y: -1 }, 6 * eased(progress.exchange, ...LIFT))
+  const copyAt = moved(flightPoint(moved(lifted, half), route, moved(rest, half), flown), half, -1)
+
+  const groups: Group[] = []
+  const add = (kind: string, label: string | null, shapes: readonly Shape[]): void =>
+    void groups.push({ kind: `merge ${kind}`, label, shapes })
+  const drawn = (origin: Point, draw: (pen: Pen, merged: number) => void): Shape[] => {
+    const shapes: Shape[] = []
+    draw(createPen(shapes, origin, scale), merged)
+    return shapes
+  }
+  const call = { from, to, progress: reach * flown, isLost: isLost && flown === 1 }
+  add('call', null, callShapes(input, [call], 2 * Math.sqrt(input.viewport.textScale), 1))
+  // The sender's list may have changed since, and the copy would then not match it.
+  const asSent = sent
+    ? { ...tables, lists: sent, changes: sentChanges, heading: t.merge.sender(from) }
+    : tables
+  add('sender', t.merge.sender(from), listShapes(input, asSent, from))
+  const covers = [{ ...copyAt, ...scaled(copy, scale) }]
+  if (!isMovedList) add('own', cluster.lists?.title(to) ?? null, listShapes(input, tables, to))
+  if (list) {
+    const listRest = moved(rest, list, scale)
+    const listAt = isMovedList
+      ? between(ownBox, listRest, eased(progress.exchange, 0, FLIGHT[0] + 0.1))
+      : listRest
+    add('receiver', t.merge.receiver(to), drawn(listAt, landing.drawList))
+    covers.push({ ...listAt, ...scaled(list, scale) })
+  }
+  add('message', t.merge.message, drawn(copyAt, landing.drawCopy))
+  add('steps', null, drawn(rest, landing.drawSteps))
+  return { covers, groups }
+}
+
+const GAP = 4
+/** How many pixels further away a block would rather be than cover the message's arrow in one place, or a node. */
+const ARROW_COST = 150
+const NODE_COST = 10_000
+
+/** Returns the landing's corner: as near as possible to the list that it replaces, or else to the end of the flight. */
+function restingPlace(
+  input: SceneInput,
+  { flight }: Merge,
+  landing: Landing,
+  end: Point,
+  replaced: Box | null,
+): Point {
+  const { from, to } = flight
+  const { scale, list } = landing
+  const size = scaled(landing.size, scale)
+  const squareAt = (at: Point, reach: number): Box => boxAround(at, { width: 2 * reach, height: 2 * reach })
+  const bodies = [from, to].map((node) =>
+    squareAt(placeOf(input, node), OUTLINE_REACH * radiusOf(input, node)),
+  )
+  const lists = (replaced ? [from] : [from, to]).flatMap((node) => listBoxOf(input, node) ?? [])
+  const route = routeBetween(input, from, to)
+  const arrow = [0.1, 0.3, 0.5, 0.7, 0.85, 0.97].map((share) => squareAt(pointOn(route, share), 6))
+  const kept = [...bodies, ...lists, ...(list ? [] : [squareAt(end, 10)])]
+  const wanted =
+    list && replaced ? moved(replaced, list, -scale) : boxAround(list ? placeOf(input, to) : end, size)
+  const costOf = (corner: Point): number => {
+    const box = { ...corner, ...size }
+    const covered = (others: readonly Box[]): number =>
+      sum(others, (other) => Number(overlaps(box, other, GAP - 1)))
+    return distance(corner, wanted) + NODE_COST * covered(kept) + ARROW_COST * covered(arrow)
+  }
+  return least(cornersBeside([...kept, ...arrow], size, wanted, input.viewport.room), costOf) as Point
+}
+
+/** Returns the corners at which a box of this size is in the room, and in each direction as wanted or against an obstacle. */
+function cornersBeside(obstacles: readonly Box[], size: Size, wanted: Point, room: Box): Point[] {
+  const along = (axis: 'x' | 'y', length: 'width' | 'height'): number[] =>
+    [
+      wanted[axis],
+      ...obstacles.flatMap((box) => [box[axis] - size[length] - GAP, box[axis] + box[length] + GAP]),
+    ].map((at) => clamp(at, room[axis] + 1, room[axis] + room[length] - size[length] - 1))
+  return cross(along('x', 'width'), along('y', 'height'), (x, y) => ({ x, y }))
+}

@@ -1,0 +1,74 @@
+/** Which marks a run's graph has on the screen, so that the legend can list those and no others. */
+import type { Run } from '../../session/session.ts'
+import { createStore, type Store } from '../../session/store.ts'
+import { MUTED_DOWN, mutedMessage } from '../legend/visibility.ts'
+import { cutLinks } from './layers/faults.ts'
+import { drawnLinks } from './layers/links.ts'
+import { ringsShown } from './layers/ring.ts'
+import type { SceneInput } from './scene-input.ts'
+
+/** The names are those of the legend's items. Null until the graph has been drawn. */
+type Marks = Store<{ readonly names: ReadonlySet<string> | null }>
+
+const stores = new WeakMap<Run, Marks>()
+
+export function marksOf(run: Run): Marks {
+  const store: Marks = stores.get(run) ?? createStore<ReturnType<Marks['get']>>({ names: null })
+  stores.set(run, store)
+  return store
+}
+
+/** While the run moves, marks are only added, so that the legend does not flicker. */
+export function publishMarks(run: Run, input: SceneInput): void {
+  const old = marksOf(run).get().names
+  const names = new Set([...(input.cluster.motion === 'still' ? [] : (old ?? [])), ...marksIn(input)])
+  if (names.size !== old?.size || [...names].some((name) => !old.has(name))) marksOf(run).set({ names })
+}
+
+const STATE_MARKS: Readonly<Record<string, string>> = {
+  killed: MUTED_DOWN,
+  paused: 'state frozen',
+  left: 'state left',
+  absent: 'state absent',
+}
+
+function marksIn(input: SceneInput): string[] {
+  const { cluster, level, messages, calls, kinds, layoutName } = input
+  const { order, state, network, spread, merge, lists } = cluster
+  const grips = new Set(drawnLinks(input).flatMap(({ grips }) => grips ?? []))
+  const states = new Set(order.map(state))
+  const hasLists = level === 'table' || level === 'strip'
+  const hasTree = layoutName !== 'age' && Boolean(spread?.tellings?.length)
+  const isShown = {
+    call: calls.length > 0,
+    link: grips.has('firm'),
+    'dead link': states.has('killed') || states.has('left'),
+    weak: grips.has('overdue'),
+    stretched: grips.has('suspect'),
+    snapped: grips.has('broken'),
+    ring: ringsShown(input).size > 0,
+    body: true,
+    told: hasTree,
+    hops: hasTree && level !== 'dot',
+    bar: hasLists,
+    symbol: hasLists,
+    changed: hasLists && (calls.length > 0 || merge !== null),
+    struck: merge !== null && !merge.isLost && Boolean(merge.rows?.some(({ isNew }) => !isNew)),
+    new: level === 'table' && messages.length > 0 && !input.isRoundOver && lists !== null,
+    news: messages.some(({ isNews }) => isNews),
+    message: messages.length > 0,
+    stream: messages.some(({ isStream }) => isStream),
+    'state lost':
+      messages.some(({ loss }) => loss !== null) || calls.some(({ isLost }) => isLost) || merge?.isLost,
+    'state cut': cutLinks(input).length > 0,
+    wall: network.sides !== null,
+  }
+  return [
+    ...Object.keys(isShown).filter((name) => isShown[name as keyof typeof isShown]),
+    ...[...states].flatMap((each) => STATE_MARKS[each] ?? []),
+    ...(cluster.hasAllPairs ? order : [cluster.focus])
+      .flatMap(cluster.badges)
+      .map(({ icon }) => `state ${icon}`),
+    ...messages.flatMap(({ kind }) => (kind === null ? [] : mutedMessage(kinds[kind]?.key ?? ''))),
+  ]
+}

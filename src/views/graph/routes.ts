@@ -1,0 +1,91 @@
+/** The ways between nodes on the screen. A way that would graze a third node bends round it, or it would look like that node's. */
+import { greatest } from 'd3'
+import { type Curve, curveThrough, headingOn, pointOn, sliceOf } from '../../ui/draw/curve.ts'
+import { between, clamp, distance, moved, type Point } from '../../ui/draw/geometry.ts'
+import type { Ink, Triangles } from '../../ui/draw/shape.ts'
+import { MAX_IN_RING } from './layout/links.ts'
+import { RING_REACH } from './layout/list-placement.ts'
+import { placeOf, radiusOf, type SceneInput } from './scene-input.ts'
+
+/** How far a way keeps from the centre of a third node, in radii. */
+const CLEARANCE = 2.8
+/** How far its middle may swerve, in radii. The first that is clear wins. */
+const SWERVES = [0, 1, -1, 2, -2, 3, -3, 4.5, -4.5, 6, -6]
+
+const known = new WeakMap<readonly Point[], Map<number, Point>>()
+
+/** Returns the way from centre to centre. It is the same in both directions. */
+export function wayBetween(input: SceneInput, from: number, to: number): Curve {
+  const { places, layoutName } = input
+  const [start, end] = [placeOf(input, from), placeOf(input, to)]
+  // In a crowd there is no clear way.
+  if (places.length > MAX_IN_RING || layoutName === 'age') return curveThrough(start, end)
+  const middles = known.get(places) ?? new Map<number, Point>()
+  known.set(places, middles)
+  const [a, b] = [Math.min(from, to), Math.max(from, to)]
+  const middle = middles.get(a * places.length + b) ?? clearMiddle(input, a, b)
+  middles.set(a * places.length + b, middle)
+  return curveThrough(start, end, middle)
+}
+
+function clearMiddle(input: SceneInput, a: number, b: number): Point {
+  const { places, radius } = input
+  const [start, end] = [placeOf(input, a), placeOf(input, b)]
+  const length = distance(start, end) || 1
+  const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length]
+  const passed = places
+    .filter((_, node) => node !== a && node !== b)
+    .map(({ x, y }) => ({
+      share: ((x - start.x) * dx + (y - start.y) * dy) / length,
+      aside: ((y - start.y) * dx - (x - start.x) * dy) / radius,
+    }))
+    .filter(({ share }) => share > 0 && share < 1)
+  const clearance = (swerve: number): number =>
+    Math.min(
+      CLEARANCE,
+      ...passed.map(({ share, aside }) => Math.abs(aside - 4 * share * (1 - share) * swerve)),
+    )
+  const gentle = SWERVES.filter((swerve) => Math.abs(swerve) * radius < 0.3 * length)
+  const swerve = clearance(0) === CLEARANCE ? 0 : (greatest(gentle, clearance) ?? 0)
+  return moved(between(start, end, 0.5), { x: -dy, y: dx }, swerve * radius)
+}
+
+/** Returns the part of the way that lies outside both nodes' rings, and `gap` pixels further. */
+export function routeBetween(input: SceneInput, from: number, to: number, gap = 0): Curve {
+  const way = wayBetween(input, from, to)
+  const length = distance(way[0], way[2]) || 1
+  const port = (node: number): number => clamp((RING_REACH * radiusOf(input, node) + gap) / length, 0, 0.5)
+  return sliceOf(way, port(from), 1 - port(to))
+}
+
+/** Returns a head of this length at the end of each curve. */
+export function arrowheads(curves: readonly Curve[], length: number, ink: Ink, opacity = 1): Triangles {
+  const points = curves.flatMap((curve) => {
+    const [tip, heading] = [curve[2], headingOn(curve, 1)]
+    const { x, y } = moved(tip, heading, -length)
+    const [dx, dy] = [0.38 * length * heading.x, 0.38 * length * heading.y]
+    return [tip.x, tip.y, x - dy, y + dx, x + dy, y - dx]
+  })
+  return { shape: 'triangles', points, ink, opacity, hollow: false }
+}
+
+/** The share of its flight that a copy spends on leaving its list, and on landing. */
+const TAXIING = 0.35
+
+/** Returns where a copy is that leaves one point, follows a route, and lands on another. */
+export function flightPoint(start: Point, route: Curve, end: Point, progress: number): Point {
+  const onRoute = pointOn(route, progress)
+  const leaving = { x: start.x - route[0].x, y: start.y - route[0].y }
+  const landing = { x: end.x - route[2].x, y: end.y - route[2].y }
+  return moved(
+    moved(onRoute, leaving, 1 - eased(progress, 0, TAXIING)),
+    landing,
+    eased(progress, 1 - TAXIING, 1),
+  )
+}
+
+/** Goes gently from 0 to 1 while a progress goes from one value to another. */
+export function eased(progress: number, from: number, to: number): number {
+  const share = clamp((progress - from) / (to - from), 0, 1)
+  return share * share * (3 - 2 * share)
+}

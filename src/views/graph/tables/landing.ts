@@ -1,0 +1,188 @@
+/**
+ * Draws a message's copy next to its receiver's list, and applies the protocol's rule row by row: an entry that
+ * loses is struck out, and one that wins steps across. Lengths are at scale 1.
+ */
+import { type Box, between, type Point, type Size } from '../../../ui/draw/geometry.ts'
+import type { Pen } from '../../../ui/draw/pen.ts'
+import type { MemberLists, Merge, MessageRow } from '../../lists/member-lists.ts'
+import { eased } from '../routes.ts'
+import type { SceneInput } from '../scene-input.ts'
+import { drawEnvelope, type Fate, messageCard, shortKind } from './card.ts'
+import { BAR_HEIGHT, barAt, barWidth, drawBars } from './strip.ts'
+import { drawCard, drawTable, excerpt, fittingLines, lineY, type TableInput, tableFormat } from './table.ts'
+
+/** The copy and the list, as one block. */
+export interface Landing {
+  readonly size: Size
+  readonly scale: number
+  readonly copy: Box
+  /** Null if there is nothing to compare the copy with. */
+  readonly list: Box | null
+  /** The point of the copy that starts on the middle of the sender's list. */
+  readonly anchor: Point
+  /** Each draws from its own top left corner, when `merged` of the rule has been applied, from 0 to 1. */
+  drawCopy(pen: Pen, merged: number): void
+  drawList(pen: Pen, merged: number): void
+  /** Draws the entries that are on their way across, from the block's corner. */
+  drawSteps(pen: Pen, merged: number): void
+}
+
+/** A few entries are easier to read as text than as a strip that is mostly gaps. */
+const MIN_ROWS_IN_STRIP = 4
+
+export function landingOf(input: SceneInput, tables: TableInput, merge: Merge): Landing {
+  const isStrip =
+    input.level === 'strip' && merge.merged.drains && (merge.rows?.length ?? 0) >= MIN_ROWS_IN_STRIP
+  return (isStrip ? stripLanding : tableLanding)(input, tables, merge)
+}
+
+/** The rows take turns. Each is first compared, and then steps across if it has won. */
+function turnsOf(tables: TableInput, merge: Merge, members: readonly number[]) {
+  const { before, merged: after, changes, changed, flight, isLost } = merge
+  const startOf = (member: number): number => (0.45 * Math.max(0, members.indexOf(member))) / members.length
+  const stepOf = (member: number, merged: number): number =>
+    eased(merged, startOf(member) + 0.2, startOf(member) + 0.55)
+  return {
+    stepOf,
+    fateOf({ member, isNew, isRequest }: MessageRow, merged: number): Fate {
+      if (isLost || merged <= startOf(member)) return 'plain'
+      // The trace has the last word: a receiver may leave an entry that is newer than its own.
+      if (changed.includes(member)) return 'taken'
+      if (isRequest) return 'plain'
+      return isNew ? 'new' : 'refused'
+    },
+    /** The receiver's list, in which only the rows that have had their turn are merged. */
+    tablesAt(merged: number): TableInput {
+      const listsOf = (member: number): MemberLists => (stepOf(member, merged) === 1 ? after : before)
+      return {
+        ...tables,
+        lists: {
+          ...after,
+          row: (node, member) => listsOf(member).row(node, member),
+          left: (node, member) => listsOf(member).left(node, member),
+          belief: (node, member) => listsOf(member).belief(node, member),
+        },
+        changes: (_node, member) => (stepOf(member, merged) === 1 ? changes(flight.to, member) : null),
+      }
+    },
+  }
+}
+
+/** Beside a node that has no table, at most so many rows are compared. The panel has all of them. */
+const MAX_LINES = 9
+const GAP = 3
+
+function tableLanding(input: SceneInput, tables: TableInput, merge: Merge): Landing {
+  const { sizes, viewport, t } = input
+  const { merged: after, changes, flight, isLost, isScripted } = merge
+  const rows = merge.rows ?? []
+  const rowOf = (member: number): MessageRow | null => rows.findLast((row) => row.member === member) ?? null
+  const hasTable = sizes?.table !== undefined && !sizes.table.isOneRow
+  const showsAll = !isLost && (hasTable || after.capacity !== null || after.table !== undefined)
+  const isConcerned = (member: number): boolean =>
+    rowOf(member) !== null || changes(flight.to, member) !== null
+  const concerned = after.members.filter((member) => showsAll || isConcerned(member))
+  const scale = hasTable ? input.scale : Math.max(0.85, Math.min(input.scale, viewport.room.width / 600))
+  const fitting = fittingLines(after, (0.9 * viewport.room.height) / scale)
+  const members = excerpt(concerned, showsAll ? fitting : Math.min(fitting, MAX_LINES), (member) => {
+    if (changes(flight.to, member)) return 3
+    return member === tables.focus ? 2 : Number(isConcerned(member))
+  })
+  const hasMore = members.length < after.members.length
+  const format = tableFormat(after, members.length + Number(hasMore), sizes?.table?.isCompact)
+
+  const unshown = rows.filter(({ member }) => !members.includes(member)).length
+  let note = unshown > 0 ? t.lists.more(unshown) : ''
+  if (merge.rows?.length === 0) note = isScripted ? t.merge.opaque : t.merge.empty
+  const lines = rows.length > 0 ? members.map(rowOf) : []
+  const card = messageCard({ heading: shortKind(merge.kind), lines, note, ink: 'ink' }, format)
+  const list = isLost || members.length === 0 ? null : { x: card.size.width + GAP, y: 0, ...format.size }
+  const { stepOf, fateOf, tablesAt } = turnsOf(tables, merge, members)
+  const fromMiddle = sizes?.table && {
+    x: sizes.table.valueRight - sizes.table.size.width / 2,
+    y: sizes.table.size.height / 2,
+  }
+  return {
+    size: list ? { width: list.x + list.width, height: Math.max(list.height, card.size.height) } : card.size,
+    scale,
+    copy: { x: 0, y: 0, ...card.size },
+    list,
+    anchor:
+      hasTable && fromMiddle
+        ? { x: card.valueRight - fromMiddle.x, y: fromMiddle.y }
+        : { x: card.size.width / 2, y: card.size.height / 2 },
+    drawCopy: (pen, merged) => card.draw(pen, (row) => fateOf(row, merged)),
+    drawList(pen, merged) {
+      drawCard(pen, format.size, true)
+      drawTable(pen, tablesAt(merged), flight.to, format, members)
+    },
+    drawSteps(pen, merged) {
+      for (const [line, row] of lines.entries()) {
+        const step = row && list && fateOf(row, merged) === 'taken' ? stepOf(row.member, merged) : 0
+        if (!row || !list || step === 0 || step === 1) continue
+        const y = lineY(format, line)
+        const { x } = between({ x: card.valueRight, y }, { x: list.x + format.valueRight, y }, step)
+        const text = row.isAdded ? `+${row.text}` : row.text
+        const width = 0.68 * format.textSize * text.length + 6
+        pen.rect(
+          { x: x - width + 3, y: y - format.rowHeight / 2, width, height: format.rowHeight },
+          { fill: 'ink', radius: 4 },
+        )
+        pen.text(text, x, y, { size: format.textSize, anchor: 'end', bold: true, ink: 'paper' })
+      }
+    },
+  }
+}
+
+/** The two strips are enlarged, so that a bar can be seen to rise. */
+const STRIP_ZOOM = 1.4
+const STRIP_HEAD = 14
+const STRIP_PADDING = 5
+
+function stripLanding({ sizes, scale }: SceneInput, tables: TableInput, merge: Merge): Landing {
+  const { merged: after, sent, flight, isLost } = merge
+  const rows = merge.rows ?? []
+  const width = (sizes?.sizeOf(flight.to).width ?? 0) + 2 * STRIP_PADDING
+  const height = BAR_HEIGHT + 2 * STRIP_PADDING
+  const copy = { x: 0, y: 0, width, height: STRIP_HEAD + height }
+  const list = isLost ? null : { x: 0, y: copy.height + GAP, width, height }
+  const area = { x: STRIP_PADDING, y: STRIP_PADDING, width: width - 2 * STRIP_PADDING }
+  const { nodes } = after.frame
+  const bar = (member: number, top: number): number[] =>
+    barAt({ ...area, y: top + area.y }, nodes, member, sent?.left(flight.from, member) ?? 1)
+  const { stepOf, fateOf, tablesAt } = turnsOf(tables, merge, after.members)
+  return {
+    size: { width, height: list ? list.y + height : copy.height },
+    scale: STRIP_ZOOM * scale,
+    copy,
+    list,
+    anchor: { x: width / 2, y: copy.height / 2 },
+    drawCopy(pen, merged) {
+      drawEnvelope(pen, copy, shortKind(merge.kind), STRIP_HEAD, 'ink')
+      const inks = { plain: 'bar', new: 'bar', taken: 'live', refused: 'line' } as const
+      for (const row of rows) {
+        const fate = fateOf(row, merged)
+        const points = bar(row.member, STRIP_HEAD)
+        const half = barWidth(area.width, nodes) / 2
+        pen.strokes(points, inks[fate], 2 * half)
+        const [x = 0, foot = 0] = points
+        if (fate === 'refused') pen.strokes([x - half, foot - 3, x + half, foot - 11], 'soft', 1)
+      }
+    },
+    drawList(pen, merged) {
+      drawCard(pen, { width, height }, true)
+      drawBars(pen, { ...tablesAt(merged), focus: null }, flight.to, area)
+    },
+    drawSteps(pen, merged) {
+      for (const row of rows) {
+        const step = list && fateOf(row, merged) === 'taken' ? stepOf(row.member, merged) : 0
+        if (list && step > 0 && step < 1)
+          pen.strokes(
+            bar(row.member, STRIP_HEAD + (list.y - STRIP_HEAD) * step),
+            'live',
+            barWidth(area.width, nodes),
+          )
+      }
+    },
+  }
+}
