@@ -1,9 +1,11 @@
 /** Golden pictures of the space-time and spread views, for five scenarios. */
+
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import { nodeName } from '../../src/locales/node-name.ts'
+import { scenarioDeclaration } from '../../src/sim/core/custom-protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { scheduleOf } from '../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
@@ -112,7 +114,13 @@ function spaceTimeOf(sight: Sight): string {
   const order = [...Array(scenario.nodes).keys()]
   const lanes = laneLayout({ order, name: nodeName, size, textScale: 1, minLaneHeight: 13, scroll: 0 })
   const { flightRounds } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
-  const plain = traceWindow(trace, events, range, flightRounds)
+  const plain = traceWindow(
+    trace,
+    events,
+    range,
+    flightRounds,
+    scenarioDeclaration(scenario, LOCAL_REGISTRY).messageKinds,
+  )
   const intervals = infectionIntervalsOf(trace, sight.member, sight.stamp, range.spanTicks)
   const width = lanes.right - lanes.left
   const labels = axisTicks(rounds, width, 140).map((round) => ({

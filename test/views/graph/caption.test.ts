@@ -87,15 +87,15 @@ describe('a step by message', () => {
       run.player.draw(0, false)
       const { groups } = (await drawGraph(run)).scene
       const columns = groups
-        .filter(({ kind }) => kind.startsWith('merge '))
+        .filter(({ kind }) => /^merge (sender|receiver|message)/.test(kind))
         .map(({ shapes }) => textsOf(shapes).join(' '))
       return [...columns, graphCaption(run, en).text]
     }
     const first = await step(1)
     expect(first).toEqual([
-      'n1 sent timestamp time left n0 1.50 n1 2.00 self n2 1.75 n3 1.75 n4 1.50',
-      'message request n0 1.50 n1 2.00 n2 1.75 n3 1.75 n4 1.50',
-      'n0 after the merge timestamp time left n0 2.00 self n1 1.50 → 2.00 n2 1.75 n3 1.50 → 1.75 n4 1.75',
+      'n1 sent time left n0 1.50 n1 2.00 self n2 1.75 n3 1.75 n4 1.50',
+      'timestamp time left n0 2.00 self n1 1.50 → 2.00 n2 1.75 n3 1.50 → 1.75 n4 1.75',
+      'request n0 1.50 n1 2.00 n2 1.75 n3 1.75 n4 1.50',
       'n0 merges the list from n1: 2 entries are newer.',
     ])
     const stamps = run.frame.stamps.slice()

@@ -7,6 +7,7 @@ import { distance } from '../../../src/ui/draw/geometry.ts'
 import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
 import { drawnLinks } from '../../../src/views/graph/layers/links.ts'
 import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
+import { isGivenUp } from '../../../src/views/graph/layout/links.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { LIMIT } from '../../../src/views/presenters/presenter.ts'
 import { IS_FULL } from '../../support/cases.ts'
@@ -90,7 +91,7 @@ describe.each([[5, 8], [12, 8], [40, 12], ...(IS_FULL ? [[256, 16]] : [])])(
       expect(corridor).toBeGreaterThan(apart.spacing)
 
       const healed = await until(joined + 3 * timeoutRounds)
-      expect(healed.layout.links.filter(({ bond }) => bond === 0)).toEqual([])
+      expect(healed.layout.links.filter(({ grips }) => grips?.some(isGivenUp))).toEqual([])
       expect(gapBetween(...sidesIn(healed))).toBeLessThan(1.3 * healed.spacing)
       expect(distance(...sidesIn(healed).map(centroid))).toBeLessThan(distance(centroid(even), centroid(odd)))
     })
@@ -147,11 +148,11 @@ describe('the links', () => {
       params: { exchange: 'push-pull', tFailMs: 2000 },
       actions: [{ at: 100, kind: 'kill', node: 3 }],
     }
-    const bondsAt = async (tick) =>
-      (await linksAt(raw, tick)).filter(({ a, b }) => a === 3 || b === 3).map(({ bond }) => bond)
-    expect(await bondsAt(101)).toEqual([1, 1, 1, 1])
-    expect((await bondsAt(155)).map((bond) => bond > 0 && bond < 1)).toEqual([true, true, true, true])
-    expect(await bondsAt(190)).toEqual([])
+    const gripsAt = async (tick) =>
+      (await linksAt(raw, tick)).filter(({ a, b }) => a === 3 || b === 3).flatMap(({ grips }) => grips)
+    expect(await gripsAt(101)).toEqual(Array(8).fill('firm'))
+    expect(await gripsAt(155)).toEqual(Array(8).fill('overdue'))
+    expect(await gripsAt(190)).toEqual(Array(8).fill('broken'))
   })
 
   test.each([
@@ -164,7 +165,8 @@ describe('the links', () => {
       ['0-1', '0-3', '1-3'],
     ],
   ])('of %j are %j', async (raw, pairs) => {
-    expect(pairsOf(await linksAt({ nodes: 4, ...raw }, 100))).toEqual(pairs)
+    const held = (await linksAt({ nodes: 4, ...raw }, 100)).filter(({ grips }) => !grips.some(isGivenUp))
+    expect(pairsOf(held)).toEqual(pairs)
   })
 })
 

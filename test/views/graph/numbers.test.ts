@@ -67,7 +67,8 @@ function expectedRow(run, frame, observer, member) {
       // test/session/details.test.ts holds these timers against the moments at which the trace declares members dead.
       const timer = belief === SUSPECT && !isSelf ? run.details.timerOf(observer, member, frame.tick) : null
       const isRefuted = frame.stamps.some((held, at) => at % frame.nodes === member && held > 0)
-      if (timer === null) return belief === LIVE && isRefuted ? { ...row, brief: `alive #${value}` } : row
+      if (isRefuted) row.brief += ` #${value}`
+      if (timer === null) return row
       const msAt = (tick) => Math.floor((tick * params.roundMs) / params.ticksPerRound)
       const leftMs = Math.max(0, msAt(timer.deadlineTick) - msAt(frame.tick))
       const left = Math.min(1, leftMs / Math.max(1, msAt(timer.deadlineTick) - msAt(timer.startTick)))
@@ -91,18 +92,19 @@ function expectedRow(run, frame, observer, member) {
 function checkTable(picture, node, now, before) {
   const { input, scene } = picture
   const card = listBoxOf(input, node)
+  const { headHeight, rowHeight, isCompact } = input.sizes.table
   const labels = labelsAt(picture, node).filter((label) => contains(card, label))
   const rects = scene.shapes.filter(
     (shape) => shape.shape === 'rect' && ROW_FILLS.includes(shape.fill) && contains(card, shape),
   )
   for (let member = 0; member < input.cluster.size; member++) {
-    const top = card.y + (26 + 20 * member) * input.scale
-    const isInRow = ({ y }) => y >= top && y < top + 20 * input.scale
+    const top = card.y + (headHeight + rowHeight * member) * input.scale
+    const isInRow = ({ y }) => y >= top && y < top + rowHeight * input.scale
     const [row, old] = [now(member), before(member)]
     const isChanged = rects.filter(isInRow).some(({ fill }) => fill === 'changed')
-    const change = isChanged && old.value !== row.value ? [old.value, '→'] : []
-    const state = row.left !== null && row.belief === LIVE ? '' : row.state
-    const texts = [`n${member}`, ...change, row.value, row.detail, state].filter(Boolean)
+    const change = isChanged && !isCompact && old.value !== row.value ? [old.value, '→'] : []
+    const state = (row.left !== null && row.belief === LIVE) || row.belief === UNKNOWN ? '' : row.state
+    const texts = [`n${member}`, ...change, row.value, !isCompact && row.detail, state].filter(Boolean)
     expect(labels.filter(isInRow).map(({ text }) => text)).toEqual(texts)
     if (member !== node) expect(isChanged).toBe(old.isChanged)
     const [track, bar] = rects.filter((rect) => isInRow(rect) && rect.fill !== 'changed')
@@ -111,12 +113,21 @@ function checkTable(picture, node, now, before) {
   }
 }
 
-function checkStrip(picture, node, now) {
+/** What a node's label must say of its entry for the focus member. A belief is worded as one. */
+function expectedLabel({ focus, detectsFailures }, node, now) {
+  const { brief, belief } = now(focus)
+  if (!detectsFailures) return [brief]
+  if (belief === UNKNOWN) return []
+  if (belief === LIVE && !brief.startsWith('alive')) return [`n${focus}:`, brief]
+  return node === focus ? [] : [`thinks n${focus}`, `is ${brief}`]
+}
+
+function checkStrip(picture, node, now, before) {
   const { input, scene } = picture
   const { cluster, scale } = input
   const box = listBoxOf(input, node)
-  const { text } = labelsAt(picture, node).find((label) => contains(box, label))
-  expect(text).toBe(`n${cluster.focus}: ${now(cluster.focus).brief}`)
+  const label = labelsAt(picture, node).find((one) => contains(box, one))
+  expect(label?.text ?? '').toBe(expectedLabel(cluster, node, now).join(' '))
   // Links and messages come first, and run beneath the lists.
   const bars = scene.shapes
     .slice(scene.shapes.findIndex(({ shape, x, y }) => shape === 'rect' && x === box.x && y === box.y))
@@ -133,8 +144,11 @@ function checkStrip(picture, node, now) {
   for (const [member, x] of columns.entries()) {
     const { belief, left } = now(member)
     const bar = bars.find((one) => one.x === x && one.ink !== 'mute')
+    // Whether a node's own entry is marked depends on the protocol.
+    const isRaised = member === node ? bar?.ink === 'live' : before(member).isChanged
+    const liveInk = isRaised ? 'live' : 'bar'
     const inks = {
-      [LIVE]: member === cluster.focus ? 'follow' : 'bar',
+      [LIVE]: member === cluster.focus ? 'follow' : liveInk,
       [STALE]: 'stale',
       [SUSPECT]: 'suspect',
       [DEAD]: 'dead',
@@ -149,9 +163,7 @@ function checkStrip(picture, node, now) {
 function checkNumber(picture, node, now) {
   const { input } = picture
   const labels = labelsAt(picture, node).filter((label) => contains(listBoxOf(input, node), label))
-  const { focus, detectsFailures } = input.cluster
-  const name = detectsFailures ? [`n${focus}:`] : []
-  expect(labels.map(({ text }) => text)).toEqual([...name, now(focus).brief])
+  expect(labels.map(({ text }) => text)).toEqual(expectedLabel(input.cluster, node, now))
 }
 
 /** A card shows its message's entries, and marks those that are newer than the receiver's. */
@@ -171,7 +183,7 @@ function checkCards({ input, scene }, run) {
     const maxLines = 8
     const rows = Math.floor(labels.length / 2)
     expect(rows).toBe(entries.length <= maxLines ? entries.length : maxLines - 1)
-    const bold = labels.filter(({ text, weight }) => weight > 400 && /^n\d+$/.test(text))
+    const bold = labels.filter((_, at) => at % 2 === 0 && labels[at + 1]?.weight > 400)
     if (isList && rows === entries.length)
       expect(bold.map(({ text }) => text)).toEqual(newer.map(({ member }) => `n${member}`))
     for (let at = 0; at + 1 < labels.length; at += 2) {
@@ -188,7 +200,7 @@ function checkCards({ input, scene }, run) {
       expect(said).toContain(labels[at + 1].text)
     }
     const marks = shapes.filter(({ shape }) => shape === 'triangles')
-    expect(2 * marks.length).toBe(labels.filter(({ weight }) => weight > 400).length)
+    expect(marks.length).toBe(labels.filter(({ weight }) => weight > 400).length)
   }
 }
 
@@ -233,7 +245,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
                 return { ...old, isChanged: differs && start.sinceTick[node] === frame.sinceTick[node] }
               }
               if (level === 'table') checkTable(picture, node, now, before)
-              else if (level === 'strip') checkStrip(picture, node, now)
+              else if (level === 'strip') checkStrip(picture, node, now, before)
               else if (frame.frozen[node] === 0) checkNumber(picture, node, now)
             }
           }

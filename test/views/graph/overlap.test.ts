@@ -96,7 +96,7 @@ test.each([
   ['presentation', 5, 'table'],
   ['presentation', 12, 'strip'],
   ['phone', 4, 'table'],
-  ['phone', 5, 'strip'],
+  ['phone', 5, 'table'],
   ['phone', 12, 'number'],
 ])('a %s shows %i nodes with a %s each', async (screen, nodes, level) => {
   const run = openLocalRun(scenarioOf({ nodes, params: { exchange: 'push-pull' } }))

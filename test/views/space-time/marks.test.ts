@@ -15,7 +15,7 @@ test('suspecting a node across a partition is not a false positive', () => {
   })
   const trace = traceOf(scenario, play(scenario, 30))
   const events = clusterEventsOf(trace)
-  const content = traceWindow(trace, events, { fromTick: 0, spanTicks: 300 }, 2)
+  const content = traceWindow(trace, events, { fromTick: 0, spanTicks: 300 }, 2, [])
   const alarms = (marks: ReturnType<typeof laneMarks>) => marks.filter(({ isFalseAlarm }) => isFalseAlarm)
   expect(alarms(laneMarks(content)).length).toBeGreaterThanOrEqual(8)
   const isCutOff = createPartitionCheck({ schedule: scheduleOf(scenario, FAULTS), events })

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { scenarioDeclaration } from '../../../src/sim/core/custom-protocol.ts'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { originalSeq } from '../../../src/sim/trace/reader.ts'
 import { traceWindow } from '../../../src/views/cluster/traced-window.ts'
@@ -28,6 +30,7 @@ test('a window of a run shows every message in flight in it, however long a faul
     [],
     { fromTick: FROM, spanTicks: TO - FROM },
     flightRounds,
+    scenarioDeclaration(scenario, LOCAL_REGISTRY).messageKinds,
   )
   const shown = arrows.map(({ from, seq, sentTick, endTick }) => `${from} ${seq}: ${sentTick} to ${endTick}`)
   expect(shown.sort()).toEqual([...some(expected)].sort())
@@ -50,7 +53,7 @@ test('a delayed message and its duplicate are drawn to their new arrival times',
       ],
     })
     const trace = traceOf(scenario, play(scenario, 3))
-    const { arrows } = traceWindow(trace, [], { fromTick: 0, spanTicks: 30 }, 20)
+    const { arrows } = traceWindow(trace, [], { fromTick: 0, spanTicks: 30 }, 20, [])
     return arrows.filter((one) => one.from === from && originalSeq(one.seq) === seq)
   }
   const delayed = { end: 'under-way', endTick: dueTick + 100 }

@@ -86,17 +86,11 @@ function subnets(count: number): Point[] {
 }
 
 function star(count: number): Point[] {
-  if (count > MAX_FULLY_LINKED) return disc(count)
   return [{ x: 0, y: 0 }, ...ring(count - 1, Math.max(1.2, ringRadius(count - 1)))]
 }
 
-function mesh(count: number): Point[] {
-  if (count <= MAX_FULLY_LINKED) return ring(count)
-  return count <= MAX_IN_RING ? zigzag(count) : disc(count)
-}
-
 const SHAPES: Readonly<Record<Wiring['shape'], (count: number) => Point[]>> = {
-  mesh,
+  mesh: (count) => (count <= MAX_FULLY_LINKED ? ring(count) : zigzag(count)),
   ring,
   star,
   line,
@@ -105,8 +99,9 @@ const SHAPES: Readonly<Record<Wiring['shape'], (count: number) => Point[]>> = {
 }
 
 /** Returns the seats by node, around (0, 0). */
-export function homesOf({ wiring, size, order }: Cluster): Point[] {
-  const seats = SHAPES[wiring.shape](size)
+export function homesOf(cluster: Cluster): Point[] {
+  const { wiring, size, order } = cluster
+  const seats = isDisc(cluster) ? disc(size) : SHAPES[wiring.shape](size)
   const centre = { x: mean(seats, ({ x }) => x) ?? 0, y: mean(seats, ({ y }) => y) ?? 0 }
   const homes: Point[] = []
   for (const [rank, { x, y }] of seats.entries())
@@ -115,8 +110,8 @@ export function homesOf({ wiring, size, order }: Cluster): Point[] {
 }
 
 export function isDisc({ wiring, size }: Cluster): boolean {
-  if (wiring.shape === 'mesh') return size > MAX_IN_RING
-  return wiring.shape === 'star' && size > MAX_FULLY_LINKED
+  if (wiring.shape === 'mesh' && !wiring.isOverlay) return size > MAX_IN_RING
+  return (wiring.shape === 'mesh' || wiring.shape === 'star') && size > MAX_FULLY_LINKED
 }
 
 export function radiusAround(seats: readonly Point[]): number {

@@ -1,0 +1,215 @@
+/** The graph's motion: what moves when, what a resting picture tells, and what a message's copy shows. */
+import { range } from 'd3'
+import { describe, expect, test } from 'vitest'
+import { en } from '../../../src/locales/en.ts'
+import { LIVE, STALE } from '../../../src/sim/core/belief.ts'
+import { readEvents } from '../../../src/sim/trace/reader.ts'
+import { pointOn } from '../../../src/ui/draw/curve.ts'
+import { distance, overlaps } from '../../../src/ui/draw/geometry.ts'
+import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
+import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
+import { messageShapes } from '../../../src/views/graph/layers/messages.ts'
+import { ringsShown } from '../../../src/views/graph/layers/ring.ts'
+import { distanceToBox } from '../../../src/views/graph/layout/list-placement.ts'
+import { publishMarks } from '../../../src/views/graph/marks.ts'
+import { wayBetween } from '../../../src/views/graph/routes.ts'
+import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
+import { endKey } from '../../../src/views/graph/transitions.ts'
+import { legendItems } from '../../../src/views/legend/items.ts'
+import { someOf } from '../../support/cases.ts'
+import { drawGraph, labelsOf, SCREENS, textsOf, viewportOf } from '../../support/graph.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const FRAME_MS = 16
+const params = { exchange: 'push-pull', tFailMs: 3000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+
+function watch(raw) {
+  const run = openLocalRun(scenarioOf({ params, ...raw }))
+  const [stage, viewport] = [createStage(), viewportOf()]
+  const step = (elapsedMs) => stage.step(readTracedCluster(run, en), run.viewState.get(), viewport, elapsedMs)
+  return { run, stage, step }
+}
+
+async function openAt(raw, tick) {
+  const { run } = watch(raw)
+  await drawAt(run, tick)
+  return run
+}
+
+async function stepMessage(run, direction = 1) {
+  await run.player.stepMessage(direction)
+  run.player.draw(0, false)
+}
+
+describe.each([5, 12, 40])('among %i nodes', (nodes) => {
+  test.each(nodes > 12 ? someOf(range(nodes), 4) : range(nodes))(
+    'n%i leaves when it is detected, over no other node, and comes back to its seat',
+    async (victim) => {
+      const actions = [
+        { at: 150, kind: 'kill', node: victim },
+        { at: 300, kind: 'restart', node: victim },
+      ]
+      const { run, stage, step } = watch({ nodes, actions })
+      await drawAt(run, 140)
+      const home = step(AT_ONCE)
+      const others = range(nodes).filter((node) => node !== victim)
+      const isTrusted = () => others.every((node) => run.frame.beliefs[node * nodes + victim] === LIVE)
+      let shown = home
+      let furthest = 0
+      for (let tick = 145; tick <= 400; tick += 5) {
+        await drawAt(run, tick)
+        do {
+          shown = step(FRAME_MS)
+          const nearest = Math.min(
+            ...others.map((node) => distance(shown.places[node], shown.places[victim])),
+          )
+          expect(nearest, `tick ${tick}`).toBeGreaterThan(2 * shown.radius)
+        } while (!stage.isAtRest)
+        if (isTrusted()) expect(shown.places, `tick ${tick}`).toEqual(home.places)
+        const moves = range(nodes).map((node) => distance(shown.places[node], home.places[node]))
+        furthest = Math.max(furthest, moves[victim])
+        expect(Math.max(...others.map((node) => moves[node])), `tick ${tick}`).toBeLessThan(45)
+        expect(shown.level).toBe(home.level)
+      }
+      expect(furthest).toBeGreaterThan(2 * home.radius)
+      expect(isTrusted()).toBe(true)
+    },
+  )
+
+  test('the arrows at rest are the calls of the last round in the trace', async () => {
+    const run = await openAt({ nodes, params: { ...params, latencyMaxTicks: 7 } }, 90)
+    const called = []
+    readEvents(run.trace.wordsOf(8), {
+      send(_tick, from, _seq, to, _due, kind) {
+        if (run.protocol.messageKinds[kind].shape !== 'answer') called.push([from, to])
+      },
+    })
+    expect(called).toHaveLength(nodes)
+    const { input } = await drawGraph(run)
+    const nearestNode = (x, y) => {
+      const distances = input.places.map((place) => distance(place, { x, y }))
+      return distances.indexOf(Math.min(...distances))
+    }
+    const shapes = messageShapes(input)
+    expect(
+      shapes.map(({ shape }) => shape),
+      'late replies are left out',
+    ).toEqual(['curves', 'triangles'])
+    const [shafts, heads] = shapes.map(({ points }) =>
+      range(nodes).map((at) => nearestNode(...points.slice(6 * at))),
+    )
+    expect(shafts.map((from, at) => [from, heads[at]])).toEqual(called)
+  })
+
+  test.each(Object.keys(SCREENS))(
+    'the landed copy is the message, and covers neither node on a %s',
+    async (screen) => {
+      const run = await openAt({ nodes }, 80)
+      for (let step = 0; step < 10; step++) {
+        await stepMessage(run)
+        const { input, scene } = await drawGraph(run, SCREENS[screen])
+        const { flight, changed, before } = input.cluster.merge
+        const { from, to } = flight
+        const entries = run.details.contentOf(flight, run.shownTick)
+        const group = (kind) => scene.groups.find((each) => each.kind === `merge ${kind}`).shapes
+        const [copy, list] = [group('message'), group('receiver')]
+        if (input.level === 'strip') {
+          const bars = copy.filter(({ shape, points }) => shape === 'strokes' && points[0] === points[2])
+          expect(bars.map(({ ink }) => ink === 'live')).toEqual(
+            entries.map(({ member }) => changed.includes(member)),
+          )
+        } else {
+          const labels = labelsOf(copy).slice(1)
+          const shown = range(Math.floor(labels.length / 2)).map((row) => labels.slice(2 * row, 2 * row + 2))
+          const more = Number(labels.at(-1).text.match(/^\+(\d+) more$/)?.[1] ?? 0)
+          expect(shown.length + more).toBe(entries.length)
+          for (const [name, value] of shown) {
+            const { member, stamp } = entries.find((entry) => `n${entry.member}` === name.text)
+            expect(value.text).toBe((stamp / 1000).toFixed(2))
+            expect(value.weight > 400).toBe(member !== to && stamp > before.stamp(to, member))
+          }
+          const struck = copy.filter(({ shape }) => shape === 'strokes')
+          expect(struck).toHaveLength(shown.filter(([, value]) => value.weight === 400).length)
+        }
+        for (const [box] of [copy, list]) {
+          for (const node of [from, to])
+            expect(distanceToBox(input.places[node], box)).toBeGreaterThan(input.radius)
+          const senderList = listBoxOf(input, from)
+          if (senderList) expect(overlaps(box, senderList)).toBe(false)
+        }
+      }
+    },
+  )
+})
+
+test('a link snaps in the tick in which its entry is given up, and no other does', async () => {
+  const { run, step } = watch({
+    nodes: 12,
+    params: { tFailMs: 4000 },
+    actions: [{ at: 300, kind: 'kill', node: 5 }],
+  })
+  await drawAt(run, 400)
+  step(AT_ONCE)
+  const stale = new Set()
+  const instants = new Set()
+  for (let tick = 401; tick <= 470; tick++) {
+    await drawAt(run, tick)
+    const now = range(12).filter((node) => run.frame.beliefs[node * 12 + 5] === STALE && !stale.has(node))
+    const keys = now.flatMap((node) => [endKey(node, 5), endKey(5, node)])
+    expect(new Set(step(FRAME_MS).progress.snaps.keys())).toEqual(new Set(keys))
+    step(AT_ONCE)
+    for (const node of now) stale.add(node)
+    if (now.length > 0) instants.add(tick)
+  }
+  expect(stale.size).toBe(11)
+  expect(instants.size).toBeGreaterThan(1)
+})
+
+test('a step forward animates the newest message, and a step back or reduced motion shows the end', async () => {
+  const { run, step } = watch({ nodes: 5 })
+  await drawAt(run, 80)
+  step(AT_ONCE)
+  await stepMessage(run)
+  await drawGraph(run)
+  expect(step(1000).progress.exchange).toBeCloseTo(0.4, 1)
+  await stepMessage(run)
+  expect(step(FRAME_MS).progress.exchange).toBeLessThan(0.05)
+  await stepMessage(run, -1)
+  expect(step(FRAME_MS).progress.exchange).toBe(1)
+  await stepMessage(run)
+  expect(step(AT_ONCE).progress.exchange).toBe(1)
+})
+
+test('a message bends round a third node, and is straight where there is none', async () => {
+  const { input } = await drawGraph(await openAt({ nodes: 12 }, 80))
+  const middleOf = (a, b) => pointOn(wayBetween(input, a, b), 0.5)
+  expect(distance(middleOf(11, 1), input.places[0])).toBeGreaterThan(2.5 * input.radius)
+  expect(middleOf(0, 6).x).toBeCloseTo(input.places[0].x)
+})
+
+test('only a node that someone doubts has a ring, and labels word that as a belief', async () => {
+  const run = await openAt({ nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }, 250)
+  expect([...ringsShown((await drawGraph(run)).input).keys()]).toEqual([])
+  await drawAt(run, 290)
+  for (const arrange of ['links', 'age']) {
+    run.viewState.set({ arrange })
+    const { input, scene } = await drawGraph(run)
+    expect([...ringsShown(input).keys()]).toEqual([5])
+    const words = scene.groups.flatMap(({ shapes }) => textsOf(shapes)).join(' ')
+    expect(words.match(/stale/g)).toHaveLength(11)
+    expect(words.match(/thinks n5 is stale/g)).toHaveLength(11)
+  }
+})
+
+test('the legend lists what is on the screen', async () => {
+  const shown = async (raw, tick) => {
+    const run = await openAt(raw, tick)
+    publishMarks(run, (await drawGraph(run)).input)
+    return legendItems(run, en).flatMap(({ name, isAbsent }) => (isAbsent ? [] : name))
+  }
+  expect(await shown({ nodes: 12 }, 100)).toEqual(['call', 'link', 'bar', 'changed'])
+  expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link'])
+  const redis = await shown({ nodes: 5, protocol: 'redis', params: {} }, 301)
+  expect(redis.filter((name) => name.startsWith('message'))).toEqual(['message ping'])
+})
