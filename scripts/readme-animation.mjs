@@ -1,4 +1,4 @@
-// `npm run readme-animation`: records docs/kill.gif, in which five nodes detect that one of them was killed.
+// `npm run readme-animation`: records docs/kill.gif, in which five nodes merge a list and then detect that one of them was killed.
 import './node.mjs'
 import { writeFileSync } from 'node:fs'
 import { chromium } from '@playwright/test'
@@ -17,38 +17,45 @@ const scenario = {
   params: { exchange: 'push-pull', tFailMs: 1500, latencyMinTicks: 4, latencyMaxTicks: 4 },
   actions: [{ at: KILL_TICK, kind: 'kill', node: 3 }],
 }
-/** One healthy round tick by tick, then the countdown round by round. Each frame is a tick and a time in ms. */
-const FRAMES = [
-  [60, 1200],
-  ...[61, 62, 63, 64, 65, 66, 67, 68].map((tick) => [tick, 450]),
-  [KILL_TICK, 1000],
-  ...[80, 90, 100, 110, 120].map((tick) => [tick, 1000]),
-  [130, 3000],
-]
+const FRAME_MS = 100
 
 if (!buildIfNeeded()) giveUp('The page could not be built. See the messages above.')
 const { urls, close } = await serve({ port: 0 })
 const browser = await chromium.launch({ executablePath: findBrowser(), args: QUIET_ARGS })
 const page = await browser.newPage({
-  viewport: { width: 1000, height: 600 },
-  reducedMotion: 'reduce',
+  viewport: { width: 1000, height: 700 },
   locale: 'en',
 })
-const link = Buffer.from(
-  JSON.stringify({ scenario, focus: 3, hide: ['header', 'tools', 'panel', 'playback'] }),
-)
+const link = Buffer.from(JSON.stringify({ scenario, tick: 60, focus: 3, hide: ['header', 'tools', 'panel'] }))
+await page.clock.install()
 await page.goto(`${urls[0]}#run=${link.toString('base64url')}`)
 await page.locator('.graph-text text').first().waitFor()
 
+await page.waitForTimeout(2000)
+await page.clock.pauseAt(Date.now() + 1000)
+
 const gif = gifenc.GIFEncoder()
-for (const [tick, delay] of FRAMES) {
-  await page.evaluate(`playground.seek(${tick})`)
-  // The caption and the legend are refreshed a few times a second.
-  await page.waitForTimeout(600)
-  const { data, width, height } = PNG.sync.read(await page.screenshot())
-  const palette = gifenc.quantize(data, 64)
-  gif.writeFrame(gifenc.applyPalette(data, palette), width, height, { palette, delay })
+/**
+ * Presses a button, records for so long on the page's own clock, and rests on the last frame.
+ * @param {string} name
+ * @param {number} forMs
+ * @param {number} frameMs
+ */
+async function record(name, forMs, frameMs) {
+  await page.getByRole('button', { name, exact: true }).dispatchEvent('click')
+  for (let atMs = frameMs; atMs <= forMs; atMs += frameMs) {
+    // The workers compute in real time.
+    await page.waitForTimeout(50)
+    await page.clock.runFor(frameMs)
+    const clip = (await page.locator('.graph').boundingBox()) ?? undefined
+    const { data, width, height } = PNG.sync.read(await page.screenshot({ ...(clip && { clip }) }))
+    const palette = gifenc.quantize(data, 32)
+    const delay = atMs + frameMs > forMs ? 2000 : frameMs
+    gif.writeFrame(gifenc.applyPalette(data, palette), width, height, { palette, delay })
+  }
 }
+await record('Next message', 2800, FRAME_MS)
+await record('Play', 8400, 2 * FRAME_MS)
 gif.finish()
 writeFileSync(inProject('docs/kill.gif'), gif.bytes())
 await browser.close()

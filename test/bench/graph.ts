@@ -5,11 +5,14 @@ import { median } from './statistics.ts'
 import { formatTable, verdict } from './table.ts'
 
 const TARGET = 0.9
+/** On a thread that is slowed as on a phone, small clusters should reach half the bare canvas's rate. */
+const SLOWED = { slowdown: 4, sizes: [5, 12], target: 0.5 }
 const ROUNDS_PER_SECOND = 2
 const TICKS_PER_ROUND = 10
 
 export interface GraphFigures {
   readonly nodes: number
+  readonly slowdown: number
   readonly graphPerSecond: number
   readonly barePerSecond: number
   readonly ratio: number
@@ -24,7 +27,11 @@ export async function benchGraph(
   const browser = await launchBrowser()
   const figures: GraphFigures[] = []
   try {
-    for (const nodes of sizes) {
+    const cases = [
+      ...sizes.map((nodes) => ({ nodes, slowdown: 1, target: TARGET })),
+      ...SLOWED.sizes.map((nodes) => ({ ...SLOWED, nodes })),
+    ]
+    for (const { nodes, slowdown, target } of cases) {
       const [graph, bare]: [number[], number[]] = [[], []]
       for (let repeat = 0; repeat < repeats; repeat++) {
         const page = await browser.newPage({
@@ -32,19 +39,21 @@ export async function benchGraph(
           locale: 'en',
           serviceWorkers: 'block',
         })
-        const { perSecond, size } = await playPartition(page, url, nodes)
+        const { perSecond, size } = await playPartition(page, url, nodes, slowdown)
         graph.push(perSecond)
         await page.goto('about:blank')
+        await slowDown(page, slowdown)
         bare.push(await page.evaluate(moveCircles, { nodes, ...size }))
         await page.close()
       }
       const ratio = median(graph) / median(bare)
       figures.push({
         nodes,
+        slowdown,
         graphPerSecond: median(graph),
         barePerSecond: median(bare),
         ratio,
-        passes: ratio >= TARGET,
+        passes: ratio >= target,
       })
     }
   } finally {
@@ -53,19 +62,29 @@ export async function benchGraph(
   console.log(
     `\nFrames a second while a partition plays at ${ROUNDS_PER_SECOND} rounds/s and 1440×900, medians of ${repeats}\n`,
   )
-  const rows = figures.map(({ nodes, graphPerSecond, barePerSecond, ratio, passes }) => [
-    String(nodes),
+  const rows = figures.map(({ nodes, slowdown, graphPerSecond, barePerSecond, ratio, passes }) => [
+    slowdown === 1 ? String(nodes) : `${nodes}, slowed ×${slowdown}`,
     graphPerSecond.toFixed(1),
     barePerSecond.toFixed(1),
     ratio.toFixed(2),
     verdict(passes),
   ])
-  console.log(formatTable([['nodes', 'graph', 'bare canvas', 'ratio', `at least ${TARGET}`], ...rows]))
+  console.log(
+    formatTable([
+      ['nodes', 'graph', 'bare canvas', 'ratio', `at least ${TARGET}; slowed, ${SLOWED.target}`],
+      ...rows,
+    ]),
+  )
   return figures
 }
 
+async function slowDown(page: Page, rate: number): Promise<void> {
+  const session = await page.context().newCDPSession(page)
+  await session.send('Emulation.setCPUThrottlingRate', { rate })
+}
+
 /** Plays from the partition until both sides have given each other up and come to rest. */
-async function playPartition(page: Page, url: string, nodes: number) {
+async function playPartition(page: Page, url: string, nodes: number, slowdown: number) {
   const timeoutRounds = Math.ceil(Math.log2(nodes)) + 6
   const tick = (timeoutRounds + 2) * TICKS_PER_ROUND
   const scenario = {
@@ -80,6 +99,7 @@ async function playPartition(page: Page, url: string, nodes: number) {
   await page.waitForLoadState('networkidle')
   await page.evaluate((raw) => window.playground.load(raw), scenario)
   await page.evaluate((to) => window.playground.seek(to), tick)
+  await slowDown(page, slowdown)
   const perSecond = await page.evaluate(
     async (forMs) => {
       await window.playground.play()

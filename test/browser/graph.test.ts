@@ -116,7 +116,9 @@ test('the opening screen has one prompt, at most 27 controls, and a legend of at
   expect(await controls.count()).toBeLessThanOrEqual(27)
   await expect(page.locator('.first-lesson, .event-filter')).toHaveCount(0)
   const entries = page.locator('.stage-foot .legend li:visible')
-  await expect(entries).toContainText([/ring/, /link/, /overdue/, /bar/])
+  await expect(entries).toContainText([/link/, /bar/])
+  await call(page, 'step', 8)
+  await expect(entries).toHaveText([/who called whom/, /link/, /bar/, /just changed/])
   expect(await entries.count()).toBeLessThanOrEqual(5)
   await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none')
   await button(page, '5 nodes').click()
@@ -144,6 +146,7 @@ test('Next message shows one merge, and Back reverses it @smoke', async ({ page 
   await expect(page.getByRole('group', { name: 'n1 sent' })).toContainText('n12.00self')
   await expect(page.getByRole('group', { name: 'message', exact: true })).toContainText('n12.00')
   await expect(page.getByRole('group', { name: 'n0 after the merge' })).toContainText('n11.50→2.00')
+  await expect(page.locator('.merge-table tr.new')).toHaveText(['n12.001.502.00', 'n31.751.501.75'])
   expect(await violations(page)).toEqual([])
   await button(page, 'Back one message').click()
   await expect(caption(page)).not.toContainText('n0 merges the list from n1')
@@ -217,13 +220,100 @@ test('a killed node drifts out as it is detected, and a link opens with the same
   for (let round = 0; round < 9; round++) await call(page, 'step', 1)
   await waitForLayout(page)
   const after = await centresOf(page)
-  const others = after.filter((_, node) => node !== 3).map(({ x }) => x)
-  expect(after[3].x - Math.max(...others)).toBeGreaterThan(100)
+  expect(after.toSpliced(3, 1), 'the others stay').toEqual(before.toSpliced(3, 1))
+  expect(after[3].x - Math.max(...after.toSpliced(3, 1).map(({ x }) => x))).toBeGreaterThan(100)
 
   const link = await call(page, 'link')
   await page.goto('about:blank')
   await openPage(page, link)
   await expect.poll(() => centresOf(page)).toEqual(after)
+})
+
+test.describe('handling', () => {
+  test.beforeEach(async ({ page }) => {
+    await openPage(page, linkTo({ scenario: { nodes: 12, params: OPENING }, tick: 80 }))
+    await expect(page.locator('.position b')).toHaveText('round 8')
+    await waitForLayout(page)
+  })
+
+  test('a node that is grabbed at its rim moves as far as the pointer, and is not selected', async ({
+    page,
+  }) => {
+    const { x, y } = (await centresOf(page))[3]
+    await page.mouse.move(x - 25, y)
+    await page.mouse.down()
+    await page.mouse.move(x - 65, y + 10, { steps: 4 })
+    await expect.poll(async () => (await centresOf(page))[3]).toEqual({ x: x - 40, y: y + 10 })
+    await page.mouse.up()
+    await expect.poll(async () => (await centresOf(page))[3]).toEqual({ x, y })
+    await expect(page.locator('[data-node="3"]')).toHaveAttribute('aria-pressed', 'false')
+  })
+
+  test('a drag that ends on a link opens no menu, as a click there does', async ({ page }) => {
+    const [a, b] = await centresOf(page)
+    const middle = [(a.x + b.x) / 2, (a.y + b.y) / 2]
+    const graph = await page.locator('.graph').boundingBox()
+    await page.mouse.move(graph.x + 20, graph.y + graph.height - 90)
+    await page.mouse.down()
+    await page.mouse.move(...middle, { steps: 4 })
+    await page.mouse.up()
+    await waitForFrames(page, 10)
+    await expect(page.locator('dialog[open]')).toHaveCount(0)
+    await page.mouse.click(...middle)
+    await expect(page.locator('dialog[open]')).toHaveCount(1)
+  })
+
+  test('a pinch at the limit leaves the page alone, and a notch with Ctrl is one step', async ({ page }) => {
+    const turn = (deltaY) =>
+      page.locator('.graph').evaluate((graph, by) => {
+        const event = new WheelEvent('wheel', { deltaY: by, ctrlKey: true, cancelable: true, bubbles: true })
+        graph.dispatchEvent(event)
+        return [event.defaultPrevented, graph.__zoom.k]
+      }, deltaY)
+    expect(await turn(5)).toEqual([true, 1])
+    expect(await turn(-100)).toEqual([true, expect.closeTo(1.6)])
+  })
+
+  test('Zoom in brings the selected node to the middle', async ({ page }) => {
+    await call(page, 'select', 4)
+    for (let step = 0; step < 3; step++) await button(page, 'Zoom in').click()
+    const { x, y, width, height } = await page.locator('.graph').boundingBox()
+    const offCentre = async () => {
+      const node = (await centresOf(page))[4]
+      return Math.hypot(node.x - x - width / 2, node.y - y - height / 2)
+    }
+    await expect.poll(offCentre).toBeLessThan(3)
+    await expect(page.locator('.graph')).toHaveAttribute('data-level', 'table')
+  })
+
+  test('a paused page asks for no frames, and paints a canvas that the browser restores', async ({
+    page,
+  }) => {
+    const requests = () =>
+      page.evaluate(async () => {
+        const request = window.requestAnimationFrame
+        let count = 0
+        window.requestAnimationFrame = (callback) => {
+          count++
+          return request(callback)
+        }
+        for (let frame = 0; frame < 30; frame++) await new Promise(request)
+        window.requestAnimationFrame = request
+        return count
+      })
+    for (const view of ['Graph', 'Matrix', 'Space–time']) {
+      await page.getByRole('tab', { name: view }).click()
+      const canvas = page.locator('.stage canvas:visible').last()
+      await canvas.waitFor()
+      await expect.poll(requests, view).toBe(0)
+      const picture = () => canvas.evaluate((element) => element.toDataURL())
+      const before = await picture()
+      await canvas.evaluate((element) => element.getContext('2d').reset())
+      expect(await picture()).not.toBe(before)
+      await canvas.dispatchEvent('contextrestored', { bubbles: false })
+      await expect.poll(picture, view).toBe(before)
+    }
+  })
 })
 
 test('the arrangement by age is one click away, and is part of the link', async ({ page }) => {
@@ -260,8 +350,7 @@ test('an exported picture has the numbers, the round and the legend', async ({ p
     page.getByRole('button', { name: /SVG/ }).click(),
   ])
   const svg = readFileSync(await download.path(), 'utf8')
-  for (const text of ['>1.75</text>', '>round 8 · 2.00', '>ring: what others believe<'])
-    expect(svg).toContain(text)
+  for (const text of ['>1.75</text>', '>round 8 · 2.00', '>who called whom<']) expect(svg).toContain(text)
 })
 
 test.describe('on a phone', () => {

@@ -8,6 +8,7 @@ import type { ComparedRun } from '../compared-run.ts'
 import type { MenuTarget } from '../context-menu.ts'
 import { type Muted, mutedOf } from '../legend/visibility.ts'
 import { type Arrow, arrowsOf } from './arrows.ts'
+import { centreRadius } from './layout/fit.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import type { Staging } from './stage.ts'
 
@@ -97,12 +98,6 @@ export function placeOf({ places }: Pick<SceneInput, 'places'>, node: number): P
   return places[node] as Point
 }
 
-/** The member in the centre of the dial is never a mere dot. */
-const CENTRE_RADIUS = 17
-
 export function radiusOf({ radius, layoutName, cluster, viewport }: SceneInput, node: number): number {
-  const isCentre = layoutName === 'age' && node === cluster.gauge.centre
-  if (!isCentre) return radius
-  const { width, height } = viewport.room
-  return Math.max(radius, Math.min(CENTRE_RADIUS * viewport.textScale, 0.035 * Math.min(width, height)))
+  return layoutName === 'age' && node === cluster.gauge.centre ? centreRadius(radius, viewport) : radius
 }

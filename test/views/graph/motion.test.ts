@@ -146,6 +146,7 @@ describe.each([5, 12, 40])('among %i nodes', (nodes) => {
 test('a link snaps in the tick in which its entry is given up, and no other does', async () => {
   const { run, step } = watch({
     nodes: 12,
+    protocol: 'heartbeats',
     params: { tFailMs: 4000 },
     actions: [{ at: 300, kind: 'kill', node: 5 }],
   })
@@ -153,7 +154,7 @@ test('a link snaps in the tick in which its entry is given up, and no other does
   step(AT_ONCE)
   const stale = new Set()
   const instants = new Set()
-  for (let tick = 401; tick <= 470; tick++) {
+  for (let tick = 401; tick <= 530; tick++) {
     await drawAt(run, tick)
     const now = range(12).filter((node) => run.frame.beliefs[node * 12 + 5] === STALE && !stale.has(node))
     const keys = now.flatMap((node) => [endKey(node, 5), endKey(5, node)])

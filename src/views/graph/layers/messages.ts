@@ -1,6 +1,6 @@
 /** Draws the round's calls as thin arrows from their callers, and the messages in flight as darts on them. */
 import { type Curve, coordinatesOf, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
-import { clamp, moved, type Point } from '../../../ui/draw/geometry.ts'
+import { clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
 import type { Call, ShownMessage } from '../../cluster/cluster.ts'
 import { arrowShapes, PLAIN_ARROW } from '../arrows.ts'
@@ -26,7 +26,7 @@ export function isPointed({ pointed }: SceneInput, { from, seq }: ShownMessage):
   return pointed?.kind === 'message' && pointed.from === from && pointed.seq === seq
 }
 
-export function lossMark(at: Point, size: number, opacity = 1): Shape {
+function lossMark(at: Point, size: number, opacity = 1): Shape {
   return { shape: 'cross', x: at.x, y: at.y, size: 0.65 * size, ink: 'alarm', width: 0.28 * size, opacity }
 }
 
@@ -41,11 +41,12 @@ export function callShapes(
   const [shafts, arrived]: [Curve[], Curve[]] = [[], []]
   const losses: Shape[] = []
   for (const { from, to, progress, isLost } of calls) {
-    const hasArrived = progress === 1 && !isLost
-    const route = routeBetween(input, from, to, size)
-    shafts.push(sliceOf(route, 0, progress))
-    if (hasArrived) arrived.push(routeBetween(input, from, to))
-    if (isLost) losses.push(lossMark(pointOn(route, progress), size))
+    const route = routeBetween(input, from, to)
+    // The shaft ends inside the head, or it would blunt the tip.
+    const end = Math.max(0, 1 - size / distance(route[0], route[2]))
+    shafts.push(sliceOf(route, 0, Math.min(progress, end)))
+    if (isLost) losses.push(lossMark(pointOn(routeBetween(input, from, to, size), progress), size))
+    else if (progress === 1) arrived.push(route)
   }
   if (shafts.length === 0) return []
   return [

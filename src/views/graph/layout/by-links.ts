@@ -3,12 +3,12 @@
  * The links are springs that are at rest there, so a node that is dragged pulls on those that hold it.
  */
 import { forceLink, forceX, forceY, mean } from 'd3'
-import { distance, type Point } from '../../../ui/draw/geometry.ts'
+import { distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { type Drift, driftOf } from './drift.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
 import { isGivenUp, type Link, linksOf, MAX_LINKED } from './links.ts'
-import { homesOf, isInnerSeat } from './seats.ts'
+import { exitOf, homesOf, isDisc, isInnerSeat } from './seats.ts'
 
 /** How firmly a node keeps to its place while another is dragged. */
 const ANCHOR = 0.25
@@ -16,9 +16,11 @@ const ANCHOR = 0.25
 export function createLinkLayout(first: Cluster): Layout {
   const homes = homesOf(first)
   const { shape } = first.wiring
+  const isRing = (shape === 'mesh' || shape === 'ring') && !isDisc(first)
+  const mayLeave = first.detectsFailures && first.size <= MAX_LINKED
   const { bodies, simulation, advance, hold } = createForces(homes)
   let links: readonly Link[] = []
-  let drift: Drift = { seats: homes, points: homes, away: new Set() }
+  let drift: Drift = { seats: homes, points: homes, away: new Set(), strays: new Set() }
   const restOf = (node: number): Point => drift.points[node] as Point
   const settle = (): void => {
     simulation.alpha(0)
@@ -30,6 +32,8 @@ export function createLinkLayout(first: Cluster): Layout {
     points: bodies,
     spacing: 1,
     transposes: true,
+    isRing,
+    exits: mayLeave ? homes.map((home, node) => moved(home, exitOf(first, node, homes))) : [],
     get links() {
       return links
     },

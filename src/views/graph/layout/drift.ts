@@ -14,6 +14,8 @@ export interface Drift {
   readonly points: readonly Point[]
   /** The nodes that have lost all their links. */
   readonly away: ReadonlySet<number>
+  /** Those, and the few that lean out of a cluster that is otherwise whole. */
+  readonly strays: ReadonlySet<number>
 }
 
 /** How far a verdict pushes a node away from its observer, if all observers share it. */
@@ -27,11 +29,12 @@ const PUSH: Readonly<Record<Grip, number>> = {
 /** How far two equal sides each move, in radii of the cluster. */
 const PARTING = 0.24
 const MIN_DISTANCE = 0.66
+const MAX_STRAYS = 2
 
 export function driftOf(cluster: Cluster, homes: readonly Point[], links: readonly Link[]): Drift {
   const verdicts = verdictsByMember(cluster, links)
   if (verdicts.every((all, node) => cluster.state(node) !== 'absent' && all.every(isFirm)))
-    return { seats: homes, points: homes, away: new Set() }
+    return { seats: homes, points: homes, away: new Set(), strays: new Set() }
 
   const isAway = (node: number): boolean => {
     const all = verdicts[node] as readonly Verdict[]
@@ -50,7 +53,8 @@ export function driftOf(cluster: Cluster, homes: readonly Point[], links: readon
     .stop()
     .force('collide', forceCollide(MIN_DISTANCE / 2))
     .tick(12)
-  return { seats, points, away }
+  const leaning = cluster.order.filter((node) => !verdicts[node]?.every(isFirm))
+  return { seats, points, away, strays: leaning.length <= MAX_STRAYS ? new Set([...away, ...leaning]) : away }
 }
 
 const ORIGIN: Point = { x: 0, y: 0 }

@@ -2,7 +2,7 @@
  * Fits a layout to the stage. Detail follows the room: each node gets a table if they all fit, else a strip of
  * bars, else a number, else it is only a dot. Lists face outwards and never overlap.
  */
-import { type Box, boxAround, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import { type Box, boxAround, distance, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import type { TableFormat } from '../tables/table.ts'
 import type { Layout } from './layout.ts'
 import { MAX_IN_RING } from './links.ts'
@@ -48,7 +48,7 @@ const MAX_FULL_SIZE_NODES = 128
 const SMALL_RADIUS_PER_SPACING = 0.22
 /** Below 0.8, text is too small to read. */
 const SCALES = [1, 0.9, 0.8]
-/** Up to this many lists are placed one by one. Without seats, more would change places with every move. */
+/** Up to this many lists are placed one by one. Except on a ring, more would change places with every move. */
 const MAX_PLACED = 32
 /** Says what became of a node that has no list any more. */
 const NOTE_SIZE: Size = { width: 110, height: 34 }
@@ -73,8 +73,15 @@ export function noteSize(list: Size): Size {
   return { width: Math.min(list.width, NOTE_SIZE.width), height: NOTE_SIZE.height }
 }
 
-function placesOneByOne({ points, drift }: Layout): boolean {
-  return points.length <= (drift ? MAX_IN_RING : MAX_PLACED)
+const CENTRE_RADIUS = 17
+
+/** The member in the centre of the dial is never a mere dot. */
+export function centreRadius(radius: number, { room, textScale }: Viewport): number {
+  return Math.max(radius, Math.min(CENTRE_RADIUS * textScale, 0.035 * Math.min(room.width, room.height)))
+}
+
+function placesOneByOne({ points, isRing }: Layout): boolean {
+  return points.length <= (isRing ? MAX_IN_RING : MAX_PLACED)
 }
 
 /** Zooming in by less than this only enlarges the picture, so that a nudge of the wheel changes no level. */
@@ -109,7 +116,7 @@ function mostDetailed(fitting: Fitting): Geometry {
   const numbers = options.lists.at(-1) as ListSizes
   const smallText = 0.9 * textScale
   const margin = squareAround(plainMargin(layout, viewport))
-  const plain = fixed ?? projectionFor(layout, viewport, () => margin)
+  const plain = fixed ?? projectionFor(layout, viewport, margin)
   // On a dial the nodes move all the time, and the level must not change with them.
   if (layout.dialRadius !== undefined && placesOneByOne(layout))
     return withLists(fitting, plain, numbers, smallText, true) as Geometry
@@ -159,7 +166,9 @@ function withLists(
   const { level } = sizes
   const { drift, points } = layout
   const isPlaced = placesOneByOne(layout)
-  const isAway = (node: number): boolean => drift?.away.has(node) ?? false
+  const isStray = (node: number): boolean => drift?.strays.has(node) ?? false
+  const isCentre = (node: number): boolean =>
+    layout.dialRadius !== undefined && distance(points[node] as Point, ORIGIN) === 0
   const fullSizeOf = (node: number): Size => scaled(sizes.sizeOf(node), scale)
   const sizeOf = (node: number): Size =>
     level !== 'number' && options.gone.includes(node)
@@ -178,10 +187,11 @@ function withLists(
         ...geometry,
         links: points.length <= MAX_WITH_CLEAR_LINKS ? layout.links : [],
         // Those that have stayed keep the places of their lists.
-        priority: options.priority.toSorted((a, b) => Number(isAway(a)) - Number(isAway(b))),
+        priority: options.priority.toSorted((a, b) => Number(isStray(a)) - Number(isStray(b))),
+        radiusOf: (node) => (isCentre(node) ? centreRadius(geometry.radius, viewport) : geometry.radius),
         sizeOf,
         wishOf,
-        mayFaceInwards: (node) => level === 'number' || fixed !== null || isAway(node),
+        mayFaceInwards: (node) => level === 'number' || fixed !== null || isStray(node),
         mayOmit,
       },
       viewport,
@@ -192,12 +202,7 @@ function withLists(
 
   const seated = { ...layout, ...(drift && { drift: { ...drift, points: drift.seats } }) }
   const margin = squareAround(plainMargin(layout, viewport))
-  const { radius } = geometryOf(
-    layout,
-    projectionFor(seated, viewport, () => margin),
-    sizes,
-    scale,
-  )
+  const { radius } = geometryOf(layout, projectionFor(seated, viewport, margin), sizes, scale)
   const body = squareAround(OUTLINE_REACH * radius)
   const extents = points.map((_, node) =>
     union(body, listBox(ORIGIN, wishOf(node), fullSizeOf(node), radius)),
@@ -205,9 +210,9 @@ function withLists(
   const extentOf = (node: number): Box => extents[node] as Box
   // A node that leaves moves into the room of its list, which turns aside if it can.
   const turning = withPlaces(
-    projectionFor(layout, viewport, extentOf, (node) => (isAway(node) ? body : extentOf(node))),
+    projectionFor(layout, viewport, body, extentOf, (node) => (isStray(node) ? body : extentOf(node))),
   )
-  return turning ?? (drift?.away.size ? withPlaces(projectionFor(layout, viewport, extentOf)) : null)
+  return turning ?? (drift?.strays.size ? withPlaces(projectionFor(layout, viewport, body, extentOf)) : null)
 }
 
 const ORIGIN: Point = { x: 0, y: 0 }

@@ -14,6 +14,10 @@ export interface Layout {
   readonly links: readonly Link[]
   /** Set if the nodes have seats. The picture is fitted to those, so that one node's move does not move the others. */
   readonly drift?: Drift
+  /** Set if the seats lie on a ring, which leaves room for each node's list inside or outside it. */
+  readonly isRing?: boolean
+  /** Where the nodes would stand if they left. The picture keeps room for them there. */
+  readonly exits?: readonly Point[]
   /** The radius of a layout that is a dial around (0, 0), whose scale must not follow its nodes. */
   readonly dialRadius?: number
   /** Whether the layout may be mirrored along its diagonal, to suit a tall stage. */

@@ -43,7 +43,7 @@ const LINK_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
 
 interface Placement {
   readonly places: readonly Point[]
-  readonly radius: number
+  radiusOf(node: number): number
   /** The links that lists keep off if they can. */
   readonly links: readonly Link[]
   /** The order in which the nodes get room. */
@@ -58,16 +58,17 @@ interface Placement {
 
 /** Returns the direction of each list; null if one has no room and may not be left out. */
 export function placeLists(placement: Placement, { room, size, zoom }: Viewport): (Point | null)[] | null {
-  const { places, radius, links, priority, sizeOf, wishOf, mayFaceInwards, mayOmit } = placement
+  const { places, radiusOf, links, priority, sizeOf, wishOf, mayFaceInwards, mayOmit } = placement
   const inSight = priority.filter((node) => contains({ x: 0, y: 0, ...size }, places[node] as Point))
   if (inSight.length > MAX_LISTS_IN_SIGHT && !mayOmit) return null
   const facings = places.map((): Point | null => null)
   const taken: Box[] = []
   const isFree = (box: Box): boolean =>
     !taken.some((other) => overlaps(box, other, LIST_GAP)) &&
-    !inSight.some((node) => distanceToBox(places[node] as Point, box) < RING_REACH * radius)
+    !inSight.some((node) => distanceToBox(places[node] as Point, box) < RING_REACH * radiusOf(node))
   for (const node of inSight.slice(0, MAX_LISTS_IN_SIGHT)) {
-    const boxTowards = (facing: Point): Box => listBox(places[node] as Point, facing, sizeOf(node), radius)
+    const boxTowards = (facing: Point): Box =>
+      listBox(places[node] as Point, facing, sizeOf(node), radiusOf(node))
     const boxAt = (turns: number): Box => boxTowards(turned(wishOf(node), turns))
     const detours = mayFaceInwards(node) ? DETOURS : DETOURS.slice(0, 9)
     const isOpen = (turns: number): boolean => encloses(room, boxAt(turns)) && isFree(boxAt(turns))

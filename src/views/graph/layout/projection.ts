@@ -35,16 +35,17 @@ const MAX_SPACING = 380
 const EDGE = 6
 
 /** What a node needs around itself, in pixels: a box around (0, 0). */
-export type Extent = (node: number) => Box
+type Extent = (node: number) => Box
 
 /**
- * Returns the largest projection that keeps each node's extent inside the room. Where nodes have left their seats,
+ * Returns the largest projection that keeps each node's extent inside the room, and a `body` at each exit. Where nodes have left their seats,
  * it gives way only as far as it must.
  */
 export function projectionFor(
-  { points, drift, dialRadius, transposes }: Layout,
+  { points, drift, exits = [], dialRadius, transposes }: Layout,
   { room, textScale }: Viewport,
-  extentOf: Extent,
+  body: Box,
+  extentOf: Extent = () => body,
   driftedExtentOf = extentOf,
 ): Projection {
   const isTransposed = transposes && room.height > room.width
@@ -64,7 +65,8 @@ export function projectionFor(
     return [axisOf('x', 'width'), axisOf('y', 'height')]
   }
   const corners = dialRadius === undefined ? null : [-dialRadius, dialRadius].map((at) => ({ x: at, y: at }))
-  const [across, down] = axesOf(corners ?? drift?.seats ?? points, extentOf)
+  const seats = corners ?? drift?.seats ?? points
+  const [across, down] = axesOf([...seats, ...exits], (at) => (at < seats.length ? extentOf(at) : body))
   const limit = dialRadius === undefined ? MAX_SPACING * textScale : Number.POSITIVE_INFINITY
   const [maxX, maxY] = [largestScale(across, limit), largestScale(down, limit)]
   const stretch = points.length <= MAX_SQUEEZED ? SQUEEZED_STRETCH : MAX_STRETCH

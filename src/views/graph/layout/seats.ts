@@ -127,6 +127,7 @@ export function isInnerSeat(cluster: Cluster, { x, y }: Point, seats: readonly P
 const EXIT_TURNS = [0, 1, -1, 2, -2, 3, -3, 4, -4].map((sixteenths) => sixteenths / 16)
 /** It keeps this far from the others' centres. */
 const CLEARANCE = 0.68
+const MAX_MARGIN = 1.1
 /** A node that is walled in, as inside a grid, only steps out of line. */
 const STEP_ASIDE: Point = { x: 0.35, y: 0.35 }
 
@@ -135,8 +136,8 @@ export function exitOf(cluster: Cluster, node: number, seats: readonly Point[]):
   const seat = seats[node] as Point
   const outwards = Math.atan2(seat.x, -seat.y)
   // The larger a cluster, the further out a node must stand to be seen apart from it.
-  const margin = 0.5 * Math.sqrt(radiusAround(seats))
-  if (isDisc(cluster)) return polar(radiusAround(seats) - Math.hypot(seat.x, seat.y) + margin, outwards)
+  const margin = Math.min(MAX_MARGIN, 0.5 * Math.sqrt(radiusAround(seats)))
+  if (isDisc(cluster)) return polar(radiusAround(seats) - Math.hypot(seat.x, seat.y) + 1.4 * margin, outwards)
   for (const turn of EXIT_TURNS) {
     const way = polar(1, outwards + turn * TURN)
     const ahead = seats

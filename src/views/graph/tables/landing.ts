@@ -71,6 +71,8 @@ function turnsOf(tables: TableInput, merge: Merge, members: readonly number[]) {
 /** Beside a node that has no table, at most so many rows are compared. The panel has all of them. */
 const MAX_LINES = 9
 const GAP = 3
+/** On a narrower stage a full table would leave the two nodes no room. */
+const NARROW_PX = 560
 
 function tableLanding(input: SceneInput, tables: TableInput, merge: Merge): Landing {
   const { sizes, viewport, t } = input
@@ -82,14 +84,16 @@ function tableLanding(input: SceneInput, tables: TableInput, merge: Merge): Land
   const isConcerned = (member: number): boolean =>
     rowOf(member) !== null || changes(flight.to, member) !== null
   const concerned = after.members.filter((member) => showsAll || isConcerned(member))
-  const scale = hasTable ? input.scale : Math.max(0.85, Math.min(input.scale, viewport.room.width / 600))
+  const isNarrow = viewport.room.width < NARROW_PX * viewport.textScale
+  const isCompact = hasTable ? sizes.table?.isCompact : isNarrow && !after.table
+  const scale = hasTable || !isNarrow ? input.scale : 1
   const fitting = fittingLines(after, (0.9 * viewport.room.height) / scale)
   const members = excerpt(concerned, showsAll ? fitting : Math.min(fitting, MAX_LINES), (member) => {
     if (changes(flight.to, member)) return 3
     return member === tables.focus ? 2 : Number(isConcerned(member))
   })
   const hasMore = members.length < after.members.length
-  const format = tableFormat(after, members.length + Number(hasMore), sizes?.table?.isCompact)
+  const format = tableFormat(after, members.length + Number(hasMore), isCompact)
 
   const unshown = rows.filter(({ member }) => !members.includes(member)).length
   let note = unshown > 0 ? t.lists.more(unshown) : ''
