@@ -7,6 +7,8 @@ const INTERVAL_MS = 125
 /** Large clusters refresh less often, because their tables are long. */
 const LARGE_INTERVAL_MS = 300
 const MANY_NODES = 32
+/** On a slow machine the interval is only a frame or two, which would leave the animation no time. */
+const MIN_FRAMES = 7
 
 const throttles = new WeakMap<Run, Watched<number>>()
 
@@ -22,6 +24,7 @@ function createThrottle(run: Run): Watched<number> {
   const throttled = createCounter()
   let removePainter: (() => void) | null = null
   let hasJustChanged = false
+  let frames = MIN_FRAMES
   let lastMs = Number.NEGATIVE_INFINITY
 
   const flush = (): void => {
@@ -29,11 +32,13 @@ function createThrottle(run: Run): Watched<number> {
     hasJustChanged = false
     const intervalMs = run.trace.nodes > MANY_NODES ? LARGE_INTERVAL_MS : INTERVAL_MS
     const nowMs = performance.now()
-    if (isBusy && nowMs - lastMs < intervalMs) {
+    frames++
+    if (isBusy && (nowMs - lastMs < intervalMs || frames < MIN_FRAMES)) {
       requestPaint()
       return
     }
     lastMs = nowMs
+    frames = 0
     removePainter?.()
     removePainter = null
     throttled.increment()

@@ -62,8 +62,9 @@ const MAX_CONTINUOUS_ROUNDS = 2
 /** After a longer gap, as in a hidden tab, the nodes glide on from where they were. */
 const MAX_FRAME_MS = 100
 const USUAL_FRAME_MS = 17
-/** While a larger cluster plays, its lists are read only this often. */
-const READ_INTERVAL_MS = 240
+/** While a cluster plays, its lists are read only this often, and on a slow machine only after so many frames. */
+const READ_INTERVAL_MS = { small: 90, large: 240 }
+const MIN_FRAMES_PER_READ = 5
 /** Zooming ends where neighbours stand this many pixels apart, which leaves room for the longest table. */
 const MAX_SPACING_PX = { links: 800, other: 160 }
 
@@ -77,7 +78,7 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
   let drawn: { readonly input: SceneInput; readonly scene: GraphScene } | null = null
   let sources: readonly unknown[] = []
   let nodeSources: readonly unknown[] = []
-  let lastRead = { moment: [] as readonly unknown[], atMs: 0 }
+  let lastRead = { moment: [] as readonly unknown[], atMs: 0, frames: 0 }
   let lastMs = 0
   let forgets = false
   let wasShared = false
@@ -100,15 +101,16 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
     clearCanvas(context)
     paintScene(context, scene, palette, density)
   }
-  /** Keeps the last moment while nothing has changed, and for a while after that in a larger cluster that plays. */
+  /** Keeps the last moment while nothing has changed, and for a while after that in a cluster that plays. */
   const throttled = (cluster: Cluster, nowMs: number): Cluster => {
-    const isBusy = cluster.motion === 'playing' && cluster.size > MAX_FULLY_LINKED
+    const intervalMs = READ_INTERVAL_MS[cluster.size > MAX_FULLY_LINKED ? 'large' : 'small']
+    lastRead.frames++
     const waits =
-      isBusy &&
+      cluster.motion === 'playing' &&
       cluster.recording === drawn?.input.cluster.recording &&
-      nowMs - lastRead.atMs < READ_INTERVAL_MS
+      (nowMs - lastRead.atMs < intervalMs || lastRead.frames < MIN_FRAMES_PER_READ)
     if (!waits && !areSame(cluster.moment, lastRead.moment))
-      lastRead = { moment: cluster.moment, atMs: nowMs }
+      lastRead = { moment: cluster.moment, atMs: nowMs, frames: 0 }
     return { ...cluster, moment: lastRead.moment }
   }
   const paintedOf = (input: SceneInput, scene: GraphScene): PaintedScene => ({
@@ -144,7 +146,8 @@ export function createGraphRenderer(run: Run, elements: GraphElements): GraphRen
       if (current === null) return false
       sources = now
 
-      const cluster = throttled(current, nowMs)
+      // With reduced motion each round is one picture, which must not be left out.
+      const cluster = glides ? throttled(current, nowMs) : current
       const isStill = cluster.motion === 'still'
       if (hasJumped(drawn?.input.cluster, cluster) || (forgets && isStill)) stage.forget()
       if (isStill) forgets = false

@@ -59,7 +59,7 @@ export const AT_ONCE = Number.POSITIVE_INFINITY
 /** The time in which a node covers all but 1/e of its way. */
 const GLIDE_MS = 240
 /** A node that is this near its place has arrived, in pixels. */
-const ARRIVED = 0.3
+const ARRIVED = 1
 
 export function createStage(): Stage {
   let layout: Layout | null = null

@@ -18,7 +18,7 @@ import { overlayLinks, overlayShapes } from './overlay.ts'
 /** Of the healthy links inside a large mesh about this many are drawn, and as many again of the others. */
 const MAX_SAMPLED = 70
 
-export function isHealthy({ grips }: Link): boolean {
+function isHealthy({ grips }: Link): boolean {
   return grips?.every((grip) => grip === 'firm') ?? true
 }
 

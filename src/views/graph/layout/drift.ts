@@ -5,7 +5,7 @@
 import { forceCollide, forceSimulation, mean, pairs, sort, sum } from 'd3'
 import { distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import { type Grip, isGivenUp, type Link, verdictOf } from './links.ts'
+import { type Grip, isGivenUp, type Link, MAX_FULLY_LINKED, verdictOf } from './links.ts'
 import { exitOf, isDisc, radiusAround } from './seats.ts'
 
 export interface Drift {
@@ -49,10 +49,12 @@ export function driftOf(cluster: Cluster, homes: readonly Point[], links: readon
     if (!away.has(node)) return moved(place, leanOf(node, verdicts[node] as readonly Verdict[], seats))
     return moved(place, exitOf(cluster, node, placed))
   })
-  forceSimulation(points)
-    .stop()
-    .force('collide', forceCollide(MIN_DISTANCE / 2))
-    .tick(12)
+  // Only in a crowd can two nodes end up in one place.
+  if (cluster.size > MAX_FULLY_LINKED)
+    forceSimulation(points)
+      .stop()
+      .force('collide', forceCollide(MIN_DISTANCE / 2))
+      .tick(6)
   const leaning = cluster.order.filter((node) => !verdicts[node]?.every(isFirm))
   return { seats, points, away, strays: leaning.length <= MAX_STRAYS ? new Set([...away, ...leaning]) : away }
 }
