@@ -26,7 +26,7 @@ interface Source {
 
 type Details = InputError['values']
 
-const MAX_WARNINGS = 20
+export const MAX_WARNINGS = 20
 /** An object with more keys of its own than this is in another format. */
 const MAX_REMARKS = 50
 
@@ -60,7 +60,7 @@ export function childOf({ name, path, source }: Field, key: string | number, val
   return { value, name: short, path: path === '' ? short : `${path}.${short}`, source }
 }
 
-function errorAt({ name, path }: Field, code: InputErrorCode, details: Details): InputError {
+export function errorAt({ name, path }: Field, code: InputErrorCode, details: Details): InputError {
   return { code, values: { ...(name && { name }), ...details, ...(path && { path }) } }
 }
 

@@ -5,9 +5,12 @@
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
 import { FURTHEST_TICK, withFormerPreset } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
+import type { TimeBase } from '../sim/core/clock.ts'
+import { RULES_EDITION } from '../sim/core/digest.ts'
 import { abbreviateValue } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
+import { readQuietly, readRules, ticksInMs, warnOfChangedTimes } from './editions.ts'
 import {
   alternativesTo,
   attempt,
@@ -24,10 +27,12 @@ import {
   warn,
 } from './field.ts'
 import { matchName } from './names.ts'
-import { checkScenario, cleanScenario } from './scenario.ts'
+import { readWrittenScenario, warnOfFormerScenario } from './scenario.ts'
 import { cleanNumber, readChoice, readVersion, readWhole } from './values.ts'
 
 export interface LessonJson {
+  /** The rules edition whose defaults and presets its scenarios have. */
+  readonly rules: number
   readonly version: 1
   readonly title: string
   readonly questions: readonly QuestionJson[]
@@ -72,7 +77,7 @@ export interface WrittenLesson {
   readonly scenarios: readonly Scenario[]
 }
 
-export const LESSON_KEYS = ['version', 'title', 'questions'] as const
+export const LESSON_KEYS = ['version', 'rules', 'title', 'questions'] as const
 const TEXT_KEYS = ['scene', 'why', 'source'] as const
 export const QUESTION_KEYS = [
   'scenario',
@@ -122,26 +127,40 @@ export const MAX_ROUNDS = 5000
 const OPEN = { isOpen: true }
 
 /**
- * Reads and validates a lesson. `views` are the names of the page's views, if they are known. With `rules`, presets
- * have the values of that edition.
+ * Reads and validates a lesson. `views` are the names of the page's views, if they are known. `unnamed` is the
+ * rules edition of a lesson that names none, if that is known.
  */
 export function readWrittenLesson(
   field: Field,
   registry: Registry,
   views?: readonly string[],
-  rules?: number,
+  unnamed?: number,
 ): WrittenLesson {
   if (!isRecord(field.value)) reject(field, 'not-a-lesson', { name: 'lesson' })
   const fields = fieldsOf(field, LESSON_KEYS, OPEN)
   const version = readVersion(fields.version)
+  const rules = readLessonRules(fields.rules) ?? unnamed
   const title = readFilledText(fields.title)
   const read = itemsOf(fields.questions, 1, MAX_QUESTIONS).map((item) =>
     readQuestion(item, registry, views, rules),
   )
   return {
-    lesson: { version, title, questions: read.map(({ question }) => question) },
+    lesson: {
+      rules: rules ?? RULES_EDITION,
+      version,
+      title,
+      questions: read.map(({ question }) => question),
+    },
     scenarios: read.map(({ scenario }) => scenario),
   }
+}
+
+/** Earlier releases overlooked this key, so a value that is no edition is only a warning. */
+function readLessonRules(field: Field): number | null {
+  if (field.value === undefined) return null
+  const rules = readQuietly(field, readRules)
+  if (rules === null) warn(field, 'ignored-value')
+  return rules
 }
 
 function readQuestion(
@@ -151,8 +170,7 @@ function readQuestion(
   rules: number | undefined,
 ): { question: QuestionJson; scenario: Scenario } {
   const fields = fieldsOf(field, QUESTION_KEYS, OPEN)
-  const clean = cleanScenario(fields.scenario, registry, {}, rules)
-  const scenario = checkScenario(fields.scenario, clean, registry)
+  const { clean, scenario } = readWrittenScenario(fields.scenario, registry, rules)
   const { params: timeBase, nodes } = scenario
   const maximum = Math.min(FURTHEST_TICK, MAX_ROUNDS * timeBase.ticksPerRound)
   const readTick = (tick: Field, minimum: number): number =>
@@ -176,7 +194,20 @@ function readQuestion(
     ...(isGiven(form) && { form: readForm(form, nodes) }),
     ...Object.fromEntries(texts.map((key) => [key, readText(fields[key])])),
   }
+  const former = rules === undefined ? warnOfFormerScenario(fields.scenario, registry) : null
+  if (former) warnOfFormerTicks([fields.asked, answered], former.params, timeBase)
   return { question, scenario }
+}
+
+/** Warns of each of a stop's ticks that was another time in the former edition. */
+function warnOfFormerTicks(fields: readonly Field[], former: TimeBase, current: TimeBase): void {
+  for (const field of fields) {
+    const [formerMs, currentMs] = [former, current].map((timeBase) => {
+      const ticks = readQuietly(field, (quiet) => cleanNumber(quiet, { unit: 'ticks', timeBase }))
+      return typeof ticks === 'number' ? ticksInMs(ticks, timeBase) : null
+    })
+    if (formerMs && currentMs && formerMs !== currentMs) warnOfChangedTimes([{ field, formerMs, currentMs }])
+  }
 }
 
 function readEvent(field: Field, nodes: number): NonNullable<QuestionJson['answered']> {

@@ -5,6 +5,7 @@ import {
   type Cell,
   MAX_CELLS,
   PLAN_KEYS,
+  planText,
   readPlan,
   type SweepPlan,
 } from '../experiments/sweep/plan.ts'
@@ -17,12 +18,21 @@ import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
 import { LOSS } from '../sim/core/steady-loss.ts'
 import {
+  changedTimes,
+  FORMER_EDITION,
+  readQuietly,
+  readRules,
+  type TimedScenario,
+  warnOfChangedTimes,
+} from './editions.ts'
+import {
   alternativesTo,
   attempt,
   check,
   childOf,
   entriesOf,
   type Field,
+  fieldNamed,
   fieldsOf,
   itemsOf,
   objectOf,
@@ -59,8 +69,38 @@ interface WrittenAxis {
   readonly items: readonly Field[]
 }
 
-/** Reads and validates a plan. */
-export function readWrittenPlan(field: Field, registry: Registry): WrittenPlan {
+/** Reads and validates a plan. Unless it names its edition, `rules` applies: that of its results or its table. */
+export function readWrittenPlan(field: Field, registry: Registry, rules?: number): WrittenPlan {
+  const named = fieldNamed(field, 'rules')
+  const edition = named.value === undefined ? rules : readRules(named)
+  const written = readPlanIn(edition, field, registry)
+  // Only a φ cluster can have a second reading, and a large plan is slow to read twice.
+  if (edition === undefined && written.plan.cells.some(({ scenario }) => scenario.protocol === 'phi'))
+    warnOfFormerPlan(field, written, registry)
+  return written
+}
+
+/** A plan exists for its figures, so the latency that its presets had in the former edition counts too. */
+function warnOfFormerPlan(field: Field, current: WrittenPlan, registry: Registry): void {
+  const former = readQuietly(field, (quiet) => readPlanIn(FORMER_EDITION, quiet, registry))
+  if (former === null) return
+  const [before, now] = [timedCellsOf(field, former), timedCellsOf(field, current)]
+  for (const [index, cell] of now.entries())
+    warnOfChangedTimes(changedTimes(cell.field, before[index] as TimedScenario, cell, registry))
+}
+
+/** Returns each cell's scenario, with the scenario or cluster of the plan that it was made from. */
+function timedCellsOf(field: Field, { plan, text }: WrittenPlan): (TimedScenario & { field: Field })[] {
+  const { scenario: base = {}, clusters } = JSON.parse(text)
+  return plan.cells.map(({ across, line, scenario }) => {
+    const cluster = plan.lines?.name === 'cluster' ? line : plan.across.name === 'cluster' ? across : null
+    if (cluster === null) return { field: childOf(field, 'scenario'), clean: base, scenario }
+    const name = String(cluster)
+    return { field: childOf(childOf(field, 'clusters'), name), clean: clusters[name], scenario }
+  })
+}
+
+function readPlanIn(rules: number | undefined, field: Field, registry: Registry): WrittenPlan {
   const entries = entriesOf(field, PLAN_KEYS)
   const entry = (key: (typeof PLAN_KEYS)[number]): Field => entries.get(key) ?? childOf(field, key)
   readVersion(entry('version'))
@@ -91,15 +131,15 @@ export function readWrittenPlan(field: Field, registry: Registry): WrittenPlan {
   )
   const clusterField = (name: string): Field => childOf(entry('clusters'), name, clusters[name])
   const cleanCluster = (name: string): [string, unknown] => {
-    if (used.has(name)) return [name, cleanScenario(clusterField(name), registry, varied)]
+    if (used.has(name)) return [name, cleanScenario(clusterField(name), registry, varied, rules)]
     warn(clusterField(name), 'ignored-value')
     return [name, clusters[name]]
   }
   const clean = objectOf(entries, (part, key) => {
     if (key === 'trials' || key === 'seed') return cleanNumber(part)
     if (key === 'clusters') return Object.fromEntries(clusterNames.map(cleanCluster))
-    if (key === 'scenario') return used.size > 0 ? part.value : cleanScenario(part, registry, varied)
-    return { version: 1, measure, ...axes }[key]
+    if (key === 'scenario') return used.size > 0 ? part.value : cleanScenario(part, registry, varied, rules)
+    return { version: 1, rules, measure, ...axes }[key]
   })
   if (used.size > 0 && Object.keys(recordOf(base)).length > 0) warn(base, 'ignored-value')
   if (lines && isOverridden(lines.name, across.name)) warn(entry('lines'), 'ignored-value')
@@ -122,7 +162,10 @@ export function readWrittenPlan(field: Field, registry: Registry): WrittenPlan {
     const item = blamed?.axis?.items[blamed.values?.indexOf(blamed.value ?? '') ?? 0]
     return item ? reject(item, read.error.code, read.error.values) : read
   }
-  return { plan: check(field, readPlan(clean, registry, readCell)), text: JSON.stringify(clean) }
+  return {
+    plan: check(field, readPlan({ rules, ...clean }, registry, readCell)),
+    text: planText(clean, rules),
+  }
 }
 
 function readAxis(field: Field, parameters: readonly Parameter[]): WrittenAxis {

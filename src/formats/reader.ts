@@ -4,21 +4,22 @@
  */
 
 import { MAX_PLAN_SIZE, PLAN_KEYS } from '../experiments/sweep/plan.ts'
-import { type Results, readResults } from '../experiments/sweep/results.ts'
+import { measuredEdition, type Results, readResults } from '../experiments/sweep/results.ts'
 import { rootBranch } from '../session/branches.ts'
 import { MAX_FILE_LENGTH, type SavedRun } from '../session/share/file.ts'
 import { err, type FileKind, type InputError, type Result } from '../sim/core/result.ts'
-import { isRecord, type Registry, SCENARIO_KEYS, type Scenario } from '../sim/core/scenario.ts'
+import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { Incident } from '../sim/trace/incident.ts'
+import { readQuietly, readRules } from './editions.ts'
 import { decodeText } from './encoding.ts'
-import { attempt, check, childOf, type Field, reject, rootField } from './field.ts'
+import { attempt, check, childOf, type Field, fieldNamed, reject, rootField } from './field.ts'
 import { readWrittenIncident } from './incident.ts'
 import { parseJson } from './json.ts'
 import { LESSON_KEYS, readWrittenLesson, type WrittenLesson } from './lesson.ts'
 import { matchName } from './names.ts'
 import { readWrittenPlan, type WrittenPlan } from './plan.ts'
 import { readWrittenRun } from './saved-run.ts'
-import { cleanAction, readWrittenScenario } from './scenario.ts'
+import { cleanAction, readWrittenScenario, WRITTEN_SCENARIO_KEYS, warnOfFormerScenario } from './scenario.ts'
 
 /** What a file holds. A bare scenario is a run with one branch, and `scenario` is that of the current branch. */
 export type Content = { readonly warnings: readonly InputError[] } & (
@@ -121,17 +122,21 @@ function readText(written: string, root: Field, kinds: readonly Kind[], options:
   const isOnlyLine = rest === '' && kinds.includes('results') && !kinds.includes('plan')
   const first = head.endsWith('}') && (/^[{[]/.test(rest) || isOnlyLine) ? parseJson(head) : null
   if (first?.ok && isRecord(first.value)) {
-    const { scenario, events } = first.value
+    const { rules, scenario, events } = first.value
     // The export of a trace starts with the scenario that produced it.
-    if (scenario && events && kinds.includes('scenario'))
-      return readJson({ ...root, value: scenario }, kinds, options)
+    if (isRecord(scenario) && events && kinds.includes('scenario'))
+      return readJson({ ...root, value: { rules, ...scenario } }, kinds, options)
     if (scenario && events) expectKind(root, 'export', false)
     if (kindOf(first.value, kinds) === 'plan') {
       expectKind(root, 'results', kinds.includes('results'))
       const asWritten = readResults(text.slice(start), options.registry)
       if (asWritten.ok) return { kind: 'results', ...asWritten.value, warnings: [] }
       // The plan may have been edited, and its own reader names the place of an error.
-      const plan = readWrittenPlan({ ...root, value: first.value }, options.registry)
+      const plan = readWrittenPlan(
+        { ...root, value: first.value },
+        options.registry,
+        measuredEdition(text.slice(start)),
+      )
       const results = check(root, readResults(plan.text + text.slice(end), options.registry))
       return { kind: 'results', ...results, warnings: root.source.warnings }
     }
@@ -165,7 +170,8 @@ function readJson(
   expectKind(field, found, kinds.includes(kind as Kind))
   if (found === 'table') {
     const plan = childOf(field, 'plan', (field.value as { plan: unknown }).plan)
-    return { kind: 'plan', ...readWrittenPlan(plan, registry), warnings }
+    const rules = readQuietly(fieldNamed(field, 'rules'), readRules) ?? undefined
+    return { kind: 'plan', ...readWrittenPlan(plan, registry, rules), warnings }
   }
   if (kind === 'plan') return { kind, ...readWrittenPlan(field, registry), warnings }
   if (kind === 'incident') return { kind, incident: readWrittenIncident(field), warnings }
@@ -175,7 +181,8 @@ function readJson(
     const run = readWrittenRun(field, runRegistry, views)
     return { kind, scenario: run.branches[run.branch]?.scenario ?? run.scenario, run, warnings }
   }
-  const scenario = readWrittenScenario(field, runRegistry)
+  const { scenario } = readWrittenScenario(field, runRegistry)
+  warnOfFormerScenario(field, runRegistry)
   const run = { scenario, tick: 0, looks: {}, digest: null, branches: [rootBranch(0, scenario)], branch: 0 }
   return { kind: 'scenario', scenario, run, warnings }
 }
@@ -196,12 +203,14 @@ function kindOf(value: unknown, expected: readonly Kind[]): FileKind {
   if (isRecord(value) && value.plan && value.rows) return 'table'
   if (count('measure', 'across') > 0) return 'plan'
   // This is what a link holds.
-  if (count('scenario') > 0 && count(...PLAN_KEYS) === count('scenario', 'version')) return 'run'
-  if (written[0] === 'rules' && written.length > count(...SCENARIO_KEYS) + 1) return 'report'
+  if (count('scenario') > 0 && count(...PLAN_KEYS) === count('scenario', 'version', 'rules')) return 'run'
+  // A scenario can start with its edition too, and one other key is more likely a slip than a report.
+  if (written[0] === 'rules' && written.length > count('$schema', ...WRITTEN_SCENARIO_KEYS) + 1)
+    return 'report'
   if (count('events', 'findings') === 2) return 'report'
   if (count('system', 'members', 'events') >= 2) return 'incident'
   const scores = {
-    scenario: count(...SCENARIO_KEYS, 'preset'),
+    scenario: count(...WRITTEN_SCENARIO_KEYS),
     plan: count(...PLAN_KEYS),
     lesson: count(...LESSON_KEYS),
   }

@@ -9,7 +9,13 @@ import { type Registry, readAction } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
 import { check, childOf, entriesOf, type Field, itemsOf, objectOf, reject, warn } from './field.ts'
 import { matchName } from './names.ts'
-import { checkScenario, cleanAction, cleanScenario } from './scenario.ts'
+import {
+  checkScenario,
+  cleanAction,
+  cleanScenario,
+  readWrittenScenario,
+  warnOfFormerScenario,
+} from './scenario.ts'
 import { cleanNumber, cleanSwitch, readChoice, readVersion } from './values.ts'
 
 type Json = Readonly<Record<string, unknown>>
@@ -35,8 +41,8 @@ export function readWrittenRun(field: Field, registry: Registry, views?: readonl
   if (entries.has('format')) readChoice(entry('format'), ['gossip-playground'])
   readVersion(entry('version'))
   const edition = editionIn({ digest: entry('digest').value, rules: cleanNumber(entry('rules')) })
-  const scenario = cleanScenario(entry('scenario'), registry, {}, edition)
-  const copy = checkScenario(entry('scenario'), scenario, registry)
+  const { clean: scenario, scenario: copy } = readWrittenScenario(entry('scenario'), registry, edition)
+  if (edition === undefined) warnOfFormerScenario(entry('scenario'), registry)
   const raw = objectOf(entries, (part, key) => cleanRunValue(part, key, copy.params, views))
   const list = entry('takes')
   if (Array.isArray(list.value) && list.value.length > MAXIMUM_BRANCHES)
@@ -97,6 +103,7 @@ function cleanBranch(field: Field, registry: Registry, rules?: number): Json {
     if (key === 'cause') return cleanAction(part, registry.faults, () => undefined)
     return ['id', 'parent', 'cursorTick', 'seenTick'].includes(key) ? cleanNumber(part) : part.value
   })
+  if (rules === undefined) warnOfFormerScenario(entries.get('scenario') as Field, registry)
   return { cause: null, ...clean }
 }
 

@@ -24,7 +24,20 @@ import {
   SCENARIO_KEYS,
   type Scenario,
 } from '../sim/core/scenario.ts'
-import { type NamedPreset, presetsOf, type RawScenario } from '../sim/core/scenario-variation.ts'
+import {
+  type NamedPreset,
+  presetParams,
+  presetsOf,
+  type RawScenario,
+} from '../sim/core/scenario-variation.ts'
+import {
+  changedTimes,
+  FORMER_EDITION,
+  readQuietly,
+  readRules,
+  type TimedScenario,
+  warnOfChangedTimes,
+} from './editions.ts'
 import {
   alternativesTo,
   check,
@@ -55,14 +68,30 @@ export interface Varied {
   readonly timeBase?: boolean
 }
 
-/** Reads and validates a scenario. */
-export function readWrittenScenario(field: Field, registry: Registry): Scenario {
-  return checkScenario(field, cleanScenario(field, registry), registry)
+/** Reads and validates a scenario. Unless it names its edition, `rules` applies: that of the file that holds it. */
+export function readWrittenScenario(field: Field, registry: Registry, rules?: number): TimedScenario {
+  const clean = cleanScenario(field, registry, {}, rules)
+  return { clean, scenario: checkScenario(field, clean, registry, rules) }
 }
 
 /**
- * Returns the scenario in its clean form, with the keys that it was given. Ranges are not checked yet. With `rules`,
- * a preset has the values of that edition.
+ * For a scenario in a file that names no edition, warns of each number that meant another time in the former
+ * edition. Returns the scenario as that edition read it, or null if there is no second reading.
+ */
+export function warnOfFormerScenario(field: Field, registry: Registry): Scenario | null {
+  if (fieldNamed(field, 'preset').value === undefined) return null
+  const [former, current] = [FORMER_EDITION, undefined].map((rules) =>
+    readQuietly(field, (quiet) => readWrittenScenario(quiet, registry, rules)),
+  )
+  if (!former || !current) return null
+  const changes = changedTimes(field, former, current, registry)
+  warnOfChangedTimes(changes.filter(({ isPresetValue }) => !isPresetValue))
+  return former.scenario
+}
+
+/**
+ * Returns the scenario in its clean form, with the keys that it was given. Ranges are not checked yet. A preset
+ * has the values of the scenario's own edition, or else of `rules`.
  */
 export function cleanScenario(
   field: Field,
@@ -76,12 +105,14 @@ export function cleanScenario(
   const entries = entriesOf(field, WRITTEN_SCENARIO_KEYS)
   const {
     version,
+    rules: ownRules,
     protocol: named,
     params: given,
     code: script,
     preset: chosen,
   } = Object.fromEntries(entries)
   if (version) readVersion(version)
+  const edition = ownRules ? readRules(ownRules) : rules
   const code = script && cleanCode(script)
   const declares = script && check(script, readCode(code)).declares
   const protocols = declares ? [customDeclarationOf(declares)] : registry.protocols
@@ -90,28 +121,34 @@ export function cleanScenario(
   const own = parametersOf(protocol)
   const declared = varied.protocol ? mergeParameters([protocol, ...registry.protocols]) : own
   if (given) rejectForeignParameter(given, declared, protocol, registry)
-  const { params, timeBaseOf } = cleanParams(given ?? childOf(field, 'params', {}), declared, varied, {
-    ...preset?.params,
-    ...(rules !== undefined && preset?.former?.(rules)),
-  })
+  const { params, timeBaseOf } = cleanParams(
+    given ?? childOf(field, 'params', {}),
+    declared,
+    varied,
+    preset ? presetParams(preset, edition) : {},
+  )
   const kept = new Map(
     [...entries].flatMap(([key, entry]) => (key === 'preset' ? [] : [[key, entry] as const])),
   )
   const clean = objectOf(kept, (entry, key) => {
     if (key === 'actions') return cleanActions(entry, registry.faults, timeBaseOf)
     if (key === 'nodes' || key === 'seed') return cleanNumber(entry)
-    return { version: 1, protocol: protocol.name, params, code }[key]
+    return { version: 1, rules: edition, protocol: protocol.name, params, code }[key]
   })
-  if (preset && rules === undefined && !varied.timeBase) warnOfChangedTicks(field, preset)
   if (preset) return { protocol: protocol.name, params, ...clean }
   return declares ? { ...clean, protocol: CUSTOM_PROTOCOL } : clean
 }
 
 /** Validates a clean scenario that was read from `field`. */
-export function checkScenario(field: Field, clean: RawScenario, registry: Registry): Scenario {
-  const read = readScenario(clean, registry)
+export function checkScenario(
+  field: Field,
+  clean: RawScenario,
+  registry: Registry,
+  rules?: number,
+): Scenario {
+  const read = readScenario(clean, registry, rules)
   if (read.ok) return read.value
-  const bare = readScenario({ ...clean, actions: [] }, registry)
+  const bare = readScenario({ ...clean, actions: [] }, registry, rules)
   if (!bare.ok) {
     const name = nameIn(bare.error)
     const isParameter = matchName(name, SCENARIO_KEYS) === undefined
@@ -171,19 +208,6 @@ function findPreset(field: Field, protocols: readonly Declaration[]): NamedPrese
     presets.map((preset) => preset.name),
   )
   return presets.find((preset) => preset.name === name) as NamedPreset
-}
-
-/** A file names no edition, so a bare number of ticks may be meant for the longer ticks that its preset once had. */
-function warnOfChangedTicks(field: Field, { name, params, former }: NamedPreset): void {
-  const [before, now] = [former?.(1)?.ticksPerRound, params.ticksPerRound]
-  const [given, actions] = [fieldNamed(field, 'params'), fieldNamed(field, 'actions')]
-  if (before === undefined || now === undefined) return
-  if (given.value && fieldNamed(given, TICKS_PER_ROUND.name).value !== undefined) return
-  const bare = [given, ...(actions.value ? itemsOf(actions, 0, MAXIMUM_ACTIONS) : [])]
-    .filter(({ value }) => isRecord(value))
-    .flatMap((parent) => Object.entries(recordOf(parent)).map(([key, value]) => childOf(parent, key, value)))
-    .find((one) => /^(at|every)$|ticks$/i.test(one.name) && Number(one.value) > 0)
-  if (bare) warn(bare, 'two-readings', { preset: name, first: Number(before), second: Number(now) })
 }
 
 /** A parameter beside `nodes` is the commonest slip, and the nearest key would be a misleading suggestion. */

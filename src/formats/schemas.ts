@@ -19,6 +19,7 @@ import {
   MAX_SETTING_VALUE,
   MAX_SETTINGS,
 } from '../sim/core/custom-protocol.ts'
+import { RULES_EDITION } from '../sim/core/digest.ts'
 import { MAXIMUM_MEMBERS } from '../sim/core/event.ts'
 import type { Fault } from '../sim/core/fault.ts'
 import type { Parameter, Unit } from '../sim/core/parameter.ts'
@@ -104,6 +105,11 @@ function integer(minimum: number, maximum: number, unit?: Unit): Schema {
 }
 
 const VERSION = { enum: [1, '1'], default: 1, description: 'The version of the format.' }
+const RULES = {
+  ...integer(1, RULES_EDITION),
+  examples: [RULES_EDITION],
+  description: 'The rules edition whose defaults and presets apply.',
+}
 const NODE = integer(0, MAXIMUM_MEMBERS - 1, 'member')
 const MEMBERS = {
   anyOf: [{ type: 'string' }, NODE, { type: 'array', items: NODE, minItems: 1 }],
@@ -185,13 +191,14 @@ const SCENARIO = {
   ...file(
     object<typeof WRITTEN_SCENARIO_KEYS>({
       version: VERSION,
+      rules: RULES,
       protocol: { enum: [...PROTOCOL_NAMES, CUSTOM_PROTOCOL], default: PROTOCOL_NAMES[0] },
       preset: { enum: [...PRESET_NAMES], description: 'Named settings, which `params` can override.' },
       nodes: { ...integer(1, MAXIMUM_MEMBERS), default: DEFAULT_NODES, description: 'The number of nodes.' },
       seed: {
         ...integer(0, MAX_SEED),
         default: DEFAULT_SEED,
-        description: 'The same seed gives the same run.',
+        description: 'The same random seed gives the same run.',
       },
       params: { type: 'object', description: "The protocol's parameters." },
       actions: { ...list(ACTION, 0, MAXIMUM_ACTIONS), description: 'The faults to inject.' },
@@ -230,6 +237,7 @@ const AXIS = {
 const PLAN = object<typeof PLAN_KEYS>(
   {
     version: VERSION,
+    rules: RULES,
     measure: { enum: MEASURES.map(({ name }) => name), description: 'What each trial measures.' },
     scenario: SCENARIO_REFERENCE,
     across: { ...AXIS, description: 'The horizontal axis.' },
@@ -318,7 +326,7 @@ const STOP = {
 }
 
 const LESSON = object<typeof LESSON_KEYS>(
-  { version: VERSION, title: FILLED_TEXT, questions: list(STOP, 1, MAX_QUESTIONS) },
+  { version: VERSION, rules: RULES, title: FILLED_TEXT, questions: list(STOP, 1, MAX_QUESTIONS) },
   ['title', 'questions'],
 )
 

@@ -12,6 +12,8 @@ export interface ScenarioInput {
   readonly $schema?: string
   /** The format version, 1. */
   readonly version?: number
+  /** The rules edition whose defaults and presets apply. The default is the current one. */
+  readonly rules?: number
   /** A built-in protocol or a registered one. The default is `timestamps`. */
   readonly protocol?: string
   readonly nodes?: number

@@ -6,6 +6,7 @@ import {
   type RunReport,
   runScenario,
 } from '../experiments/run.ts'
+import { describeError } from '../formats/describe-error.ts'
 import { readActionInput, readScenarioFile } from '../formats/reader.ts'
 import { divergence } from '../session/divergence.ts'
 import { withEdits } from '../session/edit-actions.ts'
@@ -26,7 +27,7 @@ export interface Simulation {
    * The scenario with its defaults filled in and every action so far. `simulate` reproduces the run from it.
    */
   readonly scenario: ScenarioInput &
-    Required<Omit<ScenarioInput, 'code' | '$schema'>> & {
+    Required<Omit<ScenarioInput, 'code' | '$schema' | 'rules'>> & {
       readonly actions: readonly { readonly at: number }[]
     }
   /** Runs one round, or the given number. */
@@ -62,7 +63,7 @@ export function simulate(
     throw new Error('The options must be an object such as { rounds: 100 }.')
   const rounds = orThrow(readInteger('rounds', options.rounds ?? DEFAULT_ROUNDS, 1, MAX_ROUNDS))
   const registry = currentRegistry()
-  return runScenario(orThrow(readScenarioFile(scenario, registry)).scenario, rounds, { registry })
+  return runScenario(readInput(scenario, registry), rounds, { registry })
 }
 
 /**
@@ -71,7 +72,7 @@ export function simulate(
  */
 export function createSimulation(input: ScenarioInput | string | Uint8Array = {}): Simulation {
   const registry = currentRegistry()
-  let { scenario } = orThrow(readScenarioFile(input, registry))
+  let scenario = readInput(input, registry)
   let run = startRun(scenario, registry)
   const { ticksPerRound } = scenario.params
   const round = (): number => run.frame.tick / ticksPerRound
@@ -100,6 +101,13 @@ export function createSimulation(input: ScenarioInput | string | Uint8Array = {}
     }),
     report: () => run.reporter.report(round()),
   }
+}
+
+/** Reads a scenario, and prints the warnings that the command would. */
+function readInput(input: unknown, registry: EngineRegistry): Scenario {
+  const { scenario, warnings } = orThrow(readScenarioFile(input, registry))
+  for (const warning of warnings) console.warn(`gossip-playground: ${describeError(warning)}`)
+  return scenario
 }
 
 function startRun(scenario: Scenario, registry: EngineRegistry) {

@@ -17,6 +17,8 @@ export async function setComparison(run: Run, scenario: unknown): Promise<Result
     const read = readScenarioFile(scenario, run.registry)
     if (!read.ok) return read
     await compareWithScenario(run, read.value.scenario)
+    const [error] = read.value.warnings
+    if (error) run.reportError({ ok: false, error })
   }
   const manager = comparisonManagerOf(run)
   const release = manager.retain()

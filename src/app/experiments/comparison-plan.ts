@@ -1,5 +1,5 @@
 /** Turns a comparison of two runs into an experiment over many seeds. */
-import { readPlan } from '../../experiments/sweep/plan.ts'
+import { planText, readPlan } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/edit-actions.ts'
 import type { Run } from '../../session/session.ts'
 import type { ParameterValue } from '../../sim/core/parameter.ts'
@@ -30,7 +30,7 @@ export function openComparisonExperiment(run: Run, { change }: ExperimentRequest
     trials: TRIALS,
     seed,
   }
-  navigate(readPlan(raw, registry).ok ? planRoute(JSON.stringify(raw)) : formRoute('custom'))
+  navigate(readPlan(raw, registry).ok ? planRoute(planText(raw)) : formRoute('custom'))
 }
 
 /** Returns the scenario's value of a compared setting; null if it is not a single value. */

@@ -7,7 +7,7 @@ import { updateRoute } from '../route.ts'
 import { formOf } from './form-state.ts'
 import { formRoute } from './links.ts'
 import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
-import { QUESTIONS } from './questions.ts'
+import { questionOf } from './questions.ts'
 
 interface Props {
   readonly progress: MeasurementProgress
@@ -39,7 +39,7 @@ export function ExperimentProgress({ progress: { plan, text, found, done, state,
         {isRunning || state === 'done' ? measure.pause : measure.goOn}
       </button>
       {/* A ready-made question takes seconds and has no form to return to. */}
-      {!QUESTIONS.some((question) => question.text === text) && (
+      {!questionOf(text) && (
         <>
           <button type="button" disabled={!isRunning} onClick={measurement.cancel}>
             {measure.cancel}

@@ -1,8 +1,10 @@
 /** The Experiments page: a list of questions, and for each the experiment that answers it. */
 import { useEffect, useMemo } from 'react'
 import { blocksInCell } from '../../experiments/sweep/block.ts'
-import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { sweepRows } from '../../experiments/sweep/table.ts'
+import { attempt, rootField } from '../../formats/field.ts'
+import { readWrittenPlan } from '../../formats/plan.ts'
 import type { RunProps } from '../../session/session.ts'
 import { readLink } from '../../session/share/link.ts'
 import type { InputError } from '../../sim/core/result.ts'
@@ -16,7 +18,7 @@ import { route, updateRoute } from '../route.ts'
 import { type FormName, fillFormsFromPlan, formDiffersFromPlan, formOf, formState } from './form-state.ts'
 import { formRoute, planRoute } from './links.ts'
 import { MAX_PAGE_BLOCKS, type MeasurementProgress, measurement, runsOf } from './measurement.ts'
-import { answerOf, QUESTIONS, type Question } from './questions.ts'
+import { answerOf, QUESTIONS, type Question, questionOf } from './questions.ts'
 import { SweepForm } from './sweep-form.tsx'
 import { SweepResults } from './sweep-results.tsx'
 import { TimeoutResults } from './timeout/timeout-results.tsx'
@@ -35,16 +37,23 @@ export function ExperimentsPage({ run }: RunProps) {
   const { linked, error } = useMemo(() => readLinkedPlan(fragment, registry), [fragment, registry])
   const latest = useStore(measurement, (state) => state.progress)
   const progress = linked && latest?.text === linked.text ? latest : null
-  const question = QUESTIONS.find(({ text }) => text === linked?.text)
+  const question = useMemo(() => linked && questionOf(linked.text), [linked])
   useEffect(() => {
     measurement.restore(registry)
     if (!linked) return
-    if (linked.text !== measurement.get().progress?.text) measurement.start(linked.text, linked.plan)
+    const { progress: restored } = measurement.get()
+    if (linked.text !== restored?.text) {
+      // An earlier version left a link that names no edition, and its results do.
+      if (restored && planText(linked.raw, restored.plan.rules) === restored.text)
+        return updateRoute(planRoute(restored.text))
+      measurement.start(linked.text, linked.plan)
+    }
     if (!question) fillFormsFromPlan(linked.plan, registry)
   }, [registry, linked, question])
   if (question) return <AnsweredQuestion run={run} question={question} progress={progress} />
   const form = linked ? formOf(linked.plan) : at
-  if (form === 'custom' || form === 'timeout') return <Experiment run={run} form={form} progress={progress} />
+  if (form === 'custom' || form === 'timeout')
+    return <Experiment run={run} form={form} progress={progress} warning={linked?.warning} />
   return <QuestionList latest={latest} error={error} />
 }
 
@@ -55,7 +64,7 @@ interface QuestionListProps {
 
 function QuestionList({ latest, error }: QuestionListProps) {
   const { pages, experiments, measure, timeout, logs, errors } = useMessages()
-  const isListed = QUESTIONS.some(({ text }) => text === latest?.text)
+  const isListed = latest !== null && questionOf(latest.text) !== undefined
   return (
     <ContentPage heading={pages.experiments}>
       <p className="hint">{experiments.lead}</p>
@@ -110,9 +119,14 @@ function AnsweredQuestion({ run, question, progress }: ResultsProps & { readonly
   )
 }
 
+interface ExperimentProps extends ResultsProps {
+  readonly form: FormName
+  readonly warning: InputError | undefined
+}
+
 /** One of the two forms, with its results below it. */
-function Experiment({ run, form, progress }: ResultsProps & { readonly form: FormName }) {
-  const { experiments, measure, timeout } = useMessages()
+function Experiment({ run, form, progress, warning }: ExperimentProps) {
+  const { errors, experiments, measure, timeout } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const cluster = useMemo(() => {
     const { registry } = run
@@ -135,6 +149,11 @@ function Experiment({ run, form, progress }: ResultsProps & { readonly form: For
     <ContentPage heading={form === 'timeout' ? timeout.heading : experiments.custom} parent="experiments">
       <div className="measure">
         <p className="hint">{form === 'timeout' ? experiments.timeoutAbout : experiments.customAbout}</p>
+        {warning && (
+          <p className="refused" role="alert">
+            {errors[warning.code](warning.values)}
+          </p>
+        )}
         <Form cluster={cluster} start={start} />
         {isOutdated && (
           <p className="measure-old" role="status">
@@ -149,7 +168,12 @@ function Experiment({ run, form, progress }: ResultsProps & { readonly form: For
 
 /** A link's plan, or why it cannot run. Empty if there is no link. */
 interface LinkedPlan {
-  readonly linked?: { readonly text: string; readonly plan: SweepPlan }
+  readonly linked?: {
+    readonly raw: object
+    readonly text: string
+    readonly plan: SweepPlan
+    readonly warning: InputError | undefined
+  }
   readonly error?: InputError | 'too-large' | undefined
 }
 
@@ -160,5 +184,14 @@ function readLinkedPlan(fragment: string, registry: Registry): LinkedPlan {
   const plan = readPlan(link.value, registry)
   if (!plan.ok) return { error: plan.error }
   if (plan.value.cells.length * blocksInCell(plan.value) > MAX_PAGE_BLOCKS) return { error: 'too-large' }
-  return { linked: { text: JSON.stringify(link.value), plan: plan.value } }
+  const raw = link.value
+  return { linked: { raw, text: planText(raw), plan: plan.value, warning: editionWarning(raw, registry) } }
+}
+
+/** Returns the warning that a file would get if its times depend on an edition that it does not name. */
+function editionWarning(plan: object, registry: Registry): InputError | undefined {
+  if ('rules' in plan) return undefined
+  const root = rootField(plan, true)
+  attempt(() => readWrittenPlan(root, registry))
+  return root.source.warnings.find(({ code }) => code === 'two-editions')
 }

@@ -1,6 +1,8 @@
 /** The ready-made questions of the Experiments page. Each is a plan that is small enough to run in seconds. */
+import { planText } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
 import type { Messages } from '../../locales/index.ts'
+import { RULES_EDITION } from '../../sim/core/digest.ts'
 
 export interface Question {
   readonly name: keyof Messages['experiments']['questions']
@@ -11,7 +13,7 @@ export interface Question {
 }
 
 function question(name: Question['name'], outcome: string, plan: object): Question {
-  return { name, outcome, text: JSON.stringify({ version: 1, trials: 20, seed: 1, ...plan }) }
+  return { name, outcome, text: planText({ version: 1, trials: 20, seed: 1, ...plan }) }
 }
 
 /** Long enough that no false positive slows down an update. */
@@ -65,6 +67,12 @@ export const QUESTIONS: readonly Question[] = [
     trials: 6,
   }),
 ]
+
+/** Returns the ready-made question that has this plan, whichever edition the plan names. */
+export function questionOf(text: string): Question | undefined {
+  const current = planText({ ...JSON.parse(text), rules: RULES_EDITION })
+  return QUESTIONS.find((one) => one.text === current)
+}
 
 /** States a question's answer, from the rows of its outcome. */
 export function answerOf({ name }: Question, rows: readonly Row[], t: Messages): string {

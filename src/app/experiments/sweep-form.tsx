@@ -1,6 +1,6 @@
 /** The form that defines a sweep. */
 import { type ReactNode, useId, useState } from 'react'
-import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { NumberSpec } from '../../sim/core/number-text.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -60,7 +60,7 @@ export function SweepForm({ cluster, start }: Props) {
         event.preventDefault()
         const raw = planOfDraft(draft, cluster)
         const plan = raw && readPlan(raw, cluster.registry)
-        if (plan?.ok) start(JSON.stringify(raw), plan.value)
+        if (raw && plan?.ok) start(planText(raw), plan.value)
         else setInvalid(true)
       }}
     >

@@ -22,14 +22,14 @@ export function mergeCommand(context: Context): Command {
       let rules: number | undefined
       const found = files.flatMap((results, at) => {
         const path = paths[at]
-        if (results.plan.key !== plan.key)
-          throw new CliError(`${path} and ${paths[0]} hold the results of different plans.`)
         rules ??= results.found[0]?.rules
         const other = results.found.find((block) => block.rules !== rules)
         if (other)
           throw new CliError(
             `${path} has results of rules edition ${other.rules}, which cannot be merged with those of edition ${rules}. Run the sweep again.`,
           )
+        if (results.plan.key !== plan.key)
+          throw new CliError(`${path} and ${paths[0]} hold the results of different plans.`)
         return results.found
       })
       const rows = sweepTable(plan, found)

@@ -3,10 +3,11 @@ import { appendFileSync, copyFileSync, existsSync, renameSync, writeFileSync } f
 import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
-import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import { formatBlockLine, formatPlanLine } from '../../experiments/sweep/results.ts'
-import { asJson, sweepTable } from '../../experiments/sweep/table.ts'
+import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import { formatBlockLine, formatPlanLine, type Results } from '../../experiments/sweep/results.ts'
+import { asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { LARGE_CLUSTER_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_INTERRUPTED, reasonOf, unwrap } from '../errors.ts'
 import { loadFile } from '../input.ts'
@@ -96,7 +97,7 @@ async function savedResults(
   const blocks = new Map<string, BlockResult>()
   for (const path of paths.filter((one) => existsSync(one))) {
     const results = await loadFile(path, ['results'], context)
-    if (results.plan.key !== plan.key)
+    if (!isOfPlan(results, plan))
       throw new CliError(`${path} holds the results of another plan. Delete it, or choose another --out.`)
     // This version cannot measure them again, and the sweep is about to overwrite the file.
     const other = results.found.find(({ rules }) => rules !== RULES_EDITION)
@@ -109,6 +110,14 @@ async function savedResults(
       if (found.rules === RULES_EDITION) blocks.set(`${found.cell}/${found.block}`, found)
   }
   return [...blocks.values()]
+}
+
+/** A plan's file need not name an edition, so an earlier version may have read the same file with other defaults. */
+function isOfPlan({ plan: measured, text, found }: Results, plan: SweepPlan): boolean {
+  if (measured.key === plan.key) return true
+  if (editionOf(found) === RULES_EDITION) return false
+  const reread = readPlan({ ...JSON.parse(text), rules: plan.rules }, LARGE_CLUSTER_REGISTRY)
+  return reread.ok && reread.value.key === plan.key
 }
 
 /** Turns a failed write into a sentence. */

@@ -5,7 +5,7 @@
 
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import { isSuspectedOrFailed, LIVE, REMOVED } from '../../sim/core/belief.ts'
-import { digestHex, EMPTY_DIGEST, foldDigest } from '../../sim/core/digest.ts'
+import { digestHex, EMPTY_DIGEST, foldDigest, RULES_EDITION } from '../../sim/core/digest.ts'
 import { faultReasonCode, LINK_COPY } from '../../sim/core/event.ts'
 import { inMemberSet } from '../../sim/core/member-set.ts'
 import { type Action, withoutDefaults } from '../../sim/core/scenario.ts'
@@ -116,6 +116,7 @@ export function fuzzCaseLink({ scenario }: FuzzCase, tick: number): string {
     selected: null,
     view: 'graph',
     digest: null,
+    rules: RULES_EDITION,
   }
   return `#run=${Buffer.from(JSON.stringify(shared)).toString('base64url')}`
 }

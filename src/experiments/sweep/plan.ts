@@ -4,11 +4,11 @@
  */
 
 import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import { digestOfText } from '../../sim/core/digest.ts'
+import { digestOfText, RULES_EDITION } from '../../sim/core/digest.ts'
 import { LATER_PARAMETERS } from '../../sim/core/later-parameters.ts'
 import { type ParameterValue, readInteger } from '../../sim/core/parameter.ts'
 import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
-import { isRecord, type Registry, readScenario, type Scenario } from '../../sim/core/scenario.ts'
+import { isRecord, type Registry, readEdition, readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
 import type { Measure } from './measure.ts'
 import { MEASURES } from './measures.ts'
@@ -31,6 +31,8 @@ export interface Cell {
 }
 
 export interface SweepPlan {
+  /** The rules edition whose defaults and presets its cells have. */
+  readonly rules: number
   readonly measure: Measure
   readonly across: Axis
   readonly lines: Axis | null
@@ -45,6 +47,7 @@ export interface SweepPlan {
 
 export const PLAN_KEYS = [
   'version',
+  'rules',
   'measure',
   'scenario',
   'across',
@@ -62,6 +65,21 @@ export const MAX_TOTAL_TRIALS = 10_000_000
 export const MAX_PLAN_SIZE = 5_000_000
 export const MAX_SEED = 4294967295
 
+/** Returns the JSON of a plan. It names an edition, its own or else `rules`, so that it keeps its meaning. */
+export function planText(plan: object, rules = RULES_EDITION): string {
+  return JSON.stringify({ rules, ...plan })
+}
+
+/** Returns the digest that identifies a plan. */
+export function planKey({
+  measure,
+  trials,
+  seed,
+  cells,
+}: Pick<SweepPlan, 'measure' | 'trials' | 'seed' | 'cells'>): string {
+  return digestOfText(JSON.stringify({ measure: measure.name, trials, seed, cells }, withoutLaterDefaults))
+}
+
 /** Validates the scenario of a cell. */
 type CellReader = (scenario: RawScenario, cell: Omit<Cell, 'scenario'>) => Result<Scenario>
 
@@ -76,6 +94,8 @@ export function readPlan(
   if (unknown !== undefined) return err('unknown-key', { name: unknown })
   const { version = 1, scenario = {}, lines: rawLines = null, clusters = {} } = raw
   if (version !== 1) return err('unknown-version', { value: abbreviateValue(version) })
+  const rules = readEdition(raw.rules ?? RULES_EDITION)
+  if (!rules.ok) return rules
   const measure = MEASURES.find(({ name }) => name === raw.measure)
   if (measure === undefined)
     return err('not-a-choice', {
@@ -96,7 +116,13 @@ export function readPlan(
     return err('out-of-range', { name: 'cells', value: count, minimum: 1, maximum: MAX_CELLS })
   if (count * trials.value > MAX_TOTAL_TRIALS)
     return err('too-many-trials', { cells: count, trials: trials.value, maximum: MAX_TOTAL_TRIALS })
-  const cells = cellsOf({ scenario, clusters }, across.value, lines.value, registry, readCell)
+  const cells = cellsOf(
+    { rules: rules.value, scenario, clusters },
+    across.value,
+    lines.value,
+    registry,
+    readCell,
+  )
   if (!cells.ok) return cells
   for (const cell of cells.value) {
     const protocol = scenarioDeclaration(cell.scenario, registry)
@@ -104,15 +130,13 @@ export function readPlan(
     const choices = MEASURES.filter((other) => other.accepts(protocol)).map(({ name }) => name)
     return err('needs-members', { name: measure.name, protocol: protocol.name, choices: choices.join(', ') })
   }
-  const identity = { measure: measure.name, trials: trials.value, seed: seed.value, cells: cells.value }
+  const identity = { measure, trials: trials.value, seed: seed.value, cells: cells.value }
   return ok({
-    measure,
+    ...identity,
+    rules: rules.value,
     across: across.value,
     lines: lines.value,
-    trials: trials.value,
-    seed: seed.value,
-    cells: cells.value,
-    key: digestOfText(JSON.stringify(identity, withoutLaterDefaults)),
+    key: planKey(identity),
   })
 }
 
@@ -128,6 +152,7 @@ function readAxis(name: string, raw: unknown): Result<Axis> {
 
 /** The sources of the cells: a base scenario to vary, and complete scenarios by name. */
 interface Base {
+  readonly rules: number
   readonly scenario: RawScenario
   readonly clusters: RawScenario
 }
@@ -176,7 +201,7 @@ function sizeOf({ actions, code }: RawScenario): number {
  * Applies one value of each axis: `cluster` first, then `preset`, which sets all parameters, then the rest.
  */
 function applyAxes(
-  { scenario, clusters }: Base,
+  { rules, scenario, clusters }: Base,
   given: readonly { readonly name: string; readonly value: ParameterValue }[],
   registry: Registry,
 ): Result<RawScenario> {
@@ -187,6 +212,7 @@ function applyAxes(
     if (!isRecord(found)) return err('missing', { name: `clusters.${abbreviateValue(whole.value)}` })
     written = found
   }
+  written = { rules, ...written }
   for (const { value } of given.filter(({ name }) => name === 'preset')) {
     const set = withPreset(written, value, registry)
     if (set === null) {

@@ -1,11 +1,12 @@
 /** Reads and writes a sweep's results file: the plan on the first line, then one line per finished block. */
+import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import { type Registry, readScenario, type Scenario } from '../../sim/core/scenario.ts'
+import { isRecord, type Registry, readEdition, type Scenario } from '../../sim/core/scenario.ts'
 import { type BlockResult, blocksInCell, TRIALS_PER_BLOCK } from './block.ts'
-import { MAX_TOTAL_TRIALS, readPlan, type SweepPlan } from './plan.ts'
+import { MAX_TOTAL_TRIALS, planKey, planText, readPlan, type SweepPlan } from './plan.ts'
 
 export interface Results {
-  /** The plan's JSON, on one line. */
+  /** The plan's JSON, on one line. It names its rules edition. */
   readonly text: string
   readonly plan: SweepPlan
   readonly found: readonly BlockResult[]
@@ -26,13 +27,26 @@ const MAX_LINE_LENGTH = 10_000
 /** Twice the blocks of the largest plan. */
 const MAX_LINES = (2 * MAX_TOTAL_TRIALS) / TRIALS_PER_BLOCK
 
-/** Parses a results file. A torn last line, left by an interrupted write, is ignored. */
+/** Returns the rules edition that measured a file's first block, if it has one and this version knows it. */
+export function measuredEdition(text: string): number | undefined {
+  const line = /\n\s*(.*)/.exec(text)?.[1] ?? ''
+  const block = line.length <= MAX_LINE_LENGTH ? readJson(line) : null
+  const rules = block?.ok && isFound(block.value) ? readEdition(block.value.rules) : null
+  return rules?.ok ? rules.value : undefined
+}
+
+/**
+ * Parses a results file. A torn last line, left by an interrupted write, is ignored. Results count ticks, so a plan
+ * that names no edition is read under the one that measured it.
+ */
 export function readResults(text: string, registry: Registry): Result<Results> {
   const [head = '', ...lines] = text.split('\n', MAX_LINES)
   if (lines.length + 1 === MAX_LINES) return err('too-many-values')
   const raw = readJson(head)
   if (!raw.ok) return raw
-  const plan = readPlan(raw.value, registry)
+  if (!isRecord(raw.value)) return err('missing', { name: 'a plan' })
+  const rules = measuredEdition(text)
+  const plan = readPlan({ rules, ...raw.value }, registry)
   if (!plan.ok) return plan
   const [cells, blocks] = [plan.value.cells.length, blocksInCell(plan.value)]
   const found: BlockResult[] = []
@@ -45,10 +59,10 @@ export function readResults(text: string, registry: Registry): Result<Results> {
     found.push(one.value)
   }
   const { key } = plan.value
-  const editions = [4, 5, 6].filter((rules) => found.some((one) => one.rules === rules && one.plan !== key))
-  const former = new Map(editions.map((rules) => [rules, keyInEdition(rules, raw.value, registry)]))
+  const editions = new Set(found.map((one) => one.rules).filter((edition) => edition < RULES_EDITION))
+  const former = new Map([...editions].map((edition) => [edition, keyInEdition(edition, plan.value)]))
   const current = found.map((one) => (one.plan === former.get(one.rules) ? { ...one, plan: key } : one))
-  return ok({ text: head.trim(), plan: plan.value, found: current })
+  return ok({ text: planText(raw.value, rules), plan: plan.value, found: current })
 }
 
 /** By protocol and parameter, the edition that added it. */
@@ -66,23 +80,14 @@ const ADDED_IN: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   redis: { redisVersion: 6 },
 }
 
-/** Returns the key that a plan had in an edition. A key covers every parameter, so a new default changes it. */
-function keyInEdition(rules: number, raw: unknown, registry: Registry): string | null {
-  const protocols = registry.protocols.map((protocol) => ({
-    ...protocol,
-    presets: protocol.presets?.map(({ name, params, former }) => ({
-      name,
-      params: { ...params, ...former?.(rules) },
-    })),
-  }))
-  const plan = readPlan(raw, { ...registry, protocols }, (written) => {
-    const read = readScenario(written, registry, rules)
-    if (!read.ok) return read
-    const added = ADDED_IN[read.value.protocol] ?? {}
-    const params = Object.entries(read.value.params).filter(([name]) => (added[name] ?? 0) <= rules)
-    return ok({ ...read.value, params: Object.fromEntries(params) as Scenario['params'] })
+/** Returns the key that a plan had in an edition. A key covers every parameter, so a new one changes it. */
+function keyInEdition(rules: number, plan: SweepPlan): string {
+  const cells = plan.cells.map(({ scenario, ...cell }) => {
+    const added = ADDED_IN[scenario.protocol] ?? {}
+    const params = Object.entries(scenario.params).filter(([name]) => (added[name] ?? 0) <= rules)
+    return { ...cell, scenario: { ...scenario, params: Object.fromEntries(params) as Scenario['params'] } }
   })
-  return plan.ok ? plan.value.key : null
+  return planKey({ ...plan, cells })
 }
 
 function isFound(raw: unknown): raw is BlockResult {

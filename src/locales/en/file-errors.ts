@@ -46,6 +46,7 @@ const UNITS: Readonly<Record<string, string>> = {
 const quoted = (text: string | number | undefined): string => `“${text}”`
 
 export const enFileErrors = ({
+  duration,
   number,
 }: Format): Readonly<Record<FileErrorCode, (values: Values) => string>> => {
   const figure = (value: string | number | undefined): string => number(Number(value))
@@ -70,10 +71,10 @@ export const enFileErrors = ({
     'wrong-length': ({ name, value, minimum, maximum }) =>
       `${quoted(name)} must have ${minimum === maximum ? '' : `${figure(minimum)} to `}${figure(maximum)} items, not ${figure(value)}.`,
     'text-too-long': ({ name, maximum }) => `${quoted(name)} is longer than ${figure(maximum)} characters.`,
-    'two-readings': ({ value, first, second, preset }) =>
-      preset
-        ? `This counts ticks, and a round of the preset ${quoted(preset)} now has ${second} of them instead of ${first}. Write a time such as "20 s", or set ticksPerRound to the one that you mean.`
-        : `${quoted(value)} can mean ${first} or ${second}. Write the number without quotes.`,
+    'two-readings': ({ value, first, second }) =>
+      `${quoted(value)} can mean ${first} or ${second}. Write the number without quotes.`,
+    'two-editions': ({ name, formerMs, currentMs, former, current }) =>
+      `${quoted(name)} is read as ${duration(Number(currentMs))}, but was ${duration(Number(formerMs))} up to rules edition ${former}, when the φ presets had longer ticks. Add "rules": ${former} at the top for the old time, or "rules": ${current} to keep this one.`,
     'unit-not-allowed': ({ value, unit }) =>
       `The unit of ${quoted(value)} does not apply here. ${UNITS[String(unit)] ?? 'Write a plain number.'}`,
     'between-ticks': ({ value, ticks }) =>

@@ -69,7 +69,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     start: 'Measure',
     pause: 'Pause',
     olderRules:
-      'These results were measured before some rules were corrected. Run the experiment again for current ones.',
+      'These results were measured before some rules were corrected. Run the experiment again to measure the same settings under the current rules.',
     rerun: 'Run again',
     goOn: 'Continue',
     cancel: 'Cancel',

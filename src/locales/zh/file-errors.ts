@@ -52,6 +52,7 @@ const NOUNS: Readonly<Record<Noun, string>> = {
 const quoted = (text: string | number | undefined): string => `“${text}”`
 
 export const zhFileErrors = ({
+  duration,
   number,
 }: Format): Readonly<Record<FileErrorCode, (values: Values) => string>> => {
   const figure = (value: string | number | undefined): string => number(Number(value))
@@ -76,10 +77,10 @@ export const zhFileErrors = ({
     'wrong-length': ({ name, value, minimum, maximum }) =>
       `${quoted(name)}必须有 ${minimum === maximum ? '' : `${figure(minimum)} 到 `}${figure(maximum)} 项，现有 ${figure(value)} 项。`,
     'text-too-long': ({ name, maximum }) => `${quoted(name)}过长：最多 ${figure(maximum)} 个字符。`,
-    'two-readings': ({ value, first, second, preset }) =>
-      preset
-        ? `此值以 tick 为单位，而预设${quoted(preset)}的每轮 tick 数已从 ${first} 改为 ${second}。请改写成“20 s”这样的时间，或明确设置 ticksPerRound。`
-        : `${quoted(value)}可能表示 ${first}，也可能表示 ${second}。请直接写数字，不加引号。`,
+    'two-readings': ({ value, first, second }) =>
+      `${quoted(value)}可能表示 ${first}，也可能表示 ${second}。请直接写数字，不加引号。`,
+    'two-editions': ({ name, formerMs, currentMs, former, current }) =>
+      `${quoted(name)}现在表示 ${duration(Number(currentMs))}，但在第 ${former} 版及更早的规则中表示 ${duration(Number(formerMs))}，因为当时 φ 预设的 tick 更长。在最外层添加 "rules": ${former} 可恢复原来的时间，添加 "rules": ${current} 则保持现在的时间。`,
     'unit-not-allowed': ({ value, unit }) =>
       `${quoted(value)}的单位不适用于此处。${UNITS[String(unit)] ?? '请只填写数字。'}`,
     'between-ticks': ({ value, ticks }) =>

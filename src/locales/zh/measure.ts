@@ -69,7 +69,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     trials: '每个点的运行次数',
     start: '开始测量',
     pause: '暂停',
-    olderRules: '这些结果是在部分规则修正之前测得的。请重新运行实验以获得最新结果。',
+    olderRules: '这些结果是在部分规则修正之前测得的。重新运行实验，即可按现行规则测量相同的设置。',
     rerun: '重新运行',
     goOn: '继续',
     cancel: '取消',

@@ -1,5 +1,7 @@
 /** Exports the trace as JSON Lines. */
+
 import { BELIEFS } from '../../sim/core/belief.ts'
+import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { reasonName } from '../../sim/core/event.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { ExportFormat } from './export.ts'
@@ -35,7 +37,7 @@ export const jsonLines: ExportFormat = {
   extension: 'jsonl',
   mime: 'application/jsonl',
   open: ({ scenario, protocol: { notes = [], table }, faults }) => ({
-    head: `${JSON.stringify({ scenario, events: table ? ALL_EVENTS : EVENTS })}\n`,
+    head: `${JSON.stringify({ scenario, events: table ? ALL_EVENTS : EVENTS, rules: RULES_EDITION })}\n`,
     round(words) {
       const lines: string[] = []
       const write = (event: keyof typeof ALL_EVENTS, tick: number, ...values: readonly unknown[]): void => {

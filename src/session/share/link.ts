@@ -3,6 +3,7 @@
  * the whole scenario, so that the reader computes the same run, and the digest, so that a mismatch is
  * detected. Links are untrusted input.
  */
+import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import {
   isRecord,
@@ -136,7 +137,7 @@ function endOfObject(json: string): number | null {
 
 /** Returns a run's fragment. Defaults are omitted to keep the QR code small. */
 export function writeFragment(
-  { scenario, tick, speed, looks, digest, rules }: SharedRun,
+  { scenario, tick, speed, looks, digest, rules = RULES_EDITION }: SharedRun,
   registry: Registry,
 ): string {
   const given = {
@@ -217,11 +218,13 @@ export function withFormerPreset(
 ): object {
   const { changes, ...single } = comparison as Record<string, unknown>
   const given: unknown[] = Array.isArray(changes) ? changes : [single]
-  const migrated = given.flatMap((change) => {
+  const migrated = given.flatMap((change, index) => {
     const named = isRecord(change) && change.name === 'preset' && change.value
     const preset = presetsOf(protocols).find(({ name }) => name === named)
     const former = (rules !== undefined && preset?.former?.(rules)) || {}
-    return [change, ...Object.entries(former).map(([name, value]) => ({ name, value }))]
+    const later = given.slice(index + 1).map((one) => isRecord(one) && one.name)
+    const missing = Object.entries(former).filter(([name]) => !later.includes(name))
+    return [change, ...missing.map(([name, value]) => ({ name, value }))]
   })
   if (migrated.length === given.length) return comparison
   return Array.isArray(changes) ? { ...comparison, changes: migrated } : { changes: migrated }

@@ -79,6 +79,7 @@ export type FileErrorCode =
   | 'wrong-length'
   | 'text-too-long'
   | 'two-readings'
+  | 'two-editions'
   | 'unit-not-allowed'
   | 'between-ticks'
   | 'too-many-trials'

@@ -2,7 +2,7 @@
 
 import { CLUSTER_PARAMETERS } from './cluster-parameters.ts'
 import type { Action, Fault } from './fault.ts'
-import type { ParameterValue } from './parameter.ts'
+import type { ParameterValue, Params } from './parameter.ts'
 import type { Declaration, Preset } from './protocol.ts'
 import type { Registry } from './scenario.ts'
 import { LOSS, withLoss } from './steady-loss.ts'
@@ -57,8 +57,14 @@ export function presetsOf<Protocol extends Declaration>(
   return protocols.flatMap((protocol) => (protocol.presets ?? []).map((preset) => ({ ...preset, protocol })))
 }
 
+/** Returns a preset's values in a rules edition, by default the current one. */
+export function presetParams({ params, former }: Preset, rules: unknown): Params {
+  return { ...params, ...(typeof rules === 'number' && former?.(rules)) }
+}
+
 /**
- * Returns the scenario with the parameters of the named preset, or null if its protocol has no such preset.
+ * Returns the scenario with the parameters that the named preset has in the scenario's rules edition, or null if
+ * its protocol has no such preset.
  */
 export function withPreset(
   scenario: RawScenario,
@@ -67,7 +73,7 @@ export function withPreset(
 ): RawScenario | null {
   const protocol = protocols.find(({ name }) => name === (scenario.protocol ?? protocols[0]?.name))
   const found = protocol?.presets?.find(({ name }) => name === preset)
-  return found ? { ...scenario, params: found.params } : null
+  return found ? { ...scenario, params: presetParams(found, scenario.rules) } : null
 }
 
 /** Returns the action with all its tick values multiplied by `scale`. */

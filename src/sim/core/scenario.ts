@@ -3,6 +3,7 @@
 import { NEVER } from './clock.ts'
 import { parametersOf, type ScenarioParams } from './cluster-parameters.ts'
 import { type Code, CUSTOM_PROTOCOL, customDeclarationOf, readCode } from './custom-protocol.ts'
+import { RULES_EDITION } from './digest.ts'
 import { MAXIMUM_MEMBERS } from './event.ts'
 import type { Action, Fault } from './fault.ts'
 import { defaultOf, type Parameter, type ParameterValue, readInteger, readParams } from './parameter.ts'
@@ -36,11 +37,20 @@ export interface Registry {
 export const DEFAULT_NODES = 12
 export const DEFAULT_SEED = 7
 export const MAXIMUM_ACTIONS = 10_000
-export const SCENARIO_KEYS = ['version', 'protocol', 'nodes', 'seed', 'params', 'actions', 'code'] as const
+export const SCENARIO_KEYS = [
+  'version',
+  'rules',
+  'protocol',
+  'nodes',
+  'seed',
+  'params',
+  'actions',
+  'code',
+] as const
 
 /**
- * Validates an untrusted scenario and fills in defaults. With `rules`, uses those of that rules
- * edition.
+ * Validates an untrusted scenario and fills in the defaults of the rules edition that it names. If it names none,
+ * `rules` applies: the edition of the link or file that holds it.
  */
 export function readScenario(raw: unknown, registry: Registry, rules?: number): Result<Scenario> {
   if (!isRecord(raw)) return err('not-a-scenario')
@@ -49,6 +59,8 @@ export function readScenario(raw: unknown, registry: Registry, rules?: number): 
   )
   if (unknown !== undefined) return err('unknown-key', { name: unknown })
   if (own(raw, 'version', 1) !== 1) return err('unknown-version', { value: abbreviateValue(raw.version) })
+  const edition = raw.rules === undefined ? ok(rules) : readEdition(raw.rules)
+  if (!edition.ok) return edition
   const code = raw.code === undefined ? undefined : readCode(raw.code)
   if (code?.ok === false) return code
   const name = own(raw, 'protocol', registry.protocols[0]?.name)
@@ -61,7 +73,7 @@ export function readScenario(raw: unknown, registry: Registry, rules?: number): 
   if (!seed.ok) return seed
   const given = own(raw, 'params', {})
   if (!isRecord(given)) return err('not-a-scenario')
-  const params = readParams(parametersOf(protocol), given, rules)
+  const params = readParams(parametersOf(protocol), given, edition.value)
   if (!params.ok) return params
   const checked = checkParams(params.value, protocol)
   if (!checked.ok) return checked
@@ -77,6 +89,11 @@ export function readScenario(raw: unknown, registry: Registry, rules?: number): 
     ...(code && { code: code.value }),
   }
   return registry.check?.(scenario) ?? ok(scenario)
+}
+
+/** Validates the number of a rules edition. The defaults of a future one are not known. */
+export function readEdition(raw: unknown): Result<number> {
+  return readInteger('rules', raw, 1, RULES_EDITION)
 }
 
 /** What an action is validated against. */

@@ -9,7 +9,7 @@ import {
   timeoutPlanOf,
 } from '../../../experiments/advisor/plan.ts'
 import { defaultSettings, SYSTEMS, type System } from '../../../experiments/advisor/systems.ts'
-import { readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
+import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
 import { type Config, NO_CONFIG, readConfig, settingsOf } from '../../../interop/config/read.ts'
 import { formatValue } from '../../../interop/config/write.ts'
@@ -58,7 +58,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
     const raw = timeoutPlanOf(question, registry)
     const plan = readPlan(raw, registry)
     if (!plan.ok) return messages.errors[plan.error.code](plan.error.values)
-    start(JSON.stringify(raw), plan.value)
+    start(planText(raw), plan.value)
     return null
   }
   return (

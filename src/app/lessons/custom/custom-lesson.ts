@@ -1,6 +1,6 @@
 /** Turns the JSON of a lesson that a teacher wrote into a lesson that the page can play, and into a link. */
 
-import { attempt, check, rootField } from '../../../formats/field.ts'
+import { attempt, rootField } from '../../../formats/field.ts'
 import {
   type AnswerFormJson,
   type LessonJson,
@@ -20,8 +20,8 @@ import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
 import { LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
 import { RULES_EDITION } from '../../../sim/core/digest.ts'
-import type { InputError, Result } from '../../../sim/core/result.ts'
-import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
+import { type InputError, ok, type Result } from '../../../sim/core/result.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
 import { pageUrl } from '../../page-url.ts'
 
@@ -42,16 +42,12 @@ interface CustomLesson {
 const MAX_ROUNDS_TO_EVENT = 500
 const DEFAULT_ROUNDS_PER_SECOND = 4
 
-/** Validates the lesson of a link. With `rules`, uses the defaults of that rules edition. Never throws. */
+/** Validates the lesson of a link. `rules` is its edition if it names none. Never throws. */
 export function readCustomLesson(raw: unknown, registry: Registry, rules?: number): Result<CustomLesson> {
   return attempt(() => {
     const root = rootField(raw, true)
-    const views = VIEW_NAMES
-    const { lesson } = readWrittenLesson(root, registry, views, rules)
-    const stops = lesson.questions.map((stop) => ({
-      stop,
-      scenario: check(root, readScenario(stop.scenario, registry, rules)),
-    }))
+    const { lesson, scenarios } = readWrittenLesson(root, registry, VIEW_NAMES, rules)
+    const stops = lesson.questions.map((stop, index) => ({ stop, scenario: scenarios[index] as Scenario }))
     const questions = stops.map(({ stop, scenario }) => toQuestion(stop, scenario))
     const written = stops.map(({ stop, scenario }) => ({
       ...stop,
@@ -61,7 +57,7 @@ export function readCustomLesson(raw: unknown, registry: Registry, rules?: numbe
       title: lesson.title,
       lesson: { questions, practice: questions.at(-1) as Question },
       texts: { questions: lesson.questions.map(toTexts), practice: '' },
-      written: { ...lesson, questions: written },
+      written: { ...lesson, rules: RULES_EDITION, questions: written },
       warnings: root.source.warnings,
     }
   })
@@ -148,13 +144,19 @@ export function customLessonFragment(lesson: object): string {
   return writeLink('ask', JSON.stringify({ rules: RULES_EDITION, ...lesson }))
 }
 
+let lastFile: { readonly fragment: string; readonly warning: InputError | undefined } | null = null
+
+/** Keeps a file's warning that it names no edition for the lesson's panel. The fragment cannot show it: it names one. */
+export function rememberFileWarning(fragment: string, warning: InputError | undefined): void {
+  lastFile = { fragment, warning }
+}
+
 /** Parses a lesson from a URL fragment. Never throws. */
 export function readCustomLessonFragment(fragment: string, registry: Registry): Result<CustomLesson> {
   const raw = readLink(fragment)
   if (!raw.ok) return raw
   // The right answers hold for the defaults that the lesson was made with.
-  const { rules = LAST_UNNAMED_EDITION, ...lesson } = raw.value
-  return typeof rules === 'number'
-    ? readCustomLesson(lesson, registry, rules)
-    : readCustomLesson(raw.value, registry)
+  const read = readCustomLesson(raw.value, registry, 'rules' in raw.value ? undefined : LAST_UNNAMED_EDITION)
+  const warning = lastFile?.fragment === fragment ? lastFile.warning : undefined
+  return read.ok && warning ? ok({ ...read.value, warnings: [warning, ...read.value.warnings] }) : read
 }

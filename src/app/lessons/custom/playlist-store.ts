@@ -2,6 +2,7 @@
 
 import type { LessonJson, QuestionJson } from '../../../formats/lesson.ts'
 import { createStore, type Watched } from '../../../session/store.ts'
+import { RULES_EDITION } from '../../../sim/core/digest.ts'
 import { type InputError, ok, type Result } from '../../../sim/core/result.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { customLessonFragment, readCustomLessonFragment } from './custom-lesson.ts'
@@ -55,7 +56,12 @@ const UNTITLED = '…'
 
 /** Returns the playlist as a lesson file. */
 export function playlistToLesson({ title, stops }: Playlist, untitled: string = UNTITLED): LessonJson {
-  return { version: 1, title: title.trim() || untitled, questions: stops.map(completeStop) }
+  return {
+    rules: RULES_EDITION,
+    version: 1,
+    title: title.trim() || untitled,
+    questions: stops.map(completeStop),
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Opens a file of any kind where it belongs: a run or logs in the playground, a lesson, or an experiment. */
 import { blocksInCell, TRIALS_PER_BLOCK } from '../../../experiments/sweep/block.ts'
 import { editionOf } from '../../../experiments/sweep/table.ts'
+import { matchName } from '../../../formats/names.ts'
 import {
   ALL_KINDS,
   type Content,
@@ -11,11 +12,15 @@ import {
 } from '../../../formats/reader.ts'
 import type { Run } from '../../../session/session.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
-import { err, ok, type Result } from '../../../sim/core/result.ts'
+import { err, type InputError, ok, type Result } from '../../../sim/core/result.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
 import { planRoute } from '../../experiments/links.ts'
 import { MAX_PAGE_BLOCKS, measurement } from '../../experiments/measurement.ts'
-import { CUSTOM_LESSON, customLessonFragment } from '../../lessons/custom/custom-lesson.ts'
+import {
+  CUSTOM_LESSON,
+  customLessonFragment,
+  rememberFileWarning,
+} from '../../lessons/custom/custom-lesson.ts'
 import { navigate, route } from '../../route.ts'
 import { showSaved } from '../logs/imported-logs.ts'
 import { closeLogsDialog, isLogFile, logRequest } from '../logs/log-request.ts'
@@ -59,9 +64,12 @@ async function open(run: Run, content: Content): Promise<Result<unknown>> {
   if (content.kind === 'plan' || content.kind === 'results') return openExperiment(content)
   if (content.kind === 'incident') return ok(await showSaved(run, content.incident))
   if (content.kind === 'lesson') {
-    // The lesson's panel shows the warnings, and finds them in the address.
-    const fragment = customLessonFragment(content.warnings.length > 0 ? content.written : content.lesson)
+    const fragment = customLessonFragment(lessonForAddress(content))
     if (fragment.length > MAXIMUM_CHARACTERS) return TOO_LONG_FOR_ADDRESS
+    rememberFileWarning(
+      fragment,
+      content.warnings.find(({ code }) => code === 'two-editions'),
+    )
     return ok(navigate({ lesson: CUSTOM_LESSON, fragment }))
   }
   const opened = await run.openSaved(content.run)
@@ -69,12 +77,22 @@ async function open(run: Run, content: Content): Promise<Result<unknown>> {
   return opened
 }
 
+/**
+ * The lesson's panel finds the file's slips in the address, so that has such a lesson as it was written. Students'
+ * answers are stored by address, so the choice between the two forms must not change.
+ */
+function lessonForAddress({ lesson, written, warnings }: ContentOf<'lesson'>): object {
+  const isAboutStop = ({ code, values }: InputError): boolean =>
+    code === 'two-editions' && !String(values.path).includes('.scenario.')
+  if (warnings.every(isAboutStop)) return lesson
+  const others = Object.entries(written).filter(([key]) => !matchName(key, ['rules']))
+  return { rules: lesson.rules, ...Object.fromEntries(others) }
+}
+
 function openExperiment(content: ContentOf<'plan' | 'results'>): Result<unknown> {
-  const { plan } = content
+  const { plan, text } = content
   if (plan.cells.length * blocksInCell(plan) > MAX_PAGE_BLOCKS)
     return err('too-many-trials-for-page', { maximum: MAX_PAGE_BLOCKS * TRIALS_PER_BLOCK })
-  // The Experiments page recognises its measurement by this exact text.
-  const text = JSON.stringify(JSON.parse(content.text))
   const target = planRoute(text)
   if (String(target.fragment).length > MAXIMUM_CHARACTERS) return TOO_LONG_FOR_ADDRESS
   const all = content.kind === 'results' ? content.found : []
