@@ -3,41 +3,53 @@
  * the `follow` command.
  */
 
-import { findProtocol } from '../sim/core/protocol.ts'
+import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { absentNodes } from '../sim/core/schedule.ts'
+import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
-import type { ProtocolListing } from '../sim/script/listings/registry.ts'
-import { compile } from '../sim/script/program.ts'
-import { interceptCalls, type ReplayedCall, replayCall } from '../sim/script/replay-call.ts'
-import { scriptProtocol } from '../sim/script/script-protocol.ts'
+import { compileProtocol } from '../sim/script/compile-protocol.ts'
+import {
+  type CallListener,
+  interceptCalls,
+  type ReplayedCall,
+  replayCall,
+} from '../sim/script/replay-call.ts'
 import type { Value } from '../sim/script/value.ts'
+import { emptyFrame, foldFrame, truthOf } from '../sim/trace/frame.ts'
 
-/** A running node is called again within this many rounds. */
-const TIMEOUT_ROUNDS = 100
+/** How long to wait for a call. */
+export const TIMEOUT_ROUNDS = 100
 
 /**
- * Traces the node's first call at or after `tick` through the protocol's script. Null if it is never called.
+ * Traces the node's first call at or after `tick` through `text`, the script that gives the scenario's run. If there
+ * is no such call, returns whether the node is idle or not running.
  */
 export function followNode(
   scenario: Scenario,
-  { text }: ProtocolListing,
+  text: string,
   node: number,
   tick: number,
-): object | null {
-  const protocol = findProtocol(scenario, LOCAL_REGISTRY)
-  const compiled = compile(text, protocol)
-  if (!compiled.ok) throw new Error(`the script of ${protocol.name} does not compile`)
+): object | 'idle' | 'not-running' {
+  const protocol = scenarioDeclaration(scenario, LOCAL_REGISTRY)
+  const { ticksPerRound } = scenario.params
   const found: ReplayedCall[] = []
-  const instrumented = interceptCalls(scriptProtocol(compiled.program, protocol), (call, state, env) => {
+  const listener: CallListener = (call, state, env) => {
     if (found.length === 0 && env.self === node && env.tick >= tick)
       found.push(replayCall(text, protocol, call, structuredClone(state), env))
-  })
-  const engine = createLocalEngine({ scenario, registry: { ...LOCAL_REGISTRY, protocols: [instrumented] } })
-  for (let round = 0; found.length === 0 && round < TIMEOUT_ROUNDS; round++)
-    engine.run(tick + round * scenario.params.ticksPerRound + 1)
-  const [followed] = found
-  return followed ? formatSteps(followed, text) : null
+  }
+  const registry: EngineRegistry = {
+    ...LOCAL_REGISTRY,
+    compile: (script, base) => interceptCalls(compileProtocol(script, base), listener),
+  }
+  const engine = createLocalEngine({ scenario: { code: { members: '', text }, ...scenario }, registry })
+  const frame = emptyFrame(scenario.nodes, 0, absentNodes(scenario.actions, registry.faults))
+  for (let round = 0; round < TIMEOUT_ROUNDS; round++) {
+    const chunks = engine.run(tick + round * ticksPerRound + 1)
+    if (found[0]) return formatSteps(found[0], text)
+    for (const chunk of chunks) foldFrame(frame, chunk.words, (chunk.round + 1) * ticksPerRound)
+  }
+  return node < scenario.nodes && truthOf(frame, node) === 'up' ? 'idle' : 'not-running'
 }
 
 /** Formats the steps for JSON output in a terminal. */

@@ -1,8 +1,13 @@
 /** The `follow` command: traces one handler call of a node, line by line. */
 import { Command } from 'commander'
-import { followNode } from '../../experiments/follow.ts'
+import { followNode, TIMEOUT_ROUNDS } from '../../experiments/follow.ts'
+import { enCodeErrors } from '../../locales/en/code-errors.ts'
+import { createFormat } from '../../locales/format.ts'
+import { scenarioDeclaration, scriptForNode } from '../../sim/core/custom-protocol.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
-import { protocolListingOf } from '../../sim/script/listings/registry.ts'
+import { listingRequirements, scriptOf } from '../../sim/script/listings/registry.ts'
+import { compile } from '../../sim/script/program.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { loadScenario } from '../input.ts'
@@ -20,10 +25,34 @@ export function followCommand(context: Context): Command {
     .addHelpText('after', examples('follow scenario.json --node 3 --tick 120'))
     .action(async (path: string, { node, tick }: { node: number; tick: number }) => {
       const scenario = await loadScenario(path, context)
-      const script = protocolListingOf(scenario.protocol)
-      if (!script) throw new CliError(`The protocol "${scenario.protocol}" has no script to trace.`)
-      const report = followNode(scenario, script, node, tick)
-      if (!report) throw new CliError(`Node ${node} is not running at or after tick ${tick}.`)
+      const report = followNode(scenario, scriptToTrace(scenario, node), node, tick)
+      if (report === 'not-running')
+        throw new CliError(`Node ${node} is not running at or after tick ${tick}.`)
+      if (report === 'idle')
+        throw new CliError(
+          `Node ${node} is idle: it has no call in the ${TIMEOUT_ROUNDS} rounds from tick ${tick}.`,
+        )
       printReport(context, report)
     })
+}
+
+/** Returns the script that the node runs, or a listing that gives the same run. */
+function scriptToTrace(scenario: Scenario, node: number): string {
+  const { protocol, code } = scenario
+  const text = scriptOf(scenario)
+  if (text === null) {
+    const required = listingRequirements(scenario).map(({ name, value }) => `${name}=${value}`)
+    const hint = required.length > 0 ? ` Its listing matches only runs with ${required.join(', ')}.` : ''
+    throw new CliError(`The protocol "${protocol}" has no script to trace for this scenario.${hint}`)
+  }
+  if (code && node < scenario.nodes && scriptForNode(scenario, node) === undefined)
+    throw new CliError(
+      `Node ${node} runs the built-in protocol, so it has no script to trace. The scenario's script runs on ${code.members}.`,
+    )
+  const compiled = compile(text, scenarioDeclaration(scenario, LOCAL_REGISTRY))
+  if (compiled.ok) return text
+  const { diagnostic } = enCodeErrors(createFormat('en'))
+  throw new CliError(
+    `The scenario's script does not compile. ${compiled.diagnostics.map(diagnostic).join(' ')}`,
+  )
 }

@@ -5,8 +5,8 @@ import { nodeName } from '../node-name.ts'
 export const enCodeView = ({ number }: Format) => ({
   noScript: (protocol: string): string =>
     `${protocol} has no script yet. Choose another protocol in the settings.`,
-  notModelled: (names: string): string =>
-    `The script does not model: ${names}. Restore the default in the settings, and the script will match this run.`,
+  notModelled: (settings: string): string =>
+    `There is no script for this run. The protocol’s script matches only runs with these settings: ${settings}.`,
   lines: 'The protocol as it runs, line by line',
   keys: 'Down and up step through the lines; with Shift they jump to the next change. Right and left go to the next and previous call. Tab moves to the line numbers.',
   starts: (node: number): string => `${nodeName(node)} starts`,

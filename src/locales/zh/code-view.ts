@@ -6,7 +6,7 @@ import { nodeName } from '../node-name.ts'
 
 export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> => ({
   noScript: (protocol) => `${protocol} 还没有对应的代码。请在设置中选择其他协议。`,
-  notModelled: (names) => `这段代码未实现：${names}。在设置中恢复默认值后，代码即与本次运行一致。`,
+  notModelled: (settings) => `本次运行没有对应的代码。该协议的代码只与采用以下设置的运行一致：${settings}。`,
   lines: '协议的代码，逐行运行',
   keys: '上下键逐行移动，按住 Shift 跳到下一处变化。左右键切换到上一次或下一次调用。Tab 键进入行号。',
   starts: (node) => `${nodeName(node)} 启动`,

@@ -4,9 +4,10 @@ import { parameterLabel, protocolName } from '../../locales/label.ts'
 import { readDraft } from '../../session/drafts.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { type ProtocolListing, protocolListingOf } from '../../sim/script/listings/registry.ts'
+import { listingRequirements, scriptOf } from '../../sim/script/listings/registry.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { formatSettingValue } from '../compare/describe-change.ts'
 import { useRun } from '../use-run.ts'
 import { ScriptDebugger } from './debugger/debugger.tsx'
 import './code.css'
@@ -22,7 +23,7 @@ export function CodeView({ run }: RunProps) {
   const [isEditing, setEditing] = useState(false)
   /** The editor's line (1-based), the source that editing started from, and the current source. */
   const [cursor, setCursor] = useState({ line: 1, from: '', text: '' })
-  const text = listingFor(scenario)
+  const text = scriptOf(scenario)
   // Drafts are keyed by the original source, so another script or another run has its own.
   const draftKey = scenario.code?.text ?? scenario.protocol
   if (isEditing) {
@@ -51,17 +52,19 @@ interface NoListingProps {
 
 /** Explains why there is no listing, and offers to write a script. */
 function NoListing({ scenario, edit }: NoListingProps) {
-  const { codeView, format, parameters, protocolNames } = useMessages()
-  const listing = protocolListingOf(scenario.protocol)
+  const messages = useMessages()
+  const { codeView, format, parameters, protocolNames } = messages
+  const required = listingRequirements(scenario).map(({ name, value }) =>
+    messages.compare.is(
+      parameterLabel(parameters, name),
+      formatSettingValue(name, value, scenario.protocol, messages),
+    ),
+  )
   return (
     <div className="code-missing">
       <p>
-        {listing
-          ? codeView.notModelled(
-              format.list(
-                unsupportedParameters(scenario, listing).map((name) => parameterLabel(parameters, name)),
-              ),
-            )
+        {required.length > 0
+          ? codeView.notModelled(format.list(required))
           : codeView.noScript(protocolName(protocolNames, scenario.protocol))}
       </p>
       <button type="button" onClick={edit}>
@@ -69,16 +72,4 @@ function NoListing({ scenario, edit }: NoListingProps) {
       </button>
     </div>
   )
-}
-
-/** Returns the scenario's custom script or its protocol's listing. Null if no listing matches. */
-function listingFor(scenario: Scenario): string | null {
-  if (scenario.code) return scenario.code.text
-  const listing = protocolListingOf(scenario.protocol)
-  return listing && unsupportedParameters(scenario, listing).length === 0 ? listing.text : null
-}
-
-/** Returns the parameters that the scenario sets but the listing does not model. */
-function unsupportedParameters({ params }: Scenario, { without }: ProtocolListing): readonly string[] {
-  return Object.keys(without).filter((name) => params[name] !== without[name])
 }

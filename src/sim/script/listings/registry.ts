@@ -3,6 +3,8 @@
  * built-in protocol.
  */
 import type { Params } from '../../core/parameter.ts'
+import type { Scenario } from '../../core/scenario.ts'
+import type { Variation } from '../../core/scenario-variation.ts'
 import { ALL_TO_ALL } from './all-to-all.ts'
 import { ANTI_ENTROPY } from './anti-entropy.ts'
 import { CENTRAL } from './central.ts'
@@ -86,4 +88,18 @@ export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
 /** Returns a protocol's listing, if it has one. */
 export function protocolListingOf(protocol: string): ProtocolListing | undefined {
   return PROTOCOL_LISTINGS.find((listing) => listing.protocol === protocol)
+}
+
+/** Returns the script that gives the scenario's run: its own, or its protocol's listing. Null if there is none. */
+export function scriptOf(scenario: Scenario): string | null {
+  if (scenario.code) return scenario.code.text
+  const listing = protocolListingOf(scenario.protocol)
+  return listing && listingRequirements(scenario).length === 0 ? listing.text : null
+}
+
+/** Returns the values that the protocol's listing assumes and the scenario does not have. */
+export function listingRequirements({ protocol, params }: Scenario): readonly Variation[] {
+  return Object.entries(protocolListingOf(protocol)?.without ?? {})
+    .filter(([name, value]) => params[name] !== value)
+    .map(([name, value]) => ({ name, value }))
 }
