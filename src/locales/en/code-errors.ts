@@ -76,6 +76,8 @@ export const enCodeErrors = ({ number, plural }: Format) => {
         ? `${SIZES[String(what)]} is too large, or contains itself.`
         : `${SIZES[String(what)]} is too large: ${figure(maximum)} at most.`,
     'to-itself': () => 'A node cannot send a message to itself.',
+    'not-a-member': ({ value, maximum }) =>
+      `This message offers ${code(value)} as a member, but the members are the numbers 0 to ${figure(maximum)}.`,
     'unknown-kind': ({ name, kinds }) =>
       `There is no message kind called ${code(name)}. The kinds are ${kinds}.`,
     'unknown-transport': ({ name }) =>

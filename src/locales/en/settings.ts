@@ -19,7 +19,7 @@ export const enSettings = ({ number, plural }: Format) => ({
     retransmitted: (nodes: number, times: number): string =>
       `${number(times)} times with ${number(nodes)} ${plural(nodes, 'node', 'nodes')}`,
     models: 'What the presets model',
-    anotherSeed: 'Another seed',
+    anotherSeed: 'Another random seed',
     /** `each` is how many nodes a worker has on average. */
     workers: (workers: number, each: number): string =>
       `${number(workers)} workers, ${each === 1 ? 'one node each' : `${number(Math.floor(each))}${Number.isInteger(each) ? '' : ` or ${number(Math.ceil(each))}`} nodes each`}`,
@@ -29,6 +29,8 @@ export const enSettings = ({ number, plural }: Format) => ({
       `Raise T_fail from ${number(now)} to ${number(rounds)} rounds. With this many nodes, a shorter timeout causes false positives.`,
     slowTopology: (ms: number, rounds: number): string =>
       `Updates cross this topology slowly, so healthy nodes may be marked stale. A T_fail of ${number(ms)} ms (${number(rounds)} rounds) makes that rare.`,
+    smallView: (minimum: number): string =>
+      `An offer holds only its sender, so the views never mix. Choose ${number(minimum)} or more.`,
     startAcquainted:
       'Start with all nodes knowing each other. Otherwise thousands join at once, which can exhaust the memory.',
     swimMemory: 'Faults can take five times the memory, and far more when thousands fail at once.',
@@ -63,7 +65,7 @@ export const enSettings = ({ number, plural }: Format) => ({
 export const enParameters: ByName<ParameterText> = {
   nodes: { label: 'Nodes', hint: 'At most 10,000. Up to 64 nodes have a Web Worker each; more share a few.' },
   loss: { label: 'Loss', hint: 'The percentage of messages lost throughout the run.' },
-  seed: { label: 'Random seed', hint: 'The same seed gives the same run.' },
+  seed: { label: 'Random seed', hint: 'The same random seed gives the same run.' },
   roundMs: { label: 'Round', hint: 'How often a node gossips, in the cluster’s time.' },
   ticksPerRound: {
     label: 'Ticks per round',
@@ -74,7 +76,7 @@ export const enParameters: ByName<ParameterText> = {
   latencyMaxTicks: { label: 'Maximum latency', hint: 'The longest time a message takes.' },
   seeds: {
     label: 'Seed nodes',
-    hint: 'How many members a new node knows at the start. A single seed knows nobody itself.',
+    hint: 'How many members a new node knows at the start. A single seed node knows nobody itself.',
   },
   spread: {
     label: 'Send to',
@@ -106,7 +108,10 @@ export const enParameters: ByName<ParameterText> = {
     hint: 'After k useless contacts in a row, or with probability 1/k after each useless one.',
   },
   k: { label: 'k', hint: 'Higher: fewer nodes miss the rumour, but it takes more messages.' },
-  viewSize: { label: 'View size', hint: 'How many members a node knows at most. It offers half as many.' },
+  viewSize: {
+    label: 'View size',
+    hint: 'How many members a node knows at most. It offers half as many, itself included, so views below 4 never mix.',
+  },
   policy: {
     label: 'Policy',
     hint: 'What a full view drops: random entries (blind), the oldest (healer), or those just offered (swapper).',
@@ -179,7 +184,7 @@ export const enParameters: ByName<ParameterText> = {
     hint: 'All messages about a removed member are ignored for this long. Cassandra only.',
   },
   seedGossip: {
-    label: 'Extra gossip to a seed',
+    label: 'Extra gossip to a seed node',
     hint: 'As in Cassandra and chitchat, a round sometimes also contacts a seed node, so that separate groups merge.',
   },
   digestExchange: {

@@ -73,6 +73,8 @@ export const zhCodeErrors = ({ number }: Format) => {
         ? `${SIZES[String(what)]}过大，或包含了自身。`
         : `${SIZES[String(what)]}过大：最多 ${figure(maximum)}。`,
     'to-itself': () => '节点不能给自己发消息。',
+    'not-a-member': ({ value, maximum }) =>
+      `这条消息把 ${code(value)} 当作成员发送，但成员只能是 0 到 ${figure(maximum)} 的整数。`,
     'unknown-kind': ({ name, kinds }) => `没有名为${code(name)}的消息类型。可用的类型：${kinds}。`,
     'unknown-transport': ({ name }) =>
       `消息以${code("'datagram'")}或${code("'stream'")}传输，而不是${code(name)}。`,

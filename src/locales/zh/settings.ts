@@ -27,6 +27,8 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
       `将 T_fail 从 ${number(now)} 轮提高到 ${number(rounds)} 轮。节点这么多时，更短的超时会导致误报。`,
     slowTopology: (ms, rounds) =>
       `更新在这种拓扑上传播较慢，正常节点可能被标记为过期。T_fail 取 ${number(ms)} ms（${number(rounds)} 轮）时很少误报。`,
+    smallView: (minimum) =>
+      `提议中只有发送方自己，因此各节点的视图永远不会混合。请选择 ${number(minimum)} 或更大的值。`,
     startAcquainted: '启动时所有节点已互相认识。否则数千个节点会同时加入，可能耗尽内存。',
     swimMemory: '发生故障时内存可达五倍；数千个节点同时失效时还会多得多。',
     needsMemory: (nodes, megabytes) =>
@@ -56,7 +58,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
 export const zhParameters: ByName<ParameterText> = {
   nodes: { label: '节点数', hint: '最多 10,000 个。64 个以内，每个节点有自己的 Worker；更多时共用几个。' },
   loss: { label: '丢包率', hint: '整个运行期间消息丢失的百分比。' },
-  seed: { label: '随机种子', hint: '种子相同，运行过程就相同。' },
+  seed: { label: '随机种子', hint: '随机种子相同，运行过程就相同。' },
   roundMs: { label: '每轮时长', hint: '节点发起 Gossip 的间隔（集群时间）。' },
   ticksPerRound: { label: '每轮 tick 数', hint: '时间的精度。消息至少需要一个 tick。' },
   stagger: { label: '错开轮次', hint: '各节点在不同时刻开始每一轮。' },
@@ -78,7 +80,10 @@ export const zhParameters: ByName<ParameterText> = {
   feedback: { label: '反馈', hint: '接收方告知谣言是否为新消息。关闭后，每次联系都算无效。' },
   interest: { label: '停止传播', hint: '连续 k 次无效联系之后，或每次无效联系后以 1/k 的概率。' },
   k: { label: 'k', hint: '越大，收不到谣言的节点越少，但消息越多。' },
-  viewSize: { label: '视图大小', hint: '一个节点最多知道多少个成员。每次提议的条目数是它的一半。' },
+  viewSize: {
+    label: '视图大小',
+    hint: '一个节点最多知道多少个成员。每次提议的条目数是它的一半（含自己），因此小于 4 时视图不会混合。',
+  },
   policy: {
     label: '策略',
     hint: '视图满了之后丢弃什么：随机的条目（盲选）、最老的条目（自愈），或刚发出的条目（交换）。',

@@ -44,6 +44,7 @@ export type DiagnosticCode =
   | 'too-many-calls'
   | 'too-large'
   | 'to-itself'
+  | 'not-a-member'
   | 'unknown-kind'
   | 'unknown-transport'
   | 'not-per-member'

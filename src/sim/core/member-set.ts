@@ -68,3 +68,8 @@ export function inMemberSet(text: string, member: number): boolean {
   }
   return members.has(member)
 }
+
+/** Whether an untrusted value is the index of one of a cluster's nodes. */
+export function isMember(value: unknown, nodes: number): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < nodes
+}

@@ -46,6 +46,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly messageKinds: readonly MessageKind[]
   /** The indexes of the message kinds that can occur with these parameters. Defaults to all. */
   kindsUnder?(params: SettingsOf<Parameters>): readonly number[]
+  /** If a message body is a list of records, their field that names a member. A script must send valid ones. */
+  readonly memberField?: string
   /** The names of the extra per-member values in `Members.notes`. */
   readonly notes?: readonly string[]
   /**

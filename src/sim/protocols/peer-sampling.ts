@@ -3,7 +3,8 @@
  * of at most c members, each with an age. Every round it offers itself and part of its view to a random member of
  * that view, which in push-pull offers the same in return. A node merges an offer and then cuts its view back to
  * c: first by up to H of the oldest entries (healing), then by up to S of those that it offered (swapping), and
- * then at random. Unlike in the paper, an exchange takes time, and a node may pick a partner that is dead.
+ * then at random. Unlike in the paper, an exchange takes time, a node may pick a partner that is dead, and it
+ * cannot pick the oldest member instead of a random one.
  *
  * Not guaranteed: that the overlay stays connected. Nothing but an operator's join reconnects two parts that have
  * forgotten each other. There is no failure detection: a member that is missing from a view is merely unknown.
@@ -17,6 +18,7 @@ import {
   TICKS_PER_ROUND,
 } from '../core/cluster-parameters.ts'
 import { flipBit } from '../core/event.ts'
+import { isMember } from '../core/member-set.ts'
 import { choice, number, type Params, valueIn } from '../core/parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
@@ -39,6 +41,9 @@ const REPLY = 1
 const ENTRY_BYTES = 8
 const AGE_BITS = 16
 
+/** Below this size, half a view is one entry: the sender's own. */
+export const MIN_MIXING_VIEW_SIZE = 4
+
 const PARAMETERS = [
   number('viewSize', { unit: 'count', default: 8, minimum: 2, maximum: 64 }),
   choice('exchange', ['push', 'push-pull'], { default: 'push-pull' }),
@@ -60,6 +65,7 @@ export const peerSamplingDeclaration: Declaration<typeof PARAMETERS> = {
   stamp: 'age',
   beliefs: [LIVE],
   notes: ['ages'],
+  memberField: 'member',
   messageKinds: [
     { name: 'offer', shape: 'ask', letter: 'O' },
     { name: 'reply', shape: 'answer', letter: 'R' },
@@ -149,6 +155,8 @@ function merge(state: PeerSamplingState, offer: readonly ViewEntry[], env: Env<S
   const { healing, swapping } = sharesOf(env.params)
   let view = [...state.view]
   for (const entry of offer) {
+    // A script may use entries of another shape.
+    if (!isMember(entry?.member, env.nodes)) continue
     const held = view.find(({ member }) => member === entry.member)
     if (entry.member === env.self || (held && held.age <= entry.age)) continue
     view = [...view.filter((other) => other !== held), entry]

@@ -2,6 +2,8 @@
 
 import { tickIn } from '../core/clock.ts'
 import { exp, ln, log10 } from '../core/math.ts'
+import { isMember } from '../core/member-set.ts'
+import { abbreviateValue } from '../core/result.ts'
 import { pickSome } from '../core/rng.ts'
 import { neighboursOf } from '../core/topology.ts'
 import { MAX_MESSAGES } from './limits.ts'
@@ -15,6 +17,7 @@ import {
   expectNumber,
   expectString,
   expectTable,
+  isRecordValue,
   isTable,
   rejectNaN,
   type Value,
@@ -219,6 +222,7 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): null {
   if (index < 0) fail(at, 'unknown-kind', { name: String(kind), kinds: kinds.join(', ') })
   if (outgoing.length >= MAX_MESSAGES) fail(at, 'too-large', { what: 'messages', maximum: MAX_MESSAGES })
   const body = copyValue(content, at, (entries) => allocate(machine, entries, at))
+  checkMembers(body, machine, at)
   const bytes =
     size === undefined ? defaultBodyBytes(body, machine, at) : expectInteger(size, 0, MAX_BYTES, at)
   if (transport !== 'datagram' && transport !== 'stream')
@@ -226,6 +230,16 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): null {
   const message = { to: receiver, kind: index, body, bytes }
   outgoing.push(transport === 'stream' ? { ...message, transport } : message)
   return null
+}
+
+/** A receiver would store an invalid member and fail when it calls it, far from the mistake. */
+function checkMembers(body: Value, { env, memberField }: Machine, at: SourceRange): void {
+  if (memberField === undefined || !Array.isArray(body)) return
+  for (const entry of body) {
+    const member = isRecordValue(entry) ? entry[memberField] : undefined
+    if (member !== undefined && !isMember(member, env.nodes))
+      fail(at, 'not-a-member', { value: abbreviateValue(member), maximum: env.nodes - 1 })
+  }
 }
 
 /** Returns a body's default size in bytes: eight for each finite number. */

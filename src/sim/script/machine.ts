@@ -1,6 +1,6 @@
 /** The interpreter's state during one call: the node's globals, its environment and the remaining fuel. */
 
-import type { Env, Outgoing } from '../core/protocol.ts'
+import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
 import type { Rng } from '../core/rng.ts'
 import { fuelFor, MAX_LEVELS, MAX_LIST_LENGTH, MAX_STRING_LENGTH } from './limits.ts'
 import { fail, type SourceRange } from './script-error.ts'
@@ -13,6 +13,7 @@ export interface Machine {
   env: Env
   /** The names of the message kinds. */
   readonly kinds: readonly string[]
+  readonly memberField: Declaration['memberField']
   /** The messages sent in this call. */
   outgoing: Outgoing[]
   /** The RNG streams opened in this call, by purpose. */
@@ -27,9 +28,10 @@ export interface Machine {
 }
 
 /** Creates a machine. `resetMachine` prepares it for each call. */
-export function createMachine(kinds: readonly string[]): Machine {
+export function createMachine({ messageKinds, memberField }: Declaration): Machine {
   return {
-    kinds,
+    kinds: messageKinds.map(({ name }) => name),
+    memberField,
     globals: [],
     outgoing: [],
     streams: new Map(),

@@ -174,7 +174,7 @@ function createContext(
     isTaken,
     listener,
     routine: '',
-    machine: createMachine(declaration.messageKinds.map(({ name }) => name)),
+    machine: createMachine(declaration),
     scope: outerScope(isTaken),
     expression: compileExpression,
     statement: compileStatement,

@@ -9,6 +9,7 @@ import { parametersOf, ROUND_MS, topologyNameOf } from '../../../sim/core/cluste
 import { falsePositiveAfterRounds, MIN_FALSE_POSITIVE } from '../../../sim/core/false-positive.ts'
 import { type Parameter, type Params, satisfiesParameters, valueIn } from '../../../sim/core/parameter.ts'
 import { workersFor } from '../../../sim/core/shards.ts'
+import { MIN_MIXING_VIEW_SIZE } from '../../../sim/protocols/peer-sampling.ts'
 import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
 import { retransmitLimit, suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
 import { SWIM_PARAMETERS, type SwimSettings } from '../../../sim/protocols/swim/settings.ts'
@@ -31,6 +32,8 @@ export function fieldHint(
   const nodes = parseDraftNumber(draft.nodes)
   if (swimHint && nodes > 0 && satisfiesParameters(values, parametersOf({ parameters: SWIM_PARAMETERS })))
     return swimHint(nodes, values, t)
+  if (draft.protocol === 'peer-sampling' && parameter.name === 'viewSize')
+    return Number(value) < MIN_MIXING_VIEW_SIZE ? t.settings.smallView(MIN_MIXING_VIEW_SIZE) : undefined
   const roundMs = valueIn(values, ROUND_MS)
   if (parameter.kind !== 'number' || typeof value !== 'number' || !(value > 0)) return undefined
   if (parameter.unit !== 'ms') return undefined
