@@ -5,7 +5,9 @@ import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
+import { bundle } from './bundle.mjs'
 import { bundleCli } from './cli.mjs'
 import { linesOf, outOfDate, pageOf } from './figures/page.mjs'
 import { tables } from './figures/tables.mjs'
@@ -18,12 +20,17 @@ if (flag !== undefined && flag !== '--check')
   throw giveUp(`Unknown option ${flag}. The only option is --check.`)
 const path = inProject('docs/figures.md')
 const lab = await bundleCli()
+const split = await bundle('split', 'scripts/figures/split.ts')
 
 const folder = mkdtempSync(join(tmpdir(), 'figures-'))
 
 /** @param {string} line @returns {Promise<unknown>} */
 const ask = async (line) => {
   const [command = '', path = '', ...others] = line.split(' ')
+  if (command === 'split') {
+    const { measureSplit } = await import(pathToFileURL(split).href)
+    return measureSplit(Number(path), Number(others[0]))
+  }
   // Keep a sweep's results file out of the plan's folder.
   const kept = command === 'sweep' ? ['--out', join(folder, `${basename(path)}l`)] : []
   const args = [lab, command, path, ...others, ...kept]

@@ -135,7 +135,7 @@ test('the original code and its bugs are shown beside the script, with no axe vi
   await expect(original.locator('.buggy')).toContainText('deletes itself')
   expect(await violations(page)).toEqual([])
   await call(page, 'load', { params: { snapshot: true } })
-  await expect(page.getByText('The script does not model: Snapshot replies')).toBeVisible()
+  await expect(page.getByText('matches only runs with these settings: Snapshot replies: off')).toBeVisible()
 })
 
 test('the script is edited by keyboard, shows diagnostics, and runs on all nodes as a branch', async ({

@@ -85,3 +85,37 @@ test('the schemas are served with the page', async ({ request }) => {
       title: `Gossip Playground ${kind}`,
     })
 })
+
+test('every way of opening bare ticks under a φ preset warns, unless the file names its edition', async ({
+  page,
+}) => {
+  const stored = (name: string): string => readFileSync(inProject(`test/published/stored/${name}`), 'utf8')
+  const [scenario, lesson] = [stored('scenario-bare-ticks.json'), stored('lesson-bare-ticks.json')]
+  const warning = page.getByRole('alert').filter({ hasText: '"rules": 6' })
+  await openPage(page)
+  for (const open of [
+    () => drop(page, scenario),
+    () => call(page, 'twin', scenario),
+    () => call(page, 'load', scenario),
+  ]) {
+    await call(page, 'load', { rules: 6, ...JSON.parse(scenario) })
+    await expect(warning).toHaveCount(0)
+    await open()
+    await expect(warning).toContainText(/read as 2\ss.*was 20\ss/)
+  }
+  await call(page, 'load', {})
+  await drop(page, lesson)
+  await expect(warning).toContainText(/“asked” is read as 2.01\ss.*was 20.1\ss/)
+  await drop(page, JSON.stringify({ ...JSON.parse(lesson), title: 'named', rules: 6 }))
+  await expect(page.locator('.lesson-head')).toContainText('named')
+  await expect(warning).toHaveCount(0)
+
+  const results = stored('results-edition-6.jsonl')
+  await drop(page, results)
+  await expect(page.getByText('measured before some rules were corrected')).toBeVisible()
+  await expect(page.locator('.measure-results')).toContainText(/19\.4|19,400/)
+  await expect(warning).toHaveCount(0)
+  const plan = JSON.stringify({ ...JSON.parse(results.split('\n')[0]), trials: 1 })
+  await page.evaluate((hash) => location.assign(hash), `#plan=${Buffer.from(plan).toString('base64url')}`)
+  await expect(warning).toContainText(/read as 10\sms.*was 300\sms/)
+})

@@ -50,7 +50,7 @@ test('sweep takes a hand-written plan, and merge reads its results from standard
   const out = join(folder, 'typed.jsonl')
   const table = await cli(['sweep', '-', '--out', out], { stdin })
   const results = release.results.replace('"rules":4', `"rules":${RULES_EDITION}`)
-  expect(readFileSync(out, 'utf8')).toBe(results)
+  expect(readFileSync(out, 'utf8')).toBe(results.replace('{', `{"rules":${RULES_EDITION},`))
   expect(await cli('merge -', { stdin: results })).toEqual(table)
 })
 

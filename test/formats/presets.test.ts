@@ -2,23 +2,57 @@ import { expect, test } from 'vitest'
 import { readCustomLesson } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { contentOf, sentenceOf } from '../support/files.ts'
+import { contentOf, errorOf, sentenceOf } from '../support/files.ts'
 
 const FORMER = { ticksPerRound: 10, latencyMinTicks: 3, latencyMaxTicks: 8 }
 const killAt = (at) => ({ preset: 'pekko', nodes: 4, actions: [{ at, kind: 'kill', node: 1 }] })
 
+const plan = {
+  measure: 'noticing',
+  scenario: { protocol: 'phi' },
+  across: { name: 'preset', values: ['pekko'] },
+}
+const freeze = (fields) => ({
+  preset: 'chitchat',
+  actions: [{ at: '1 s', kind: 'freeze', node: 1, ...fields }],
+})
+
 test.each([
-  [killAt(200), 'actions[0].at'],
-  [
-    { preset: 'chitchat', actions: [{ at: '1 s', kind: 'freeze', node: 1, forTicks: 30 }] },
-    'actions[0].forTicks',
-  ],
-  [{ preset: 'cassandra', params: { latencyMaxTicks: 5 } }, 'params.latencyMaxTicks'],
-])('bare ticks under a preset whose ticks have changed get a warning: %j', (file, path) => {
+  [killAt(200), 'actions[0].at', 20_000],
+  [killAt('200 ticks'), 'actions[0].at', 20_000],
+  [{ scenario: killAt(200) }, 'scenario.actions[0].at', 20_000],
+  [freeze({ forTicks: 30 }), 'actions[0].forTicks', 3000],
+  [{ preset: 'cassandra', params: { latencyMaxTicks: 5 } }, 'params.latencyMaxTicks', 500],
+])('bare ticks under a preset whose ticks have changed get a warning: %j', (file, path, formerMs) => {
   const { warnings } = contentOf(file)
-  expect(warnings.map(({ values }) => values.path)).toEqual([path])
-  expect(sentenceOf(warnings[0])).toContain('100 of them instead of 10')
-  expect(sentenceOf(warnings[0], zhLazy)).toContain('从 10 改为 100')
+  expect(warnings).toMatchObject([{ values: { path, formerMs, currentMs: formerMs / 10 } }])
+  for (const messages of [undefined, zhLazy])
+    expect(sentenceOf(warnings[0], messages)).toContain('"rules": 6')
+  for (const rules of [6, 7]) expect(contentOf({ rules, ...file }).warnings).toEqual([])
+})
+
+test('a plan warns of its bare ticks and of its presets’ latency, unless it names its edition', () => {
+  const file = { ...plan, scenario: { protocol: 'phi', actions: killAt(200).actions } }
+  expect(
+    contentOf(file).warnings.map(({ values }) => [values.path, values.formerMs, values.currentMs]),
+  ).toEqual([
+    ['scenario.actions[0].at', 20_000, 2000],
+    ['scenario.params.latencyMinTicks', 300, 10],
+    ['scenario.params.latencyMaxTicks', 800, 10],
+  ])
+  expect(JSON.parse(contentOf(file).text).rules).toBe(7)
+  for (const named of [
+    { ...file, rules: 6 },
+    { ...file, scenario: { ...file.scenario, rules: '6' } },
+  ])
+    expect(contentOf(named)).toMatchObject({
+      plan: { cells: [{ scenario: { params: FORMER } }] },
+      warnings: [],
+    })
+})
+
+test.each([0, 99, 'six', 6.5])('%j is no edition', (rules) => {
+  for (const file of [killAt(200), plan]) expect(errorOf({ rules, ...file })).toContain('rules')
 })
 
 test.each([

@@ -222,9 +222,9 @@ describe('lessons', () => {
 })
 
 describe('plans', () => {
-  test('a plan in the clean form keeps its text', () => {
+  test('a plan in the clean form keeps its text, and gains its edition', () => {
     for (const plan of [release.plan, sampleJson('x-plan')])
-      expect(contentOf(plan)).toMatchObject({ kind: 'plan', text: JSON.stringify(plan), warnings: [] })
+      expect(contentOf(plan)).toMatchObject({ kind: 'plan', text: JSON.stringify({ rules: 7, ...plan }), warnings: [] })
   })
 
   test.each([

@@ -124,7 +124,7 @@ describe('browser storage', () => {
       value: { tick: 120 },
     })
     expect(readStoredResults(LARGE_CLUSTER_REGISTRY)).toMatchObject({
-      text: JSON.stringify(release.plan),
+      text: JSON.stringify({ rules: 4, ...release.plan }),
       found: { length: 1 },
     })
   })
@@ -172,7 +172,7 @@ describe('commands', () => {
 
   test('merge --csv', async () => {
     writeFileSync(join(folder, 'results.jsonl'), release.results)
-    expect((await run('merge results.jsonl --csv')).stdout).toBe(release.csv.trimEnd())
+    expect((await run('merge results.jsonl --csv')).stdout).toBe(release.csv.trimEnd().replace('# {', '# {"rules":4,'))
   })
 
   // The keys are those that the release computed for these plans.

@@ -1,8 +1,8 @@
 /** Compares the presets with measurements of the real systems and with their bug reports. */
 import { describe, expect, test } from 'vitest'
+import { measureSplit } from '../../../../scripts/figures/split.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.ts'
 import { swim } from '../../../../src/sim/protocols/swim.ts'
-import { emptyFrame, foldFrame } from '../../../../src/sim/trace/frame.ts'
 import { readEvents } from '../../../../src/sim/trace/reader.ts'
 import { measured } from '../../../support/cases.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
@@ -11,7 +11,6 @@ import { watch } from '../../../support/watch.ts'
 const SECOND = 20
 const presetOf = (name) => swim.presets.find((preset) => preset.name === name).params
 const seeds = (count) => Array.from({ length: count }, (_, i) => i + 1)
-const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length
 const chunksOf = (scenario, rounds) => play(scenarioOf({ protocol: 'swim', ...scenario }), rounds)
 const listen = (scenario, rounds, listener) => {
   for (const { words } of chunksOf(scenario, rounds)) readEvents(words, listener)
@@ -21,27 +20,20 @@ test.each(swim.presets)('the preset $name meets its own timing assumptions', ({ 
   expect(swim.checkTiming(scenarioOf({ protocol: 'swim', params }).params)).toBe(null)
 })
 
-measured(
-  'ten memberlist nodes cut in halves for 12 s still list about 6.2 members, and usually reunite',
-  () => {
-    const runs = seeds(36).map((seed) => {
-      // The result follows the cycle of the probe order, so the cut starts at every phase of it.
-      const start = 9 + seed
-      const actions = [{ at: start * SECOND, kind: 'partition', members: '0-4', forTicks: 12 * SECOND }]
-      const frame = emptyFrame(10, swim.notes.length)
-      const listed = chunksOf({ nodes: 10, seed, params: presetOf('lan'), actions }, start + 72).map(
-        ({ words }) => {
-          foldFrame(frame, words, Number.POSITIVE_INFINITY)
-          return frame.beliefs.filter((belief) => belief === LIVE || belief === SUSPECT).length / 10
-        },
-      )
-      return { listed: listed[start + 11], isReunited: listed.at(-1) === 10 }
-    })
-    expect(Math.abs(mean(runs.map(({ listed }) => listed)) - 6.2)).toBeLessThan(0.3)
-    // Twelve of twelve real runs reunited, which puts the rate above 78 % with 95 % confidence.
-    expect(mean(runs.map(({ isReunited }) => Number(isReunited)))).toBeGreaterThan(0.78)
-  },
-)
+// Real memberlist 0.2.2, with the starts and the cut spread over the period: the mean of 48 runs and its standard error.
+for (const [nodes, real, realError] of [
+  [10, 5.97, 0.1],
+  [12, 6.98, 0.09],
+])
+  measured(
+    `${nodes} memberlist nodes cut in halves for 12 s still list ${real} members, and usually reunite`,
+    () => {
+      const { listed, standardError, reunited } = measureSplit(nodes, 100)
+      expect(Math.abs(listed - real)).toBeLessThan(2 * Math.hypot(realError, standardError))
+      // Twelve of twelve real runs of ten nodes reunited, which puts the rate above 78 % with 95 % confidence.
+      if (nodes === 10) expect(reunited).toBeGreaterThan(0.78)
+    },
+  )
 
 describe('after six of eight members have left, one of the last two', () => {
   const secondsUntilDead = (params) => (seed) => {
