@@ -224,7 +224,11 @@ describe('lessons', () => {
 describe('plans', () => {
   test('a plan in the clean form keeps its text, and gains its edition', () => {
     for (const plan of [release.plan, sampleJson('x-plan')])
-      expect(contentOf(plan)).toMatchObject({ kind: 'plan', text: JSON.stringify({ rules: 7, ...plan }), warnings: [] })
+      expect(contentOf(plan)).toMatchObject({
+        kind: 'plan',
+        text: JSON.stringify({ rules: 7, ...plan }),
+        warnings: [],
+      })
   })
 
   test.each([

@@ -172,7 +172,9 @@ describe('commands', () => {
 
   test('merge --csv', async () => {
     writeFileSync(join(folder, 'results.jsonl'), release.results)
-    expect((await run('merge results.jsonl --csv')).stdout).toBe(release.csv.trimEnd().replace('# {', '# {"rules":4,'))
+    expect((await run('merge results.jsonl --csv')).stdout).toBe(
+      release.csv.trimEnd().replace('# {', '# {"rules":4,'),
+    )
   })
 
   // The keys are those that the release computed for these plans.
