@@ -1,11 +1,13 @@
 /** The ways between nodes on the screen. A way that would graze a third node bends round it, or it would look like that node's. */
-import { greatest } from 'd3'
+import { greatest, min } from 'd3'
 import { type Curve, curveThrough, headingOn, pointOn, sliceOf } from '../../ui/draw/curve.ts'
 import { between, clamp, distance, moved, type Point } from '../../ui/draw/geometry.ts'
 import type { Ink, Triangles } from '../../ui/draw/shape.ts'
+import { LOST_AT } from '../cluster/cluster.ts'
 import { MAX_IN_RING } from './layout/links.ts'
 import { RING_REACH } from './layout/list-placement.ts'
 import { placeOf, radiusOf, type SceneInput } from './scene-input.ts'
+import type { Wall } from './walls.ts'
 
 /** How far a way keeps from the centre of a third node, in radii. */
 const CLEARANCE = 2.8
@@ -56,6 +58,36 @@ export function routeBetween(input: SceneInput, from: number, to: number, gap = 
   const length = distance(way[0], way[2]) || 1
   const port = (node: number): number => clamp((RING_REACH * radiusOf(input, node) + gap) / length, 0, 0.5)
   return sliceOf(way, port(from), 1 - port(to))
+}
+
+/**
+ * Returns the share of its route that a message has flown. One that is lost dies half-way, so where a wall is in
+ * the way, half-way is at the wall.
+ */
+export function shareFlown({ walls }: SceneInput, route: Curve, progress: number): number {
+  const wallAt = min(walls, (wall) => crossingOf(route, wall))
+  if (wallAt === undefined) return progress
+  if (progress <= LOST_AT) return (wallAt * progress) / LOST_AT
+  return 1 - ((1 - wallAt) * (1 - progress)) / (1 - LOST_AT)
+}
+
+const BISECTIONS = 10
+
+/** Returns the share of a route at which it crosses a wall's line, if it does. */
+function crossingOf(route: Curve, { ends }: Wall): number | undefined {
+  const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = ends
+  const isLeft = (share: number): boolean => {
+    const { x, y } = pointOn(route, share)
+    return (x2 - x1) * (y - y1) > (y2 - y1) * (x - x1)
+  }
+  if (isLeft(0) === isLeft(1)) return undefined
+  let [before, after] = [0, 1]
+  for (let step = 0; step < BISECTIONS; step++) {
+    const middle = (before + after) / 2
+    if (isLeft(middle) === isLeft(0)) before = middle
+    else after = middle
+  }
+  return before
 }
 
 /** Returns a head of this length at the end of each curve. */

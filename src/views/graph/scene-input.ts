@@ -11,6 +11,7 @@ import { type Arrow, arrowsOf } from './arrows.ts'
 import { centreRadius } from './layout/fit.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import type { Staging } from './stage.ts'
+import { type Wall, wallsOf } from './walls.ts'
 
 /** What the page adds to the cluster. */
 export interface SceneContext {
@@ -34,6 +35,7 @@ export interface SceneInput extends Staging, SceneContext {
   readonly asked: number | null
   readonly messages: readonly ShownMessage[]
   readonly calls: readonly Call[]
+  readonly walls: readonly Wall[]
   /** Whether the picture rests at the end of a round, which it then sums up. */
   readonly isRoundOver: boolean
   /** Whether messages move slowly enough to be read. */
@@ -84,6 +86,7 @@ export function sceneInputOf(
     asked: hasMembers ? (pair?.subject ?? null) : null,
     messages: merge ? [] : shown(cluster.messages().filter((message) => !isLateReply(message))),
     calls: merge || isCrowded ? [] : shown(cluster.calls()),
+    walls: wallsOf({ ...staging, cluster, sideA: context.sideA }),
     isRoundOver,
     isSlow: motion === 'stepping' || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
     kinds: protocol.messageKinds.map((kind, index) => ({

@@ -8,7 +8,7 @@ import { accusationShapes } from './layers/accusations.ts'
 import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/cards.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'
 import { exchangeScene } from './layers/exchange.ts'
-import { faultShapes, wallsOf } from './layers/faults.ts'
+import { faultShapes } from './layers/faults.ts'
 import { linkShapes } from './layers/links.ts'
 import { listShapes } from './layers/lists.ts'
 import { messageShapes } from './layers/messages.ts'
@@ -29,14 +29,13 @@ const VEIL_OPACITY = 0.8
 export function graphScene(input: SceneInput): GraphScene {
   const { cluster, layoutName, viewport } = input
   const tables = tableInputOf(input)
-  const walls = wallsOf(input)
-  const { dots, bodies } = nodeShapes(input, walls)
+  const { dots, bodies } = nodeShapes(input)
   const isDial = layoutName === 'age'
   const shapes: Shape[] = [
     ...(isDial ? dialShapes(input) : []),
     ...dots,
     ...linkShapes(input),
-    ...faultShapes(input, walls),
+    ...faultShapes(input),
     ...accusationShapes(input),
   ]
   const { merge } = cluster

@@ -1,8 +1,7 @@
 /** The messages on the graph, and the marks of the faults that stop them. */
 import { expect, test } from 'vitest'
-import { distance } from '../../../src/ui/draw/geometry.ts'
 import { targetAt } from '../../../src/views/graph/hit-test.ts'
-import { cutLinks, wallsOf } from '../../../src/views/graph/layers/faults.ts'
+import { cutLinks } from '../../../src/views/graph/layers/faults.ts'
 import { messagePosition } from '../../../src/views/graph/layers/messages.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -57,18 +56,19 @@ test('a message shows its content when pointed at, and unasked only beside table
   expect((await drawGraph(await open({ nodes: 3 }, 62))).scene.cards.length).toBeGreaterThan(0)
 })
 
-test('a partition is marked at once, and the messages across it die half-way', async () => {
+test('a partition is marked at once, and the messages across it die at its wall', async () => {
   const run = await open({ nodes: 12, actions: [{ at: 100, kind: 'partition', members: '0-5' }] }, 105)
   const { input } = await drawGraph(run)
   const crossing = input.messages.filter(({ from, to }) => from < 6 !== to < 6)
   expect(crossing.length).toBeGreaterThan(0)
+  const [x1, y1, x2, y2] = input.walls[0].ends
+  const pxFromWall = ({ x, y }) =>
+    ((x2 - x1) * (y - y1) - (y2 - y1) * (x - x1)) / Math.hypot(x2 - x1, y2 - y1)
   for (const message of crossing) {
-    const at = messagePosition(input, message)
     expect(message.loss).toBeGreaterThan(0)
-    expect(distance(at, input.places[message.from])).toBeCloseTo(distance(at, input.places[message.to]))
+    expect(Math.abs(pxFromWall(messagePosition(input, message)))).toBeLessThan(1)
   }
-  const [x1, y1, x2, y2] = wallsOf(input)[0].ends
-  const sides = input.places.map(({ x, y }) => Math.sign((x2 - x1) * (y - y1) - (y2 - y1) * (x - x1)))
+  const sides = input.places.map((place) => Math.sign(pxFromWall(place)))
   expect(sides).toEqual([...Array(6).fill(sides[0]), ...Array(6).fill(-sides[0])])
 })
 

@@ -15,7 +15,7 @@ import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import type { ShownMessage } from '../../cluster/cluster.ts'
 import { distanceToBox, listBox, OUTLINE_REACH } from '../layout/list-placement.ts'
-import { eased, flightPoint, routeBetween } from '../routes.ts'
+import { eased, flightPoint, routeBetween, shareFlown } from '../routes.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 import { type MessageCard, messageCard, shortKind } from '../tables/card.ts'
 import { excerpt } from '../tables/table.ts'
@@ -108,7 +108,7 @@ export function flyingCopies(input: SceneInput): PlacedCard[] {
       centreOfList(from),
       route,
       cluster.observes(to) ? centreOfList(to) : route[2],
-      progress,
+      shareFlown(input, route, progress),
     )
     // It grows out of the sender's table, and sinks into the receiver's.
     const growth = 0.5 + 0.5 * Math.min(eased(progress, 0, 0.15), 1 - eased(progress, 0.85, 1))

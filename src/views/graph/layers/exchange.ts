@@ -23,7 +23,7 @@ import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { LOST_AT } from '../../cluster/cluster.ts'
 import type { Merge } from '../../lists/member-lists.ts'
 import { OUTLINE_REACH } from '../layout/list-placement.ts'
-import { eased, flightPoint, routeBetween } from '../routes.ts'
+import { eased, flightPoint, routeBetween, shareFlown } from '../routes.ts'
 import { placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { type Landing, landingOf } from '../tables/landing.ts'
 import type { TableInput } from '../tables/table.ts'
@@ -49,7 +49,8 @@ export function exchangeScene(input: SceneInput, tables: TableInput, merge: Merg
   const { scale, copy, list, anchor } = landing
   // A message to a node that is down gets as far as its door.
   const reach = isLost && merge.merged.frame.up[to] === 1 ? LOST_AT : 1
-  const route = sliceOf(routeBetween(input, from, to), 0, reach)
+  const whole = routeBetween(input, from, to)
+  const route = sliceOf(whole, 0, shareFlown(input, whole, reach))
   const ownBox = listBoxOf(input, to)
   const isMovedList = list !== null && (level === 'table' || list.y > 0) && ownBox !== null
   const rest = restingPlace(input, merge, landing, route[2], isMovedList ? ownBox : null)

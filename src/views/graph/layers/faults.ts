@@ -1,5 +1,5 @@
 /** Draws the facts about the network: cut links, and the walls of a partition. They never look like beliefs. */
-import { extent, group, max, mean, min, range } from 'd3'
+import { range } from 'd3'
 import { coordinatesOf, headingOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { distance, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen } from '../../../ui/draw/pen.ts'
@@ -10,19 +10,11 @@ import { MAX_FULLY_LINKED, MAX_LINKED } from '../layout/links.ts'
 import { project } from '../layout/projection.ts'
 import { polar } from '../layout/seats.ts'
 import { arrowheads, routeBetween } from '../routes.ts'
-import { placeOf, type SceneInput } from '../scene-input.ts'
+import type { SceneInput } from '../scene-input.ts'
+import { MAX_WALLED_SIDES, sidesShown } from '../walls.ts'
 import { drawnLinks } from './links.ts'
 
 const WALL_WIDTH = 3
-/** More sides than this get neither walls nor sectors. */
-const MAX_WALLED_SIDES = 8
-
-/** By node: its side of the partition that is being drawn, or else of the one in force. */
-export function sidesShown({ sideA, cluster }: SceneInput): ((node: number) => number) | null {
-  if (sideA) return (node) => (sideA.has(node) ? 0 : 1)
-  const { sides } = cluster.network
-  return sides && ((node) => sides[node] as number)
-}
 
 function sideLetter(side: number): string {
   return side < 26 ? String.fromCharCode(65 + side) : String(side + 1)
@@ -39,11 +31,11 @@ export function cutLinks(input: SceneInput): readonly NodePair[] {
   return [...network.cutLinks, ...cut.map(({ a, b }) => [a, b] as const)]
 }
 
-export function faultShapes(input: SceneInput, walls: readonly Wall[]): Shape[] {
+export function faultShapes(input: SceneInput): Shape[] {
   const shapes: Shape[] = []
   for (const pair of cutLinks(input)) drawCut(shapes, input, pair)
   if (input.cluster.size > MAX_LINKED) drawSectors(shapes, input)
-  drawWalls(shapes, input, walls)
+  drawWalls(shapes, input)
   return shapes
 }
 
@@ -74,44 +66,18 @@ function drawCut(shapes: Shape[], input: SceneInput, [a, b]: NodePair): void {
   }
 }
 
-export interface Wall {
-  readonly side: number
-  /** x1, y1, x2, y2. */
-  readonly ends: readonly number[]
-  /** A unit vector from the wall towards its side. */
-  readonly inwards: Point
-}
-
-/** Returns a wall between each side and the others, wherever a straight one parts them. The smallest side is first. */
-export function wallsOf(input: SceneInput): Wall[] {
-  const { cluster, radius, layoutName, sideA } = input
-  const sideOf = sidesShown(input)
-  if (sideOf === null || layoutName !== 'links' || sideA !== null) return []
-  const present = cluster.order.filter((node) => ['running', 'paused'].includes(cluster.state(node)))
-  const sides = [...group(present, sideOf)].sort(([, a], [, b]) => a.length - b.length)
-  if (sides.length < 2 || sides.length > MAX_WALLED_SIDES) return []
-  const walls = sides.flatMap(([side, members]) => {
-    const own = members.map((node) => placeOf(input, node))
-    const others = present.filter((node) => sideOf(node) !== side).map((node) => placeOf(input, node))
-    const wall = wallBetween(own, others, radius)
-    return wall ? { side, ...wall } : []
-  })
-  // Two sides share one wall.
-  return sides.length === 2 ? walls.map((wall) => ({ ...wall, ends: (walls[0] as Wall).ends })) : walls
-}
-
 /** Whether each node of a side carries its letter. In a crowd, one letter at the side's wall is enough. */
-export function isLetteredByNode({ cluster }: SceneInput, walls: readonly Wall[], side: number): boolean {
+export function isLetteredByNode({ cluster, walls }: SceneInput, side: number): boolean {
   return cluster.size <= MAX_FULLY_LINKED || !walls.some((wall) => wall.side === side)
 }
 
-function drawWalls(shapes: Shape[], input: SceneInput, walls: readonly Wall[]): void {
+function drawWalls(shapes: Shape[], input: SceneInput): void {
   const { textScale } = input.viewport
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
-  for (const wall of walls) {
+  for (const wall of input.walls) {
     const { ends } = wall
     pen.strokes(ends, 'alarm', WALL_WIDTH * textScale)
-    if (isLetteredByNode(input, walls, wall.side)) continue
+    if (isLetteredByNode(input, wall.side)) continue
     const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = ends
     const top = y1 < y2 ? { x: x1, y: y1 } : { x: x2, y: y2 }
     const aside = 18 * textScale
@@ -122,36 +88,6 @@ function drawWalls(shapes: Shape[], input: SceneInput, walls: readonly Wall[]): 
       textScale,
     )
   }
-}
-
-function centroid(points: readonly Point[]): Point {
-  return { x: mean(points, ({ x }) => x) ?? 0, y: mean(points, ({ y }) => y) ?? 0 }
-}
-
-function wallBetween(
-  own: readonly Point[],
-  others: readonly Point[],
-  radius: number,
-): Omit<Wall, 'side'> | null {
-  const [here, there] = [centroid(own), centroid(others)]
-  const towards = Math.atan2(there.y - here.y, there.x - here.x)
-  // On a stretched ring, the line between the centroids is seldom square to the gap.
-  const candidates = [0, -0.2, 0.2, -0.4, 0.4].map((turn) => {
-    const [dx, dy] = [Math.cos(towards + turn), Math.sin(towards + turn)]
-    const along = ({ x, y }: Point): number => x * dx + y * dy
-    const [near, far] = [max(own, along) ?? 0, min(others, along) ?? 0]
-    return { dx, dy, at: (near + far) / 2, gap: far - near }
-  })
-  const line = candidates.find(({ gap }) => gap > 3 * radius)
-  if (!line) return null
-  const { dx, dy, at } = line
-  const [first = 0, last = 0] = extent(own, ({ x, y }) => y * dx - x * dy)
-  const overhang = Math.max(24, 2.4 * radius)
-  const ends = [first - overhang, last + overhang].flatMap((across) => [
-    at * dx - across * dy,
-    at * dy + across * dx,
-  ])
-  return { ends, inwards: { x: -dx, y: -dy } }
 }
 
 /** On the dial of a large cluster, each side has a sector. */

@@ -4,7 +4,7 @@ import { clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts
 import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
 import type { Call, ShownMessage } from '../../cluster/cluster.ts'
 import { arrowShapes, PLAIN_ARROW } from '../arrows.ts'
-import { arrowheads, routeBetween } from '../routes.ts'
+import { arrowheads, routeBetween, shareFlown } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { disc } from './body.ts'
 
@@ -17,9 +17,13 @@ export function arrowSize({ radius, viewport }: SceneInput): number {
   return clamp(0.42 * radius, 4.5, 9 * viewport.textScale)
 }
 
-export function messagePosition(input: SceneInput, { from, to, progress }: ShownMessage): Position {
+export function messagePosition(
+  input: SceneInput,
+  { from, to, progress }: Pick<Call, 'from' | 'to' | 'progress'>,
+): Position {
   const route = routeBetween(input, from, to, arrowSize(input))
-  return { ...pointOn(route, progress), heading: headingOn(route, progress) }
+  const share = shareFlown(input, route, progress)
+  return { ...pointOn(route, share), heading: headingOn(route, share) }
 }
 
 export function isPointed({ pointed }: SceneInput, { from, seq }: ShownMessage): boolean {
@@ -44,8 +48,8 @@ export function callShapes(
     const route = routeBetween(input, from, to)
     // The shaft ends inside the head, or it would blunt the tip.
     const end = Math.max(0, 1 - size / distance(route[0], route[2]))
-    shafts.push(sliceOf(route, 0, Math.min(progress, end)))
-    if (isLost) losses.push(lossMark(pointOn(routeBetween(input, from, to, size), progress), size))
+    shafts.push(sliceOf(route, 0, Math.min(shareFlown(input, route, progress), end)))
+    if (isLost) losses.push(lossMark(messagePosition(input, { from, to, progress }), size))
     else if (progress === 1) arrived.push(route)
   }
   if (shafts.length === 0) return []

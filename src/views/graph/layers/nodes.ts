@@ -10,8 +10,9 @@ import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_LINKED } from '../layout/links.ts'
 import { OUTLINE_REACH, RING_REACH } from '../layout/list-placement.ts'
 import { placeOf, radiusOf, type SceneInput } from '../scene-input.ts'
+import { sidesShown } from '../walls.ts'
 import { addBelievedBody, addIdleBody, bodyLabel, disc } from './body.ts'
-import { addLetter, isLetteredByNode, sidesShown, type Wall } from './faults.ts'
+import { addLetter, isLetteredByNode } from './faults.ts'
 import { addRing, type RingPart, ringsShown } from './ring.ts'
 
 /** Smaller bodies are plain dots, which are painted in batches. */
@@ -28,7 +29,7 @@ export interface NodeShapes {
   readonly bodies: ReadonlyMap<number, Shape[]>
 }
 
-export function nodeShapes(input: SceneInput, walls: readonly Wall[]): NodeShapes {
+export function nodeShapes(input: SceneInput): NodeShapes {
   const { cluster, radius, viewport, layoutName } = input
   const margin = 12 * radius + 100
   const sight = {
@@ -46,7 +47,7 @@ export function nodeShapes(input: SceneInput, walls: readonly Wall[]): NodeShape
     if (!contains(sight, placeOf(input, node))) continue
     const shapes: Shape[] = []
     addNode(shapes, input, node, rings.get(node))
-    addCornerMarks(shapes, input, walls, node)
+    addCornerMarks(shapes, input, node)
     bodies.set(node, shapes)
   }
   const dots = batches
@@ -129,7 +130,7 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
 }
 
 /** The side of a partition and the number of hops stand left and right of the way to the node's list. */
-function addCornerMarks(shapes: Shape[], input: SceneInput, walls: readonly Wall[], node: number): void {
+function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void {
   const { cluster, facings } = input
   const radius = radiusOf(input, node)
   const place = placeOf(input, node)
@@ -148,7 +149,7 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, walls: readonly Wall
   const isCramped = input.layoutName === 'age' && cluster.size > MAX_LETTERED_ON_DIAL
   const isLettered = radius >= NAMED_RADIUS && !isCramped
   // Among dots, marking every other side is enough to tell them apart.
-  if (side !== undefined && isLetteredByNode(input, walls, side) && (isLettered || side % 2 === 0))
+  if (side !== undefined && isLetteredByNode(input, side) && (isLettered || side % 2 === 0))
     addLetter(shapes, corner(1), side, isLettered ? Math.max(0.6, radius / 26) : Math.min(0.5, radius / 26))
   const hops = cluster.spread?.hops(node) ?? null
   if (hops === null || input.layoutName !== 'links' || !isLettered || input.level === 'dot') return
