@@ -53,17 +53,18 @@ export function pixelRatio(): number {
   return Math.min(devicePixelRatio, MAX_PIXEL_RATIO)
 }
 
-/** Calls `changed` when the pixel ratio changes (zoom, or a move to another screen). Returns a function that stops. */
+const PIXEL_RATIO_POLL_MS = 250
+
+/**
+ * Calls `changed` when the pixel ratio changes (zoom, or a move to another screen). Polls, because no event reports
+ * this in every browser. Returns a function that stops watching.
+ */
 function watchPixelRatio(changed: () => void): () => void {
-  const watching = new AbortController()
-  const watch = (): void => {
-    const onChange = (): void => {
-      changed()
-      watch()
-    }
-    const current = matchMedia(`(resolution: ${devicePixelRatio}dppx)`)
-    current.addEventListener('change', onChange, { once: true, signal: watching.signal })
-  }
-  watch()
-  return () => watching.abort()
+  let last = devicePixelRatio
+  const timer = setInterval(() => {
+    if (last === devicePixelRatio) return
+    last = devicePixelRatio
+    changed()
+  }, PIXEL_RATIO_POLL_MS)
+  return () => clearInterval(timer)
 }
