@@ -113,7 +113,7 @@ test('every way of opening bare ticks under a φ preset warns, unless the file n
   const results = stored('results-edition-6.jsonl')
   await drop(page, results)
   await expect(page.getByText('measured before some rules were corrected')).toBeVisible()
-  await expect(page.locator('.measure-results')).toContainText(/19\.4|19,400/)
+  await expect(page.locator('.measure-results')).toContainText(/Cassandra24\.40\ss/)
   await expect(warning).toHaveCount(0)
   const plan = JSON.stringify({ ...JSON.parse(results.split('\n')[0]), trials: 1 })
   await page.evaluate((hash) => location.assign(hash), `#plan=${Buffer.from(plan).toString('base64url')}`)

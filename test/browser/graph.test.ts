@@ -173,7 +173,7 @@ test('a SWIM ack shows the updates that it piggybacks', async ({ page }) => {
   await openPage(page, linkTo({ scenario, tick: 162 }))
   const ack = page.locator('.graph-text .message', { hasText: 'ack' })
   await expect(ack).toHaveText(/^ack n\d → n\dn3suspect 0$/)
-  const { x, y, width, height } = await ack.locator('rect').boundingBox()
+  const { x, y, width, height } = await ack.locator('rect').first().boundingBox()
   await page.mouse.click(x + width / 2, y + height / 2)
   await expect(page.locator('.message-content tbody tr')).toHaveText([/^n3suspect 0\s*suspect 0$/])
 })
@@ -276,7 +276,7 @@ test.describe('handling', () => {
 
   test('Zoom in brings the selected node to the middle', async ({ page }) => {
     await call(page, 'select', 4)
-    for (let step = 0; step < 3; step++) await button(page, 'Zoom in').click()
+    for (let step = 0; step < 3; step++) await button(page, 'Zoom in (I)').click()
     const { x, y, width, height } = await page.locator('.graph').boundingBox()
     const offCentre = async () => {
       const node = (await centresOf(page))[4]

@@ -4,6 +4,7 @@ import { blocksOf } from '../../src/experiments/sweep/block.ts'
 import { readPlan } from '../../src/experiments/sweep/plan.ts'
 import { asCsv, asJson, sweepTable } from '../../src/experiments/sweep/table.ts'
 import { runSweepBlock } from '../../src/experiments/sweep/task.ts'
+import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { violations } from './axe.ts'
 import { openExperimentForm, showPage } from './controls.ts'
@@ -152,6 +153,7 @@ test('a link runs its plan with any number of workers, and the exported picture 
     seed: 3,
     lines: { name: 'fanout', values: [1, 2] },
   })
+  const written = JSON.stringify({ rules: RULES_EDITION, ...JSON.parse(text) })
   const plan = readPlan(JSON.parse(text), LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.error.code)
   const table = sweepTable(
@@ -165,10 +167,10 @@ test('a link runs its plan with any number of workers, and the exported picture 
     await page.goto('about:blank')
     await openPage(page, `#plan=${Buffer.from(text).toString('base64url')}`)
     await expect(page.getByText('180 runs, done.')).toBeVisible({ timeout: 60_000 })
-    expect(await saved(page, 'Save as JSON'), `${cores} cores`).toBe(table.ok && asJson(table.value, text))
+    expect(await saved(page, 'Save as JSON'), `${cores} cores`).toBe(table.ok && asJson(table.value, written))
   }
   const picture = await saved(page, 'Save as SVG')
-  expect(picture).toContain(`<metadata>${text}</metadata>`)
+  expect(picture).toContain(`<metadata>${written}</metadata>`)
   expect(picture, 'each series is labelled').toMatch(/<text[^>]*>1<\/text>.*<text[^>]*>2<\/text>/s)
   // Afterwards the user continues with the run on the page.
   await showPage(page, 'playground')

@@ -60,7 +60,7 @@ test('every step in the space-time view is reachable by keyboard, described, and
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await call(page, 'state')).tick).toBeLessThan(64)
   await page.keyboard.press('Escape')
-  await expect(caption).toContainText('solid: carries updates')
+  await expect(caption).toContainText('faint: nothing new')
   expect((await call(page, 'state')).playing).toBe(false)
 })
 
