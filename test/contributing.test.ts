@@ -13,6 +13,7 @@ import { createLocalEngine } from '../src/sim/engine/traced/local-engine.ts'
 const IMPORTS = `
 import { LIVE, STALE } from '../../src/sim/core/belief.ts'
 import { FOR_TICKS, fault, NODE_FIELD } from '../../src/sim/core/fault.ts'
+import { MEMBER_LIST } from '../../src/sim/core/holding.ts'
 import { number } from '../../src/sim/core/parameter.ts'
 import { ok } from '../../src/sim/core/result.ts'
 import { incrementHeartbeat, singleCounterList, mergeCounter, scheduleHeartbeat, startHeartbeats, sweepCounters } from '../../src/sim/protocols/parts/counters.ts'

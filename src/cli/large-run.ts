@@ -1,7 +1,8 @@
 /** Runs a cluster that is too large for a trace, on the engine that the page uses for it. */
+
 import type { OnProgress } from '../experiments/progress.ts'
 import { type Death, newDeath, type RunReport, reportDeath } from '../experiments/run.ts'
-import { withLargeClusters } from '../session/samples/limits.ts'
+import { hasSparseLists, withLargeClusters } from '../session/samples/limits.ts'
 import { processEventsOf } from '../session/samples/process-events.ts'
 import { isDeadOrRemoved, isSuspectedOrFailed } from '../sim/core/belief.ts'
 import { RULES_EDITION } from '../sim/core/digest.ts'
@@ -31,7 +32,7 @@ export function runLargeScenario(
     return sampleRounds(scenario, rounds, onProgress)
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
-    const hint = scenario.protocol === 'swim' ? 'Use fewer nodes, or set "acquainted".' : 'Use fewer nodes.'
+    const hint = hasSparseLists(scenario) ? 'Use fewer nodes, or set "acquainted".' : 'Use fewer nodes.'
     throw new CliError(
       `The member lists of ${scenario.nodes} nodes do not fit in memory. ${hint}`,
       EXIT_FAILURE,

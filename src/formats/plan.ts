@@ -1,4 +1,5 @@
 /** Reads a plan as people write it. */
+
 import { MEASURES } from '../experiments/sweep/measures.ts'
 import {
   type Axis,
@@ -17,6 +18,7 @@ import type { Result } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
 import { LOSS } from '../sim/core/steady-loss.ts'
+import { declarationNamed } from '../sim/protocols/registry.ts'
 import {
   changedTimes,
   FORMER_EDITION,
@@ -74,9 +76,10 @@ export function readWrittenPlan(field: Field, registry: Registry, rules?: number
   const named = fieldNamed(field, 'rules')
   const edition = named.value === undefined ? rules : readRules(named)
   const written = readPlanIn(edition, field, registry)
-  // Only a φ cluster can have a second reading, and a large plan is slow to read twice.
-  if (edition === undefined && written.plan.cells.some(({ scenario }) => scenario.protocol === 'phi'))
-    warnOfFormerPlan(field, written, registry)
+  // A large plan is slow to read twice, and only a preset that has changed gives it a second reading.
+  const hasChanged = ({ scenario }: Cell): boolean =>
+    declarationNamed(scenario.protocol)?.presets?.some(({ former }) => former?.(FORMER_EDITION)) ?? false
+  if (edition === undefined && written.plan.cells.some(hasChanged)) warnOfFormerPlan(field, written, registry)
   return written
 }
 

@@ -1,6 +1,8 @@
 /** Adapts a public protocol definition to the engine's interface, which is larger and free to change. */
+
 import { ABSENT, BELIEFS, DEAD, LIVE, type Members, REMOVED, STALE, SUSPECT } from '../sim/core/belief.ts'
 import { CLUSTER_PARAMETERS } from '../sim/core/cluster-parameters.ts'
+import { MEMBER_LIST } from '../sim/core/holding.ts'
 import { number, type Parameter, readInteger } from '../sim/core/parameter.ts'
 import type { Env, NodeState, Outgoing, Protocol } from '../sim/core/protocol.ts'
 import { ok } from '../sim/core/result.ts'
@@ -21,6 +23,7 @@ export function adaptProtocol(definition: AnyDefinition): Protocol<AdaptedState>
   return {
     name: definition.name,
     parameters: Object.entries(definition.params ?? {}).map(([name, value]) => toParameter(name, value)),
+    holds: MEMBER_LIST,
     stamp: 'heartbeat',
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
     messageKinds: [{ name: 'message', shape: 'letter', letter: 'M', isOwn: true }],

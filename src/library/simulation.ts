@@ -1,4 +1,5 @@
 /** The library's functions that run a scenario, to the end or round by round. */
+
 import {
   createReporter,
   DEFAULT_ROUNDS,
@@ -11,6 +12,7 @@ import { readActionInput, readScenarioFile } from '../formats/reader.ts'
 import { divergence } from '../session/divergence.ts'
 import { withEdits } from '../session/edit-actions.ts'
 import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
+import { tableOf } from '../sim/core/holding.ts'
 import { readInteger } from '../sim/core/parameter.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { absentNodes } from '../sim/core/schedule.ts'
@@ -97,7 +99,7 @@ export function createSimulation(input: ScenarioInput | string | Uint8Array = {}
     frame: () => ({
       round: round(),
       nodes: Array.from({ length: scenario.nodes }, (_, id) => ({ id, truth: truthOf(run.frame, id) })),
-      ...toPlainFrame(run.frame, scenarioDeclaration(scenario, registry).table),
+      ...toPlainFrame(run.frame, tableOf(scenarioDeclaration(scenario, registry))),
     }),
     report: () => run.reporter.report(round()),
   }

@@ -5,7 +5,7 @@ import type { Crash } from '../sim/engine/engine.ts'
 import { type Cursor, createCursor } from './player/cursor.ts'
 import type { PlayerState } from './player/player-state.ts'
 import { createTraceRecording, type Recording, recordingKindOf, type StartEngine } from './recording.ts'
-import { type Device, workersOn } from './samples/limits.ts'
+import { atScaleOf, type Device, workersOn } from './samples/limits.ts'
 import type { StartWorkers } from './samples/runner.ts'
 import { createSampleRecording } from './samples/sample-recording.ts'
 import type { SampleView } from './samples/sampler.ts'
@@ -144,8 +144,7 @@ function sampleViewOf(
     shownRound: roundAt(shownTick),
     destination: destinationTick === null ? null : roundAt(destinationTick),
     playing,
-    // Only node 0 starts a rumour.
-    member: protocol === 'rumour' || member >= nodes ? 0 : member,
+    member: atScaleOf({ protocol })?.onlyMember ?? (member < nodes ? member : 0),
     node: selected,
   }
 }

@@ -20,11 +20,11 @@ const RUNS = IS_NIGHTLY ? share(200) : share(40)
 const SIZES = { nodes: { min: 1, max: IS_FULL ? 6 : 5 }, rounds: { min: 3, max: IS_FULL ? 24 : 8 } }
 
 describe('the page’s statements are true after every round of any run', () => {
-  for (const { name, table } of LOCAL_REGISTRY.protocols)
+  for (const { name, holds } of LOCAL_REGISTRY.protocols)
     invariant(
       `of ${name}`,
       // A node table has far fewer statements than a member list.
-      table ? Math.ceil(RUNS / 5) : RUNS,
+      holds.kind === 'table' ? Math.ceil(RUNS / 5) : RUNS,
       { protocols: [name], ...SIZES },
       async (one) => {
         for await (const { round, run, witness } of momentsOf(one))

@@ -4,6 +4,7 @@ import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
+import { tableOf } from '../../sim/core/holding.ts'
 import { readInteger } from '../../sim/core/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { isRecord } from '../../sim/core/scenario.ts'
@@ -43,7 +44,7 @@ export function playgroundStateOf(run: Run): PlaygroundState {
 
 /** Returns the nodes' beliefs at the cursor. */
 export function plainFrameOf(run: Run): PlainFrame {
-  return toPlainFrame(run.frameAtCursor(), run.protocol.table)
+  return toPlainFrame(run.frameAtCursor(), tableOf(run.protocol))
 }
 
 /** Returns the frame at the cursor, or the row or column that an untrusted `part` names. */

@@ -5,6 +5,8 @@ import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { type Row, sweepRows } from '../../experiments/sweep/table.ts'
 import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
+import { declarationNamed } from '../../sim/protocols/registry.ts'
+import { isEpidemic } from '../../views/presenters/registry.ts'
 import { type TheoryMismatch, theoryForScenario } from '../../views/spread/applicability.ts'
 
 /** The theory that gives the value, which also decides how to read it. */
@@ -66,8 +68,7 @@ export function expectedValuesOf(
  * member dies at any tick of a period and answers no ping that arrives later.
  */
 function firstDetectionMs({ protocol, nodes, params, actions }: Scenario): number | null {
-  if (protocol !== 'swim' || params.dialect !== 'paper' || params.targets !== 'random' || actions.length > 0)
-    return null
+  if (!declarationNamed(protocol)?.probesAtRandom?.(params) || actions.length > 0) return null
   const { roundMs, ticksPerRound, latencyMinTicks, latencyMaxTicks } = params
   const others = nodes - 1
   const missed = (1 - 1 / others) ** others
@@ -79,7 +80,7 @@ function firstDetectionMs({ protocol, nodes, params, actions }: Scenario): numbe
 function maxFalsePositives(scenario: Scenario): number | null {
   const { theory } = theoryForScenario(scenario)
   const { roundMs, tFailMs } = scenario.params
-  if (theory === null || scenario.protocol !== 'timestamps') return null
+  if (theory === null || declarationNamed(scenario.protocol)?.stamp !== 'timestamp') return null
   const reached = theory.done[Math.floor(Number(tFailMs) / roundMs)] ?? 1
   return ((1 - reached) * MS_PER_HOUR) / roundMs
 }
@@ -94,7 +95,7 @@ function listTraffic({
   params,
   actions,
 }: Scenario): { messages: number; bytes: number } | null {
-  if ((protocol !== 'timestamps' && protocol !== 'heartbeats') || actions.length > 0) return null
+  if (!isEpidemic(protocol) || actions.length > 0) return null
   if (params.topology !== 'full') return null
   const calls = (params.spread === 'broadcast' ? nodes - 1 : Number(params.fanout)) * (1000 / params.roundMs)
   const list = nodes * BYTES_PER_ENTRY

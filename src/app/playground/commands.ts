@@ -4,6 +4,7 @@ import { sameScenario } from '../../session/equality.ts'
 import { scaleUp } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
+import { tableOf } from '../../sim/core/holding.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { capabilitiesOf } from '../../views/cluster/capabilities.ts'
 import { nextUpdateOf } from '../../views/follow/followed.ts'
@@ -92,7 +93,7 @@ export function showNextView(run: Run): void {
 
 /** Toggles between the selected node's view of the cluster and the actual state. */
 export function toggleObserver(run: Run): void {
-  if (run.protocol.table) return
+  if (tableOf(run.protocol)) return
   const { observer, selected } = run.viewState.get()
   run.viewState.set({ observer: observer === selected ? null : selected })
 }

@@ -1,5 +1,7 @@
 /** Builds the sweep that compares a system's current settings with a few alternatives, and reads it back. */
+
 import type { Params } from '../../sim/core/parameter.ts'
+import { findProtocol } from '../../sim/core/protocol.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { RawScenario } from '../../sim/core/scenario-variation.ts'
 import { steadyLoss } from '../../sim/core/steady-loss.ts'
@@ -148,7 +150,7 @@ function clusterOf(question: TimeoutQuestion, all: Params, registry: Registry): 
   const [west, east] = [`0-${half - 1}`, `${half}-${nodes - 1}`]
   const apart = { at: 0, kind: 'latency', minTicks: ticks(regionMs), maxTicks: ticks(regionMs), forTicks: 0 }
   const pause = { at: PAUSE_ROUND * ticksPerRound, kind: 'freeze', node: 0, forTicks: ticks(pauseMs) }
-  const presets = registry.protocols.find(({ name }) => name === system.protocol)?.presets
+  const { presets, parameters } = findProtocol(system, registry)
   return {
     protocol: system.protocol,
     nodes,
@@ -157,7 +159,7 @@ function clusterOf(question: TimeoutQuestion, all: Params, registry: Registry): 
       // Some defaults of the model follow the period, unlike the real ones, so every setting is given.
       ...settingsIn(system, all),
       // Hundreds of joins at once would still be gossiped when the measurement begins.
-      ...(system.protocol === 'swim' && { acquainted: true }),
+      ...(parameters.some(({ name }) => name === 'acquainted') && { acquainted: true }),
       ticksPerRound,
       latencyMinTicks: ticks(latencyMs),
       latencyMaxTicks: ticks(latencyMs),

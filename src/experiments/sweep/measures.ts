@@ -1,7 +1,8 @@
 /** The measures that a sweep plan can name: their outcomes, and how each sets up a trial. */
 
 import type { Action } from '../../sim/core/fault.ts'
-import { detectsFailures, hasStamps } from '../../sim/core/protocol.ts'
+import { hasStamps } from '../../sim/core/holding.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Rng } from '../../sim/core/rng.ts'
 import { type Scenario, withAction } from '../../sim/core/scenario.ts'
 import { type Measure, SETTLED_ROUNDS, STEADY_ROUNDS } from './measure.ts'
@@ -105,7 +106,7 @@ const calm: Measure = {
     bytes: 'bytes',
   },
   // It would count every member outside a partial view as a false positive.
-  accepts: ({ stamp }) => stamp !== 'age',
+  accepts: ({ holds }) => holds.kind !== 'partial-view',
   prepare: (scenario) => ({ scenario, tick: SETTLED_ROUNDS * scenario.params.ticksPerRound, node: null }),
 }
 

@@ -34,7 +34,7 @@ export const overlay: Measure = {
     parts: 'randomParts',
     survivorParts: 'randomSurvivorParts',
   },
-  accepts: ({ stamp }) => stamp === 'age',
+  accepts: ({ holds }) => holds.kind === 'partial-view',
   prepare(scenario, rng) {
     const tick = MIXING_ROUNDS * scenario.params.ticksPerRound
     const nodes = Array.from({ length: scenario.nodes }, (_, node) => node)

@@ -36,8 +36,8 @@ export const jsonLines: ExportFormat = {
   name: 'json-lines',
   extension: 'jsonl',
   mime: 'application/jsonl',
-  open: ({ scenario, protocol: { notes = [], table }, faults }) => ({
-    head: `${JSON.stringify({ scenario, events: table ? ALL_EVENTS : EVENTS, rules: RULES_EDITION })}\n`,
+  open: ({ scenario, protocol: { notes = [], holds }, faults }) => ({
+    head: `${JSON.stringify({ scenario, events: holds.kind === 'table' ? ALL_EVENTS : EVENTS, rules: RULES_EDITION })}\n`,
     round(words) {
       const lines: string[] = []
       const write = (event: keyof typeof ALL_EVENTS, tick: number, ...values: readonly unknown[]): void => {
@@ -63,8 +63,8 @@ export const jsonLines: ExportFormat = {
         note: (tick, observer, subject, note, value) =>
           write('note', tick, observer, subject, notes[note], value),
         cell: (tick, node, cell, value) =>
-          table &&
-          write('cell', tick, node, table.variables[Math.floor(cell / table.rows)], cell % table.rows, value),
+          holds.kind === 'table' &&
+          write('cell', tick, node, holds.variables[Math.floor(cell / holds.rows)], cell % holds.rows, value),
       })
       return lines.join('')
     },

@@ -12,7 +12,7 @@ export const memberLists: ExportFormat = {
   extension: 'csv',
   mime: 'text/csv',
   needsMembers: true,
-  open({ scenario, protocol: { stamp: counts }, schedule }) {
+  open({ scenario, protocol: { stamp: counts, holds }, schedule }) {
     const { roundMs, ticksPerRound } = scenario.params
     const isTime = counts === 'timestamp'
     return {
@@ -30,7 +30,7 @@ export const memberLists: ExportFormat = {
           const sinceMs = isTime ? stamp : clock.at(learnedTicks[pair] as number)
           let seen = stamp === ABSENT ? ',' : `${stamp},${clock.at(tick) - sinceMs}`
           // An entry of a partial view counts its age in exchanges, in the protocol's only note.
-          if (counts === 'age') seen = `${notes[0]?.[pair]},`
+          if (holds.kind === 'partial-view') seen = `${notes[0]?.[pair]},`
           lines.push(`${round},${timeMs},n${observer},n${pair % nodes},${BELIEFS[belief]},${seen}\n`)
         }
         return lines.join('')

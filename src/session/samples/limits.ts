@@ -1,8 +1,11 @@
 /** Which scenarios can run as a large cluster, and estimates of their memory use. */
+
 import type { Params } from '../../sim/core/parameter.ts'
+import type { AtScale } from '../../sim/core/protocol.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { PAGE, pagesFor } from '../../sim/protocols/compact/lists.ts'
+import { declarationNamed } from '../../sim/protocols/registry.ts'
 
 /** What the page knows about the machine. */
 export interface Device {
@@ -17,24 +20,27 @@ export const MAX_WORKERS = 4
 /** Phones have less memory, and their users wait less. */
 const MAX_NODES_ON_PHONES = 1024
 
-/** The protocols that run fast enough at scale, and the node limit of each. */
-const MAX_NODES_BY_PROTOCOL: Readonly<Record<string, number>> = {
-  timestamps: MAX_NODES,
-  heartbeats: 4096,
-  rumour: MAX_NODES,
-  swim: MAX_NODES,
+type Named = Pick<Scenario, 'protocol'>
+
+export function atScaleOf({ protocol }: Named): AtScale | undefined {
+  return declarationNamed(protocol)?.atScale
+}
+
+/** Whether the nodes store only their differences, so that the memory grows with the failures and joins. */
+export function hasSparseLists(scenario: Named): boolean {
+  return atScaleOf(scenario)?.lists === 'sparse'
 }
 
 /** Extends the registry of the traced engine to the large clusters that this device can run. */
 export function withLargeClusters(traced: Registry, device: Device): Registry {
   const check = (scenario: Scenario): Result<Scenario> => {
-    const { nodes, protocol, params, code } = scenario
+    const { nodes, params, code } = scenario
     const maximum = traced.maximumNodes
     if (nodes <= maximum) return ok(scenario)
     // Scripted nodes keep full member lists, which do not fit in memory for thousands.
     if (code !== undefined) return err('too-large-for-script', { maximum })
     if (params.spread === 'broadcast') return err('too-large-for-broadcast', { maximum })
-    const limit = MAX_NODES_BY_PROTOCOL[protocol] ?? maximum
+    const limit = atScaleOf(scenario)?.maxNodes ?? maximum
     if (nodes > limit) return err('too-large-for-protocol', { maximum: limit })
     return device.isPhone && nodes > MAX_NODES_ON_PHONES
       ? err('too-large-for-device', { maximum: MAX_NODES_ON_PHONES })
@@ -44,14 +50,11 @@ export function withLargeClusters(traced: Registry, device: Device): Registry {
 }
 
 /**
- * Returns the number of workers for a large cluster, leaving one core for the page. Only SWIM gains from
- * several: full member lists take as long to transfer as to merge, and need more memory.
+ * Returns the number of workers for a large cluster, leaving one core for the page. Only sparse lists gain from
+ * several: full ones take as long to transfer as to merge, and need more memory.
  */
-export function workersOn(
-  { cores, isPhone, workers }: Device,
-  { protocol }: Pick<Scenario, 'protocol'>,
-): number {
-  return workers ?? (protocol === 'swim' && !isPhone ? Math.max(1, Math.min(MAX_WORKERS, cores - 1)) : 1)
+export function workersOn({ cores, isPhone, workers }: Device, scenario: Named): number {
+  return workers ?? (hasSparseLists(scenario) && !isPhone ? Math.max(1, Math.min(MAX_WORKERS, cores - 1)) : 1)
 }
 
 /** A link or file that needs more memory than this asks first. */
@@ -72,12 +75,9 @@ const MEGABYTE = 1_000_000
  * nodes.
  */
 const THREAD = { leastMegabytes: 34, megabytesPerRoot: 1.2 }
-/**
- * SWIM nodes store only their differences. These figures hold after one failure; thousands of failures take
- * far more.
- */
-const SWIM = { threadMegabytes: 48, nodeMegabytes: 0.018 }
-/** Bytes per pair of nodes in heartbeat lists and in-flight messages. */
+/** These figures hold after one failure; thousands of failures take far more. */
+const SPARSE = { threadMegabytes: 48, nodeMegabytes: 0.018 }
+/** Bytes per pair of nodes in full lists and in-flight messages. */
 const BYTES_PER_PAIR = 32
 /** The share of a round's replies in flight at once, with the default latencies. */
 const REPLIES_UNDER_WAY = 0.8
@@ -88,14 +88,15 @@ export function estimateMegabytes(
   { protocol, params }: { readonly protocol: string; readonly params: Params },
   shards = 1,
 ): number {
-  if (protocol === 'swim') return Math.round(shards * SWIM.threadMegabytes + nodes * SWIM.nodeMegabytes)
-  // A rumour leaves so little garbage that more threads need no more memory for it.
-  const root = Math.sqrt(protocol === 'rumour' ? nodes : nodes * shards)
+  const lists = atScaleOf({ protocol })?.lists
+  if (lists === 'sparse') return Math.round(shards * SPARSE.threadMegabytes + nodes * SPARSE.nodeMegabytes)
+  // A single entry leaves so little garbage that more threads need no more memory for it.
+  const root = Math.sqrt(lists === 'single' ? nodes : nodes * shards)
   const threads = Math.max(shards * THREAD.leastMegabytes, root * THREAD.megabytesPerRoot)
-  if (protocol === 'rumour') return Math.round(threads)
+  if (lists === 'single') return Math.round(threads)
   // `pagesFor` allows for two lists per node.
   const bytes =
-    protocol === 'heartbeats'
+    lists === 'full'
       ? nodes * nodes * BYTES_PER_PAIR
       : (pagesFor(nodes) * PAGE * listsPerNode(params, shards)) / 2
   return Math.round(threads + bytes / MEGABYTE)

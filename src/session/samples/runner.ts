@@ -1,4 +1,5 @@
 /** One copy of a large cluster in its workers. It has no checkpoints, so it can only run forward. */
+
 import type { InputError } from '../../sim/core/result.ts'
 import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
@@ -9,6 +10,7 @@ import type { SampleRequest } from '../../sim/engine/workers/large-cluster/clust
 import type { ClusterWorkers } from '../../sim/engine/workers/large-cluster/cluster-workers.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
 import { recordKey } from '../equality.ts'
+import { atScaleOf } from './limits.ts'
 
 export type StartWorkers = (shards: number) => ClusterWorkers
 
@@ -79,7 +81,7 @@ export function startRunner(start: StartWorkers, scenario: Scenario, workers: nu
  * single one, and so does a corrupted timestamp, which renumbers its member's stamps in all lists at once.
  */
 export function shardsFor(scenario: Scenario, workers: number): number {
-  const isNumbered = scenario.protocol === 'timestamps'
+  const isNumbered = atScaleOf(scenario)?.lists === 'ranked'
   const needsOne = scheduleOf(scenario, FAULTS).activeFaults.some(
     (active) => !isFastEngineFault(active) || (isNumbered && active.fault.question === 'content'),
   )

@@ -3,9 +3,11 @@
  * a declaration that makes it a protocol of its own; forms, links, faults and views treat that like any
  * other.
  */
+
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT } from './belief.ts'
 import { CLUSTER_PARAMETERS } from './cluster-parameters.ts'
 import { MAXIMUM_MEMBERS } from './event.ts'
+import { MEMBER_LIST } from './holding.ts'
 import { inMemberSet } from './member-set.ts'
 import { memberSet, number, readInteger, readParams } from './parameter.ts'
 import { type Declaration, findProtocol } from './protocol.ts'
@@ -102,6 +104,7 @@ function invalidName(names: readonly unknown[]): string | null {
 function declare({ stamp, settings, messages }: CustomDeclaration): Declaration {
   return {
     name: CUSTOM_PROTOCOL,
+    holds: MEMBER_LIST,
     stamp,
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
     check: ok,

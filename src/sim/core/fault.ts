@@ -1,5 +1,6 @@
 /** Actions, and the types and shared fields with which faults are declared. */
 
+import { tableOf } from './holding.ts'
 import type { NodeTable } from './node-table.ts'
 import { choice, type NumberParameter, number, type Parameter, type ParameterValues } from './parameter.ts'
 import type { Declaration, Transport } from './protocol.ts'
@@ -221,8 +222,8 @@ export function affectsTransport(action: Action, transport: Transport): boolean 
 }
 
 /** Whether the fault is meant for the protocol, or with none given, for every protocol. */
-export function suitsProtocol({ table }: Fault, protocol?: Pick<Declaration, 'table'>): boolean {
-  return table === undefined || table === protocol?.table?.name
+export function suitsProtocol({ table }: Fault, protocol?: Pick<Declaration, 'holds'>): boolean {
+  return table === undefined || (protocol !== undefined && table === tableOf(protocol)?.name)
 }
 
 /** Whether the fault has a duration. */

@@ -4,9 +4,11 @@ import { ABSENT, type Members } from './belief.ts'
 /**
  * A node's data is one array of numbers, its cells: each variable in turn, with a number for each row. A
  * message body has the same layout, with ABSENT for what it leaves out. The trace records every change of a
- * cell, so views and invariants read the cells from frames, as they do beliefs.
+ * cell, so views and invariants read the cells from frames, as they do beliefs. Such a protocol has no
+ * `beliefs`, and its `members` returns an empty list with the cells.
  */
 export interface NodeTable {
+  readonly kind: 'table'
   /** Selects how the views present the cells. */
   readonly name: 'keys' | 'shares'
   /** A script keeps them in globals of these names: lists, or plain numbers if there is one row. */

@@ -2,7 +2,7 @@
 
 import { isSuspectedOrFailed, LIVE, type Members } from './belief.ts'
 import type { ScenarioParams, SettingsOf } from './cluster-parameters.ts'
-import type { NodeTable } from './node-table.ts'
+import type { Holding } from './holding.ts'
 import type { Parameter, Params } from './parameter.ts'
 import type { InputError, Result } from './result.ts'
 import type { Rng } from './rng.ts'
@@ -26,10 +26,8 @@ export interface Preset {
 export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly name: string
   readonly parameters: Parameters
-  /**
-   * What its stamps are: clock readings, heartbeat counters, incarnation numbers or rumour ids. The entries of a
-   * partial view have an age instead. It is no version of its member, so `Members` has it as a note.
-   */
+  readonly holds: Holding
+  /** What the number in an entry is called. A table names its own. */
   readonly stamp: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour' | 'age'
   /** Whether each node detects failures independently, purely by the timeout `tFailMs`. */
   readonly bySilence?: true
@@ -50,11 +48,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly memberField?: string
   /** The names of the extra per-member values in `Members.notes`. */
   readonly notes?: readonly string[]
-  /**
-   * What a node holds instead of a member list. Such a protocol has no `beliefs`, its `stamp` is unused, and
-   * `members` returns an empty list with the table's cells.
-   */
-  readonly table?: NodeTable
+  /** Set if it runs fast enough for a large cluster. */
+  readonly atScale?: AtScale
   /** Whether some messages use streams. Defaults to false. */
   streams?(params: SettingsOf<Parameters>): boolean
   /**
@@ -76,6 +71,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
    * names are not translated.
    */
   systemOf?(params: SettingsOf<Parameters>): string | null
+  /** A parameter's name in the real system that these parameters model, if it has one. */
+  realName?(parameter: string, params: Params): string | undefined
   /** Parameter values that experiments use by default, to switch off what would distort a measurement. */
   readonly measured?: Params
   /** Validates constraints between parameters. */
@@ -92,6 +89,19 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
    * round, and a member times out after `rounds` rounds.
    */
   gossipTiming?(params: SettingsOf<Parameters>): { readonly fanout: number; readonly rounds: number } | null
+  /** Whether the SWIM paper's formula for the first detection applies: each period, a node probes one random member. */
+  probesAtRandom?(params: SettingsOf<Parameters>): boolean
+}
+
+export interface AtScale {
+  readonly maxNodes: number
+  /**
+   * How the fast engine stores the lists, which decides what they cost: as ranks of timestamps, in full, as their
+   * differences from a shared list, or as a single entry.
+   */
+  readonly lists: 'ranked' | 'full' | 'sparse' | 'single'
+  /** The member to sample, where the nodes hold nothing about any other. */
+  readonly onlyMember?: number
 }
 
 /**
@@ -110,11 +120,6 @@ export function findProtocol<Found extends Declaration>(
 /** Whether the protocol detects failures at all. If not, no detection results are shown. */
 export function detectsFailures({ beliefs }: Pick<Declaration, 'beliefs'>): boolean {
   return beliefs.some(isSuspectedOrFailed)
-}
-
-/** Whether nodes hold stamps of each other, whose spread can be followed. */
-export function hasStamps({ stamp, table }: Pick<Declaration, 'stamp' | 'table'>): boolean {
-  return table === undefined && stamp !== 'age'
 }
 
 /**

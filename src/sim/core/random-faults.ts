@@ -13,7 +13,7 @@ import { type Action, readAction } from './scenario.ts'
 export interface FuzzOptions {
   readonly faults: readonly Fault[]
   /** Without it, only the faults that suit every protocol are drawn. */
-  readonly protocol?: Pick<Declaration, 'table'>
+  readonly protocol?: Pick<Declaration, 'holds'>
   readonly nodes: number
   readonly seed: number
   /** Faults start in these ticks; `until` is exclusive. */

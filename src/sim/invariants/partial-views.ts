@@ -1,13 +1,16 @@
-/** Invariants of peer sampling. */
+/** Invariants of partial views. */
+
 import { LIVE } from '../core/belief.ts'
+import { viewSizeOf } from '../core/holding.ts'
 import { assertAt, type Invariant, visitEvents } from './invariant.ts'
 
 const partial: Invariant = {
   name: 'partial',
   sentence: 'a partial view never exceeds its size, and never holds its owner',
-  protocols: ['peer-sampling'],
   check(run) {
     const { nodes, params } = run.scenario
+    const viewSize = viewSizeOf(run.protocol, params)
+    if (viewSize === null) return
     const sizes = new Array<number>(nodes).fill(0)
     /** A step adds and drops entries in the order of their members, so only its end counts. */
     let changed: { readonly tick: number; readonly node: number } | null = null
@@ -15,7 +18,7 @@ const partial: Invariant = {
       if (changed === null) return
       const { tick, node } = changed
       const size = sizes[node] as number
-      assertAt(size <= Number(params.viewSize), tick, () => `the view of ${node} holds ${size} members`)
+      assertAt(size <= viewSize, tick, () => `the view of ${node} holds ${size} members`)
       changed = null
     }
     visitEvents(run, {

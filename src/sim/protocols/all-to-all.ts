@@ -13,7 +13,9 @@
  * Not guaranteed: anything about members that cannot reach each other. The two sides of a partition mark each
  * other stale, and so do the two ends of a cut link, even if all other nodes see both.
  */
+
 import { LIVE, STALE } from '../core/belief.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import { checkTimeoutAssumption } from '../core/latency.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
@@ -37,6 +39,7 @@ const BEAT_BYTES = 8
 export const allToAllDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
   name: 'all-to-all',
   parameters: BASELINE_PARAMETERS,
+  holds: MEMBER_LIST,
   stamp: 'heartbeat',
   bySilence: true,
   beliefs: [LIVE, STALE],

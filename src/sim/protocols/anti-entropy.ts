@@ -48,7 +48,7 @@ export const antiEntropyDeclaration: Declaration<typeof PARAMETERS> = {
   parameters: PARAMETERS,
   stamp: 'heartbeat',
   beliefs: [],
-  table: { name: 'keys', variables: ['values', 'versions'], rows: 3 },
+  holds: { kind: 'table', name: 'keys', variables: ['values', 'versions'], rows: 3 },
   messageKinds: [
     { name: 'entries', shape: 'letter', letter: 'E' },
     { name: 'request', shape: 'ask', letter: 'Q' },

@@ -11,7 +11,9 @@
  * restarted monitor knows nothing of earlier failures. A member that only the monitor cannot reach is dead to
  * all.
  */
+
 import { ABSENT, DEAD, LIVE, STALE } from '../core/belief.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import { checkTimeoutAssumption } from '../core/latency.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
@@ -41,6 +43,7 @@ const BYTES_PER_ENTRY = 9
 export const centralDeclaration: Declaration<typeof BASELINE_PARAMETERS> = {
   name: 'central',
   parameters: BASELINE_PARAMETERS,
+  holds: MEMBER_LIST,
   stamp: 'heartbeat',
   beliefs: [LIVE, DEAD],
   messageKinds: [

@@ -19,8 +19,10 @@
  * from zero and is ignored until it passes its old counter or has been removed; with `generation` it starts
  * at its clock's reading instead, as Cassandra's generations do.
  */
+
 import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
 import { type SettingsOf, TOPOLOGY } from '../core/cluster-parameters.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import { checkTimeoutAssumption } from '../core/latency.ts'
 import { number, onOrOff, type Params, valueIn } from '../core/parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
@@ -63,7 +65,9 @@ type Settings = SettingsOf<typeof PARAMETERS>
 export const heartbeatsDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'heartbeats',
   parameters: PARAMETERS,
+  holds: MEMBER_LIST,
   stamp: 'heartbeat',
+  atScale: { maxNodes: 4096, lists: 'full' },
   bySilence: true,
   beliefs: [LIVE, STALE, REMOVED],
   messageKinds: [{ name: 'push', shape: 'letter', letter: 'L' }],

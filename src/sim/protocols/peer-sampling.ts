@@ -41,9 +41,6 @@ const REPLY = 1
 const ENTRY_BYTES = 8
 const AGE_BITS = 16
 
-/** Below this size, half a view is one entry: the sender's own. */
-export const MIN_MIXING_VIEW_SIZE = 4
-
 const PARAMETERS = [
   number('viewSize', { unit: 'count', default: 8, minimum: 2, maximum: 64 }),
   choice('exchange', ['push', 'push-pull'], { default: 'push-pull' }),
@@ -62,6 +59,13 @@ type Settings = SettingsOf<typeof PARAMETERS>
 export const peerSamplingDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'peer-sampling',
   parameters: PARAMETERS,
+  holds: {
+    kind: 'partial-view',
+    sizeParameter: 'viewSize',
+    // Half of a smaller view is one entry: the sender's own.
+    minMixingSize: 4,
+    startsAs: ({ overlay }) => (overlay === 'ring' || overlay === 'star' ? overlay : 'random'),
+  },
   stamp: 'age',
   beliefs: [LIVE],
   notes: ['ages'],

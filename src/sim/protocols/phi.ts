@@ -25,6 +25,7 @@
  */
 
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import { before, type Params } from '../core/parameter.ts'
 import { exceedsPhiThreshold } from '../core/phi.ts'
 import type { Declaration, Message, Outgoing, Preset, Protocol } from '../core/protocol.ts'
@@ -83,9 +84,29 @@ function systemPreset(name: string, params: Params): Preset {
   }
 }
 
+/** The parameters' names in the real systems, by variant of φ. */
+const REAL_NAMES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  pekko: {
+    roundMs: 'heartbeat-interval',
+    threshold: 'threshold',
+    window: 'max-sample-size',
+    minSdMs: 'min-std-deviation',
+    pauseMs: 'acceptable-heartbeat-pause',
+    estimateMs: 'heartbeat-interval',
+  },
+  cassandra: { threshold: 'phi_convict_threshold' },
+  chitchat: {
+    threshold: 'phi_threshold',
+    window: 'sampling_window_size',
+    maxIntervalMs: 'max_interval',
+    estimateMs: 'initial_interval',
+  },
+}
+
 export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
   name: 'phi',
   parameters: PHI_SETTINGS,
+  holds: MEMBER_LIST,
   stamp: 'heartbeat',
   beliefs: [LIVE, STALE, REMOVED],
   keepsDead: true,
@@ -101,6 +122,7 @@ export const phiDeclaration: Declaration<typeof PHI_SETTINGS> = {
     if (!usesDigests(params) || !params.seedGossip) return null
     return params.form === 'cassandra' ? 'Cassandra' : 'chitchat'
   },
+  realName: (parameter, { form }) => REAL_NAMES[String(form)]?.[parameter],
 
   check: ok,
   checkTiming: ({ form, maxIntervalMs, roundMs }) =>

@@ -28,7 +28,7 @@ export const pushSumDeclaration: Declaration<typeof PARAMETERS> = {
   parameters: PARAMETERS,
   stamp: 'heartbeat',
   beliefs: [],
-  table: { name: 'shares', variables: ['sum', 'weight'], rows: 1 },
+  holds: { kind: 'table', name: 'shares', variables: ['sum', 'weight'], rows: 1 },
   messageKinds: [{ name: 'share', shape: 'letter', letter: 'S' }],
   check: ok,
   canReply: () => false,

@@ -22,7 +22,9 @@
  * Not guaranteed: that all nodes agree at any moment; that a member that responds again is cleared within two
  * timeouts of its FAIL; that a node that reached no one within its first timeout ever retries.
  */
+
 import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import type { Declaration, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
 import {
@@ -64,6 +66,7 @@ const TOLERANCE_MS = 500
 export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
   name: 'redis',
   parameters: REDIS_PARAMETERS,
+  holds: MEMBER_LIST,
   stamp: 'incarnation',
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
   messageKinds: REDIS_MESSAGES,

@@ -34,9 +34,14 @@ export const DECLARATIONS: readonly Declaration[] = [
   peerSamplingDeclaration,
 ]
 
+/** Returns nothing for a custom protocol. */
+export function declarationNamed(protocol: string): Declaration | undefined {
+  return DECLARATIONS.find(({ name }) => name === protocol)
+}
+
 /** The real system that a run models, or null. A run with the user's code models none. */
 export function systemOf({ protocol, params, code }: Scenario): string | null {
-  return code ? null : (DECLARATIONS.find(({ name }) => name === protocol)?.systemOf?.(params) ?? null)
+  return code ? null : (declarationNamed(protocol)?.systemOf?.(params) ?? null)
 }
 
 /** Every protocol, in the same order. */

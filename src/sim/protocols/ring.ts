@@ -22,8 +22,10 @@
  * that node's hello or never. The sides of a healed partition stay apart; a single isolated node returns when
  * an operator rejoins it.
  */
+
 import { ABSENT, DEAD, LIVE } from '../core/belief.ts'
 import type { SettingsOf } from '../core/cluster-parameters.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import { checkTimeoutAssumption } from '../core/latency.ts'
 import { number, onOrOff } from '../core/parameter.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
@@ -68,6 +70,7 @@ const MENTIONED = 1
 export const ringDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'ring',
   parameters: PARAMETERS,
+  holds: MEMBER_LIST,
   stamp: 'heartbeat',
   beliefs: [LIVE, DEAD],
   monitorsSubset: true,

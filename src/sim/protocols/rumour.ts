@@ -15,9 +15,11 @@
  * Not guaranteed: that everyone hears the rumour. Those that never do are the residue. There is no failure
  * detection: all members are always believed live.
  */
+
 import { ABSENT, LIVE, type Members } from '../core/belief.ts'
 import { NEVER } from '../core/clock.ts'
 import { type SettingsOf, TOPOLOGY } from '../core/cluster-parameters.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import { choice, number, onOrOff } from '../core/parameter.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
@@ -69,7 +71,9 @@ type Settings = SettingsOf<typeof PARAMETERS>
 export const rumourDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'rumour',
   parameters: PARAMETERS,
+  holds: MEMBER_LIST,
   stamp: 'rumour',
+  atScale: { maxNodes: 10_000, lists: 'single', onlyMember: ORIGIN },
   beliefs: [LIVE],
   messageKinds: [
     { name: 'rumour', shape: 'letter', letter: 'R' },

@@ -29,8 +29,10 @@
  * dead members are not contacted; that a dead or forgotten member's incarnation never goes back, since a new
  * process may reuse its name. swim/precedence.ts lists memberlist's known gaps.
  */
+
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
 import { durationTicks, NEVER, tickIn } from '../core/clock.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
 import { applyUpdate } from './swim/apply-update.ts'
@@ -88,15 +90,39 @@ import { initialSwimState, memberCount, nodeAt, type PlainState, type SwimState 
 import { dueAt, firstDeadline } from './swim/suspicion.ts'
 import { accusationUpdate, aliveUpdate } from './swim/update.ts'
 
+/** Consul's and Serf's name where they have one, else memberlist's. */
+const REAL_NAMES: Readonly<Record<string, string>> = {
+  roundMs: 'probe_interval',
+  probeTimeoutMs: 'probe_timeout',
+  indirectChecks: 'IndirectChecks',
+  suspicionMult: 'suspicion_mult',
+  suspicionMaxMult: 'SuspicionMaxTimeoutMult',
+  awarenessMax: 'AwarenessMaxMultiplier',
+  retransmitMult: 'retransmit_mult',
+  gossipIntervalMs: 'gossip_interval',
+  gossipNodes: 'gossip_nodes',
+  gossipToDeadMs: 'GossipToTheDeadTime',
+  pushPullMs: 'PushPullInterval',
+  deadReclaimMs: 'DeadNodeReclaimTime',
+  reconnectMs: 'reconnect_interval',
+  reconnectTimeoutMs: 'reconnect_timeout',
+  leftTimeoutMs: 'tombstone_timeout',
+  rejoinMs: 'rejoin_interval',
+}
+
 export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
   name: 'swim',
   parameters: SWIM_PARAMETERS,
+  holds: MEMBER_LIST,
   stamp: 'incarnation',
+  atScale: { maxNodes: 10_000, lists: 'sparse' },
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
   messageKinds: SWIM_MESSAGES,
   notes: ['confirmations', 'health', 'conflicts'],
   presets: SWIM_PRESETS,
   systemOf: swimSystemOf,
+  realName: (parameter, { dialect }) => (dialect === 'paper' ? undefined : REAL_NAMES[parameter]),
+  probesAtRandom: ({ dialect, targets }) => dialect === 'paper' && targets === 'random',
   // Push-pull every thirty periods occasionally spreads a failure by a second route, and the real clusters
   // used for comparison pinged over datagrams only.
   measured: { pushPullMs: 0, tcpPing: false },

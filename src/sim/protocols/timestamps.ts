@@ -18,8 +18,10 @@
  * (core/false-positive.ts); that partitioned sides meet before they have removed each other; correct clocks,
  * since a member's timestamp is trusted unless `maxFutureMs` rejects it.
  */
+
 import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
 import { type SettingsOf, TOPOLOGY } from '../core/cluster-parameters.ts'
+import { MEMBER_LIST } from '../core/holding.ts'
 import { checkTimeoutAssumption } from '../core/latency.ts'
 import { choice, number, onOrOff, valueIn } from '../core/parameter.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
@@ -81,7 +83,9 @@ export type TimestampsSettings = SettingsOf<typeof PARAMETERS>
 export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'timestamps',
   parameters: PARAMETERS,
+  holds: MEMBER_LIST,
   stamp: 'timestamp',
+  atScale: { maxNodes: 10_000, lists: 'ranked' },
   bySilence: true,
   beliefs: [LIVE, STALE, REMOVED],
   messageKinds: [

@@ -119,7 +119,7 @@ interface SpecialGlobals {
 /** Resolves these globals for a program. */
 export function createSpecialGlobals(
   program: Program,
-  { beliefs, notes = [], table: nodeTable }: Declaration,
+  { beliefs, notes = [], holds }: Declaration,
 ): SpecialGlobals {
   const slotOf = (name: string): number => program.names.indexOf(name)
   const validBeliefs = [UNKNOWN, ...beliefs]
@@ -177,9 +177,9 @@ export function createSpecialGlobals(
       return true
     },
     members: (globals, env) =>
-      nodeTable
+      holds.kind === 'table'
         ? withCells(
-            nodeTable.variables.flatMap((name) => cellsOf(globals, name, nodeTable.rows)),
+            holds.variables.flatMap((name) => cellsOf(globals, name, holds.rows)),
             env,
           )
         : {

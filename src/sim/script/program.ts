@@ -5,6 +5,7 @@
 
 import type { FunctionDeclaration, Program as Tree } from 'acorn'
 import { type Diagnostic, type DiagnosticCode, packDiagnostic } from '../core/diagnostic.ts'
+import { tableOf } from '../core/holding.ts'
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
 import { BUILTINS } from './builtins.ts'
 import { callFunction } from './calls.ts'
@@ -152,7 +153,7 @@ function compileParts(
     .filter((node) => node.type !== 'FunctionDeclaration')
     .flatMap((node) => attempt(() => compileTopLevel(node, context)) ?? [])
   for (const node of functions) attempt(() => compileBody(node, context))
-  for (const name of declaration.table?.variables ?? [SPECIAL_GLOBALS.stamps, SPECIAL_GLOBALS.beliefs])
+  for (const name of tableOf(declaration)?.variables ?? [SPECIAL_GLOBALS.stamps, SPECIAL_GLOBALS.beliefs])
     attempt(() => context.scope.find(name) ?? fail(NO_RANGE, 'missing-name', { name }))
   return { built: { context, globals: context.scope.own(), first }, diagnostics }
 }

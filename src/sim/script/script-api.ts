@@ -41,8 +41,8 @@ export const HOOKS = {
 export type Hook = keyof typeof HOOKS
 
 /** Only a protocol with a node table is written to. In any other, `onWrite` may be an older script's helper. */
-export function isHook(name: string, { table }: Declaration): name is Hook {
-  return Object.hasOwn(HOOKS, name) && (name !== 'onWrite' || table !== undefined)
+export function isHook(name: string, { holds }: Declaration): name is Hook {
+  return Object.hasOwn(HOOKS, name) && (name !== 'onWrite' || holds.kind === 'table')
 }
 
 /** The globals that the simulator reads. */

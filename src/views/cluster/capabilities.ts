@@ -1,6 +1,7 @@
 /** What a recording can tell. A view says which of these it needs, and never asks which recording it has. */
+
 import type { Run } from '../../session/session.ts'
-import { hasStamps } from '../../sim/core/protocol.ts'
+import { hasStamps, tableOf } from '../../sim/core/holding.ts'
 import { useRun } from '../use-run.ts'
 
 export interface Capabilities {
@@ -41,7 +42,7 @@ export const LOGGED: Capabilities = {
 }
 
 export function tracedCapabilities(protocol: Run['protocol']): Capabilities {
-  if (protocol.table) return TRACED_TABLES
+  if (tableOf(protocol)) return TRACED_TABLES
   return hasStamps(protocol) ? TRACED : WITHOUT_STAMPS
 }
 

@@ -6,6 +6,7 @@
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import { tableOf } from '../../sim/core/holding.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { detectionCountsOf } from '../../sim/trace/queries/detection.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
@@ -86,7 +87,7 @@ function phaseOf(run: Run, { narration }: OpeningMessages): GraphCaption | null 
     },
     learn: update,
     judge: update,
-    cell: (tick, node, cell) => update(tick, node, cell % (protocol.table?.rows ?? 1)),
+    cell: (tick, node, cell) => update(tick, node, cell % (tableOf(protocol)?.rows ?? 1)),
   })
   if (deliveries > 0) return { phase: 'merge', text: narration.merging(deliveries, updated.size) }
   if (senders.size > 0) return { phase: 'pick', text: narration.picking(senders.size) }

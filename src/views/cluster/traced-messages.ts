@@ -1,7 +1,8 @@
 /** The messages of a full trace that are in sight at the cursor, and which of them bring news. */
+
 import type { Run } from '../../session/session.ts'
 import { GONE } from '../../sim/core/event.ts'
-import { hasStamps } from '../../sim/core/protocol.ts'
+import { hasStamps } from '../../sim/core/holding.ts'
 import { createRoundIndex, perKey } from '../../sim/trace/derived.ts'
 import {
   dueAt,

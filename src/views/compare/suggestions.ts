@@ -37,7 +37,7 @@ export function activeParameters(scenario: Scenario, registry: Registry): readon
 
 /** Returns the suggestions that give a valid run, different from this one. */
 export function suggestionsFor(scenario: Scenario, registry: Registry): readonly Suggestion[] {
-  const { seed, params, protocol, actions } = scenario
+  const { seed, params, actions } = scenario
   const parameters = activeParameters(scenario, registry)
   const find = (...names: string[]): Parameter | undefined =>
     parameters.find(({ name }) => names.includes(name))
@@ -58,8 +58,8 @@ export function suggestionsFor(scenario: Scenario, registry: Registry): readonly
     const other = params.exchange === 'push' ? exchange.choices.at(-1) : 'push'
     change('exchange', exchange.name, other)
   }
-  if (detectsFailures(findProtocol(scenario, registry)))
-    change('protocol', 'protocol', presenterFor({ name: protocol }).rival)
+  const declaration = findProtocol(scenario, registry)
+  if (detectsFailures(declaration)) change('protocol', 'protocol', presenterFor(declaration).rival)
   if (timeout?.kind === 'number') change('timeout', timeout.name, Math.ceil(valueIn(params, timeout) / 2))
   change('loss', LOSS.name, LOSS_PERCENT)
   if (fanout?.kind === 'number') change('fanout', fanout.name, 2 * valueIn(params, fanout))

@@ -5,13 +5,13 @@ import { clamp, contains, distance, type Point } from '../../ui/draw/geometry.ts
 import type { MenuTarget } from '../context-menu.ts'
 import type { PlacedCard } from './layers/cards.ts'
 import { cutLinks } from './layers/faults.ts'
-import { drawnLinks } from './layers/links.ts'
 import { listBoxOf } from './layers/lists.ts'
 import { messagePosition } from './layers/messages.ts'
 import { isGivenUp } from './layout/links.ts'
 import { RING_REACH } from './layout/list-placement.ts'
 import { wayBetween } from './routes.ts'
 import { placeOf, radiusOf, type SceneInput } from './scene-input.ts'
+import { drawnLinks } from './styles.ts'
 
 /** Hit radii. Touch is less precise than a mouse. */
 const MESSAGE_PX = { mouse: 11, touch: 20 }

@@ -14,7 +14,7 @@ export const NUMBER_HEIGHT = LINE_HEIGHT - 2
 const COUNT_SIZE: Size = { width: 30, height: NUMBER_HEIGHT }
 /** Two lines, which say whom a belief is about. A bare "stale" beside a node would read as that node's own state. */
 const BELIEF_SIZE: Size = { width: 68, height: 2 * NUMBER_HEIGHT }
-const MAX_LABELLED_IN_OVERLAY = 16
+const MAX_LABELLED_WHILE_RESTLESS = 16
 const MAX_COMPACT_ROWS = 6
 
 function tableLevel(table: TableFormat): ListSizes {
@@ -51,9 +51,9 @@ export function listFormats(
   // The other layouts are about one entry, and change shape too often for whole lists.
   if (lists === null || isWord || layoutName !== 'links') return options
 
-  // An overlay's nodes keep moving, and its level must not change with them. In a crowd, labels would hide the links.
-  const isOverlay = cluster.wiring.isOverlay === true && viewport.zoom.k === 1
-  if (isOverlay && cluster.size > MAX_LABELLED_IN_OVERLAY) return { ...options, lists: [] }
+  // The level must not change with nodes that keep moving. In a crowd, labels would hide the links.
+  const isRestless = layout.isRestless === true && viewport.zoom.k === 1
+  if (isRestless && cluster.size > MAX_LABELLED_WHILE_RESTLESS) return { ...options, lists: [] }
   if (isOneRow && cluster.detectsFailures)
     return {
       ...options,
@@ -67,5 +67,5 @@ export function listFormats(
     levels.push(tableLevel(tableFormat(lists, lines, true)))
   const strip = stripSize(lists)
   if (strip) levels.push({ level: 'strip', sizeOf: () => strip })
-  return { ...options, lists: [...levels, numbers], omits: options.omits || isOverlay }
+  return { ...options, lists: [...levels, numbers], omits: options.omits || isRestless }
 }

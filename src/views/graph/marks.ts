@@ -3,9 +3,9 @@ import type { Run } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
 import { MUTED_DOWN, mutedMessage } from '../legend/visibility.ts'
 import { cutLinks } from './layers/faults.ts'
-import { drawnLinks } from './layers/links.ts'
 import { ringsShown } from './layers/ring.ts'
 import type { SceneInput } from './scene-input.ts'
+import { drawnLinks } from './styles.ts'
 
 /** The names are those of the legend's items. Null until the graph has been drawn. */
 type Marks = Store<{ readonly names: ReadonlySet<string> | null }>

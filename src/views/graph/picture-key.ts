@@ -2,20 +2,22 @@
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { drawnShare } from './layers/overlay.ts'
 import { layoutFor } from './stage.ts'
+import { styleOf } from './styles.ts'
 
 /** Returns the main sentence, and one that a small screen may leave out. */
 export function pictureKey(
   cluster: Cluster,
   arrange: Arrangement,
-  { picture, overlay }: OpeningMessages,
+  t: OpeningMessages,
 ): readonly [string, string?] {
+  const { picture } = t
   const { gauge, spread } = cluster
   const hasTimeout = gauge.circles.some(({ isTimeout, label }) => isTimeout && label)
   if (layoutFor(cluster, arrange) === 'age')
     return hasTimeout ? [gauge.distanceKey, picture.beyond] : [gauge.distanceKey]
-  if (cluster.wiring.isOverlay && drawnShare(cluster) < 1) return [`${gauge.shadeKey} ${overlay.sampled}`]
+  const note = styleOf(cluster.wiring).note?.(cluster, t)
+  if (note) return [`${gauge.shadeKey} ${note}`]
   const isPurple = (node: number): boolean =>
     node !== gauge.centre && cluster.observes(node) && gauge.shade(node) > 0
   if (!spread && !cluster.order.some(isPurple)) return [cluster.detectsFailures ? picture.links : '']

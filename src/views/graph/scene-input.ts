@@ -8,10 +8,21 @@ import type { ComparedRun } from '../compared-run.ts'
 import type { MenuTarget } from '../context-menu.ts'
 import { type Muted, mutedOf } from '../legend/visibility.ts'
 import { type Arrow, arrowsOf } from './arrows.ts'
-import { centreRadius } from './layout/fit.ts'
+import { centreRadius, type FitOptions, type Geometry } from './layout/fit.ts'
+import type { Layout, LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
-import type { Staging } from './stage.ts'
+import type { Viewport } from './layout/projection.ts'
+import type { Progress } from './transitions.ts'
 import { type Wall, wallsOf } from './walls.ts'
+
+/** Where everything stands. */
+export interface Staging extends Geometry {
+  readonly layoutName: LayoutName
+  readonly layout: Layout
+  readonly formats: FitOptions
+  readonly viewport: Viewport
+  readonly progress: Progress
+}
 
 /** What the page adds to the cluster. */
 export interface SceneContext {

@@ -9,11 +9,11 @@ import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/c
 import { dialLabels, dialShapes } from './layers/dial.ts'
 import { exchangeScene } from './layers/exchange.ts'
 import { faultShapes } from './layers/faults.ts'
-import { linkShapes } from './layers/links.ts'
 import { listShapes } from './layers/lists.ts'
 import { messageShapes } from './layers/messages.ts'
 import { markShapes, nodeShapes } from './layers/nodes.ts'
 import type { SceneInput } from './scene-input.ts'
+import { linkShapes } from './styles.ts'
 import type { TableInput } from './tables/table.ts'
 
 export interface GraphScene {
@@ -42,8 +42,7 @@ export function graphScene(input: SceneInput): GraphScene {
   // The sender and the receiver of a merge are drawn above the veil.
   const ends = merge && tables ? [merge.flight.from, merge.flight.to] : []
   let groups: Group[] = []
-  const isList = input.level === 'table' || !cluster.wiring.isOverlay
-  const titleOf = isList ? cluster.lists?.title : input.t.overlay.inDegreeOf
+  const titleOf = (input.level !== 'table' && cluster.gauge.title) || cluster.lists?.title
   for (const [node, body] of bodies) {
     if (ends.includes(node)) continue
     const own = [...listShapes(input, tables, node), ...body]

@@ -2,41 +2,30 @@
  * The graph's state between frames: which layout is in use, where it puts the nodes, and how far they have glided
  * towards there. It uses no DOM.
  */
+
 import type { Arrangement, ViewState } from '../../session/view-state.ts'
 import { between, distance, type Point } from '../../ui/draw/geometry.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { createAgeLayout } from './layout/by-age.ts'
-import { createLinkLayout } from './layout/by-links.ts'
-import { createOverlayLayout } from './layout/by-overlay.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
-import { type FitOptions, fitLayout, type Geometry } from './layout/fit.ts'
-import type { Layout } from './layout/layout.ts'
+import { fitLayout } from './layout/fit.ts'
+import type { Layout, LayoutName } from './layout/layout.ts'
 import { project, unproject, type Viewport } from './layout/projection.ts'
 import { listFormats } from './list-formats.ts'
-import { createTransitions, FINISHED, type Progress } from './transitions.ts'
+import type { Staging } from './scene-input.ts'
+import { styleOf } from './styles.ts'
+import { createTransitions, FINISHED } from './transitions.ts'
 
-const LAYOUTS = {
-  links: (cluster: Cluster) =>
-    cluster.wiring.isOverlay ? createOverlayLayout(cluster) : createLinkLayout(cluster),
+const LAYOUTS: Readonly<Record<LayoutName, (cluster: Cluster) => Layout>> = {
+  links: (cluster) => styleOf(cluster.wiring).createLayout(cluster),
   tree: createTreeLayout,
   age: createAgeLayout,
 }
-
-export type LayoutName = keyof typeof LAYOUTS
 
 export function layoutFor(cluster: Cluster, arrange: Arrangement): LayoutName {
   if (arrange === 'age' || !cluster.hasAllPairs) return 'age'
   // A topology's shape says more than the tree, which is then drawn on it.
   return cluster.spread && cluster.wiring.shape === 'mesh' ? 'tree' : 'links'
-}
-
-/** Where everything stands. */
-export interface Staging extends Geometry {
-  readonly layoutName: LayoutName
-  readonly layout: Layout
-  readonly formats: FitOptions
-  readonly viewport: Viewport
-  readonly progress: Progress
 }
 
 /** The part of the view state that the stage follows. */

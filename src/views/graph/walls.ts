@@ -2,9 +2,11 @@
 import { extent, group, max, mean, min } from 'd3'
 import type { Point } from '../../ui/draw/geometry.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { Staging } from './stage.ts'
+import type { Geometry } from './layout/fit.ts'
+import type { LayoutName } from './layout/layout.ts'
 
-interface WallInput extends Pick<Staging, 'places' | 'radius' | 'layoutName'> {
+interface WallInput extends Pick<Geometry, 'places' | 'radius'> {
+  readonly layoutName: LayoutName
   readonly cluster: Cluster
   readonly sideA: ReadonlySet<number> | null
 }

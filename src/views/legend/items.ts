@@ -9,34 +9,13 @@ import { beliefName, beliefsShown } from '../beliefs.ts'
 import { capabilitiesOf } from '../cluster/capabilities.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
 import { marksOf } from '../graph/marks.ts'
+import { styleOf } from '../graph/styles.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { legendOf, supportedViews } from '../registry.ts'
-import {
-  arrowSymbol,
-  beliefSymbol,
-  drawn,
-  hopsSymbol,
-  LEGEND_SYMBOLS,
-  type LegendSymbol,
-  STATE_SYMBOLS,
-} from './symbols.ts'
+import type { LegendItem, LegendItems } from './item.ts'
+import { arrowSymbol, beliefSymbol, drawn, LEGEND_SYMBOLS, STATE_SYMBOLS } from './symbols.ts'
 import { MUTED_DOWN, mutedMessage } from './visibility.ts'
-
-export interface LegendItem {
-  readonly name: string
-  readonly sign: LegendSymbol
-  readonly text: string
-  /**
-   * Whether it can be hidden, under its name. What is hidden stays in the legend, so that it can be shown
-   * again.
-   */
-  readonly hides?: true
-  /** Set if it is not on the screen, and is listed only so that it can be hidden or shown. */
-  readonly isAbsent?: true
-}
-
-type Items = readonly (LegendItem | false | undefined)[]
 
 export function legendItems(run: Run, t: OpeningMessages): LegendItem[] {
   const signs = legendOf(supportedViews(run))
@@ -47,7 +26,7 @@ export function legendItems(run: Run, t: OpeningMessages): LegendItem[] {
     text: t.ends.killed,
     hides: true,
   }
-  const items = (all: Items): LegendItem[] => all.filter((item) => item !== false && item !== undefined)
+  const items = (all: LegendItems): LegendItem[] => all.filter((item) => item !== false && item !== undefined)
   if (signs !== 'all')
     return items([...beliefItems(run, t), killed, ...stateItems(t, ['frozen', 'left', 'absent'])])
   const all = items([
@@ -68,34 +47,13 @@ export function legendItems(run: Run, t: OpeningMessages): LegendItem[] {
   ]
 }
 
-function linkItems(run: Run, t: OpeningMessages): Items {
-  const { legend } = t.picture
+function linkItems(run: Run, t: OpeningMessages): LegendItems {
+  const wiring = presenterFor(run.protocol).wiring({ run, frame: run.frame, t })
   const { observer } = run.viewState.get()
-  const detects = detectsFailures(run.protocol)
-  const { shape, isOverlay, meaning } = presenterFor(run.protocol).wiring({ run, frame: run.frame, t })
-  if (isOverlay)
-    return [
-      { name: 'link', sign: LEGEND_SYMBOLS.arrow, text: t.overlay.link },
-      { name: 'dead link', sign: LEGEND_SYMBOLS.deadLink, text: t.overlay.deadLink },
-    ]
-  const isMesh = shape === 'mesh'
-  return [
-    observer !== null && { name: 'body', sign: LEGEND_SYMBOLS.body, text: t.views.observer.body(observer) },
-    { name: 'told', sign: LEGEND_SYMBOLS.told, text: legend.told },
-    { name: 'snapped', sign: LEGEND_SYMBOLS.snappedLink, text: legend.snapped },
-    { name: 'stretched', sign: LEGEND_SYMBOLS.stretchedLink, text: legend.stretched },
-    { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
-    {
-      name: 'link',
-      sign: LEGEND_SYMBOLS.link,
-      text: meaning ?? (detects && isMesh ? legend.link : legend.neighbours),
-    },
-    observer === null && { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: t.legend.ring },
-    !isMesh && { name: 'hops', sign: hopsSymbol(t.legend.hopsSign), text: t.legend.hops },
-  ]
+  return styleOf(wiring).legend({ wiring, observer, detects: detectsFailures(run.protocol) }, t)
 }
 
-function beliefItems(run: Run, t: OpeningMessages): Items {
+function beliefItems(run: Run, t: OpeningMessages): LegendItems {
   const { stateText } = readMemberLists(run, t)
   return beliefsShown(run.protocol).map((belief) => {
     const item = { name: beliefName(belief), sign: beliefSymbol(belief), text: stateText(belief) }
@@ -103,7 +61,7 @@ function beliefItems(run: Run, t: OpeningMessages): Items {
   })
 }
 
-function messageItems(run: Run, t: OpeningMessages): Items {
+function messageItems(run: Run, t: OpeningMessages): LegendItems {
   const { protocol, schedule } = run
   const { legend } = t.picture
   const news = { name: 'news', sign: arrowSymbol(PLAIN_ARROW, 'follow'), text: legend.news }
@@ -119,7 +77,7 @@ function messageItems(run: Run, t: OpeningMessages): Items {
 }
 
 /** The signs in the lists. */
-function listItems(run: Run, t: OpeningMessages): Items {
+function listItems(run: Run, t: OpeningMessages): LegendItems {
   const { table, drains, rule } = readMemberLists(run, t)
   const symbol = table?.symbol
   return [
@@ -139,7 +97,7 @@ function listItems(run: Run, t: OpeningMessages): Items {
   ]
 }
 
-function stateItems(t: OpeningMessages, states: readonly (keyof typeof STATE_SYMBOLS)[]): Items {
+function stateItems(t: OpeningMessages, states: readonly (keyof typeof STATE_SYMBOLS)[]): LegendItems {
   return states.map((state) => ({
     name: `state ${state}`,
     sign: STATE_SYMBOLS[state],

@@ -13,7 +13,7 @@ import { useWidth } from '../../ui/use-width.ts'
 import { readLegend } from '../cluster/legend.ts'
 import { useCluster } from '../cluster/read.ts'
 import { marksOf } from '../graph/marks.ts'
-import type { LegendItem } from './items.ts'
+import type { LegendItem } from './item.ts'
 import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */

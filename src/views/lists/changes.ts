@@ -3,7 +3,7 @@
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, UNKNOWN } from '../../sim/core/belief.ts'
-import { hasStamps } from '../../sim/core/protocol.ts'
+import { hasStamps } from '../../sim/core/holding.ts'
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { presenterFor } from '../presenters/registry.ts'

@@ -1,10 +1,10 @@
 /** The table of a node's member list in the side panel. */
+import { hasStamps } from '../../sim/core/holding.ts'
 import '../../ui/table.css'
 import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
-import { hasStamps } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { focusMember } from '../cluster/focus.ts'

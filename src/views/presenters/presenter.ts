@@ -98,6 +98,8 @@ export interface Gauge {
   shade(node: number): number
   /** The number or word that stands beside a node. */
   text(node: number): string
+  /** Its accessible name. Defaults to the heading of the node's list. */
+  title?(node: number): string
   /** From 0, the centre, through LIMIT to at most OUTERMOST; null for a node that has no reading. */
   distance(node: number): number | null
   /** The step between neighbouring distances. Thousands of nodes are scattered over that much. */
@@ -130,8 +132,11 @@ export interface Wiring {
   readonly shape: 'mesh' | 'star' | 'ring' | 'line' | 'grid' | 'subnets'
   /** What the legend says of a link, if that is not a matter of the shape. */
   readonly meaning?: string
-  /** Set if the links have a direction and keep changing. `shape` is then only how they start. */
-  readonly isOverlay?: true
+  /**
+   * Names the graph's layout, link layer and legend. By default links are mutual, and hold or snap. Those of an
+   * overlay have a direction and keep changing, so `shape` is only how they start.
+   */
+  readonly style?: 'mutual' | 'overlay'
   /** The groups of an overlay that no link connects. */
   parts?(): readonly (readonly number[])[]
   /** Null links every pair that has an entry. */

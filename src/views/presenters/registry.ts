@@ -1,5 +1,7 @@
-/** The presenters, by protocol name. */
+/** The presenters: one for each thing that a node can hold, and what single protocols add to it. */
+
 import { createElement } from 'react'
+import type { Holding } from '../../sim/core/holding.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { presentKeys } from '../node-tables/keys.ts'
@@ -7,7 +9,7 @@ import { presentShares } from '../node-tables/shares.ts'
 import { allToAll, central, ring } from './baselines.ts'
 import { DEFAULT_PRESENTER } from './defaults.ts'
 import { progressGauge } from './gauges.ts'
-import { peerSampling } from './peer-sampling/presenter.ts'
+import { partialView } from './partial-view/presenter.ts'
 import { phi } from './phi.ts'
 import type { Presenter } from './presenter.ts'
 import { redis } from './redis.ts'
@@ -30,6 +32,13 @@ function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
   }
 }
 
+const TABLES = { keys: ofTable(presentKeys), shares: ofTable(presentShares) }
+
+function ofHolding(holds: Holding): Partial<Presenter> {
+  if (holds.kind === 'table') return TABLES[holds.name]
+  return holds.kind === 'partial-view' ? partialView : {}
+}
+
 const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
   timestamps: { isEpidemic: true, hasGoOriginal: true },
   heartbeats: { isEpidemic: true },
@@ -40,11 +49,12 @@ const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
   'all-to-all': allToAll,
   ring,
   central,
-  'anti-entropy': ofTable(presentKeys),
-  'push-sum': ofTable(presentShares),
-  'peer-sampling': peerSampling,
 }
 
-export function presenterFor({ name }: Pick<Declaration, 'name'>): Presenter {
-  return { ...DEFAULT_PRESENTER, ...PRESENTERS[name] }
+export function presenterFor({ name, holds }: Pick<Declaration, 'name' | 'holds'>): Presenter {
+  return { ...DEFAULT_PRESENTER, ...ofHolding(holds), ...PRESENTERS[name] }
+}
+
+export function isEpidemic(protocol: string): boolean {
+  return PRESENTERS[protocol]?.isEpidemic === true
 }

@@ -43,9 +43,9 @@ export function describeStamp(
 export function hasMeaningfulAge({
   stamp: kind,
   monitorsSubset,
-  table,
-}: Pick<Declaration, 'stamp' | 'monitorsSubset' | 'table'>): boolean {
-  return !monitorsSubset && !table && (kind === 'timestamp' || kind === 'heartbeat')
+  holds,
+}: Pick<Declaration, 'stamp' | 'monitorsSubset' | 'holds'>): boolean {
+  return !monitorsSubset && holds.kind === 'member-list' && (kind === 'timestamp' || kind === 'heartbeat')
 }
 
 /**

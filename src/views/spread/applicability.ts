@@ -9,7 +9,7 @@ import { EXCHANGES, type GossipMode, type SpreadTheory, spreadTheory } from '../
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { convergedCountAt } from '../../sim/trace/queries/convergence.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
-import { presenterFor } from '../presenters/registry.ts'
+import { isEpidemic } from '../presenters/registry.ts'
 
 /** The reason why the model does not apply. */
 export type TheoryMismatch =
@@ -66,7 +66,7 @@ export function gossipModeOf({ params }: Scenario, nodes: number): GossipMode {
 
 /** Returns the assumption that the scenario's gossip settings violate, or null. */
 export function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | null {
-  if (!presenterFor({ name: protocol }).isEpidemic) return 'protocol'
+  if (!isEpidemic(protocol)) return 'protocol'
   if (params.topology !== 'full') return 'topology'
   if (params.stagger === true) return 'stagger'
   const { ticksPerRound: round, latencyMinTicks: minLatency, latencyMaxTicks: maxLatency } = params

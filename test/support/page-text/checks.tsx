@@ -16,7 +16,7 @@ import { describeSpread } from '../../../src/views/follow/describe-spread.ts'
 import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
 import { ObserverBanner } from '../../../src/views/panel/observer-banner.tsx'
 import { LastAcked } from '../../../src/views/presenters/last-acked.tsx'
-import { OverlaySummary } from '../../../src/views/presenters/peer-sampling/summary.tsx'
+import { OverlaySummary } from '../../../src/views/presenters/partial-view/summary.tsx'
 import { hasMeaningfulAge } from '../../../src/views/presenters/stamps.ts'
 import { BelievedSection, TrafficSection } from '../../../src/views/spread/history-sections.tsx'
 import { OutagesSection } from '../../../src/views/spread/outages-section.tsx'
@@ -394,9 +394,11 @@ const overlay: TextCheck = {
 }
 
 /** The checks that apply to a protocol. One with node tables shows nothing about members. */
-export function textChecksFor({ table, stamp }: Run['protocol']): readonly TextCheck[] {
-  if (table) return [eventLog, marks, ...TABLE_CHECKS]
-  return stamp === 'age' ? [overlay, counts, labels, falsePositives, believed, eventLog, marks] : TEXT_CHECKS
+export function textChecksFor({ holds }: Run['protocol']): readonly TextCheck[] {
+  if (holds.kind === 'table') return [eventLog, marks, ...TABLE_CHECKS]
+  return holds.kind === 'partial-view'
+    ? [overlay, counts, labels, falsePositives, believed, eventLog, marks]
+    : TEXT_CHECKS
 }
 
 /** All checks against the witness. */

@@ -1,4 +1,5 @@
 /** The page's statements about node tables, and the same derived from the witness. */
+import { tableOf } from '../../../src/sim/core/holding.ts'
 import { TableSummary } from '../../../src/views/node-tables/table-summary.tsx'
 import { presenterFor } from '../../../src/views/presenters/registry.ts'
 import { TableView } from '../../../src/views/table/table-view.tsx'
@@ -54,7 +55,7 @@ const summary: TextCheck = {
       /<dt>(.*?)<\/dt><dd[^>]*>(.*?)<\/dd>/g,
     ).slice(1),
   should: (witness, run) =>
-    (run.protocol.table?.name === 'keys' ? keyFigures : shareFigures)(witness).map(plain),
+    (tableOf(run.protocol)?.name === 'keys' ? keyFigures : shareFigures)(witness).map(plain),
 }
 
 const rows: TextCheck = {
@@ -63,7 +64,8 @@ const rows: TextCheck = {
   should: (witness, run) =>
     witness.cells.flatMap((cells, node) => {
       if (witness.truth[node] === 'down') return ['–', '–', '–']
-      if (run.protocol.table?.name === 'shares') return [cells[0], cells[1], cells[0] / cells[1]].map(amount)
+      if (tableOf(run.protocol)?.name === 'shares')
+        return [cells[0], cells[1], cells[0] / cells[1]].map(amount)
       return [0, 1, 2]
         .map((key) => cells[key] ?? NONE)
         .map((value) => (value === NONE ? 'no entry' : value < 0 ? 'tombstone' : `${value}`))

@@ -1,10 +1,11 @@
 /** Every number and bar on the graph is read back from the picture and compared with the frame. */
+
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { ABSENT, DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { hasStamps } from '../../../src/sim/core/holding.ts'
 import { phiOf, scaledPhi } from '../../../src/sim/core/phi.ts'
-import { hasStamps } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { contains } from '../../../src/ui/draw/geometry.ts'
 import { recentFlights } from '../../../src/views/cluster/traced-messages.ts'

@@ -4,9 +4,10 @@ import type { Run } from '../../../session/session.ts'
 import type { ActiveFault } from '../../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
 import { type Fault, suitsProtocol } from '../../../sim/core/fault.ts'
+import { hasStamps, tableOf } from '../../../sim/core/holding.ts'
 import { formatMembers } from '../../../sim/core/member-set.ts'
 import type { Parameter, ParameterValue, Params } from '../../../sim/core/parameter.ts'
-import { type Declaration, hasStamps } from '../../../sim/core/protocol.ts'
+import type { Declaration } from '../../../sim/core/protocol.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { type Truth, truthAfter } from '../../../sim/core/truth.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
@@ -43,7 +44,7 @@ export function faultChoicesFor(target: InjectionTarget, context: FaultContext):
 
 /** Whether a fault's expected effect holds. For most faults it is about member lists with stamps. */
 export function hasExpectedEffect(fault: Fault, context: FaultContext): boolean {
-  return context.hasStamps || fault.table !== undefined
+  return hasStamps(context) || fault.table !== undefined
 }
 
 /** Whether a fault applies to a stream, which never duplicates or corrupts data. */
@@ -95,9 +96,9 @@ function linkEndFields(
 }
 
 function changesAnything(fault: Fault, action: Action, context: FaultContext): boolean {
-  const { truths, inForce, removes, names, table } = context
+  const { truths, inForce, removes, names } = context
   // These corrupt a member's stamp, and a node table's messages have none.
-  if (table && (fault.question === 'content' || fault.kind === 'flip')) return false
+  if (tableOf(context) && (fault.question === 'content' || fault.kind === 'flip')) return false
   const { node } = action
   const truth = typeof node === 'number' ? truths[node] : undefined
   if (fault.question === 'none')
@@ -112,7 +113,7 @@ function changesAnything(fault: Fault, action: Action, context: FaultContext): b
   return change.does === 'restart' || truthAfter(truth, change) !== truth
 }
 
-export interface FaultContext extends Pick<Declaration, 'table'> {
+export interface FaultContext extends Pick<Declaration, 'holds'> {
   /** The time base. */
   readonly timeBase: TimeBase
   readonly nodes: number
@@ -120,7 +121,6 @@ export interface FaultContext extends Pick<Declaration, 'table'> {
   readonly truths: readonly Truth[]
   /** Whether some messages travel by stream, so that a fault can target one transport. */
   readonly streams: boolean
-  readonly hasStamps: boolean
   /** Whether an operator can remove a member with a command. */
   readonly removes: boolean
   /** Whether a process can claim another's name or address. */
@@ -143,8 +143,7 @@ export function faultContextOf(run: Run): FaultContext {
     maxNodes: run.registry.maximumNodes,
     truths,
     inForce,
-    table: run.protocol.table,
-    hasStamps: hasStamps(run.protocol),
+    holds: run.protocol.holds,
     streams: run.protocol.streams?.(scenario.params) === true,
     removes: run.protocol.removes?.(scenario.params) === true,
     names: run.protocol.names?.(scenario.params) === true,

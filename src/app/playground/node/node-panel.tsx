@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
+import { tableOf } from '../../../sim/core/holding.ts'
 import { workerName } from '../../../sim/core/shards.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
@@ -84,7 +85,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
 export function NodeList({ run, node, level = 2 }: NodeProps & { readonly level?: number }) {
   const t = useMessages()
   if (run.frame.up[node] !== 1) return null
-  if (run.protocol.table) return <TablePanel run={run} node={node} level={level} />
+  if (tableOf(run.protocol)) return <TablePanel run={run} node={node} level={level} />
   return (
     <>
       <h3 aria-level={level}>

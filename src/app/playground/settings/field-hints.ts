@@ -1,7 +1,4 @@
-/**
- * The hints next to the settings fields: the value in other units, its consequences, and its name in real
- * systems.
- */
+/** The hints next to the settings fields: the value in other units, and its consequences. */
 
 import type { Messages } from '../../../locales/index.ts'
 import { safeTimeoutRounds } from '../../../session/samples/scale-up.ts'
@@ -9,8 +6,7 @@ import { parametersOf, ROUND_MS, topologyNameOf } from '../../../sim/core/cluste
 import { falsePositiveAfterRounds, MIN_FALSE_POSITIVE } from '../../../sim/core/false-positive.ts'
 import { type Parameter, type Params, satisfiesParameters, valueIn } from '../../../sim/core/parameter.ts'
 import { workersFor } from '../../../sim/core/shards.ts'
-import { MIN_MIXING_VIEW_SIZE } from '../../../sim/protocols/peer-sampling.ts'
-import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
+import { declarationNamed } from '../../../sim/protocols/registry.ts'
 import { retransmitLimit, suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
 import { SWIM_PARAMETERS, type SwimSettings } from '../../../sim/protocols/swim/settings.ts'
 import {
@@ -32,8 +28,11 @@ export function fieldHint(
   const nodes = parseDraftNumber(draft.nodes)
   if (swimHint && nodes > 0 && satisfiesParameters(values, parametersOf({ parameters: SWIM_PARAMETERS })))
     return swimHint(nodes, values, t)
-  if (draft.protocol === 'peer-sampling' && parameter.name === 'viewSize')
-    return Number(value) < MIN_MIXING_VIEW_SIZE ? t.settings.smallView(MIN_MIXING_VIEW_SIZE) : undefined
+  const holds = declarationNamed(draft.protocol)?.holds
+  if (holds?.kind === 'partial-view' && parameter.name === holds.sizeParameter) {
+    const { minMixingSize = 0 } = holds
+    return Number(value) < minMixingSize ? t.settings.smallView(minMixingSize) : undefined
+  }
   const roundMs = valueIn(values, ROUND_MS)
   if (parameter.kind !== 'number' || typeof value !== 'number' || !(value > 0)) return undefined
   if (parameter.unit !== 'ms') return undefined
@@ -85,7 +84,7 @@ const MAX_NODES_FOR_PROBABILITY = 256
 
 /** Describes the probability of a false positive, if the protocol has a formula for it. */
 function falsePositiveHint(draft: SettingsDraft, values: Params, { mistake }: Messages): string | undefined {
-  const protocol = DECLARATIONS.find(({ name }) => name === draft.protocol)
+  const protocol = declarationNamed(draft.protocol)
   if (!protocol?.gossipTiming || !satisfiesParameters(values, parametersOf(protocol))) return undefined
   if (validateDraftValue(nodeCountParameter(MAX_NODES_FOR_PROBABILITY), draft.nodes) !== null)
     return undefined
@@ -99,51 +98,4 @@ function falsePositiveHint(draft: SettingsDraft, values: Params, { mistake }: Me
   // The bound sums over all members, so it can reach 1, where it says nothing.
   if (probability >= 1) return mistake.unbounded
   return probability < MIN_FALSE_POSITIVE ? mistake.below(MIN_FALSE_POSITIVE) : mistake.atMost(probability)
-}
-
-type Names = Readonly<Record<string, string>>
-
-/** Consul's and Serf's name where they have one, else memberlist's. */
-const MEMBERLIST: Names = {
-  roundMs: 'probe_interval',
-  probeTimeoutMs: 'probe_timeout',
-  indirectChecks: 'IndirectChecks',
-  suspicionMult: 'suspicion_mult',
-  suspicionMaxMult: 'SuspicionMaxTimeoutMult',
-  awarenessMax: 'AwarenessMaxMultiplier',
-  retransmitMult: 'retransmit_mult',
-  gossipIntervalMs: 'gossip_interval',
-  gossipNodes: 'gossip_nodes',
-  gossipToDeadMs: 'GossipToTheDeadTime',
-  pushPullMs: 'PushPullInterval',
-  deadReclaimMs: 'DeadNodeReclaimTime',
-  reconnectMs: 'reconnect_interval',
-  reconnectTimeoutMs: 'reconnect_timeout',
-  leftTimeoutMs: 'tombstone_timeout',
-  rejoinMs: 'rejoin_interval',
-}
-
-/** By variant of φ. */
-const PHI: Readonly<Record<string, Names>> = {
-  pekko: {
-    roundMs: 'heartbeat-interval',
-    threshold: 'threshold',
-    window: 'max-sample-size',
-    minSdMs: 'min-std-deviation',
-    pauseMs: 'acceptable-heartbeat-pause',
-    estimateMs: 'heartbeat-interval',
-  },
-  cassandra: { threshold: 'phi_convict_threshold' },
-  chitchat: {
-    threshold: 'phi_threshold',
-    window: 'sampling_window_size',
-    maxIntervalMs: 'max_interval',
-    estimateMs: 'initial_interval',
-  },
-}
-
-/** Returns a parameter's name in the system being modelled, if it has one. */
-export function realName(protocol: string, parameter: string, values: Params): string | undefined {
-  if (protocol === 'swim' && values.dialect !== 'paper') return MEMBERLIST[parameter]
-  return protocol === 'phi' ? PHI[String(values.form)]?.[parameter] : undefined
 }

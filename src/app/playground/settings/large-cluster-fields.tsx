@@ -1,5 +1,5 @@
 /** What the settings form adds for a large cluster: its memory, and settings that suit its size. */
-import { type Device, estimateMegabytes, workersOn } from '../../../session/samples/limits.ts'
+import { type Device, estimateMegabytes, hasSparseLists, workersOn } from '../../../session/samples/limits.ts'
 import { safeTimeoutRounds, scaleUp, timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
 import type { Result } from '../../../sim/core/result.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
@@ -34,8 +34,7 @@ export function LargeClusterFields({
   return (
     <div className="large-cluster">
       <p role="status">
-        <b>{settings.memory(megabytes)}</b> {scenario.protocol === 'swim' && settings.swimMemory}{' '}
-        {settings.large}
+        <b>{settings.memory(megabytes)}</b> {hasSparseLists(scenario) && settings.swimMemory} {settings.large}
       </p>
       {scaleUp(scenario) !== scenario && (
         <label className="toggle">

@@ -11,7 +11,7 @@ import {
 import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import { defaultOf, type Parameter, type Params, valueIn } from '../../../sim/core/parameter.ts'
 import { LOSS } from '../../../sim/core/steady-loss.ts'
-import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
+import { DECLARATIONS, declarationNamed } from '../../../sim/protocols/registry.ts'
 import { Explained } from '../../../ui/explained.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -19,7 +19,7 @@ import { Select } from '../../../ui/select.tsx'
 import { savedOrBlankScript } from '../../../views/code/editor/custom-script.ts'
 import { isTickDuration } from '../../../views/rounds-input.ts'
 import { CLEANUP_WAIT, withTypedValue } from './cleanup-wait.ts'
-import { fieldHint, realName, topologyWarning, workerCountHint } from './field-hints.ts'
+import { fieldHint, topologyWarning, workerCountHint } from './field-hints.ts'
 import { ParameterField, RoundsField } from './parameter-field.tsx'
 import {
   brokenTimingAssumption,
@@ -57,7 +57,7 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
     const value = draft.own[parameter.name] ?? valueIn(values, parameter)
     const typed = typeof value === 'number' ? String(value) : value
     const field = {
-      real: realName(draft.protocol, parameter.name, values),
+      real: declarationNamed(draft.protocol)?.realName?.(parameter.name, values),
       value: typed,
       error: validateDraftValue(parameter, typed),
       change: (next: DraftValue) => change({ own: withTypedValue(draft, parameter.name, next) }),

@@ -1,9 +1,11 @@
 /** The share dialog's file and export buttons. */
+
 import { lookUpLabel } from '../../../locales/label.ts'
 import { EXPORTS } from '../../../session/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../../session/exports/shiviz.ts'
 import type { Run } from '../../../session/session.ts'
 import { saveFile } from '../../../session/share/saving.ts'
+import { tableOf } from '../../../sim/core/holding.ts'
 import { currentPictureSource } from '../../../ui/draw/picture-source.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { download, runFileName } from './download.ts'
@@ -59,7 +61,7 @@ export function ShareFiles({ run, close }: Props) {
         <h3>{share.export}</h3>
         <p className="hint">{isTraced ? share.exportHelp : t.errors['needs-trace']({})}</p>
         <div className="row">
-          {EXPORTS.filter(({ needsMembers }) => !(needsMembers && run.protocol.table)).map((each) => (
+          {EXPORTS.filter(({ needsMembers }) => !(needsMembers && tableOf(run.protocol))).map((each) => (
             <button
               key={each.name}
               disabled={!isTraced}

@@ -4,6 +4,7 @@
  */
 
 import { scriptForNode } from '../../core/custom-protocol.ts'
+import { tableOf } from '../../core/holding.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import {
   type MessageEntry,
@@ -80,7 +81,8 @@ function entriesOf(
 ): MessageEntry[] {
   const { code } = scenario
   // A node table's messages are lists of cells, and each cell that is set becomes an entry.
-  const length = protocol?.table ? protocol.table.variables.length * protocol.table.rows : scenario.nodes
+  const table = protocol && tableOf(protocol)
+  const length = table ? table.variables.length * table.rows : scenario.nodes
   try {
     const list = body as ArrayLike<number>
     // Only an array with an element for every node can be taken for a script's member list.

@@ -11,8 +11,8 @@ import { project } from '../layout/projection.ts'
 import { polar } from '../layout/seats.ts'
 import { arrowheads, routeBetween } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
+import { drawnLinks } from '../styles.ts'
 import { MAX_WALLED_SIDES, sidesShown } from '../walls.ts'
-import { drawnLinks } from './links.ts'
 
 const WALL_WIDTH = 3
 

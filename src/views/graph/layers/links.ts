@@ -13,7 +13,6 @@ import { arrowheads, routeBetween, wayBetween } from '../routes.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 import { endKey } from '../transitions.ts'
 import { accusationsIn } from './accusations.ts'
-import { overlayLinks, overlayShapes } from './overlay.ts'
 
 /** Of the healthy links inside a large mesh about this many are drawn, and as many again of the others. */
 const MAX_SAMPLED = 70
@@ -22,11 +21,8 @@ function isHealthy({ grips }: Link): boolean {
   return grips?.every((grip) => grip === 'firm') ?? true
 }
 
-/** Returns the links that are drawn, if only as stubs. */
-export function drawnLinks(input: SceneInput): readonly Link[] {
-  const { cluster, layout, layoutName, observer } = input
-  if (layoutName !== 'links') return []
-  if (cluster.wiring.isOverlay) return overlayLinks(input)
+export function mutualLinks(input: SceneInput): readonly Link[] {
+  const { cluster, layout, observer } = input
   const isListed = ({ grips }: Link): boolean => grips?.some((grip) => grip !== 'removed') ?? false
   if (observer !== null)
     return cluster.order
@@ -51,19 +47,19 @@ function givesShape({ cluster, layout }: SceneInput, { a, b }: Link): boolean {
   return shape !== 'mesh'
 }
 
-export function linkShapes(input: SceneInput): Shape[] {
+/** What lies on the links in any style: the tree of a followed update, and the link that is pointed at. */
+export function highlightShapes(input: SceneInput): Shape[] {
   const { cluster, pointed, layoutName } = input
-  const shapes: Shape[] = []
-  if (cluster.wiring.isOverlay && layoutName === 'links') shapes.push(...overlayShapes(input))
-  else {
-    const links = drawnLinks(input)
-    const troubled = links.filter((link) => !isHealthy(link))
-    shapes.push(...healthyShapes(input, links.filter(isHealthy)), ...troubledShapes(input, troubled))
-  }
-  if (layoutName !== 'age' && cluster.spread?.tellings)
-    shapes.push(...treeShapes(input, cluster.spread.tellings))
+  const tellings = layoutName !== 'age' && cluster.spread?.tellings
+  const shapes = tellings ? treeShapes(input, tellings) : []
   if (pointed?.kind === 'link') shapes.push(straight(input, [[pointed.from, pointed.to]], 'ink', 2.5, 1))
-  return shapes.filter((shape) => !('points' in shape) || shape.points.length > 0)
+  return shapes
+}
+
+export function mutualShapes(input: SceneInput): Shape[] {
+  const links = mutualLinks(input)
+  const troubled = links.filter((link) => !isHealthy(link))
+  return [...healthyShapes(input, links.filter(isHealthy)), ...troubledShapes(input, troubled)]
 }
 
 function straight(

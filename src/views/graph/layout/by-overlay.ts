@@ -6,7 +6,7 @@ import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY, pa
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { type Body, createForces, type Layout } from './layout.ts'
-import { FIRM, type Link } from './links.ts'
+import { FIRM, type Link, MAX_FULLY_LINKED } from './links.ts'
 import { homesOf } from './seats.ts'
 
 const SPACING = 1.3
@@ -26,8 +26,9 @@ const HEAT_PER_RENEWAL = 0.1
 const MIN_HEAT = 0.015
 
 export function createOverlayLayout(first: Cluster): Layout {
+  const isCrowd = first.wiring.shape !== 'ring' && first.size > MAX_FULLY_LINKED
   // On an exact circle a lattice's links would lie on top of each other, and no force would part them.
-  const starts = homesOf(first).map(({ x, y }, node) => {
+  const starts = homesOf(first, isCrowd).map(({ x, y }, node) => {
     const stretch = 1 + (0.5 * ((node % 3) - 1)) / Math.max(1, Math.hypot(x, y))
     return { x: stretch * x, y: stretch * y }
   })
@@ -60,6 +61,7 @@ export function createOverlayLayout(first: Cluster): Layout {
     // Bodies are sized by this, and smaller ones leave the arrows in sight.
     spacing: 0.8 * SPACING,
     transposes: true,
+    isRestless: true,
     get links() {
       return links
     },

@@ -5,7 +5,11 @@ import type { Cluster } from '../../cluster/cluster.ts'
 import type { Drift } from './drift.ts'
 import type { Link } from './links.ts'
 
+export type LayoutName = 'links' | 'tree' | 'age'
+
 export interface Layout {
+  /** Set if the nodes keep moving even while all is well. */
+  readonly isRestless?: true
   /** By node. They are moved in place. */
   readonly points: readonly Point[]
   /** The distance between two neighbours at rest. */

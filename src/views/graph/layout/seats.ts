@@ -99,9 +99,9 @@ const SHAPES: Readonly<Record<Wiring['shape'], (count: number) => Point[]>> = {
 }
 
 /** Returns the seats by node, around (0, 0). */
-export function homesOf(cluster: Cluster): Point[] {
+export function homesOf(cluster: Cluster, isOnDisc = isDisc(cluster)): Point[] {
   const { wiring, size, order } = cluster
-  const seats = isDisc(cluster) ? disc(size) : SHAPES[wiring.shape](size)
+  const seats = isOnDisc ? disc(size) : SHAPES[wiring.shape](size)
   const centre = { x: mean(seats, ({ x }) => x) ?? 0, y: mean(seats, ({ y }) => y) ?? 0 }
   const homes: Point[] = []
   for (const [rank, { x, y }] of seats.entries())
@@ -110,8 +110,8 @@ export function homesOf(cluster: Cluster): Point[] {
 }
 
 export function isDisc({ wiring, size }: Cluster): boolean {
-  if (wiring.shape === 'mesh' && !wiring.isOverlay) return size > MAX_IN_RING
-  return (wiring.shape === 'mesh' || wiring.shape === 'star') && size > MAX_FULLY_LINKED
+  if (wiring.shape === 'mesh') return size > MAX_IN_RING
+  return wiring.shape === 'star' && size > MAX_FULLY_LINKED
 }
 
 export function radiusAround(seats: readonly Point[]): number {

@@ -1,6 +1,8 @@
-/** Peer sampling: a list holds a few members and their ages, the links are those lists, and the shade is the in-degree. */
+/** Partial views: a list holds a few members and their ages, the links are those lists, and the shade is the in-degree. */
+
 import { sum } from 'd3'
 import { UNKNOWN } from '../../../sim/core/belief.ts'
+import { viewSizeOf } from '../../../sim/core/holding.ts'
 import { inDegreesOf, measureOverlay, partsOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
@@ -9,18 +11,21 @@ import { LIMIT, type NodePair, OUTERMOST, type Presenter, type Source, type Wiri
 import { retellExchange } from './exchange.ts'
 import { overlayFrame } from './frame.ts'
 
-const STARTING_SHAPES: Readonly<Record<string, Wiring['shape']>> = { ring: 'ring', star: 'star' }
+function startingShapeOf({ run: { protocol, schedule } }: Source): Wiring['shape'] {
+  const shape = protocol.holds.kind === 'partial-view' && protocol.holds.startsAs?.(schedule.scenario.params)
+  return shape === 'ring' || shape === 'star' ? shape : 'mesh'
+}
 
 /** A view cannot hold more than all the other nodes. */
 function capacityOf({ run, frame }: Source): number {
-  return Math.min(Number(run.schedule.scenario.params.viewSize), frame.nodes - 1)
+  return Math.min(viewSizeOf(run.protocol, run.schedule.scenario.params) ?? 0, frame.nodes - 1)
 }
 
 function holds({ frame }: Source, node: number, member: number): boolean {
   return frame.beliefs[node * frame.nodes + member] !== UNKNOWN
 }
 
-export const peerSampling: Partial<Presenter> = {
+export const partialView: Partial<Presenter> = {
   Summary: lazy(async () => (await import('./summary.tsx')).OverlaySummary),
   sendsFirst: true,
   retell: retellExchange,
@@ -63,6 +68,7 @@ export const peerSampling: Partial<Presenter> = {
     const distanceAt = (degree: number): number => Math.max(0.15, LIMIT * (1.1 - degree / (2 * mean)))
     return {
       name: t.overlay.gauge,
+      title: t.overlay.inDegreeOf,
       centre: null,
       shade: (node) => share(node) ** 1.5,
       text: (node) => t.format.number(degreeOf(node)),
@@ -76,11 +82,11 @@ export const peerSampling: Partial<Presenter> = {
   },
 
   wiring(source) {
-    const { run, frame } = source
+    const { frame } = source
     const pairsFrom = (node: number): NodePair[] => viewOf(frame, node).map((member) => [node, member])
     return {
-      isOverlay: true,
-      shape: STARTING_SHAPES[String(run.schedule.scenario.params.overlay)] ?? 'mesh',
+      style: 'overlay',
+      shape: startingShapeOf(source),
       pairs: () => [...frame.up.keys()].flatMap(pairsFrom),
       parts: () => partsOf(frame),
       knowsAddress: (node, member) => holds(source, node, member),

@@ -1,4 +1,5 @@
 /** The side panel's account of an overlay, each measure beside that of a random graph. */
+import { viewSizeOf } from '../../../sim/core/holding.ts'
 import '../../../ui/table.css'
 import './summary.css'
 import type { RunProps } from '../../../session/session.ts'
@@ -56,7 +57,7 @@ export function OverlaySummary({ run }: RunProps) {
       </table>
       <InDegreeChart
         overlay={overlay}
-        viewSize={Math.min(Number(run.schedule.scenario.params.viewSize), frame.nodes)}
+        viewSize={Math.min(viewSizeOf(run.protocol, run.schedule.scenario.params) ?? 0, frame.nodes)}
       />
     </section>
   )

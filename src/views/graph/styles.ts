@@ -1,0 +1,83 @@
+/** The ways in which the graph can show links. A protocol's presenter names one in its wiring. */
+import type { OpeningMessages } from '../../locales/index.ts'
+import type { Shape } from '../../ui/draw/shape.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { LegendItems } from '../legend/item.ts'
+import { hopsSymbol, LEGEND_SYMBOLS } from '../legend/symbols.ts'
+import type { Wiring } from '../presenters/presenter.ts'
+import { highlightShapes, mutualLinks, mutualShapes } from './layers/links.ts'
+import { drawnShare, overlayLinks, overlayShapes } from './layers/overlay.ts'
+import { createLinkLayout } from './layout/by-links.ts'
+import { createOverlayLayout } from './layout/by-overlay.ts'
+import type { Layout } from './layout/layout.ts'
+import type { Link } from './layout/links.ts'
+import type { SceneInput } from './scene-input.ts'
+
+interface GraphStyle {
+  createLayout(cluster: Cluster): Layout
+  /** The links that are drawn, if only as stubs. */
+  links(input: SceneInput): readonly Link[]
+  shapes(input: SceneInput): Shape[]
+  legend(source: LegendSource, t: OpeningMessages): LegendItems
+  /** What the picture's key must add about the links. */
+  note?(cluster: Cluster, t: OpeningMessages): string | null
+}
+
+interface LegendSource {
+  readonly wiring: Wiring
+  /** The node as which the cluster is viewed. */
+  readonly observer: number | null
+  readonly detects: boolean
+}
+
+const mutual: GraphStyle = {
+  createLayout: createLinkLayout,
+  links: mutualLinks,
+  shapes: mutualShapes,
+  legend({ wiring: { shape, meaning }, observer, detects }, t) {
+    const { legend } = t.picture
+    const isMesh = shape === 'mesh'
+    return [
+      observer !== null && { name: 'body', sign: LEGEND_SYMBOLS.body, text: t.views.observer.body(observer) },
+      { name: 'told', sign: LEGEND_SYMBOLS.told, text: legend.told },
+      { name: 'snapped', sign: LEGEND_SYMBOLS.snappedLink, text: legend.snapped },
+      { name: 'stretched', sign: LEGEND_SYMBOLS.stretchedLink, text: legend.stretched },
+      { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
+      {
+        name: 'link',
+        sign: LEGEND_SYMBOLS.link,
+        text: meaning ?? (detects && isMesh ? legend.link : legend.neighbours),
+      },
+      observer === null && { name: 'ring', sign: LEGEND_SYMBOLS.ring, text: t.legend.ring },
+      !isMesh && { name: 'hops', sign: hopsSymbol(t.legend.hopsSign), text: t.legend.hops },
+    ]
+  },
+}
+
+const overlay: GraphStyle = {
+  createLayout: createOverlayLayout,
+  links: overlayLinks,
+  shapes: overlayShapes,
+  legend: (_, t) => [
+    { name: 'link', sign: LEGEND_SYMBOLS.arrow, text: t.overlay.link },
+    { name: 'dead link', sign: LEGEND_SYMBOLS.deadLink, text: t.overlay.deadLink },
+  ],
+  note: (cluster, t) => (drawnShare(cluster) < 1 ? t.overlay.sampled : null),
+}
+
+const STYLES = { mutual, overlay }
+
+export function styleOf({ style = 'mutual' }: Wiring): GraphStyle {
+  return STYLES[style]
+}
+
+export function drawnLinks(input: SceneInput): readonly Link[] {
+  return input.layoutName === 'links' ? styleOf(input.cluster.wiring).links(input) : []
+}
+
+export function linkShapes(input: SceneInput): Shape[] {
+  const links = input.layoutName === 'links' ? styleOf(input.cluster.wiring).shapes(input) : []
+  return [...links, ...highlightShapes(input)].filter(
+    (shape) => !('points' in shape) || shape.points.length > 0,
+  )
+}
