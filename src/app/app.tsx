@@ -11,7 +11,7 @@ import { Legend } from '../views/legend/legend.tsx'
 import { type PartitionDraft, PartitionDraftContext } from '../views/partition-draft.ts'
 import { shownView, useSupportedViews } from '../views/registry.ts'
 import { TasksContext } from '../views/tasks-context.ts'
-import { useRun } from '../views/use-run.ts'
+import { useShown } from '../views/use-run.ts'
 import { Header } from './header/header.tsx'
 import type { OpenDialog } from './overlays.tsx'
 import { SidePanel } from './playground/side-panel.tsx'
@@ -31,6 +31,7 @@ const ReplayFoot = lazy(async () => (await import('./playground/replay/replay-ba
 const ReplayTransport = lazy(
   async () => (await import('./playground/replay/replay-transport.tsx')).ReplayTransport,
 )
+const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
 const PAGE_COMPONENTS = {
@@ -55,7 +56,7 @@ export function App({ run }: RunProps) {
   const navigations = useStore(route, (state) => state.navigations)
   const { mode, step, phase } = useShellMode()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
-  const replay = useRun(run, (state) => state.replay)
+  const { replay, simulation } = useShown(run)
   const Page = page === 'playground' ? null : PAGE_COMPONENTS[page]
   const main = useRef<HTMLElement>(null)
   const content = useRef<HTMLElement>(null)
@@ -99,7 +100,7 @@ export function App({ run }: RunProps) {
         )}
         {/* The playground keeps its state while it is hidden, but does no work. */}
         <Activity mode={Page ? 'hidden' : 'visible'}>
-          {!replay && <ProgressBar run={run} />}
+          {simulation && <ProgressBar run={simulation} />}
           <main ref={main} tabIndex={-1}>
             <StageHead run={run} openBreaking={openBreaking} />
             <PartitionDraftContext value={cutting}>
@@ -108,22 +109,27 @@ export function App({ run }: RunProps) {
               </TasksContext>
             </PartitionDraftContext>
             {replay && <ReplayFoot run={run} replay={replay} />}
-            {!replay && cut && (
+            {simulation && cut && (
               <PartitionBar
-                run={run}
+                run={simulation}
                 sideA={cut.sideA}
                 again={() => setCut({ sideA: null })}
                 close={endCut}
               />
             )}
-            {!replay && (
+            {simulation && (
               <div className="stage-foot">
                 <Legend run={run} />
               </div>
             )}
           </main>
-          <SidePanel run={run} lesson={lesson} learn={openLesson} />
-          {replay ? <ReplayTransport run={run} replay={replay} /> : <Transport run={run} />}
+          <SidePanel
+            run={run}
+            lesson={
+              lesson === null ? null : <LessonPanel key={lesson} run={run} name={lesson} learn={openLesson} />
+            }
+          />
+          {replay ? <ReplayTransport run={run} replay={replay} /> : <Transport run={simulation} />}
         </Activity>
         <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} close={close} />
       </div>

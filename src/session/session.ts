@@ -34,7 +34,18 @@ import { initialRunState, type RunState } from './state.ts'
 import { createCounter, createStore, type Watched } from './store.ts'
 import { createViewState, type ViewState, type ViewStateStore } from './view-state.ts'
 
-export interface Run extends BranchCommands, History, IncidentCommands, ScheduleCommands, ShareCommands {
+/** What holds whichever recording is shown. It has no frame: that would be the hidden run's while an incident is open. */
+export type Session = Common & Shown
+
+/** A session with its simulated run. Only what owns that run, such as a lesson or the API, keeps it during an incident. */
+export type Run = Session & Simulation
+
+/** The simulated run, or else the replay of the incident behind which it waits. */
+type Shown =
+  | { readonly simulation: Run; readonly replay: null }
+  | { readonly simulation: null; readonly replay: Replay }
+
+interface Common extends BranchCommands, History, IncidentCommands, ScheduleCommands, ShareCommands {
   /** The protocols, faults and node count of a run with a full trace, as in a lesson or a comparison. */
   readonly registry: Registry
   /** What `load`, links and files accept: large clusters too. */
@@ -47,17 +58,22 @@ export interface Run extends BranchCommands, History, IncidentCommands, Schedule
   readonly opened: Promise<unknown>
   /** Moves the cursor of the recording that is shown: the open incident's replay, or else the player. */
   readonly controls: Controls
-  /** Moves the simulated run's cursor. */
-  readonly player: Player
   /** The selection, the current view and other display state. */
   readonly viewState: ViewStateStore
-  /** The nodes' protocol. A load may replace it. */
-  readonly protocol: Declaration
   /** What is recorded of this run. A load may change it. */
   readonly kind: RecordingKind
-  /** The replay of the open incident. The player, trace and frame remain those of the simulated run. */
-  readonly replay: Replay | null
   readonly incident: Incident | null
+  /** Shows the result's error, if any, and returns the result. */
+  reportError<T>(result: Result<T>): Result<T>
+  /** Clears the error being shown. */
+  dismiss(): void
+}
+
+interface Simulation {
+  /** Moves the simulated run's cursor. */
+  readonly player: Player
+  /** The nodes' protocol. A load may replace it. */
+  readonly protocol: Declaration
   /** The round samples of a large cluster; null for any other kind of recording. */
   readonly samples: RoundSamples | null
   /** A load replaces the trace. With round samples it has its size and rounds, but no events. */
@@ -72,17 +88,18 @@ export interface Run extends BranchCommands, History, IncidentCommands, Schedule
   readonly shownTick: number
   /** The scenario's schedule. A new object whenever the scenario changes. */
   readonly schedule: FaultSchedule
-  /** Shows the result's error, if any, and returns the result. */
-  reportError<T>(result: Result<T>): Result<T>
-  /** Clears the error being shown. */
-  dismiss(): void
   /** The digest of the trace from the start to the cursor; null without a full trace. */
   digest(): string | null
   /** Returns a copy of the frame at the cursor. */
   frameAtCursor(): Frame
 }
 
-/** The props of a component that needs only the run. */
+/** The props of a component that shows any recording. */
+export interface SessionProps {
+  readonly run: Session
+}
+
+/** The props of a component that shows a simulated run. */
 export interface RunProps {
   readonly run: Run
 }
@@ -149,7 +166,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     shared && (shared.scenario === scenario ? openShared : sharing.openLink)(shared),
   )
 
-  return {
+  const run: Common & Simulation & Record<keyof Shown, unknown> = {
     ...createBranchCommands(parts),
     ...queueHistory(parts, withIncidents(parts, createRunHistory(parts))),
     ...createIncidentCommands(parts, announce),
@@ -171,6 +188,9 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     },
     get kind() {
       return store.get().replay ? 'incident' : cursor.recording.kind
+    },
+    get simulation() {
+      return store.get().replay ? null : run
     },
     get replay() {
       return store.get().replay
@@ -204,6 +224,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     digest: cursor.digest,
     frameAtCursor: cursor.frameAtCursor,
   }
+  return run as Run
 }
 
 /**

@@ -1,8 +1,8 @@
 /** The registry of views. */
 
-import type { ComponentType } from 'react'
+import { type ComponentType, createElement } from 'react'
 import type { OpeningMessages } from '../locales/index.ts'
-import type { Run, RunProps } from '../session/session.ts'
+import type { RunProps, Session, SessionProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
 import { lazy } from '../ui/lazy.tsx'
 import { type Capabilities, capabilitiesOf, useCapabilities } from './cluster/capabilities.ts'
@@ -28,7 +28,7 @@ export const COMPARE_NEEDS: readonly Need[] = ['hasRounds', 'hasTrace']
 /** A view renders a run at its cursor. */
 export interface View {
   readonly name: string
-  readonly Component: ComponentType<RunProps>
+  readonly Component: ComponentType<SessionProps>
   /** What the recording must be able to tell. Otherwise the view is disabled, and says why. */
   readonly needs: readonly Need[]
   readonly legend?: LegendKind
@@ -36,6 +36,11 @@ export interface View {
   readonly scrolls?: true
   /** Whether the view stays mounted while hidden, to keep positions that the user has set. */
   readonly keepMounted?: true
+}
+
+/** Adapts a component that needs a simulated run. Its view's `needs` keep it off the stage during an incident. */
+export function simulated(Component: ComponentType<RunProps>): View['Component'] {
+  return ({ run: { simulation } }) => simulation && createElement(Component, { run: simulation })
 }
 
 const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)
@@ -50,15 +55,15 @@ export const VIEWS: readonly View[] = [
   { name: 'graph', Component: GraphView, needs: [], legend: 'all', keepMounted: true },
   { name: 'matrix', Component: Matrix, needs: ['hasMemberLists'], legend: 'beliefs', keepMounted: true },
   { name: 'space-time', Component: SpaceTime, needs: ['hasAllPairs'] },
-  { name: 'spread', Component: Spread, needs: ['hasRounds'], scrolls: true },
-  { name: 'code', Component: Code, needs: ['hasRounds', 'hasTrace'] },
-  { name: 'table', Component: Table, needs: ['hasRounds', 'hasTrace'], scrolls: true },
+  { name: 'spread', Component: simulated(Spread), needs: ['hasRounds'], scrolls: true },
+  { name: 'code', Component: simulated(Code), needs: ['hasRounds', 'hasTrace'] },
+  { name: 'table', Component: simulated(Table), needs: ['hasRounds', 'hasTrace'], scrolls: true },
 ]
 
 /** The side panel lists the events of the main run only, so a comparison has a view for them. */
 export const COMPARED_VIEWS: readonly View[] = [
   ...VIEWS,
-  { name: 'events', Component: Events, needs: ['hasRounds', 'hasTrace'], scrolls: true },
+  { name: 'events', Component: simulated(Events), needs: ['hasRounds', 'hasTrace'], scrolls: true },
 ]
 
 /** The values that `view` may have in a file. */
@@ -100,7 +105,7 @@ export function whyUnsupported(
  * Returns the view state as the stage shows it, without unsupported views. The stored one keeps their names, so they
  * return with a smaller cluster.
  */
-export function supportedViews(run: Run): ViewState {
+export function supportedViews(run: Session): ViewState {
   const viewState = run.viewState.get()
   const has = capabilitiesOf(run)
   const { beside, compared } = viewState
@@ -114,7 +119,7 @@ export function supportedViews(run: Run): ViewState {
 }
 
 /** Selects from the view state as the stage shows it. */
-export function useSupportedViews<Part>(run: Run, select: (viewState: ViewState) => Part): Part {
+export function useSupportedViews<Part>(run: Session, select: (viewState: ViewState) => Part): Part {
   useCapabilities(run)
   return useViewState(run, () => select(supportedViews(run)))
 }

@@ -1,5 +1,5 @@
 /** A run changes on every frame. Text follows it only a few times a second, so as not to slow the animation. */
-import type { Run } from '../session/session.ts'
+import type { Session } from '../session/session.ts'
 import { createCounter, type Watched } from '../session/store.ts'
 import { addPainter, requestPaint } from '../ui/painters.ts'
 
@@ -10,17 +10,17 @@ const MANY_NODES = 32
 /** On a slow machine the interval is only a frame or two, which would leave the animation no time. */
 const MIN_FRAMES = 7
 
-const throttles = new WeakMap<Run, Watched<number>>()
+const throttles = new WeakMap<Session, Watched<number>>()
 
 /** Returns `run.changes`, throttled. All components share it, so they show the same moment. */
-export function throttledChanges(run: Run): Watched<number> {
+export function throttledChanges(run: Session): Watched<number> {
   const throttled = throttles.get(run) ?? createThrottle(run)
   throttles.set(run, throttled)
   return throttled
 }
 
 /** Changes are passed on by a painter, because the frame is only sure to match the cursor once it is drawn. */
-function createThrottle(run: Run): Watched<number> {
+function createThrottle(run: Session): Watched<number> {
   const throttled = createCounter()
   let removePainter: (() => void) | null = null
   let hasJustChanged = false
@@ -28,9 +28,10 @@ function createThrottle(run: Run): Watched<number> {
   let lastMs = Number.NEGATIVE_INFINITY
 
   const flush = (): void => {
-    const isBusy = hasJustChanged || run.controls.store.get().playing || run.player.store.get().computing
+    const { controls, simulation, store } = run
+    const isBusy = hasJustChanged || controls.store.get().playing || simulation?.player.store.get().computing
     hasJustChanged = false
-    const intervalMs = run.trace.nodes > MANY_NODES ? LARGE_INTERVAL_MS : INTERVAL_MS
+    const intervalMs = store.get().scenario.nodes > MANY_NODES ? LARGE_INTERVAL_MS : INTERVAL_MS
     const nowMs = performance.now()
     frames++
     if (isBusy && (nowMs - lastMs < intervalMs || frames < MIN_FRAMES)) {

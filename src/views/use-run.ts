@@ -1,7 +1,7 @@
 /** Hooks that subscribe to a run: to a slice of one of its stores, or to everything that it shows. */
 
 import type { PlayerState } from '../session/player/player-state.ts'
-import type { Run } from '../session/session.ts'
+import type { Run, Session } from '../session/session.ts'
 import type { RunState } from '../session/state.ts'
 import type { ViewState } from '../session/view-state.ts'
 import type { FaultSchedule } from '../sim/core/schedule.ts'
@@ -18,14 +18,20 @@ export interface NodeProps {
  * Re-renders a visible component that reads the frame or the recording: a few times a second while the run
  * moves, and as soon as it rests. Its children need not subscribe again.
  */
-export function useChanges(run: Run): number {
+export function useChanges(run: Session): number {
   const isVisible = useVisible()
   return useStore(throttledChanges(run), (count) => (isVisible ? count : -1))
 }
 
 /** Selects from the run's state. */
-export function useRun<Part>(run: Run, select: (state: RunState) => Part): Part {
+export function useRun<Part>(run: Session, select: (state: RunState) => Part): Part {
   return useStore(run.store, select)
+}
+
+/** Re-renders when an incident is opened or closed, so that `simulation` and `replay` can be read from the result. */
+export function useShown(run: Session): Session {
+  useRun(run, (state) => state.replay)
+  return run
 }
 
 /** Returns the schedule of the run's scenario. */
@@ -39,6 +45,6 @@ export function usePlayer<Part>(run: Run, select: (state: PlayerState) => Part):
 }
 
 /** Selects from the view state. */
-export function useViewState<Part>(run: Run, select: (viewState: ViewState) => Part): Part {
+export function useViewState<Part>(run: Session, select: (viewState: ViewState) => Part): Part {
   return useStore(run.viewState, select)
 }

@@ -66,7 +66,7 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     async pause() {
       run.player.pause()
       // Wait for a large cluster to finish its round.
-      if (run.kind === 'samples') await run.player.step(0)
+      if (run.samples) await run.player.step(0)
     },
     seek: (tick) =>
       withValid(readInteger('tick', tick, 0, FURTHEST_TICK), (to) => requireCluster(run.player.seek(to))),

@@ -3,6 +3,7 @@
 import { readScenarioFile } from '../../formats/reader.ts'
 import type { Run } from '../../session/session.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
+import { capabilitiesOf } from '../../views/cluster/capabilities.ts'
 import { compareWithScenario } from '../../views/compare/commands.ts'
 import { type ComparisonState, comparisonManagerOf } from '../../views/compare/comparison-manager.ts'
 import { areInSync, currentDivergence } from '../../views/compare/divergence.ts'
@@ -11,7 +12,7 @@ import type { PlaygroundTwin } from './types.ts'
 
 /** Compares the run with a scenario. Null ends the comparison, and undefined keeps the current one. */
 export async function setComparison(run: Run, scenario: unknown): Promise<Result<PlaygroundTwin | null>> {
-  if (run.kind !== 'trace') return scenario === null ? ok(null) : err('needs-trace')
+  if (!capabilitiesOf(run).hasTrace) return scenario === null ? ok(null) : err('needs-trace')
   if (scenario === null) await run.compare(null)
   else if (scenario !== undefined) {
     const read = readScenarioFile(scenario, run.registry)

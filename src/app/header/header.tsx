@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useId } from 'react'
 import type { OpeningMessages } from '../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../locales/label.ts'
 import { LANGUAGE_NAMES, LANGUAGE_TAGS, LANGUAGES } from '../../locales/language.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunProps, Session } from '../../session/session.ts'
 import { parametersOf, TOPOLOGY } from '../../sim/core/cluster-parameters.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
@@ -14,7 +14,7 @@ import { useOpeningMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useRun } from '../../views/use-run.ts'
+import { useRun, useShown } from '../../views/use-run.ts'
 import { resize } from '../playground/commands.ts'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { THEMES, usePreferences } from '../preferences.ts'
@@ -26,7 +26,7 @@ import './header.css'
 const ReplayHeader = lazy(async () => (await import('../playground/replay/replay-bars.tsx')).ReplayHeader)
 
 interface Props {
-  readonly run: Run
+  readonly run: Session
   openSettings(): void
   openHelp(): void
 }
@@ -36,7 +36,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
   const t = useOpeningMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const narrow = useMedia(NARROW)
-  const replay = useRun(run, (state) => state.replay)
+  const { replay, simulation } = useShown(run)
   const isPlayground = useStore(route, ({ page }) => page === 'playground')
   const isLesson = useStore(route, ({ lesson }) => lesson !== null)
   // A phone's header is one row, which has room for the run's controls or for the links.
@@ -45,7 +45,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
     <header>
       <h1 translate="no">{t.title}</h1>
       {isPlayground && replay && <ReplayHeader run={run} replay={replay} />}
-      {isPlayground && !replay && (
+      {isPlayground && simulation && (
         <>
           <button type="button" className="chip" title={t.header.change} onClick={openSettings}>
             <Icon name="tune" />
@@ -54,7 +54,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
             </span>
             {hasLinks && <span className="seed">{` · ${t.header.seed(scenario.seed)}`}</span>}
           </button>
-          <SizePresets run={run} />
+          <SizePresets run={simulation} />
         </>
       )}
       <span className="gap" />
@@ -99,7 +99,7 @@ function Navigation() {
 
 interface PageMenuProps {
   readonly children: ReactNode
-  readonly run: Run
+  readonly run: Session
   openHelp(): void
 }
 
@@ -178,7 +178,7 @@ const SIZES = [5, 12, 64, 4096]
 const PHONE_SIZES = [5, 12, 64, 1024]
 
 /** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
-function SizePresets({ run }: { readonly run: Run }) {
+function SizePresets({ run }: RunProps) {
   const t = useOpeningMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const sizes = useMedia(NARROW) ? PHONE_SIZES : SIZES

@@ -1,5 +1,5 @@
 /** The page's keyboard shortcuts. */
-import type { Run } from '../../session/session.ts'
+import type { Run, Session } from '../../session/session.ts'
 import { err } from '../../sim/core/result.ts'
 import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
 import { addMoment } from '../lessons/custom/playlist.ts'
@@ -23,9 +23,9 @@ interface KeyboardListener {
   openBreaking(): void
 }
 
-type KeyCommand = (run: Run, listener: KeyboardListener) => void
+type KeyCommands<Target> = Readonly<Record<string, (run: Target, listener: KeyboardListener) => void>>
 
-const COMMANDS: Readonly<Record<string, KeyCommand>> = {
+const COMMANDS: KeyCommands<Session> = {
   ' ': (run) => togglePlay(run),
   ArrowRight: (run) => run.controls.skip(1, 'round'),
   ArrowLeft: (run) => run.controls.skip(-1, 'round'),
@@ -44,24 +44,18 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
   End: ({ controls }) => controls.seek(controls.end),
   r: (run) => void run.reset(),
   v: showNextView,
-  e: toggleObserver,
   b: toggleSplitView,
-  f: followSelected,
   p: togglePresenting,
   i: () => requestZoom(ZOOM_STEP),
   o: () => requestZoom(1 / ZOOM_STEP),
   '+': (run) => changeSpeed(run, 1),
   '=': (run) => changeSpeed(run, 1),
   '-': (run) => changeSpeed(run, -1),
-  Delete: killOrRestartSelected,
-  Backspace: killOrRestartSelected,
   Escape: ({ replay, viewState }) => {
     if ((replay?.store ?? viewState).get().selected === null) viewState.set({ present: false })
     else if (replay) replay.select(null)
     else viewState.set({ selected: null })
   },
-  a: (run) => void addMoment(run),
-  x: (_run, listener) => listener.openBreaking(),
   '?': (_run, listener) => listener.openHelp(),
 }
 
@@ -69,7 +63,14 @@ const COMMANDS: Readonly<Record<string, KeyCommand>> = {
 const NO_REPEAT: ReadonlySet<string> = new Set([...' .rjklnvebfpax?', 'Delete', 'Backspace'])
 
 /** Keys that act on a simulated run. In a real cluster's logs they say why they cannot. */
-const NEEDS_SIMULATION: ReadonlySet<string> = new Set([...'aefx', 'Delete', 'Backspace'])
+const SIMULATION_COMMANDS: KeyCommands<Run> = {
+  a: (run) => void addMoment(run),
+  e: toggleObserver,
+  f: followSelected,
+  x: (_run, listener) => listener.openBreaking(),
+  Delete: killOrRestartSelected,
+  Backspace: killOrRestartSelected,
+}
 
 /** Keys that also work on the Lessons and Experiments pages. */
 const ON_EVERY_PAGE: ReadonlySet<string> = new Set('p?')
@@ -78,7 +79,7 @@ const ON_EVERY_PAGE: ReadonlySet<string> = new Set('p?')
 const OWN_UNDO = '[data-own-undo]'
 
 /** Installs the page's shortcuts. Returns a function that removes them. */
-export function installShortcuts(run: Run, listener: KeyboardListener): () => void {
+export function installShortcuts(run: Session, listener: KeyboardListener): () => void {
   return addKeyListener({
     takesFirst: isForPage,
     takesUnhandled: isLeftToPage,
@@ -87,13 +88,16 @@ export function installShortcuts(run: Run, listener: KeyboardListener): () => vo
       const hasOwnUndo = target instanceof Element && target.closest(OWN_UNDO) !== null
       if (ctrlKey || metaKey)
         return key === 'z' && !hasOwnUndo ? () => void (shiftKey ? run.redo() : run.undo()) : null
-      if (!Object.hasOwn(COMMANDS, key)) return null
+      const isCommon = Object.hasOwn(COMMANDS, key)
+      if (!isCommon && !Object.hasOwn(SIMULATION_COMMANDS, key)) return null
       return () => {
+        const { simulation } = run
         // A held key would request rounds faster than thousands of nodes can run them.
-        const isBehind = run.kind === 'samples' && run.player.store.get().destinationTick !== null
+        const isBehind = simulation?.samples && simulation.player.store.get().destinationTick !== null
         if (repeat && (NO_REPEAT.has(key) || isBehind)) return
-        if (run.replay && NEEDS_SIMULATION.has(key)) run.reportError(err('incident-open'))
-        else COMMANDS[key]?.(run, listener)
+        if (isCommon) COMMANDS[key]?.(run, listener)
+        else if (simulation) SIMULATION_COMMANDS[key]?.(simulation, listener)
+        else run.reportError(err('incident-open'))
       }
     },
   })

@@ -1,6 +1,6 @@
 /** Saves the student's own run when a lesson starts, and restores it afterwards. */
 
-import type { Run } from '../../session/session.ts'
+import type { Run, Session } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
@@ -8,7 +8,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
  * Replaces the view state, but keeps the page-level settings: hidden controls, language and presentation
  * mode.
  */
-export function applyLessonView({ viewState }: Run, changes: Partial<ViewState>): void {
+export function applyLessonView({ viewState }: Session, changes: Partial<ViewState>): void {
   const { hide, language, present, clicker } = viewState.get()
   viewState.open({ ...changes, hide, language, present, clicker })
 }
@@ -34,13 +34,13 @@ export async function openScenarioBranch(
 }
 
 /** The latest restore of each run, which may still be pending. */
-const pendingRestores = new WeakMap<Run, Promise<void>>()
+const pendingRestores = new WeakMap<Session, Promise<void>>()
 
 /**
  * Resolves when the previous lesson has restored the student's run, or at once if there was none. Await it
  * before `saveStudentRun`, which would otherwise mistake that lesson's run for the student's.
  */
-export async function waitForRestore(run: Run): Promise<void> {
+export async function waitForRestore(run: Session): Promise<void> {
   // A failed restore must not block the next lesson.
   await pendingRestores.get(run)?.catch(() => undefined)
 }

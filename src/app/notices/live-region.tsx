@@ -1,9 +1,11 @@
 /** The ARIA live region that announces the run's events. */
+
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { RunProps } from '../../session/session.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { useCluster } from '../../views/cluster/read.ts'
 import { useEventFeed } from '../../views/events/event-feed.ts'
 
 /** Speech takes time, so events within this interval are announced together. */
@@ -30,6 +32,7 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
 /** Announces events to screen readers, a few at a time. */
 export function LiveRegion({ run }: RunProps) {
   const t = useMessages()
+  useCluster(run)
   const { items: events, lines, describe } = useEventFeed(run)
   const [text, setText] = useState('')
   const announced = useRef(0)

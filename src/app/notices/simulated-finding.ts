@@ -1,5 +1,5 @@
 /** The finding that was last simulated, and the way from its run back to the logs and to the user's own run. */
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { createStore } from '../../session/store.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
@@ -20,10 +20,10 @@ interface Detour {
   readonly viewState: ViewState
 }
 
-const detours = new WeakMap<Run, Detour>()
+const detours = new WeakMap<Session, Detour>()
 
 /** Opens a hypothesis beside the user's run. Returns whether it has opened. */
-export async function openHypothesis(run: Run, scenario: Scenario): Promise<boolean> {
+export async function openHypothesis(run: Session, scenario: Scenario): Promise<boolean> {
   const { branch: own, branches } = run.store.get()
   const viewState = run.viewState.get()
   const name = branches[own]?.name ?? null
@@ -39,7 +39,7 @@ export async function openHypothesis(run: Run, scenario: Scenario): Promise<bool
  * Returns to the user's run if a hypothesis, or a branch of it, is showing. Call it before opening logs,
  * because closing them shows the run behind them, and the button for that says "Back to my run".
  */
-export async function leaveHypothesis(run: Run): Promise<void> {
+export async function leaveHypothesis(run: Session): Promise<void> {
   const detour = detours.get(run)
   const { branch, branches } = run.store.get()
   const rootOf = (id: number): number => {
@@ -51,7 +51,7 @@ export async function leaveHypothesis(run: Run): Promise<void> {
   applyLessonView(run, detour.viewState)
 }
 
-export async function returnToLogs(run: Run): Promise<void> {
+export async function returnToLogs(run: Session): Promise<void> {
   await leaveHypothesis(run)
   await run.reopenIncident()
 }

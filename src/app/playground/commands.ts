@@ -2,7 +2,7 @@
 
 import { sameScenario } from '../../session/equality.ts'
 import { scaleUp } from '../../session/samples/scale-up.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, Session } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
 import { tableOf } from '../../sim/core/holding.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
@@ -18,18 +18,18 @@ import {
 } from '../../views/registry.ts'
 
 /** Plays or pauses. During a long seek, play starts on arrival and pause cancels the seek. */
-export function togglePlay({ controls }: Run): void {
+export function togglePlay({ controls }: Session): void {
   if (controls.store.get().playing) controls.pause()
   else controls.play()
 }
 
 /** Toggles presentation mode: only the view, in large type. */
-export function togglePresenting(run: Run): void {
+export function togglePresenting(run: Session): void {
   run.viewState.set({ present: !run.viewState.get().present })
 }
 
 /** Toggles the split view. */
-export function toggleSplitView(run: Run): void {
+export function toggleSplitView(run: Session): void {
   const viewState = supportedViews(run)
   const partner =
     viewByName(viewState.view) === DEFAULT_VIEW
@@ -73,21 +73,21 @@ export function clearSchedule(run: Run): void {
 }
 
 /** Selects the next faster or slower speed. */
-export function changeSpeed({ controls }: Run, by: 1 | -1): void {
+export function changeSpeed({ controls }: Session, by: 1 | -1): void {
   const { speeds, speed } = controls
   const next = speeds[Math.max(speeds.indexOf(speed) + by, 0)]
   if (next !== undefined) controls.setSpeed(next)
 }
 
 /** Plays in a direction, or speeds up if already playing that way. */
-export function playFaster(run: Run, backward: boolean): void {
+export function playFaster(run: Session, backward: boolean): void {
   const { playing, backward: now } = run.controls.store.get()
   if (playing && now === backward) changeSpeed(run, 1)
   else run.controls.play(backward)
 }
 
 /** Switches to the next view. */
-export function showNextView(run: Run): void {
+export function showNextView(run: Session): void {
   showView(run.viewState, viewAfter(shownView(supportedViews(run)).name, capabilitiesOf(run)))
 }
 

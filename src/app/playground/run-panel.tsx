@@ -1,9 +1,11 @@
 /** The side panel of a simulated run: how the protocol works, one node's member list, the status and the events. */
+
 import type { RunProps } from '../../session/session.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
+import { useCapabilities } from '../../views/cluster/capabilities.ts'
 import { focusMember } from '../../views/cluster/focus.ts'
 import { EventLogSection } from '../../views/events/event-log.tsx'
 import { Legend } from '../../views/legend/legend.tsx'
@@ -32,7 +34,7 @@ export function RunPanel({ run, guided, endGuide }: Props) {
   const selected = useViewState(run, (viewState) => viewState.selected)
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const hasScript = useRun(run, ({ scenario }) => scenario.code !== undefined)
-  const isLargeCluster = useRun(run, (state) => state.kind === 'samples')
+  const isLargeCluster = !useCapabilities(run).hasAllPairs
   // The prompts name the playback controls.
   const canGuide = useViewState(run, ({ present, hide }) => !present && !hide.includes('playback'))
   const isEditing = useStore(route, ({ at }) => at === PLAYLIST)
@@ -78,8 +80,9 @@ export function RunPanel({ run, guided, endGuide }: Props) {
 function DefaultList({ run }: RunProps) {
   useChanges(run)
   const selected = useViewState(run, (viewState) => viewState.selected)
+  const { hasAllPairs } = useCapabilities(run)
   const { up } = run.frame
-  if (run.samples || (selected !== null && up[selected] === 1)) return null
+  if (!hasAllPairs || (selected !== null && up[selected] === 1)) return null
   const focus = focusMember(run)
   const other = up.findIndex((isUp, node) => isUp === 1 && node !== focus)
   return (

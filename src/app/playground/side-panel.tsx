@@ -1,32 +1,29 @@
 /** The side panel, which shows a lesson, the selected node or the cluster. */
 import './side-panel.css'
-import { useCallback, useEffect, useState } from 'react'
-import type { Run } from '../../session/session.ts'
+import { type ReactElement, useCallback, useEffect, useState } from 'react'
+import type { Session } from '../../session/session.ts'
 import { isRunFragment } from '../../session/share/link.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
-import { useRun } from '../../views/use-run.ts'
+import { useShown } from '../../views/use-run.ts'
 import { runFragment } from '../route.ts'
 
 const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayPanel)
 const ReplayEvents = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayEvents)
 const RunPanel = lazy(async () => (await import('./run-panel.tsx')).RunPanel)
-const LessonPanel = lazy(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel)
 
 interface Props {
-  readonly run: Run
-  /** The name of the open lesson. */
-  readonly lesson: string | null
-  /** Opens a lesson; null closes the current one. */
-  learn(name: string | null): void
+  readonly run: Session
+  /** The panel of the open lesson. */
+  readonly lesson: ReactElement | null
 }
 
 /** Shows a lesson, or else what is open: a run or an incident. On a phone it can be expanded. */
-export function SidePanel({ run, lesson, learn }: Props) {
+export function SidePanel({ run, lesson }: Props) {
   const { panel } = useOpeningMessages()
   const [isExpanded, setExpanded] = useState(false)
-  const replay = useRun(run, (state) => state.replay)
+  const { replay, simulation } = useShown(run)
   // After an import the findings matter most, and the collapsed sheet has no room for them.
   const hasFindings = replay !== null && lesson === null
   useEffect(() => setExpanded(hasFindings), [hasFindings])
@@ -46,10 +43,10 @@ export function SidePanel({ run, lesson, learn }: Props) {
       </button>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <section className="panel" tabIndex={0} aria-label={panel.label}>
-        {lesson !== null && <LessonPanel key={lesson} run={run} name={lesson} learn={learn} />}
+        {lesson}
         {lesson !== null && replay && <ReplayEvents run={run} replay={replay} />}
         {hasFindings && <ReplayPanel run={run} replay={replay} />}
-        {lesson === null && !replay && <RunPanel run={run} guided={guided} endGuide={endGuide} />}
+        {lesson === null && simulation && <RunPanel run={simulation} guided={guided} endGuide={endGuide} />}
       </section>
     </aside>
   )

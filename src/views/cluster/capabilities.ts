@@ -1,6 +1,6 @@
 /** What a recording can tell. A view says which of these it needs, and never asks which recording it has. */
 
-import type { Run } from '../../session/session.ts'
+import type { Run, Session } from '../../session/session.ts'
 import { hasStamps, tableOf } from '../../sim/core/holding.ts'
 import { useRun } from '../use-run.ts'
 
@@ -17,6 +17,8 @@ export interface Capabilities {
   readonly hasStamps: boolean
   /** Whether names are as short as "n12", so that they fit inside a node. */
   readonly hasShortNames: boolean
+  /** Whether every node's actual state is known, so that one that is not running stands out. */
+  readonly hasActualStates: boolean
   /** Whether the user can inject faults, which is not so in the past of a real cluster. */
   readonly takesFaults: boolean
 }
@@ -28,6 +30,7 @@ const TRACED: Capabilities = {
   hasMemberLists: true,
   hasStamps: true,
   hasShortNames: true,
+  hasActualStates: true,
   takesFaults: true,
 }
 const WITHOUT_STAMPS: Capabilities = { ...TRACED, hasStamps: false }
@@ -38,6 +41,7 @@ export const LOGGED: Capabilities = {
   hasTrace: false,
   hasRounds: false,
   hasShortNames: false,
+  hasActualStates: false,
   takesFaults: false,
 }
 
@@ -46,11 +50,11 @@ export function tracedCapabilities(protocol: Run['protocol']): Capabilities {
   return hasStamps(protocol) ? TRACED : WITHOUT_STAMPS
 }
 
-export function capabilitiesOf({ kind, protocol }: Pick<Run, 'kind' | 'protocol'>): Capabilities {
-  if (kind === 'incident') return LOGGED
-  return kind === 'samples' ? SAMPLED : tracedCapabilities(protocol)
+export function capabilitiesOf({ simulation }: Session): Capabilities {
+  if (simulation === null) return LOGGED
+  return simulation.samples ? SAMPLED : tracedCapabilities(simulation.protocol)
 }
 
-export function useCapabilities(run: Run): Capabilities {
+export function useCapabilities(run: Session): Capabilities {
   return useRun(run, () => capabilitiesOf(run))
 }

@@ -5,6 +5,7 @@
 
 import type { Pair } from '../../session/view-state.ts'
 import { BELIEFS } from '../../sim/core/belief.ts'
+import type { MessageKind } from '../../sim/core/protocol.ts'
 import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import type { MemberLists, Merge, MessageRow, RowChanges } from '../lists/member-lists.ts'
 import type { Gauge, NodePair, Wiring } from '../presenters/presenter.ts'
@@ -57,6 +58,11 @@ export interface Cluster extends Capabilities {
   /** The update that is followed, if any. */
   readonly spread: Spread | null
   readonly network: Network
+  /** A message's `kind` is an index into the first. The second has those that can occur with these settings. */
+  readonly messageKinds: readonly MessageKind[]
+  readonly kindsInUse: readonly MessageKind[]
+  /** The names of the legend's items that the user has hidden. */
+  readonly muted: readonly string[]
   messages(): readonly ShownMessage[]
   /** Who has called whom in the round that is drawn; at the end of a round, in that whole round. */
   calls(): readonly Call[]

@@ -1,7 +1,7 @@
 /** The legend's items for whichever recording a run has. Real logs have signs of their own. */
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
 import { accusationArrow } from '../graph/layers/accusations.ts'
@@ -15,10 +15,11 @@ import { spanShapes } from '../space-time/spans.ts'
 import type { Accusation, ActualState } from './cluster.ts'
 import { reportOf } from './logged.ts'
 
-export function readLegend(run: Run, t: OpeningMessages): LegendItem[] {
-  if (!run.replay) return legendItems(run, t)
+export function readLegend(run: Session, t: OpeningMessages): LegendItem[] {
+  const { replay, simulation } = run
+  if (replay === null) return legendItems(simulation, t)
   const viewState = supportedViews(run)
-  return loggedLegend(run.replay, [shownView(viewState).name, viewState.beside], t)
+  return loggedLegend(replay, [shownView(viewState).name, viewState.beside], t)
 }
 
 /** Returns the items for the named views, the main one first. */

@@ -2,7 +2,6 @@
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import type { Run } from '../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
@@ -11,8 +10,7 @@ import { LOGGED } from './capabilities.ts'
 import { type Accusation, type ActualState, type Cluster, WHOLE_NETWORK } from './cluster.ts'
 import { describeLoggedCell, describeMember, drawnBelief, fullName } from './logged-text.ts'
 
-export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: OpeningMessages): Cluster | null {
-  if (replay === null) return null
+export function readLoggedCluster(replay: Replay, t: OpeningMessages): Cluster {
   const { frame, order, shortNames, states } = replay
   const { count, selected, playing } = replay.store.get()
   const focus = replay.focus ?? order[0] ?? 0
@@ -74,6 +72,9 @@ export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: OpeningMes
     changes: () => NO_CHANGES,
     spread: null,
     network: WHOLE_NETWORK,
+    messageKinds: [],
+    kindsInUse: [],
+    muted: [],
     messages: () => [],
     calls: () => [],
     merge: null,

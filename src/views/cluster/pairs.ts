@@ -2,7 +2,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { RoundSamples } from '../../session/samples/round-samples.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, Session } from '../../session/session.ts'
 import { type Pair, selectPair } from '../../session/view-state.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
 import {
@@ -65,10 +65,11 @@ export interface Blocks {
 }
 
 /** `other` is the other run of a comparison. */
-export function readPairs(run: Run, cluster: Cluster | null, t: Messages, other?: Run): Pairs | null {
-  if (cluster?.hasTrace) return tracedPairs(run, cluster, t, other)
-  if (cluster?.hasAllPairs) return loggedPairs(cluster, t)
-  return run.samples && sampledPairs(run, run.samples, t)
+export function readPairs(run: Session, cluster: Cluster | null, t: Messages, other?: Run): Pairs | null {
+  const { simulation } = run
+  if (simulation === null) return cluster && loggedPairs(cluster, t)
+  if (simulation.samples) return sampledPairs(simulation, simulation.samples, t)
+  return cluster && tracedPairs(simulation, cluster, t, other)
 }
 
 /** For protocols without a timeout, a stamp counts as old after this many rounds. */

@@ -46,8 +46,8 @@ export function simulatedEvents(run: Run, feed: EventFeed, t: Messages): Events 
 }
 
 /** A list of thousands would be useless, so a large cluster offers the nodes that have events. */
-function filterableNodes({ kind, schedule }: Run, items: readonly LogEvent[]): readonly number[] {
-  if (kind === 'trace') return Array.from({ length: schedule.scenario.nodes }, (_, node) => node)
+function filterableNodes({ samples, schedule }: Run, items: readonly LogEvent[]): readonly number[] {
+  if (samples === null) return Array.from({ length: schedule.scenario.nodes }, (_, node) => node)
   return [...new Set(items.flatMap((item) => ('node' in item ? item.node : [])))].sort((a, b) => a - b)
 }
 

@@ -4,7 +4,7 @@ import type { OpeningMessages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { LEFT, NOT_YET } from '../../sim/core/event.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
+import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
@@ -42,6 +42,9 @@ export function simulatedParts(run: Run, t: OpeningMessages) {
     detectsFailures: detectsFailures(protocol),
     wiring: presenter.wiring({ run, frame: presenter.frameOf(run), t }),
     network: networkAt(run.schedule, Math.floor(frame.tick)),
+    messageKinds: protocol.messageKinds,
+    kindsInUse: kindsInUse(protocol, run.schedule.scenario.params),
+    muted: viewState.get().muted,
     accusations: () => [],
     note: (node: number) => describeActualState(frame, node, runTimeBase(run), t),
     describeState: (node: number) => describeNodeState(run, node, t),

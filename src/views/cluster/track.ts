@@ -1,7 +1,7 @@
 /** The timeline's time axis, whichever recording it belongs to. Positions are those of `run.controls`. */
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, Session } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
@@ -30,10 +30,11 @@ export interface TrackProps {
   readonly width: number
 }
 
-export function useTrack(run: Run): Track {
+export function useTrack(run: Session): Track {
   useCluster(run)
   const t = useOpeningMessages()
-  return run.replay ? loggedTrack(run.replay, t) : simulatedTrack(run, t, roundsToShow(run))
+  const { replay, simulation } = run
+  return replay ? loggedTrack(replay, t) : simulatedTrack(simulation, t, roundsToShow(simulation))
 }
 
 export function simulatedTrack(run: Run, { transport, time }: OpeningMessages, spanRounds: number): Track {

@@ -1,22 +1,22 @@
 import { useContext, useMemo } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { ComparedRunContext } from '../compared-run.ts'
 import { LinkedViewContext } from '../linked-views.ts'
-import { useRun } from '../use-run.ts'
+import { useShown } from '../use-run.ts'
 import type { History } from './history.ts'
 import { loggedHistory } from './logged-history.ts'
 import { tracedHistory } from './traced-history.ts'
 
 /** Reads the history of a recording that has all pairs, through its adapter. */
-export function useHistory(run: Run): History {
+export function useHistory(run: Session): History {
   const t = useMessages()
-  const replay = useRun(run, (state) => state.replay)
+  const { replay, simulation } = useShown(run)
   const compared = useContext(ComparedRunContext)
   const isSecond = useContext(LinkedViewContext)?.side === 'there'
-  const primary = isSecond && compared ? compared.run : run
+  const primary = isSecond ? compared?.run : undefined
   return useMemo(
-    () => (replay ? loggedHistory(replay, t) : tracedHistory(run, t, primary, compared)),
-    [run, replay, t, primary, compared],
+    () => (replay ? loggedHistory(replay, t) : tracedHistory(simulation, t, primary ?? simulation, compared)),
+    [simulation, replay, t, primary, compared],
   )
 }

@@ -1,6 +1,6 @@
 /** The button that switches compare mode on and off. */
 import './compare-button.css'
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { COMPARE, setComparing } from '../../session/view-state.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
@@ -9,19 +9,19 @@ import { whyUnsupported } from '../registry.ts'
 import { useViewState } from '../use-run.ts'
 
 /** Whether the page shows a comparison, which needs the full trace. */
-export function useComparing(run: Run): boolean {
+export function useComparing(run: Session): boolean {
   const { hasTrace } = useCapabilities(run)
   return useViewState(run, ({ view }) => view === COMPARE) && hasTrace
 }
 
 /** Discards the comparison run, if any, and shows the run alone. Undo brings the comparison back. */
-export async function stopComparing(run: Run): Promise<void> {
+export async function stopComparing(run: Session): Promise<void> {
   if (run.viewState.get().twin) await run.compare(null)
   setComparing(run.viewState, false)
 }
 
 interface Props {
-  readonly run: Run
+  readonly run: Session
   /** Says why the button is disabled, as it is in a large cluster. */
   explain(): void
 }

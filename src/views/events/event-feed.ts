@@ -17,7 +17,6 @@ import { mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { exitReasonKey, runTimeBase } from '../actual-state.ts'
 import { beliefName } from '../beliefs.ts'
-import { useCluster } from '../cluster/read.ts'
 import { areSame } from '../graph/stage.ts'
 import { createPartitionCheck } from './partition-check.ts'
 import { describedEvents, furthestTickShown } from './seen-events.ts'
@@ -33,16 +32,18 @@ export interface EventFeed {
   describe(line: EventGroup): string
 }
 
-/** Returns the feed so far. It keeps its identity until it has other items. */
-export function useEventFeed(run: Run): EventFeed {
-  useCluster(run)
+/** Returns the feed so far, for a caller that follows the cluster. It keeps its identity until it has other items. */
+export function useEventFeed(run: Run): EventFeed
+export function useEventFeed(run: Run | null): EventFeed | null
+export function useEventFeed(run: Run | null): EventFeed | null {
   const t = useMessages()
-  const { schedule } = run
-  const horizonTick = furthestTickShown(run)
-  const scheduled = useMemo(() => scheduledEventsOf(schedule), [schedule])
+  const schedule = run?.schedule
+  const horizonTick = run ? furthestTickShown(run) : 0
+  const scheduled = useMemo(() => (schedule ? scheduledEventsOf(schedule) : []), [schedule])
   const faults = useSameItems(scheduled.filter(({ tick }) => tick < horizonTick))
-  const seen = useSameItems(run.events.filter(({ tick }) => tick < horizonTick))
+  const seen = useSameItems(run?.events.filter(({ tick }) => tick < horizonTick) ?? [])
   return useMemo(() => {
+    if (!run || !schedule) return null
     const events = describedEvents(run, seen)
     const isCutOff = createPartitionCheck({ schedule, events })
     return {

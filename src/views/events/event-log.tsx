@@ -1,7 +1,7 @@
 /** The event log: a filterable list of what happened. Each line links to its moment. */
 import './event-log.css'
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
-import type { RunProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import type { EventFilter, EventList, Events } from '../cluster/events.ts'
@@ -9,7 +9,7 @@ import { useEvents } from '../cluster/read-events.ts'
 import { eventRows } from './event-row.tsx'
 
 /** The event log under its heading. Renders nothing until the cursor has passed an event. */
-export function EventLogSection({ run }: RunProps) {
+export function EventLogSection({ run }: SessionProps) {
   const { heading } = useMessages().views.events
   const events = useEvents(run)
   if (events.isEmpty()) return null
@@ -22,7 +22,7 @@ export function EventLogSection({ run }: RunProps) {
 }
 
 /** The event log alone, for a place that would otherwise be blank. */
-export function EventLog({ run }: RunProps) {
+export function EventLog({ run }: SessionProps) {
   const { eventLog } = useMessages()
   const events = useEvents(run)
   return events.isEmpty() ? <p className="note">{eventLog.none}</p> : <FilteredEvents events={events} />

@@ -1,6 +1,5 @@
 /** The arrow of each kind of message. Replies are hollow, and the kinds that occur together differ in shape. */
-import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
-import { type Declaration, kindsInUse } from '../../sim/core/protocol.ts'
+import type { MessageKind } from '../../sim/core/protocol.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
 import type { Ink, Polygon } from '../../ui/draw/shape.ts'
 
@@ -38,9 +37,8 @@ const HEADS: readonly Head[] = [
 export const PLAIN_ARROW: Arrow = { head: HEADS[0] as Head, isHollow: false }
 
 /** Returns the arrows by index into the protocol's message kinds. */
-export function arrowsOf(protocol: Declaration, params: ScenarioParams): Arrow[] {
-  const inUse = kindsInUse(protocol, params)
-  return protocol.messageKinds.map((kind) => {
+export function arrowsOf(kinds: readonly MessageKind[], inUse: readonly MessageKind[]): Arrow[] {
+  return kinds.map((kind) => {
     const isHollow = kind.shape === 'answer'
     const alike = inUse.filter(({ shape }) => (shape === 'answer') === isHollow)
     return { head: HEADS[Math.max(0, alike.indexOf(kind)) % HEADS.length] as Head, isHollow }

@@ -1,18 +1,20 @@
 /** The band at the foot of the graph: the choice of arrangement, the caption with the picture's key, and the zoom. */
+
 import type { MouseEvent } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { ARRANGEMENTS } from '../../session/view-state.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
+import { useStore } from '../../ui/use-store.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { usePlayer, useViewState } from '../use-run.ts'
+import { useViewState } from '../use-run.ts'
 import { pictureKey } from './picture-key.ts'
 import type { GraphZoom } from './use-zoom.ts'
 import { ZOOM_STEP } from './zoom-requests.ts'
 
 interface Props {
-  readonly run: Run
+  readonly run: Session
   readonly cluster: Cluster | null
   readonly zoom: GraphZoom
 }
@@ -22,7 +24,10 @@ export function GraphFoot({ run, cluster, zoom }: Props) {
   const { arrange: words } = t.picture
   const arrange = useViewState(run, (viewState) => viewState.arrange)
   // Only a step by message is announced.
-  const isAnnounced = usePlayer(run, (state) => state.lastMove === 'message')
+  const isAnnounced = useStore(
+    run.controls.store,
+    () => run.simulation?.player.store.get().lastMove === 'message',
+  )
   const phase = cluster?.phase?.()
   const [main = '', more = ''] = cluster ? pictureKey(cluster, arrange, t) : []
   const zoomOut = ({ currentTarget }: MouseEvent<HTMLElement>): void => {

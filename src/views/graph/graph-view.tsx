@@ -13,7 +13,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import type { RunProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
@@ -34,7 +34,7 @@ import { useZoom } from './use-zoom.ts'
 /** Describing a node reads every list. While a larger cluster plays, only the node with the tab stop is described. */
 const MAX_DESCRIBED_NODES = 32
 
-export function GraphView({ run }: RunProps) {
+export function GraphView({ run }: SessionProps) {
   const t = useOpeningMessages()
   const cluster = useCluster(run)
   const { size = 0, selected = null } = cluster ?? {}

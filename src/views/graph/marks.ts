@@ -1,5 +1,5 @@
 /** Which marks a run's graph has on the screen, so that the legend can list those and no others. */
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
 import { MUTED_DOWN, mutedMessage } from '../legend/visibility.ts'
 import { cutLinks } from './layers/faults.ts'
@@ -10,16 +10,16 @@ import { drawnLinks } from './styles.ts'
 /** The names are those of the legend's items. Null until the graph has been drawn. */
 type Marks = Store<{ readonly names: ReadonlySet<string> | null }>
 
-const stores = new WeakMap<Run, Marks>()
+const stores = new WeakMap<Session, Marks>()
 
-export function marksOf(run: Run): Marks {
+export function marksOf(run: Session): Marks {
   const store: Marks = stores.get(run) ?? createStore<ReturnType<Marks['get']>>({ names: null })
   stores.set(run, store)
   return store
 }
 
 /** While the run moves, marks are only added, so that the legend does not flicker. */
-export function publishMarks(run: Run, input: SceneInput): void {
+export function publishMarks(run: Session, input: SceneInput): void {
   const old = marksOf(run).get().names
   const names = new Set([...(input.cluster.motion === 'still' ? [] : (old ?? [])), ...marksIn(input)])
   if (names.size !== old?.size || [...names].some((name) => !old.has(name))) marksOf(run).set({ names })

@@ -3,7 +3,7 @@
  * repainted when they move or their lists change. React makes the elements.
  */
 
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { clearCanvas, paintScene } from '../../ui/draw/canvas.ts'
 import type { Point, Size } from '../../ui/draw/geometry.ts'
 import { readPalette } from '../../ui/draw/palette.ts'
@@ -68,7 +68,7 @@ const MIN_FRAMES_PER_READ = 5
 /** Zooming ends where neighbours stand this many pixels apart, which leaves room for the longest table. */
 const MAX_SPACING_PX = { links: 800, other: 160 }
 
-export function createGraphRenderer(run: Run, elements: GraphElements): GraphRenderer {
+export function createGraphRenderer(run: Session, elements: GraphElements): GraphRenderer {
   const { canvas, messageCanvas, texts, room } = elements
   const stage = createStage()
   let palette = readPalette(canvas)

@@ -1,7 +1,7 @@
 /** What the graph's layers draw from. */
 import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
 import type { Call, Cluster, ShownMessage } from '../cluster/cluster.ts'
 import type { ComparedRun } from '../compared-run.ts'
@@ -62,15 +62,14 @@ const MAX_MESSAGES = 160
 const MAX_NODES_WITH_ALL_MESSAGES = 64
 
 export function sceneInputOf(
-  run: Run,
+  run: Session,
   cluster: Cluster,
   staging: Staging,
   context: SceneContext,
 ): SceneInput {
-  const { protocol, schedule } = run
-  const { observer, pair, muted: hidden } = run.viewState.get()
-  const muted = mutedOf(cluster.takesFaults ? hidden : [], protocol.messageKinds)
-  const arrows = arrowsOf(protocol, schedule.scenario.params)
+  const { observer, pair } = run.viewState.get()
+  const muted = mutedOf(cluster.muted, cluster.messageKinds)
+  const arrows = arrowsOf(cluster.messageKinds, cluster.kindsInUse)
   const hasMembers = cluster.lists !== null && !cluster.lists.table
   const { motion, position, spread, merge } = cluster
   const isRoundOver = motion === 'still' && Number.isInteger(position)
@@ -87,7 +86,7 @@ export function sceneInputOf(
   const isLateReply = ({ kind }: ShownMessage): boolean =>
     isRoundOver && arrows[kind ?? -1]?.isHollow === true
   const isCrowded = cluster.size > MAX_FULLY_LINKED && (motion === 'playing' || spread !== null)
-  const speed = context.roundsPerSecond ?? run.player.speed
+  const speed = context.roundsPerSecond ?? run.controls.speed
   return {
     ...staging,
     ...context,
@@ -100,7 +99,7 @@ export function sceneInputOf(
     walls: wallsOf({ ...staging, cluster, sideA: context.sideA }),
     isRoundOver,
     isSlow: motion === 'stepping' || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
-    kinds: protocol.messageKinds.map((kind, index) => ({
+    kinds: cluster.messageKinds.map((kind, index) => ({
       key: kind.name,
       name: kindName(context.t.messageKinds, kind),
       arrow: arrows[index] as Arrow,

@@ -1,6 +1,6 @@
 /** Pointer handling on the graph: hover, selection and context menus. */
 import { type MouseEvent, type PointerEvent, type RefObject, useRef } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { elementCentre, type MenuTarget, useOpenMenu } from '../context-menu.ts'
 import type { GraphRenderer } from './renderer.ts'
 
@@ -24,12 +24,12 @@ const SLACK_PX = 8
  * A right click or long press opens the target's menu. Messages and links cannot be selected, so any click
  * opens theirs.
  */
-export function useGraphPointer(run: Run, renderer: RefObject<GraphRenderer | null>): PointerHandlers {
+export function useGraphPointer(run: Session, renderer: RefObject<GraphRenderer | null>): PointerHandlers {
   const openMenu = useOpenMenu()
   const point: typeof openMenu = (pointed) => {
     if (!renderer.current?.input?.cluster.takesFaults) return
     // The message must still be in flight when a fault is chosen for it.
-    if (pointed.target.kind === 'message') run.player.pause()
+    if (pointed.target.kind === 'message') run.controls.pause()
     openMenu(pointed)
   }
   const touch = useRef<{ readonly x: number; readonly y: number; readonly timer: number } | null>(null)

@@ -1,6 +1,6 @@
 /** Keeps a renderer at work in the graph's element, and the nodes' buttons over the nodes. */
 import { type RefObject, useEffect, useRef } from 'react'
-import type { Run } from '../../session/session.ts'
+import type { Session } from '../../session/session.ts'
 import { registerPictureSource } from '../../ui/draw/picture-source.ts'
 import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
 import { requestPaint, usePainter, useVisible } from '../../ui/painters.ts'
@@ -13,7 +13,7 @@ import { radiusOf, type SceneInput } from './scene-input.ts'
 const MAX_MOVING_BUTTONS = 32
 
 export function useRenderer(
-  run: Run,
+  run: Session,
   stage: RefObject<HTMLElement | null>,
   page: PageContext,
 ): RefObject<GraphRenderer | null> {

@@ -67,9 +67,9 @@ function messageItems(run: Run, t: OpeningMessages): LegendItems {
   const news = { name: 'news', sign: arrowSymbol(PLAIN_ARROW, 'follow'), text: legend.news }
   if (!capabilitiesOf(run).hasTrace)
     return [news, { name: 'message', sign: arrowSymbol(PLAIN_ARROW, 'ink'), text: legend.message }]
-  const { params } = schedule.scenario
-  const arrows = arrowsOf(protocol, params)
-  const kinds = kindsInUse(protocol, params).map((kind): LegendItem => {
+  const inUse = kindsInUse(protocol, schedule.scenario.params)
+  const arrows = arrowsOf(protocol.messageKinds, inUse)
+  const kinds = inUse.map((kind): LegendItem => {
     const sign = arrowSymbol(arrows[protocol.messageKinds.indexOf(kind)] as Arrow, 'ink')
     return { name: mutedMessage(kind.name), sign, text: kindName(t.messageKinds, kind), hides: true }
   })

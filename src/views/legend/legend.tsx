@@ -2,7 +2,7 @@
 import './legend.css'
 import '../../ui/menu.css'
 import { useId, useLayoutEffect, useRef } from 'react'
-import type { RunProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { setLegendItemHidden } from '../../session/view-state.ts'
 import { patchShapes } from '../../ui/draw/svg-layer.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
@@ -17,7 +17,7 @@ import type { LegendItem } from './item.ts'
 import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */
-export function Legend({ run }: RunProps) {
+export function Legend({ run }: SessionProps) {
   useCluster(run)
   useStore(marksOf(run))
   const entries = readLegend(run, useOpeningMessages())
@@ -40,7 +40,7 @@ function countFitting(entries: readonly LegendItem[], width: number): number {
 }
 
 /** The first entries in one row, and the rest behind a button. */
-function LegendRow({ run, entries }: RunProps & { readonly entries: readonly LegendItem[] }) {
+function LegendRow({ run, entries }: SessionProps & { readonly entries: readonly LegendItem[] }) {
   const { legend, views } = useOpeningMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()

@@ -2,7 +2,7 @@
 
 import { useContext, useEffect, useRef, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import type { Run, SessionProps } from '../../session/session.ts'
 import type { Pair } from '../../session/view-state.ts'
 import { Choices } from '../../ui/choices.tsx'
 import { clamp, type Point } from '../../ui/draw/geometry.ts'
@@ -35,7 +35,7 @@ import { type MatrixPicture, matrixScene, paintMatrix } from './picture.ts'
 import { pairPicture } from './scene.ts'
 import './matrix.css'
 
-export function MatrixView({ run }: RunProps) {
+export function MatrixView({ run }: SessionProps) {
   const other = useContext(ComparedRunContext)?.run
   const cluster = useCluster(run)
   // The other run of a comparison may reach the cursor later.
@@ -44,7 +44,7 @@ export function MatrixView({ run }: RunProps) {
   return pairs && <Matrix run={run} other={other} cluster={cluster} pairs={pairs} />
 }
 
-interface Props extends RunProps {
+interface Props extends SessionProps {
   readonly other: Run | undefined
   /** Null while a large cluster's round is being computed. */
   readonly cluster: Cluster | null

@@ -42,10 +42,10 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
 
 export function ClusterSummary({ run }: RunProps) {
   useChanges(run)
-  const { hasAllPairs } = useCapabilities(run)
+  const { hasTrace } = useCapabilities(run)
   const { Summary } = presenterFor(run.protocol)
   if (Summary) return <Summary run={run} />
-  return hasAllPairs ? <TraceSummary run={run} /> : <SampleSummary run={run} />
+  return hasTrace ? <TraceSummary run={run} /> : <SampleSummary run={run} />
 }
 
 /** Shows convergence, undetected failures and false positives for the whole cluster. */

@@ -3,7 +3,7 @@
  * and the selected step has its causal past and future. Otherwise a lane shows what the others believed.
  */
 import { useId, useRef, useState } from 'react'
-import type { RunProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { useSurface } from '../../ui/draw/use-surface.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -21,7 +21,7 @@ import { useGestures } from './use-gestures.ts'
 import { useViewport, type Viewport } from './use-viewport.ts'
 import './space-time.css'
 
-export function SpaceTimeView({ run }: RunProps) {
+export function SpaceTimeView({ run }: SessionProps) {
   const cluster = useCluster(run)
   const history = useHistory(run)
   return cluster && <SpaceTime cluster={cluster} history={history} />

@@ -70,8 +70,8 @@ function FollowOffer({ run }: RunProps) {
   const { up } = run.frame
   // A node that is down creates no new stamps.
   const isUp = (one: number | null): one is number => one !== null && up[one] === 1
-  const { hasAllPairs } = useCapabilities(run)
-  const node = hasAllPairs ? ([run.viewState.get().selected, ...up.keys()].find(isUp) ?? 0) : focusMember(run)
+  const { hasTrace } = useCapabilities(run)
+  const node = hasTrace ? ([run.viewState.get().selected, ...up.keys()].find(isUp) ?? 0) : focusMember(run)
   const { spread } = t
   const next = nextUpdateOf(run, run.frame, node)
   const stamp = stampName(run.protocol, t)

@@ -1,6 +1,6 @@
 /** The event marks above the timeline, and the goal line of a challenge. */
 import { memo, useMemo } from 'react'
-import type { RunProps } from '../../session/session.ts'
+import type { RunProps, SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -18,7 +18,7 @@ const REACH_PX = 9
 const THUMB_REACH_PX = 20
 
 /** Clicking a mark moves the cursor to just after its event. */
-export function TimelineMarks({ run, track, width }: RunProps & TrackProps) {
+export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) {
   const { eventLog } = useMessages()
   const events = useEvents(run)
   const others = useStore(extraMarks, ({ marks }) => marks)
@@ -57,7 +57,7 @@ export function TimelineMarks({ run, track, width }: RunProps & TrackProps) {
         })}
       </div>
       {width > 0 && <Strokes events={events} width={width} />}
-      <GoalLine run={run} track={track} width={width} />
+      {run.simulation && <GoalLine run={run.simulation} track={track} width={width} />}
     </>
   )
 }

@@ -1,6 +1,6 @@
 /** The timeline: the scrubber, the axis, event marks and the lanes of scheduled actions. */
 import './timeline.css'
-import type { RunProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { useWidth } from '../../ui/use-width.ts'
 import { type TrackProps, useTrack } from '../cluster/track.ts'
@@ -10,7 +10,7 @@ const TimelineMarks = lazy(async () => (await import('./timeline-marks.tsx')).Ti
 const Lanes = lazy(async () => (await import('./lanes.tsx')).Lanes)
 
 /** Shows how far the recording reaches, what happened, and where the cursor is. */
-export function Timeline({ run }: RunProps) {
+export function Timeline({ run }: SessionProps) {
   const track = useTrack(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   return (
@@ -20,7 +20,7 @@ export function Timeline({ run }: RunProps) {
         <Scrubber controls={run.controls} track={track} width={width} />
         <TimelineAxis track={track} width={width} />
       </div>
-      {track.hasActions && <Lanes run={run} track={track} width={width} />}
+      {track.hasActions && run.simulation && <Lanes run={run.simulation} track={track} width={width} />}
     </div>
   )
 }

@@ -28,7 +28,7 @@ import { scenarioOf } from '../../support/play.ts'
 const waitingRun = openLocalRun(scenarioOf({ nodes: 2 }))
 
 function draw(replay: Replay, area = { width: 900, height: 600 }) {
-  const cluster = readLoggedCluster({ replay }, enLazy)
+  const cluster = readLoggedCluster(replay, enLazy)
   const { input, scene } = drawCluster(waitingRun, cluster, { t: enLazy, viewport: viewportOf({ area }) })
   return { ...input, scene: wholePicture(input, scene) }
 }
@@ -64,7 +64,7 @@ describe('the graph', () => {
   })
 
   test('reads another moment for other logs, and when a pause begins between two events', () => {
-    const momentOf = (replay) => readLoggedCluster({ replay }, enLazy).moment
+    const momentOf = (replay) => readLoggedCluster(replay, enLazy).moment
     expect(areSame(momentOf(replayAt(3)), momentOf(replayAt(3)))).toBe(false)
     const [first] = OUTAGE.events
     const pause = {
@@ -101,7 +101,7 @@ describe('the graph', () => {
     const replay = replayAt(rows.length, incidentOf(names, rows))
     const staged = draw(replay)
     const belief = vi.spyOn(replay.frame, 'belief')
-    const scene = graphScene({ ...staged, cluster: readLoggedCluster({ replay }, enLazy) }).shapes
+    const scene = graphScene({ ...staged, cluster: readLoggedCluster(replay, enLazy) }).shapes
     const live = scene.flatMap((shape) =>
       shape.shape === 'sector' && shape.ink === 'live' ? [shape.to - shape.from] : [],
     )

@@ -17,7 +17,7 @@ test.each(SETTINGS)(
   'no two message kinds of %s (%s) have the same arrow',
   (name, _preset, protocol, given) => {
     const { params } = scenarioOf({ protocol: name, params: given })
-    const arrows = arrowsOf(protocol, params)
+    const arrows = arrowsOf(protocol.messageKinds, kindsInUse(protocol, params))
     const used = kindsInUse(protocol, params).map((kind) =>
       JSON.stringify(arrows[protocol.messageKinds.indexOf(kind)]),
     )

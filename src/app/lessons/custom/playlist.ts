@@ -2,6 +2,7 @@
 
 import type { LessonJson } from '../../../formats/lesson.ts'
 import type { Run } from '../../../session/session.ts'
+import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { navigate, PLAYLIST, route, updateRoute } from '../../route.ts'
 import { CUSTOM_LESSON, customLessonFragment } from './custom-lesson.ts'
 import { createPlaylistStore, PLAYLIST_KEY, type PlaylistStore } from './playlist-store.ts'
@@ -20,8 +21,8 @@ export function ownPlaylist({ registry }: Run): PlaylistStore {
 
 /** Pauses the run and records its moment. Returns null, and says why, if a lesson cannot hold this run. */
 export function takeMoment(run: Run, previous: Moment | undefined): Moment | null {
-  if (run.kind !== 'trace') {
-    ownPlaylist(run).report({ code: run.kind === 'incident' ? 'incident-open' : 'needs-trace', values: {} })
+  if (!capabilitiesOf(run).hasTrace) {
+    ownPlaylist(run).report({ code: run.simulation ? 'needs-trace' : 'incident-open', values: {} })
     return null
   }
   // A round that is being stepped has its cursor at the end already, and pausing would pull it back.

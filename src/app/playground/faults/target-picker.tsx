@@ -1,4 +1,5 @@
 /** Picks a fault's target with form controls, for users without a pointer. */
+import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import './target-picker.css'
 import { useId } from 'react'
 import { kindName } from '../../../locales/label.ts'
@@ -29,7 +30,7 @@ export function TargetPicker({ run, context, target, choose }: Props) {
   const t = useMessages()
   const { pick } = t.acting
   const { kind } = target
-  const hasMessages = run.kind === 'trace'
+  const hasMessages = capabilitiesOf(run).hasTrace
   const messages = kind === 'message' && hasMessages ? messagesInFlight(run) : []
   const timeLeft = (dueTick: number): string | null => {
     const { ticksPerRound, roundMs } = context.timeBase

@@ -1,6 +1,8 @@
 /** Works out from the run's state which step the first-visit guide suggests. */
+
 import type { Run } from '../../../session/session.ts'
 import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detection.ts'
+import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 
 /** The guide's steps, from the first click to a failure that every node has detected. */
 type GuideStep = 'step' | 'spread' | 'choose' | 'kill' | 'rewound' | 'wait' | 'noticed'
@@ -12,7 +14,7 @@ export function guideStepOf(run: Run): { readonly step: GuideStep; readonly node
   const [first, ...others] = run.store.get().scenario.actions
   const { selected } = run.viewState.get()
   // The guide describes the first scenario only, and a user who changed its protocol or scaled it up needs no guide.
-  if (run.protocol.stamp !== 'timestamp' || run.kind !== 'trace') return null
+  if (run.protocol.stamp !== 'timestamp' || !capabilitiesOf(run).hasTrace) return null
   if (first !== undefined) {
     if (others.length > 0 || first.kind !== 'kill') return null
     const { truth, believers, detected, node } = detectionCountsOf(frame, Number(first.node))

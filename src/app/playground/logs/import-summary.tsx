@@ -6,7 +6,7 @@ import type { Inversion } from '../../../interop/logs/inversions.ts'
 import { LOG_SYSTEMS } from '../../../interop/logs/systems.ts'
 import { unmatchedHosts } from '../../../interop/logs/unmatched.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
-import type { Run } from '../../../session/session.ts'
+import type { Session } from '../../../session/session.ts'
 import type { LoggedEvent } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
@@ -28,7 +28,7 @@ interface PartProps {
   correct(change: Corrections): void
 }
 
-export function ImportSummary({ run, replay }: { readonly run: Run; readonly replay: Replay }) {
+export function ImportSummary({ run, replay }: { readonly run: Session; readonly replay: Replay }) {
   const { logs } = useMessages()
   const { system, members, events } = replay.incident
   const imported = importOf(replay.incident)

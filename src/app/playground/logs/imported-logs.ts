@@ -3,7 +3,7 @@ import type { Corrections } from '../../../interop/logs/incident.ts'
 import type { Analysis } from '../../../interop/logs/page/calls.ts'
 import { type LogReader, startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
-import type { Run } from '../../../session/session.ts'
+import type { Session } from '../../../session/session.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { logRequest } from './log-request.ts'
 import { showIncident } from './show-incident.ts'
@@ -43,7 +43,7 @@ function isFrom(source: LogSource, replay: Replay | null): boolean {
 }
 
 /** Shows an incident, and keeps its worker for as long as it is open or can be reopened. */
-export async function showImport(run: Run, source: LogSource, incident: Incident): Promise<void> {
+export async function showImport(run: Session, source: LogSource, incident: Incident): Promise<void> {
   await showIncident(run, incident)
   // Logs are neither stored nor in the address, so leaving the page drops them, even while they are closed.
   const warn = (event: Event): void => {
@@ -61,7 +61,7 @@ export async function showImport(run: Run, source: LogSource, incident: Incident
 }
 
 /** Shows an incident from a file. A worker looks for its findings and corrects its clocks, as it does for logs. */
-export async function showSaved(run: Run, saved: Incident, corrections: Corrections = {}): Promise<void> {
+export async function showSaved(run: Session, saved: Incident, corrections: Corrections = {}): Promise<void> {
   const source = { files: [], saved, reader: startLogReader(), corrections }
   await source.reader.keep(saved)
   const incident = await incidentFrom(source)
@@ -69,7 +69,7 @@ export async function showSaved(run: Run, saved: Incident, corrections: Correcti
 }
 
 /** Adds to the corrections, and replaces the open incident unless the user has moved on by then. */
-export async function correctImport(run: Run, source: LogSource, change: Corrections): Promise<void> {
+export async function correctImport(run: Session, source: LogSource, change: Corrections): Promise<void> {
   const old = source.corrections
   const corrections = {
     ...old,

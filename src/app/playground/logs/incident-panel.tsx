@@ -6,7 +6,7 @@ import { type Finding, findingsOf } from '../../../interop/logs/findings.ts'
 import { scenarioFor } from '../../../interop/logs/scenario.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
-import type { Run, RunProps } from '../../../session/session.ts'
+import type { Session, SessionProps } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { WholeNames } from '../../../views/events/event-row.tsx'
@@ -17,7 +17,7 @@ import { ImportSummary } from './import-summary.tsx'
 import { importOf } from './imported-logs.ts'
 import { withoutRepeats } from './summarize.ts'
 
-export function IncidentPanel({ run }: RunProps) {
+export function IncidentPanel({ run }: SessionProps) {
   const { logs } = useMessages()
   const replay = useRun(run, (state) => state.replay)
   const findings = useMemo(
@@ -46,7 +46,7 @@ export function IncidentPanel({ run }: RunProps) {
 }
 
 interface CardProps {
-  readonly run: Run
+  readonly run: Session
   readonly replay: Replay
   readonly finding: Finding
 }
@@ -70,8 +70,8 @@ function FindingCard({ run, replay, finding }: CardProps) {
     run.viewState.set({ caption: `${t.logs.simulated}${standsFor}`, ...(isMapped && { focus: member }) })
     simulatedFinding.set({ title, caption: run.viewState.get().caption })
     // Start a round before the fault, since nothing happens until then.
-    await run.player.seek(Math.max(0, (simulated.actions[0]?.at ?? 0) - simulated.params.ticksPerRound))
-    run.player.play()
+    await run.controls.seek(Math.max(0, (simulated.actions[0]?.at ?? 0) - simulated.params.ticksPerRound))
+    run.controls.play()
   }
   return (
     <li className="finding">

@@ -1,11 +1,11 @@
 /** Brings an incident on screen, from whichever page is showing. */
-import type { Run } from '../../../session/session.ts'
+import type { Session } from '../../../session/session.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { waitForRestore } from '../../lessons/student-run.ts'
 import { leaveHypothesis } from '../../notices/simulated-finding.ts'
 import { navigate, route } from '../../route.ts'
 
-export async function showIncident(run: Run, incident: Incident): Promise<void> {
+export async function showIncident(run: Session, incident: Incident): Promise<void> {
   const { page, lesson } = route.get()
   if (page !== 'playground' || lesson !== null) {
     navigate({})

@@ -1,7 +1,7 @@
 /** The selected member of an incident: its full name, and what each log last said about it. */
 import '../../../views/panel/panel-head.css'
 import './member-details.css'
-import type { RunProps } from '../../../session/session.ts'
+import type { SessionProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { beliefName } from '../../../views/beliefs.ts'
@@ -12,7 +12,7 @@ import { type ReplayProps, useReplay } from './use-replay.ts'
 
 const MAX_OBSERVERS = 8
 
-export function MemberDetails({ run, replay }: RunProps & ReplayProps) {
+export function MemberDetails({ run, replay }: SessionProps & ReplayProps) {
   useChanges(run)
   const { member: words, beliefs, states } = useMessages().replay
   const { frame, incident, order, shortNames } = replay

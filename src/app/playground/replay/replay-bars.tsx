@@ -1,6 +1,6 @@
 /** What an open incident shows in the header and below the views. */
 import './replay.css'
-import type { RunProps } from '../../../session/session.ts'
+import type { SessionProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
@@ -11,7 +11,7 @@ import { Legend } from '../../../views/legend/legend.tsx'
 import { route } from '../../route.ts'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 
-type PartProps = RunProps & ReplayProps
+type PartProps = SessionProps & ReplayProps
 
 /** In place of the settings. A lesson has its own way out. */
 export function ReplayHeader({ run, replay }: PartProps) {

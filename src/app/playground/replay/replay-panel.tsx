@@ -1,5 +1,5 @@
 /** The side panel of an incident: its findings, or its events with the selected member. */
-import type { RunProps } from '../../../session/session.ts'
+import type { SessionProps } from '../../../session/session.ts'
 import { Choices } from '../../../ui/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { EventLog } from '../../../views/events/event-log.tsx'
@@ -10,7 +10,7 @@ import { type ReplayProps, useReplay } from './use-replay.ts'
 
 const PANELS = ['findings', 'events'] as const
 
-export function ReplayPanel({ run, replay }: RunProps & ReplayProps) {
+export function ReplayPanel({ run, replay }: SessionProps & ReplayProps) {
   const { panel: words } = useMessages().replay
   const panel = useReplay(replay, (state) => state.panel)
   return (
@@ -32,7 +32,7 @@ export function ReplayPanel({ run, replay }: RunProps & ReplayProps) {
 }
 
 /** A lesson shows this below its question, without the findings that would answer it. */
-export function ReplayEvents({ run, replay }: RunProps & ReplayProps) {
+export function ReplayEvents({ run, replay }: SessionProps & ReplayProps) {
   const { panel } = useMessages().replay
   return (
     <>

@@ -1,12 +1,12 @@
 /** The playback controls of an incident, which steps by events and shows wall-clock time. */
-import type { RunProps } from '../../../session/session.ts'
+import type { SessionProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { loggedClock } from '../../../views/cluster/logged-text.ts'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { TransportBar } from '../transport/transport.tsx'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 
-export function ReplayTransport({ run, replay }: RunProps & ReplayProps) {
+export function ReplayTransport({ run, replay }: SessionProps & ReplayProps) {
   const words = useMessages().replay.transport
   const isLast = useReplay(replay, ({ count }) => count === replay.incident.events.length)
   return (

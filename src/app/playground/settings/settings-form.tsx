@@ -1,4 +1,5 @@
 /** The settings dialog, which edits a draft of the scenario and then applies or compares it. */
+
 import { type FormEvent, useState } from 'react'
 import { actionLabel } from '../../../locales/label.ts'
 import { sameScenario } from '../../../session/equality.ts'
@@ -8,6 +9,7 @@ import type { InputError } from '../../../sim/core/result.ts'
 import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { compareWithScenario } from '../../../views/compare/commands.ts'
 import { useRun } from '../../../views/use-run.ts'
 import { type LargeClusterDraft, LargeClusterFields } from './large-cluster-fields.tsx'
@@ -116,7 +118,7 @@ function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
     large: isLarge ? { scenario: loadable, scalesUp, setScalesUp } : null,
     refused,
     isStarting,
-    isOther: wanted.ok && run.kind === 'trace' && !sameScenario(wanted.value, scenario),
+    isOther: wanted.ok && capabilitiesOf(run).hasTrace && !sameScenario(wanted.value, scenario),
     change(part) {
       setRefused(null)
       setDraft({ ...draft, ...part })

@@ -6,6 +6,7 @@ import type { Run, RunProps } from '../../../session/session.ts'
 import { FURTHEST_TICK } from '../../../session/share/link.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
+import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { NumberField } from '../../../views/number-field.tsx'
 import { roundsSpec } from '../../../views/rounds-input.ts'
 import {
@@ -25,8 +26,8 @@ export function ShareAnimation({ run }: RunProps) {
   return (
     <section className="share-animation">
       <h3>{animation.heading}</h3>
-      <p className="hint">{run.kind === 'trace' ? animation.help : animation.needsTrace}</p>
-      {run.kind === 'trace' && <AnimationForm run={run} />}
+      <p className="hint">{capabilitiesOf(run).hasTrace ? animation.help : animation.needsTrace}</p>
+      {capabilitiesOf(run).hasTrace && <AnimationForm run={run} />}
     </section>
   )
 }

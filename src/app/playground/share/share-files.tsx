@@ -8,6 +8,7 @@ import { saveFile } from '../../../session/share/saving.ts'
 import { tableOf } from '../../../sim/core/holding.ts'
 import { currentPictureSource } from '../../../ui/draw/picture-source.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { download, runFileName } from './download.ts'
 import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'
@@ -22,7 +23,7 @@ interface Props {
 export function ShareFiles({ run, close }: Props) {
   const t = useMessages()
   const { share } = t.recording
-  const isTraced = run.kind === 'trace'
+  const isTraced = capabilitiesOf(run).hasTrace
   const open = async (files: readonly File[]): Promise<void> => {
     close()
     await openAnyFiles(run, files)

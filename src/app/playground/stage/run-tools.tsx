@@ -4,7 +4,6 @@ import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
-import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import { useRun } from '../../../views/use-run.ts'
 import './run-tools.css'
 
@@ -15,7 +14,6 @@ const BranchesButton = lazy(async () => (await import('../transport/branches-but
 /** Causes faults, and undoes those that are in force. */
 export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): void }) {
   const { breaking } = useOpeningMessages()
-  if (!useCapabilities(run).takesFaults) return null
   return (
     <div className="run-tools">
       <FaultsInForce run={run} />
@@ -37,7 +35,6 @@ export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): voi
 export function HistoryTools({ run }: RunProps) {
   const hasActed = useRun(run, (state) => state.history.length + state.undone.length > 0)
   const hasBranches = useRun(run, (state) => state.branches.length > 1)
-  if (!useCapabilities(run).takesFaults) return null
   return (
     <div className="history-tools">
       {hasActed && <UndoButtons run={run} />}

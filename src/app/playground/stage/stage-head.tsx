@@ -2,7 +2,7 @@
 import './stage-head.css'
 import '../../../views/follow/caption.css'
 import { useState } from 'react'
-import type { Run } from '../../../session/session.ts'
+import type { Session } from '../../../session/session.ts'
 import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
@@ -20,7 +20,7 @@ import {
   useSupportedViews,
   whyUnsupported,
 } from '../../../views/registry.ts'
-import { useRun, useViewState } from '../../../views/use-run.ts'
+import { useShown, useViewState } from '../../../views/use-run.ts'
 import { route } from '../../route.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, RunTools } from './run-tools.tsx'
@@ -34,7 +34,7 @@ const FollowCaption = lazy(
 )
 
 interface Props {
-  readonly run: Run
+  readonly run: Session
   openBreaking(): void
 }
 
@@ -63,14 +63,14 @@ export function StageHead({ run, openBreaking }: Props) {
   const hasHistory = useViewState(run, ({ hide }) => hide.includes('panel')) || !narrow
   const two = wide && beside !== null
   const has = useCapabilities(run)
-  // The view state is then that of the waiting run, which keeps its views.
-  const isReplay = useRun(run, (state) => state.replay !== null)
+  // During an incident the view state is that of the waiting run, which keeps its views.
+  const { simulation } = useShown(run)
   // The view to explain: a disabled tab that was pressed, or one that a link or a smaller cluster left open.
   const [pressed, setPressed] = useState<string | null>(null)
   // A lesson loads its run before its view, and the moment between needs no explanation.
   const isLesson = useStore(route, ({ lesson }) => lesson !== null)
   const unsupported = useViewState(run, (viewState) =>
-    [pressed, ...(isReplay || isLesson ? [] : [viewState.view, viewState.beside])].find((name) =>
+    [pressed, ...(!simulation || isLesson ? [] : [viewState.view, viewState.beside])].find((name) =>
       isUnsupported(name, has),
     ),
   )
@@ -80,14 +80,15 @@ export function StageHead({ run, openBreaking }: Props) {
   }
   const dismissReason = (): void => {
     setPressed(null)
-    if (!isReplay) run.viewState.set(supportedViews(run))
+    if (simulation) run.viewState.set(supportedViews(run))
   }
   // The button leaves the menu while it is on, so that the mode is visible.
   const isInRow = comparing && !narrow
   const compareButton = <CompareButton run={run} explain={() => setPressed(COMPARE)} />
+  const runTools = simulation && <RunTools run={simulation} openBreaking={openBreaking} />
   return (
     <div className={two ? 'stage-head two' : 'stage-head'} ref={publishInset}>
-      {!isReplay && caption !== null && <p className="caption">{caption}</p>}
+      {simulation && caption !== null && <p className="caption">{caption}</p>}
       {present && (
         <RoundButton
           icon="leave"
@@ -113,13 +114,13 @@ export function StageHead({ run, openBreaking }: Props) {
             )}
           </ViewTabs>
           {isInRow && compareButton}
-          {hasHistory && <HistoryTools run={run} />}
-          {!two && <RunTools run={run} openBreaking={openBreaking} />}
+          {hasHistory && simulation && <HistoryTools run={simulation} />}
+          {!two && runTools}
         </div>
         {two && (
           <div className="head-second">
             <ViewTabs place="second" view={beside} has={has} choose={chooseWith(showSecondaryView)} />
-            <RunTools run={run} openBreaking={openBreaking} />
+            {runTools}
           </div>
         )}
       </div>
@@ -129,8 +130,8 @@ export function StageHead({ run, openBreaking }: Props) {
           <RoundButton icon="close" label={dismiss} onClick={dismissReason} />
         </div>
       )}
-      {!isReplay && observer !== null && <ObserverBanner run={run} observer={observer} />}
-      {!isReplay && followed && <FollowCaption run={run} />}
+      {simulation && observer !== null && <ObserverBanner run={simulation} observer={observer} />}
+      {simulation && followed && <FollowCaption run={simulation} />}
     </div>
   )
 }

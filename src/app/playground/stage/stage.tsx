@@ -1,7 +1,7 @@
 /** The area that holds the views. */
 import './stage.css'
 import { useCallback, useMemo, useRef, useState } from 'react'
-import type { RunProps } from '../../../session/session.ts'
+import type { SessionProps } from '../../../session/session.ts'
 import { COMPARE, showView } from '../../../session/view-state.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
@@ -13,6 +13,7 @@ import {
   COMPARE_NEEDS,
   secondaryViewOf,
   shownView,
+  simulated,
   useSupportedViews,
   type View,
   viewByName,
@@ -24,10 +25,15 @@ import { useSwipePages } from './use-swipe-pages.ts'
 const Compare = lazy(async () => (await import('../../../views/compare/compare-view.tsx')).CompareView)
 
 /** Compare mode takes the place of the views. */
-const COMPARE_VIEW: View = { name: COMPARE, Component: Compare, needs: COMPARE_NEEDS, scrolls: true }
+const COMPARE_VIEW: View = {
+  name: COMPARE,
+  Component: simulated(Compare),
+  needs: COMPARE_NEEDS,
+  scrolls: true,
+}
 
 /** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
-export function Stage({ run }: RunProps) {
+export function Stage({ run }: SessionProps) {
   const has = useCapabilities(run)
   const views = useMemo(() => viewsFor(has), [has])
   const names = useMemo(() => views.map(({ name }) => name), [views])
@@ -63,7 +69,7 @@ export function Stage({ run }: RunProps) {
   )
 }
 
-interface PaneProps extends RunProps {
+interface PaneProps extends SessionProps {
   readonly view: View
   readonly place: 'first' | 'second'
   /** Whether the view is selected. */

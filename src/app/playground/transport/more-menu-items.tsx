@@ -1,4 +1,5 @@
 /** The lazily loaded entries of the playback controls' More menu. */
+import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import '../../../ui/kbd.css'
 import './more-menu-items.css'
 import { type MouseEvent, useId } from 'react'
@@ -33,7 +34,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
   const clicker = useViewState(run, (viewState) => viewState.clicker)
   const planned = useRun(run, (state) => state.scenario.actions.length > 0)
   // These stay clickable, and then say why they do not work at this size.
-  const needsTrace = useRun(run, (state) => state.kind !== 'trace') || undefined
+  const needsTrace = !useCapabilities(run).hasTrace || undefined
   const wanted = usePlayer(run, (state) => state.eventFilter)
   const add = ({ currentTarget }: MouseEvent): void => {
     currentTarget.closest<HTMLElement>('[popover]')?.hidePopover()

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useId, useState } from 'react'
 import type { SkipUnit } from '../../../session/player/controls.ts'
-import type { RunProps } from '../../../session/session.ts'
+import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
@@ -10,6 +10,7 @@ import { useOpeningMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { runTimeBase } from '../../../views/actual-state.ts'
+import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import { isSteppingMessages } from '../../../views/lists/merge.ts'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { useChanges, usePlayer, useRun, useViewState } from '../../../views/use-run.ts'
@@ -17,7 +18,7 @@ import { togglePlay } from '../commands.ts'
 import '../../../ui/menu.css'
 import './transport.css'
 
-interface BarProps extends RunProps {
+interface BarProps extends SessionProps {
   /** Disables Play. */
   readonly isHeld?: boolean
   /** What Back skips, and its name and tooltip. */
@@ -113,7 +114,7 @@ export function Transport({ run }: RunProps) {
   const reached = usePlayer(run, (state) => state.reachedPerSecond)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
   const byMessage = usePlayer(run, () => isSteppingMessages(run))
-  const hasMessages = useRun(run, (state) => state.kind === 'trace')
+  const hasMessages = useCapabilities(run).hasTrace
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   return (
     <TransportBar

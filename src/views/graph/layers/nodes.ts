@@ -125,7 +125,7 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
       const tint = shadeOf(cluster, node)
       shapes.push({ ...disc(place, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint })
       name(tint)
-    } else addIdleBody(shapes, place, Math.max(r, cluster.takesFaults ? SYMBOL_RADIUS : 0), state)
+    } else addIdleBody(shapes, place, Math.max(r, cluster.hasActualStates ? SYMBOL_RADIUS : 0), state)
   }
 }
 
