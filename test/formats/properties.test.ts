@@ -1,4 +1,5 @@
 /** However a valid file is written, it gives the same result. However a file is damaged, the reader returns. */
+
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -6,6 +7,7 @@ import { inProject } from '../../scripts/project.mjs'
 import { describeError } from '../../src/formats/describe-error.ts'
 import { simulate } from '../../src/index.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import type { Parameter } from '../../src/sim/core/parameter.ts'
 import { createRng, type Rng } from '../../src/sim/core/rng.ts'
 import { CASES, share, TIMEOUT_MS } from '../support/cases.ts'
@@ -122,7 +124,12 @@ test('a rewritten lesson asks the same about the same run', () => {
         contentOf(typeOut(rng, respellKeys(rng, { version: '1', title: 'Tod', questions: [written] }))),
       ).toEqual({
         kind: 'lesson',
-        lesson: { version: 1, title: 'Tod', questions: [{ ...question, scenario: expect.anything() }] },
+        lesson: {
+          version: 1,
+          rules: RULES_EDITION,
+          title: 'Tod',
+          questions: [{ ...question, scenario: expect.anything() }],
+        },
         scenarios: [scenario],
         written: expect.anything(),
         warnings: [],

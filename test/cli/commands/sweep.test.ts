@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { root } from '../../../scripts/project.mjs'
+import { RULES_EDITION } from '../../../src/sim/core/digest.ts'
 import { measured } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 
@@ -47,7 +48,7 @@ measured('shards come together to the table of one machine, and each of them is 
   expect((await merge([...shards, ...shards.slice(1)])).stderr).toContain('appear twice')
   const csv = (await merge([...shards, '--csv'])).stdout.split('\n')
   expect(csv).toHaveLength(12)
-  expect(csv.at(-1), 'the plan is in it').toBe(`# ${JSON.stringify(PLAN)}`)
+  expect(csv.at(-1), 'the plan is in it').toBe(`# ${JSON.stringify({ rules: RULES_EDITION, ...PLAN })}`)
 })
 
 measured('any number of shards comes to the same table', async () => {

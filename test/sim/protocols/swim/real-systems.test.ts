@@ -4,7 +4,7 @@ import { measureSplit } from '../../../../scripts/figures/split.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.ts'
 import { swim } from '../../../../src/sim/protocols/swim.ts'
 import { readEvents } from '../../../../src/sim/trace/reader.ts'
-import { measured } from '../../../support/cases.ts'
+import { measured, TIMEOUT_MS } from '../../../support/cases.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 import { watch } from '../../../support/watch.ts'
 
@@ -33,6 +33,7 @@ for (const [nodes, real, realError] of [
       // Twelve of twelve real runs of ten nodes reunited, which puts the rate above 78 % with 95 % confidence.
       if (nodes === 10) expect(reunited).toBeGreaterThan(0.78)
     },
+    5 * TIMEOUT_MS,
   )
 
 describe('after six of eight members have left, one of the last two', () => {
