@@ -1,6 +1,8 @@
 /** Which marks a run's graph has on the screen, so that the legend can list those and no others. */
+
 import type { Run } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
+import { beliefName } from '../beliefs.ts'
 import { MUTED_DOWN, mutedMessage } from '../legend/visibility.ts'
 import { cutLinks } from './layers/faults.ts'
 import { drawnLinks } from './layers/links.ts'
@@ -39,6 +41,7 @@ function marksIn(input: SceneInput): string[] {
   const states = new Set(order.map(state))
   const hasLists = level === 'table' || level === 'strip'
   const hasTree = layoutName !== 'age' && Boolean(spread?.tellings?.length)
+  const rings = [...ringsShown(input).values()]
   const isShown = {
     call: calls.length > 0,
     link: grips.has('firm'),
@@ -46,7 +49,7 @@ function marksIn(input: SceneInput): string[] {
     weak: grips.has('overdue'),
     stretched: grips.has('suspect'),
     snapped: grips.has('broken'),
-    ring: ringsShown(input).size > 0,
+    ring: rings.length > 0,
     body: true,
     told: hasTree,
     hops: hasTree && level !== 'dot',
@@ -65,6 +68,7 @@ function marksIn(input: SceneInput): string[] {
   }
   return [
     ...Object.keys(isShown).filter((name) => isShown[name as keyof typeof isShown]),
+    ...rings.flat().map(({ belief }) => beliefName(belief)),
     ...[...states].flatMap((each) => STATE_MARKS[each] ?? []),
     ...(cluster.hasAllPairs ? order : [cluster.focus])
       .flatMap(cluster.badges)

@@ -71,7 +71,7 @@ export function createStage(): Stage {
   let isSettling = false
   let wasOneRow = false
   let progress = FINISHED
-  const advanceTransitions = createTransitions()
+  let advanceTransitions = createTransitions()
 
   return {
     get isAtRest() {
@@ -79,6 +79,7 @@ export function createStage(): Stage {
     },
     forget() {
       layout = null
+      advanceTransitions = createTransitions()
     },
     hold(node, at) {
       held = at && node

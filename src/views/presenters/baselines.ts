@@ -29,16 +29,17 @@ export const central: Partial<Presenter> = {
   }),
 }
 
-/** The members that a node calls (direction 1) or monitors (direction −1), by its own list. */
-function ringNeighbours({ run, frame }: Source, node: number, direction: number): number[] {
+/** The members that a node calls (direction 1) or monitors (direction −1), and those that it skips as dead. */
+function ringNeighbours({ run, frame }: Source, node: number, direction: number) {
   const { nodes, beliefs } = frame
   const { watchers, repair } = run.schedule.scenario.params
-  const found: number[] = []
+  const [found, skipped]: [number[], number[]] = [[], []]
   for (let step = 1; step < nodes && found.length < Number(watchers); step++) {
     const other = (node + direction * step + nodes) % nodes
     if (!repair || beliefs[node * nodes + other] !== DEAD) found.push(other)
+    else skipped.push(other)
   }
-  return found
+  return { found, skipped }
 }
 
 export const ring: Partial<Presenter> = {
@@ -46,12 +47,16 @@ export const ring: Partial<Presenter> = {
     ...DEFAULT_PRESENTER.columns(source),
     // The other entries keep an old heartbeat, which would otherwise read as a long silence.
     remark: (observer, member) =>
-      ringNeighbours(source, observer, -1).includes(member) ? source.t.lists.watched : '',
+      ringNeighbours(source, observer, -1).found.includes(member) ? source.t.lists.watched : '',
   }),
   wiring(source) {
     const { frame, t } = source
+    // A skipped neighbour keeps its link, so that the link is seen to snap.
     const pairsOf = (node: number): NodePair[] =>
-      [1, -1].flatMap((direction) => ringNeighbours(source, node, direction)).map((other) => [node, other])
+      [1, -1]
+        .map((direction) => ringNeighbours(source, node, direction))
+        .flatMap(({ found, skipped }) => [...found, ...skipped])
+        .map((other) => [node, other])
     const pairs = (): NodePair[] =>
       [...frame.up.keys()].filter((node) => isRunning(frame, node)).flatMap(pairsOf)
     return { shape: 'ring', meaning: t.picture.legend.heartbeats, pairs, knowsAddress }

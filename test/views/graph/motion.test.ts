@@ -182,6 +182,48 @@ test('a step forward animates the newest message, and a step back or reduced mot
   expect(step(AT_ONCE).progress.exchange).toBe(1)
 })
 
+test.each([5, 6, 7, 8, 9, 10, 16])(
+  'among %i nodes, a detection moves no other node on any screen',
+  async (nodes) => {
+    const { run } = watch({ nodes, actions: [{ at: 150, kind: 'kill', node: 3 }] })
+    const stagingsAt = async (tick) => {
+      await drawAt(run, tick)
+      const cluster = readTracedCluster(run, en)
+      return Object.values(SCREENS).map((screen) =>
+        createStage().step(cluster, run.viewState.get(), viewportOf(screen), AT_ONCE),
+      )
+    }
+    const homes = await stagingsAt(140)
+    for (const [screen, { level, places }] of (await stagingsAt(380)).entries()) {
+      const home = homes[screen]
+      const moves = places.map((place, node) => distance(place, home.places[node])).toSpliced(3, 1)
+      expect(level, Object.keys(SCREENS)[screen]).toBe(home.level)
+      expect(Math.max(...moves), Object.keys(SCREENS)[screen]).toBeLessThan(10)
+    }
+  },
+)
+
+test('the links of a ring snap too, and a jump replays no snap', async () => {
+  const { run, stage, step } = watch({
+    protocol: 'ring',
+    nodes: 8,
+    params: {},
+    actions: [{ at: 200, kind: 'kill', node: 5 }],
+  })
+  const snapped = new Set()
+  for (let tick = 200; tick < 300; tick++) {
+    await drawAt(run, tick)
+    for (const key of step(FRAME_MS).progress.snaps.keys()) snapped.add(key)
+  }
+  expect([...snapped]).toEqual(expect.arrayContaining([endKey(4, 5), endKey(6, 5)]))
+
+  await drawAt(run, 200)
+  step(AT_ONCE)
+  await drawAt(run, 300)
+  stage.forget()
+  expect(step(FRAME_MS).progress.snaps.size).toBe(0)
+})
+
 test('a message bends round a third node, and is straight where there is none', async () => {
   const { input } = await drawGraph(await openAt({ nodes: 12 }, 80))
   const middleOf = (a, b) => pointOn(wayBetween(input, a, b), 0.5)
@@ -211,6 +253,9 @@ test('the legend lists what is on the screen', async () => {
   }
   expect(await shown({ nodes: 12 }, 100)).toEqual(['call', 'link', 'bar', 'changed'])
   expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link'])
+  const killed = { nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }
+  expect(await shown(killed, 290)).toEqual(expect.arrayContaining(['snapped', 'ring', 'down', 'stale']))
+  expect(await shown({ nodes: 12 }, 20)).toContain('unknown')
   const redis = await shown({ nodes: 5, protocol: 'redis', params: {} }, 301)
   expect(redis.filter((name) => name.startsWith('message'))).toEqual(['message ping'])
 })

@@ -125,8 +125,11 @@ function mostDetailed(fitting: Fitting): Geometry {
   const scales = [...new Set([textScale, Math.sqrt(textScale)])].flatMap((size) =>
     SCALES.map((scale) => scale * size),
   )
-  for (const sizes of options.lists)
+  const limit = seatedGeometry(fitting)
+  const levels = options.lists.slice(limit?.sizes ? options.lists.indexOf(limit.sizes) : 0)
+  for (const sizes of limit?.sizes === null ? [] : levels)
     for (const scale of placesOneByOne(layout) ? scales : [smallText]) {
+      if (sizes === limit?.sizes && scale > limit.scale) continue
       // A compact table is in small type already.
       if (sizes.table?.isCompact && scale < 1) continue
       if (options.isLarge && sizes !== numbers && scale < 0.9 * textScale) continue
@@ -136,6 +139,22 @@ function mostDetailed(fitting: Fitting): Geometry {
   const dots = geometryOf(layout, plain, null, textScale)
   const mayOmit = options.omits || (fixed !== null && dots.radius >= NAMED_RADIUS)
   return (mayOmit && withLists(fitting, plain, numbers, smallText, true)) || dots
+}
+
+/**
+ * Returns the picture that a drifting cluster has while all are in their seats. Its lists must not grow beyond those,
+ * or a detection would move every node.
+ */
+function seatedGeometry(fitting: Fitting): Geometry | null {
+  const { layout, options } = fitting
+  if (!layout.drift || layout.drift.points === layout.drift.seats) return null
+  const { seats } = layout.drift
+  const drift = { seats, points: seats, away: new Set<number>(), strays: new Set<number>() }
+  return mostDetailed({
+    ...fitting,
+    layout: { ...layout, points: seats, drift },
+    options: { ...options, gone: [] },
+  })
 }
 
 function geometryOf(
