@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test'
-import { findBrowser, findHeadlessShell } from './scripts/browser.mjs'
-import { QUIET_ARGS } from './scripts/browser-args.mjs'
+import { QUIET_ARGS } from './scripts/testing/browser-args.mjs'
+import { findBrowser, findHeadlessShell } from './scripts/testing/find-browser.mjs'
 
 const browser = { executablePath: findBrowser(), args: QUIET_ARGS }
 const headlessShell = {
@@ -29,7 +29,7 @@ export default defineConfig<{ sharesContext: boolean }>({
   expect: { timeout: 20_000 },
   webServer: {
     // Builds the page if necessary and serves it on a free port, which Playwright puts into GOSSIP_PORT.
-    command: 'node scripts/start.mjs --port 0',
+    command: 'node scripts/cli/start.mjs --port 0',
     timeout: 180_000,
     wait: { stdout: /^http:\/\/127\.0\.0\.1:(?<gossip_port>\d+)\/$/m },
     gracefulShutdown: { signal: 'SIGTERM', timeout: 5_000 },

@@ -1,11 +1,11 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
-import { element } from './scripts/element.ts'
 import { offline } from './scripts/offline/plugin.ts'
-import { plainExports } from './scripts/plain-exports.ts'
-import { schemas } from './scripts/schemas.ts'
-import { securityHeaders } from './scripts/security-headers.ts'
-import { workers } from './scripts/workers.ts'
+import { element } from './scripts/vite/element.ts'
+import { plainExports } from './scripts/vite/plain-exports.ts'
+import { schemas } from './scripts/vite/schemas.ts'
+import { securityHeaders } from './scripts/vite/security-headers.ts'
+import { workers } from './scripts/vite/worker-options.ts'
 
 const isPlayground = (id: string): boolean =>
   /src\/(views|ui|session|app\/(?!lessons|experiments))/.test(id) && !id.includes('views/code/editor/')

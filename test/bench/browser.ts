@@ -1,5 +1,5 @@
 import { type Browser, chromium, type Page } from '@playwright/test'
-import { QUIET_ARGS } from '../../scripts/browser-args.mjs'
+import { QUIET_ARGS } from '../../scripts/testing/browser-args.mjs'
 
 /** Launches Chromium with the same quiet flags as the tests. */
 export function launchBrowser(more: readonly string[] = []): Promise<Browser> {

@@ -1,7 +1,7 @@
 /** Builds the bench page separately from the product and serves it on a free port. */
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
-import { workers } from '../../scripts/workers.ts'
+import { workers } from '../../scripts/vite/worker-options.ts'
 
 export interface Site {
   readonly url: string

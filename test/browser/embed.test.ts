@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { buildFileIfNeeded, oneFile } from '../../scripts/build.mjs'
+import { buildFileIfNeeded, oneFile } from '../../scripts/build/build-page.mjs'
 import { inProject } from '../../scripts/project.mjs'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import type { Frame, Page } from '@playwright/test'
-import { buildFileIfNeeded, oneFile } from '../../scripts/build.mjs'
+import { buildFileIfNeeded, oneFile } from '../../scripts/build/build-page.mjs'
 import { inProject } from '../../scripts/project.mjs'
 import { scenarioOf } from '../support/play.ts'
 import { digestFromStart } from '../support/small-run.ts'

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { isComplete } from '../../scripts/install.mjs'
 import { isFresh, root } from '../../scripts/project.mjs'
+import { isComplete } from '../../scripts/setup/install-packages.mjs'
 
 describe('the packages count as installed', () => {
   const wanted = { '': {}, 'node_modules/a': { version: '1.0.0' } }

@@ -100,7 +100,11 @@ test("npm run lab reads from the caller's folder, and falls back to the project 
   // The environment that npm sets up for a script.
   const env = { ...process.env, INIT_CWD: caller, npm_lifecycle_event: 'lab' }
   const run = (path: string) =>
-    execFileSync(process.execPath, ['scripts/lab.mjs', 'run', path], { cwd: root, env, stdio: 'pipe' })
+    execFileSync(process.execPath, ['scripts/cli/any-command.mjs', 'run', path], {
+      cwd: root,
+      env,
+      stdio: 'pipe',
+    })
   expect(JSON.parse(String(run('scenario.json')))).toMatchObject({ nodes: 3 })
   expect(() => run('package.json')).toThrow('package.json: There is no field called "name".')
 }, 60_000)

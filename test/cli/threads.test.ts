@@ -25,7 +25,7 @@ measured(
       const options = { cwd: new URL('../..', import.meta.url), input, timeout: TIMEOUT_MS }
       const { stdout, stderr, status } = spawnSync(
         process.execPath,
-        ['scripts/lab.mjs', ...runIn(shards)],
+        ['scripts/cli/any-command.mjs', ...runIn(shards)],
         options,
       )
       expect(status, String(stderr)).toBe(0)

@@ -74,7 +74,7 @@ async function timeTerminal(plan: string, options: readonly string[]): Promise<n
   const path = join(folder, 'plan.json')
   writeFileSync(path, plan)
   const began = performance.now()
-  await promisify(execFile)(process.execPath, ['scripts/lab.mjs', 'sweep', path, ...options], {
+  await promisify(execFile)(process.execPath, ['scripts/cli/any-command.mjs', 'sweep', path, ...options], {
     cwd: project,
   })
   rmSync(folder, { recursive: true })

@@ -67,7 +67,9 @@ measured(
   'a process that is killed amid its work leaves behind what the next one goes on from',
   async () => {
     writeFileSync(path('plan.json'), JSON.stringify({ ...PLAN, trials: 200 }))
-    const child = spawn(process.execPath, ['scripts/lab.mjs', 'sweep', path('plan.json')], { cwd: root })
+    const child = spawn(process.execPath, ['scripts/cli/any-command.mjs', 'sweep', path('plan.json')], {
+      cwd: root,
+    })
     const part = path('plan.jsonl.part')
     const lines = (): number => (existsSync(part) ? readFileSync(part, 'utf8').split('\n').length : 0)
     while (child.exitCode === null && lines() < 10) await setTimeout(5)
@@ -135,7 +137,15 @@ measured('what another plan has found is not written over', async () => {
 
 measured('two threads find what one does', async () => {
   const wanted = await alone()
-  const args = ['scripts/lab.mjs', 'sweep', path('plan.json'), '--jobs', '2', '--out', path('other.jsonl')]
+  const args = [
+    'scripts/cli/any-command.mjs',
+    'sweep',
+    path('plan.json'),
+    '--jobs',
+    '2',
+    '--out',
+    path('other.jsonl'),
+  ]
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' })
   expect(stdout.trim(), stderr).toBe(wanted)
   expect(read('other.jsonl')).toBe(read('plan.jsonl'))
@@ -150,7 +160,9 @@ measured(
     const saved = () => (existsSync(part) ? readFileSync(part, 'utf8').split('\n').length - 2 : 0)
     const interrupt = async () => {
       const before = saved()
-      const child = spawn(process.execPath, ['scripts/lab.mjs', 'sweep', path('plan.json')], { cwd: root })
+      const child = spawn(process.execPath, ['scripts/cli/any-command.mjs', 'sweep', path('plan.json')], {
+        cwd: root,
+      })
       while (child.exitCode === null && saved() <= before) await setTimeout(5)
       child.kill('SIGINT')
       const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')])

@@ -1,6 +1,6 @@
 /** Scripts give the same results in Firefox and WebKit as in Node, including faulty and hostile ones. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findProgram } from '../../../scripts/programs.mjs'
+import { findProgram } from '../../../scripts/testing/find-program.mjs'
 import { HOSTILE_SCRIPTS } from '../../support/hostile-scripts.ts'
 import { PROTOCOL_LISTINGS } from '../../support/listings.ts'
 import { share } from '../../support/sample.ts'

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { type Plugin, preview } from 'vite'
-import { keepConnections } from '../../../scripts/serve.mjs'
+import { keepConnections } from '../../../scripts/testing/serve-page.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findProgram } from '../../../../scripts/programs.mjs'
+import { findProgram } from '../../../../scripts/testing/find-program.mjs'
 import { freePorts, type Talker, talk } from './processes.ts'
 
 /** The path of the executable, or undefined if it is not installed. */

@@ -78,7 +78,7 @@ export interface Ours extends Talker {
   readonly beliefs: Readonly<Record<string, string>>
 }
 
-const LIVE = fileURLToPath(new URL('../../../../scripts/live.mjs', import.meta.url))
+const LIVE = fileURLToPath(new URL('../../../../scripts/cli/cluster-commands.mjs', import.meta.url))
 
 /** Starts one of our nodes, which joins through a local port. */
 export function joinThrough(port: number, name: string, at: number, flags: readonly string[] = []): Ours {

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findProgram } from '../../../../scripts/programs.mjs'
+import { findProgram } from '../../../../scripts/testing/find-program.mjs'
 import { endAll, isFree, soon, type Talker, talk } from './processes.ts'
 
 /** The path of the executable, or undefined if it is not installed. */

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { findProgram } from '../../../../scripts/programs.mjs'
+import { findProgram } from '../../../../scripts/testing/find-program.mjs'
 import { freePorts, type Line, type Talker, talk } from './processes.ts'
 
 /** The path of the executable, or undefined if it is not installed. */

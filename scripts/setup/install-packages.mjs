@@ -1,7 +1,7 @@
 // Installs the packages exactly as locked. Uses only Node's built-in modules.
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { giveUp, inProject, root } from './project.mjs'
+import { giveUp, inProject, root } from '../project.mjs'
 
 /** @typedef {Record<string, { version?: string, optional?: boolean }>} Packages */
 

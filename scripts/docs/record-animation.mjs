@@ -1,15 +1,15 @@
 // `npm run readme-animation`: records docs/kill.gif, in which five nodes merge a list and then detect that one of them was killed.
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { writeFileSync } from 'node:fs'
 import { chromium } from '@playwright/test'
 // @ts-expect-error The package has no type declarations.
 import gifenc from 'gifenc'
 import { PNG } from 'pngjs'
-import { findBrowser } from './browser.mjs'
-import { QUIET_ARGS } from './browser-args.mjs'
-import { buildIfNeeded } from './build.mjs'
-import { giveUp, inProject } from './project.mjs'
-import { serve } from './serve.mjs'
+import { buildIfNeeded } from '../build/build-page.mjs'
+import { giveUp, inProject } from '../project.mjs'
+import { QUIET_ARGS } from '../testing/browser-args.mjs'
+import { findBrowser } from '../testing/find-browser.mjs'
+import { serve } from '../testing/serve-page.mjs'
 
 const KILL_TICK = 70
 const scenario = {

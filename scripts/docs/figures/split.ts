@@ -1,11 +1,11 @@
 /** Measures a memberlist cluster that is cut in halves, which no command does. */
-import { DEAD, REMOVED, UNKNOWN } from '../../src/sim/core/belief.ts'
-import { createRng } from '../../src/sim/core/rng.ts'
-import { readScenario } from '../../src/sim/core/scenario.ts'
-import { withPreset, withValue } from '../../src/sim/core/scenario-variation.ts'
-import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { emptyFrame, foldFrame } from '../../src/sim/trace/frame.ts'
+import { DEAD, REMOVED, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { createRng } from '../../../src/sim/core/rng.ts'
+import { readScenario } from '../../../src/sim/core/scenario.ts'
+import { withPreset, withValue } from '../../../src/sim/core/scenario-variation.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
+import { emptyFrame, foldFrame } from '../../../src/sim/trace/frame.ts'
 
 const PERIOD_TICKS = 20
 const CUT_TICKS = 12 * PERIOD_TICKS

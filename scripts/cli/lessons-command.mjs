@@ -1,4 +1,4 @@
 // `npm run lessons -- gift [LANGUAGE]`: the lessons' questions for Moodle.
-import { runCli } from './cli.mjs'
+import { runCli } from './run-from-checkout.mjs'
 
 await runCli(['lessons', ...process.argv.slice(2)])

@@ -1,10 +1,10 @@
 // Runs the `gossip-playground` command from a checkout, installing and bundling it first if needed.
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { bundle } from './bundle.mjs'
-import { install } from './install.mjs'
+import { bundle } from '../build/bundle.mjs'
+import { install } from '../setup/install-packages.mjs'
 
 /** Returns the path of the bundled command. */
 export const bundleCli = () => bundle('cli', 'src/cli/main.ts')

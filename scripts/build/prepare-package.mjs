@@ -1,10 +1,10 @@
 // npm's `prepare` hook: builds what the package ships, for `npm pack`, `npm link` and installs from git.
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { relative } from 'node:path'
-import { buildIfNeeded } from './build.mjs'
+import { giveUp, root } from '../project.mjs'
+import { install } from '../setup/install-packages.mjs'
 import { buildLib } from './build-lib.mjs'
-import { install } from './install.mjs'
-import { giveUp, root } from './project.mjs'
+import { buildIfNeeded } from './build-page.mjs'
 
 // npm also runs the hook after installing this project's own dependencies. Nothing has to be built then.
 const {

@@ -1,6 +1,6 @@
 // Builds the page into dist, but only if one of its sources has changed.
 import { utimesSync } from 'node:fs'
-import { inProject, isFresh, runTool } from './project.mjs'
+import { inProject, isFresh, runTool } from '../project.mjs'
 
 const page = 'dist/index.html'
 const sources = [
@@ -8,13 +8,10 @@ const sources = [
   'public',
   'index.html',
   'vite.config.ts',
-  'scripts/element.ts',
   'scripts/offline',
-  'scripts/plain-exports.ts',
-  'scripts/schemas.ts',
-  'scripts/security-headers.ts',
-  'scripts/workers.ts',
+  'scripts/vite',
   'tsconfig.json',
+  'package.json',
   'package-lock.json',
 ]
 

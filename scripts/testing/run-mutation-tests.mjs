@@ -1,8 +1,8 @@
 // `npm run mutants -- PATH... [--tests PATH]`: mutation testing with Stryker. The settings are in stryker.config.mjs.
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { statSync } from 'node:fs'
-import { install } from './install.mjs'
-import { giveUp, inProject, runTool } from './project.mjs'
+import { giveUp, inProject, runTool } from '../project.mjs'
+import { install } from '../setup/install-packages.mjs'
 
 const args = process.argv.slice(2)
 const firstOption = args.findIndex((arg) => arg.startsWith('-'))

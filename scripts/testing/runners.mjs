@@ -1,6 +1,7 @@
 // Starts Vitest and Playwright. What they run is in vitest.config.ts and playwright.config.ts.
-import { ensureBrowser } from './browser.mjs'
-import { runTool } from './project.mjs'
+
+import { runTool } from '../project.mjs'
+import { ensureBrowser } from './find-browser.mjs'
 
 /** @param {readonly string[]} args */
 export const vitest = (args) =>

@@ -1,8 +1,8 @@
 // `npm run test:one -- WHICH`: runs a test file or folder with the right runner, or the unit tests whose name matches.
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
-import { install } from './install.mjs'
-import { giveUp, inProject } from './project.mjs'
+import { giveUp, inProject } from '../project.mjs'
+import { install } from '../setup/install-packages.mjs'
 import { playwright, vitest } from './runners.mjs'
 
 const [which, ...rest] = process.argv.slice(2)

@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { onPath } from './programs.mjs'
-import { runTool } from './project.mjs'
+import { runTool } from '../project.mjs'
+import { onPath } from './find-program.mjs'
 
 const { env, platform } = process
 

@@ -1,8 +1,8 @@
 // `npm test` and, with --full, `npm run test:full`. Every step runs even if an earlier one failed.
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { readdirSync, readFileSync } from 'node:fs'
-import { install } from './install.mjs'
-import { inProject, runTool } from './project.mjs'
+import { inProject, runTool } from '../project.mjs'
+import { install } from '../setup/install-packages.mjs'
 import { playwright, vitest } from './runners.mjs'
 
 const isFull = process.argv.includes('--full')

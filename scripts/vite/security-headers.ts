@@ -1,7 +1,12 @@
 /** Puts the Content Security Policy into the built page, and the security headers on Vite's own servers. */
 import { resolve } from 'node:path'
 import type { Plugin } from 'vite'
-import { BASE_HEADERS, HEADERS_FILE, PAGE_POLICY, setSecurityHeaders } from '../src/cli/security-headers.ts'
+import {
+  BASE_HEADERS,
+  HEADERS_FILE,
+  PAGE_POLICY,
+  setSecurityHeaders,
+} from '../../src/cli/security-headers.ts'
 
 export const securityHeaders = (): Plugin => ({
   name: 'security-headers',

@@ -1,11 +1,11 @@
 // `npm run build:scorm [LANGUAGE] [--one-entry]`: the lessons as a package for a learning platform (SCORM 1.2).
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
-import { buildFileIfNeeded, oneFile } from './build.mjs'
-import { bundle } from './bundle.mjs'
-import { install } from './install.mjs'
-import { giveUp, inProject } from './project.mjs'
+import { buildFileIfNeeded, oneFile } from '../build/build-page.mjs'
+import { bundle } from '../build/bundle.mjs'
+import { giveUp, inProject } from '../project.mjs'
+import { install } from '../setup/install-packages.mjs'
 
 install()
 const { LANGUAGES, coursePackage } = await import(

@@ -1,8 +1,8 @@
 // Starts the page's server from a script or a test.
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { bundle } from './bundle.mjs'
-import { root } from './project.mjs'
+import { bundle } from '../build/bundle.mjs'
+import { root } from '../project.mjs'
 
 /**
  * Keeps idle connections open, so that none closes just as a browser reuses it.
@@ -13,7 +13,7 @@ export const keepConnections = (server) => Object.assign(server, { keepAliveTime
 /**
  * Serves dist, or another folder, as `gossip-playground serve` does.
  * @param {{ port: number, host?: string, folder?: string }} options
- * @returns {Promise<import('../src/cli/server.ts').PageServer>}
+ * @returns {Promise<import('../../src/cli/server.ts').PageServer>}
  */
 export const serve = async ({ port, host = '127.0.0.1', folder = 'dist' }) => {
   const { startServer } = await import(pathToFileURL(await bundle('server', 'src/cli/server.ts')).href)

@@ -1,13 +1,13 @@
 // `npm run bench`: the measurements of test/bench on the built page, in a real browser.
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { ensureBrowser } from './browser.mjs'
-import { buildIfNeeded } from './build.mjs'
-import { bundle } from './bundle.mjs'
-import { install } from './install.mjs'
-import { giveUp } from './project.mjs'
-import { serve } from './serve.mjs'
+import { buildIfNeeded } from '../build/build-page.mjs'
+import { bundle } from '../build/bundle.mjs'
+import { giveUp } from '../project.mjs'
+import { install } from '../setup/install-packages.mjs'
+import { ensureBrowser } from './find-browser.mjs'
+import { serve } from './serve-page.mjs'
 
 install()
 const browser = ensureBrowser()

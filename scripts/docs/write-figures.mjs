@@ -1,18 +1,18 @@
 // `npm run figures`: measures the figures in docs/figures.md and rewrites it. --check only reports what is
 // out of date.
-import './node.mjs'
+import '../setup/check-node-version.mjs'
 import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { bundle } from './bundle.mjs'
-import { bundleCli } from './cli.mjs'
+import { bundle } from '../build/bundle.mjs'
+import { bundleCli } from '../cli/run-from-checkout.mjs'
+import { giveUp, inProject } from '../project.mjs'
+import { install } from '../setup/install-packages.mjs'
 import { linesOf, outOfDate, pageOf } from './figures/page.mjs'
 import { tables } from './figures/tables.mjs'
-import { install } from './install.mjs'
-import { giveUp, inProject } from './project.mjs'
 
 install()
 const [flag] = process.argv.slice(2)
@@ -20,7 +20,7 @@ if (flag !== undefined && flag !== '--check')
   throw giveUp(`Unknown option ${flag}. The only option is --check.`)
 const path = inProject('docs/figures.md')
 const lab = await bundleCli()
-const split = await bundle('split', 'scripts/figures/split.ts')
+const split = await bundle('split', 'scripts/docs/figures/split.ts')
 
 const folder = mkdtempSync(join(tmpdir(), 'figures-'))
 

@@ -322,7 +322,7 @@ const split = {
   title: 'A split memberlist cluster',
   about: `The members that a node still lists, itself included, after the cluster was cut in halves for 12 periods. The nodes' starts and the cut are
 spread over the period. Each figure is a mean ± one standard error: of 48 real runs, and of 400 simulated ones with the preset \`lan\` and
-\`stagger\`, cut at least 30 s after the start: a younger cluster keeps more members. \`npm run figures\` simulates them with \`scripts/figures/split.ts\`.`,
+\`stagger\`, cut at least 30 s after the start: a younger cluster keeps more members. \`npm run figures\` simulates them with \`scripts/docs/figures/split.ts\`.`,
   columns: ['nodes', 'memberlist 0.2.2', 'simulated'],
   rows: [halved(10, '5.97 ± 0.10'), halved(12, '6.98 ± 0.09')],
 }

@@ -1,6 +1,6 @@
 // Bundles a TypeScript program into one file that Node can run directly.
 import { renameSync, rmSync } from 'node:fs'
-import { inProject, isFresh, root } from './project.mjs'
+import { inProject, isFresh, root } from '../project.mjs'
 
 /**
  * Bundles `entry` to .cache/NAME/main.mjs if it is missing or out of date, and returns the path. Packages
@@ -12,7 +12,7 @@ import { inProject, isFresh, root } from './project.mjs'
 export const bundle = async (name, entry) => {
   const folder = `.cache/${name}`
   const product = `${folder}/main.mjs`
-  if (isFresh(product, ['src', 'package-lock.json', 'scripts/bundle.mjs', entry.replace(/[^/]+$/, '')]))
+  if (isFresh(product, ['src', 'package-lock.json', 'scripts/build/bundle.mjs', entry.replace(/[^/]+$/, '')]))
     return inProject(product)
 
   const aside = `${folder}.${process.pid}`

@@ -1,8 +1,8 @@
 // Builds lib/: the command, the library and their type declarations.
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs'
 import { posix } from 'node:path'
+import { giveUp, inProject, runTool } from '../project.mjs'
 import { compile } from './bundle.mjs'
-import { giveUp, inProject, runTool } from './project.mjs'
 
 const DECLARATIONS = '.cache/declarations'
 
