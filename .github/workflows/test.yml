@@ -1,9 +1,9 @@
 name: Test
 
 on:
-  push:
-    branches: [main]
   pull_request:
+  # pages.yml calls this for every push to main.
+  workflow_call:
 
 permissions:
   contents: read
