@@ -101,6 +101,8 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'react-dom',
     'd3',
     'lean-qr',
+    // For the version in the help.
+    'package.json',
   ],
   // Only this connects the shell to the threads.
   'main.tsx': ['app', 'sim/engine'],

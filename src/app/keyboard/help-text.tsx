@@ -1,6 +1,7 @@
 /** The help dialog's content. */
 import '../../ui/kbd.css'
 import './help-text.css'
+import { version } from '../../../package.json'
 import type { Messages } from '../../locales/index.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -35,7 +36,7 @@ function keysOf({ keyNames }: Messages['help']): readonly (readonly [readonly st
   ]
 }
 
-/** The help dialog: an introduction, the glossary and the keyboard shortcuts. */
+/** The help dialog: an introduction, the glossary, the keyboard shortcuts and the version. */
 export function HelpText() {
   const { help, glossary } = useMessages()
   // The other terms belong to the course, whose glossary lists them all.
@@ -71,6 +72,7 @@ export function HelpText() {
           </div>
         ))}
       </dl>
+      <p className="version">{help.version(version)}</p>
     </div>
   )
 }

@@ -10,6 +10,7 @@ export const enHelp = {
   ] as readonly string[],
   glossary: 'Glossary',
   keys: 'Keys',
+  version: (version: string): string => `Version ${version}`,
   keyNames: {
     space: 'Space',
     enter: 'Enter',

@@ -11,6 +11,7 @@ export const zhHelp: typeof enHelp = {
   ],
   glossary: '术语',
   keys: '快捷键',
+  version: (version) => `版本 ${version}`,
   keyNames: {
     space: '空格',
     enter: 'Enter',
