@@ -183,7 +183,14 @@ function readJson(
   }
   const { scenario } = readWrittenScenario(field, runRegistry)
   warnOfFormerScenario(field, runRegistry)
-  const run = { scenario, tick: 0, looks: {}, digest: null, branches: [rootBranch(0, scenario)], branch: 0 }
+  const run = {
+    scenario,
+    tick: 0,
+    viewState: {},
+    digest: null,
+    branches: [rootBranch(0, scenario)],
+    branch: 0,
+  }
   return { kind: 'scenario', scenario, run, warnings }
 }
 

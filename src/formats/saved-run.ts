@@ -56,7 +56,7 @@ export function readWrittenRun(field: Field, registry: Registry, views?: readonl
   if (!read.ok) for (const [at, item] of items.entries()) checkBranch(item, takes[at] ?? {}, registry)
   const run = check(list, read)
 
-  const { looks, tick, speed, digest, rules } = run
+  const { viewState, tick, speed, digest, rules } = run
   const isShown = (name: unknown): boolean => !name || !views || views.includes(name as string)
   const given = {
     ...compactViewState(raw),
@@ -65,9 +65,15 @@ export function readWrittenRun(field: Field, registry: Registry, views?: readonl
     digest: raw.digest,
     rules: raw.rules,
   }
-  warnOfChanges(field, given, { ...looks, tick, speed: raw.speed === 'top' ? 'top' : speed, digest, rules })
+  warnOfChanges(field, given, {
+    ...viewState,
+    tick,
+    speed: raw.speed === 'top' ? 'top' : speed,
+    digest,
+    rules,
+  })
   for (const key of ['view', 'beside'])
-    if (key in looks && !isShown(raw[key])) warn(entry(key), 'ignored-value')
+    if (key in viewState && !isShown(raw[key])) warn(entry(key), 'ignored-value')
   for (const [at, item] of items.entries()) {
     const { parent, change, name, cursorTick, seenTick } = takes[at] ?? {}
     warnOfChanges(item, { parent, change, name, cursorTick, seenTick }, { ...run.branches[at] })

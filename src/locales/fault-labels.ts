@@ -22,8 +22,8 @@ export function withLabels(
       kind,
       {
         ...texts,
-        of(action, pace) {
-          const lasting = (ticks: unknown): string => format.duration(clockAt(Number(ticks), pace))
+        of(action, timeBase) {
+          const lasting = (ticks: unknown): string => format.duration(clockAt(Number(ticks), timeBase))
           return of?.(action, { ...format, lasting }) ?? `${texts.name}${targetLabel(action)}`
         },
       },

@@ -43,9 +43,13 @@ export function faultNames(t: Readonly<Record<string, FaultText>>): Readonly<Rec
 }
 
 /** Returns a short label for an action and its target, or just its kind if that is unknown. */
-export function actionLabel(t: Readonly<Record<string, FaultText>>, action: Action, pace: TimeBase): string {
+export function actionLabel(
+  t: Readonly<Record<string, FaultText>>,
+  action: Action,
+  timeBase: TimeBase,
+): string {
   const found = Object.hasOwn(t, action.kind) ? t[action.kind] : undefined
-  return found ? found.of(action, pace) : action.kind.slice(0, MAX_NAME_LENGTH)
+  return found ? found.of(action, timeBase) : action.kind.slice(0, MAX_NAME_LENGTH)
 }
 
 /** Looks up `name` in a table, falling back to `name` itself. */

@@ -37,7 +37,7 @@ export interface FaultText {
   /** What to watch for, in one line. */
   readonly expect: string
   /** Returns a short label for one action of this kind, including its target. */
-  of(action: Action, pace: TimeBase): string
+  of(action: Action, timeBase: TimeBase): string
 }
 
 interface FaultFormat extends Format {

@@ -68,7 +68,7 @@ export function pruneLateJoiners(before: Scenario, after: Scenario, faults: read
   const joins = (node: number): boolean =>
     after.actions.some((action) => {
       const fault = faults.find(({ kind }) => kind === action.kind)
-      if (fault?.question !== 'life') return false
+      if (fault?.category !== 'process') return false
       const change = fault.change(action)
       return canAddNode(change) && change.node === node
     })

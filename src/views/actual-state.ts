@@ -83,7 +83,7 @@ export function slowdownOf(run: Run, node: number): number {
   const { tick } = run.frame
   let every = 1
   for (const { fault, action, from, until } of run.schedule.activeFaults)
-    if (fault.question === 'pace' && fault.node(action) === node && from <= tick && tick < until)
+    if (fault.category === 'slowdown' && fault.node(action) === node && from <= tick && tick < until)
       every = Math.max(every, fault.every(action))
   return every
 }

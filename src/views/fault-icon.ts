@@ -26,18 +26,18 @@ const BY_KIND: Readonly<Record<string, IconName>> = {
 }
 
 /** Fallback icons by fault category. */
-const BY_QUESTION: Readonly<Record<Fault['question'], IconName>> = {
-  life: 'bolt',
-  pace: 'slow',
+const BY_CATEGORY: Readonly<Record<Fault['category'], IconName>> = {
+  process: 'bolt',
+  slowdown: 'slow',
   clock: 'clock',
-  passage: 'cut',
+  omission: 'cut',
   delay: 'slow',
-  copies: 'copy',
-  content: 'bit',
-  flight: 'letter',
-  none: 'check',
+  duplication: 'copy',
+  corruption: 'bit',
+  message: 'letter',
+  recovery: 'check',
 }
 
-export function faultIcon({ kind, question }: Pick<Fault, 'kind' | 'question'>): IconName {
-  return (Object.hasOwn(BY_KIND, kind) ? BY_KIND[kind] : undefined) ?? BY_QUESTION[question]
+export function faultIcon({ kind, category }: Pick<Fault, 'kind' | 'category'>): IconName {
+  return (Object.hasOwn(BY_KIND, kind) ? BY_KIND[kind] : undefined) ?? BY_CATEGORY[category]
 }

@@ -11,7 +11,7 @@ import { causalConeOf } from '../../src/sim/trace/queries/causality.ts'
 import { convergedCountAt } from '../../src/sim/trace/queries/convergence.ts'
 import { beliefCountsOf, detectionCountsOf, isConverged } from '../../src/sim/trace/queries/detection.ts'
 import { findTraceDivergence } from '../../src/sim/trace/queries/divergence.ts'
-import { groupEvents } from '../../src/sim/trace/queries/event-groups.ts'
+import { groupEvents, type LogEvent } from '../../src/sim/trace/queries/event-groups.ts'
 import { faultEventsOf, mergeFaultEvents } from '../../src/sim/trace/queries/fault-events.ts'
 import { pathTo } from '../../src/sim/trace/queries/gossip-path.ts'
 import { lastCall, nextCall } from '../../src/sim/trace/queries/handler-calls.ts'
@@ -35,6 +35,7 @@ import { believedSidesOf, sideSizes } from '../../src/sim/trace/queries/sides.ts
 import { silencesOf } from '../../src/sim/trace/queries/silences.ts'
 import { summarizeRun } from '../../src/sim/trace/queries/summary.ts'
 import type { Trace } from '../../src/sim/trace/trace.ts'
+import { RECORDED_CATEGORIES } from '../support/declared.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { expectGolden } from './golden-file.ts'
 
@@ -166,11 +167,21 @@ test.each(Object.entries(QUERIES))('the result of %s matches its golden file', (
   expectGolden(`query-${name}`, results.join('\n'))
 })
 
+/** Spells an event as the golden file does. */
+function asRecorded(event: LogEvent): object {
+  if (event.kind === 'resumed') return { ...event, kind: 'goes-on' }
+  if (!('activeFault' in event)) return event
+  const { category, ...fault } = event.activeFault.fault
+  const activeFault = { ...event.activeFault, fault: { ...fault, question: RECORDED_CATEGORIES[category] } }
+  return { ...event, activeFault }
+}
+
 test('the events match their golden file', () => {
   const results = opened.map(({ name, scenario, trace }) => {
     const schedule = scheduleOf(scenario, LOCAL_REGISTRY.faults)
     const events = createRunEventReader(trace, findProtocol(scenario, LOCAL_REGISTRY))(schedule)
-    return `${name}:\n${written(groupEvents(mergeFaultEvents(faultEventsOf(schedule.activeFaults), events)))}\n`
+    const groups = groupEvents(mergeFaultEvents(faultEventsOf(schedule.activeFaults), events))
+    return `${name}:\n${written(groups.map((group) => group.map(asRecorded)))}\n`
   })
   expectGolden('query-events', results.join('\n'))
 })

@@ -37,7 +37,7 @@ function linesOf(chunks: readonly Chunk[]): readonly (readonly [tick: number, li
     'judge',
     'note',
     'froze',
-    'goesOn',
+    'resumed',
   ] as const
   const touches = ['moved', 'copied', 'garbled'] as const
   hear(chunks, Object.fromEntries([...kinds, ...touches].map((kind) => [kind, write(kind)])))

@@ -59,7 +59,7 @@ test(
       const forked = createLocalEngine({ scenario: later, registry: LOCAL_REGISTRY, from })
       expect(forked.run(endTick(scenario, rounds)), label).toEqual(play(later, rounds).slice(half))
 
-      const shared = { scenario, tick: 0, looks: {}, digest: null }
+      const shared = { scenario, tick: 0, viewState: {}, digest: null }
       const link = readFragment(writeFragment(shared, LOCAL_REGISTRY), LOCAL_REGISTRY)
       expect(link, label).toMatchObject({ ok: true, value: { scenario } })
       const file = serializeRunFile({ ...shared, branches: [rootBranch(0, scenario)], branch: 0 })

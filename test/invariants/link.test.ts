@@ -22,7 +22,7 @@ test(sentence, { timeout: TIMEOUT_MS }, () => {
     }
     opened++
     const { scenario, tick } = read.value
-    const { selected, observer, pair, followed } = viewStateFrom(read.value.looks)
+    const { selected, observer, pair, followed } = viewStateFrom(read.value.viewState)
     expect(scenario.nodes).toBeLessThanOrEqual(WORKER_REGISTRY.maximumNodes)
     expect(tick).toBeGreaterThanOrEqual(0)
     for (const node of [selected, observer, pair?.subject, followed?.member])

@@ -83,7 +83,7 @@ const LIES: Readonly<Record<string, Lie>> = {
     run: ({ schedule }) => ({
       schedule: {
         ...schedule,
-        activeFaults: schedule.activeFaults.filter(({ fault }) => fault.question !== 'passage'),
+        activeFaults: schedule.activeFaults.filter(({ fault }) => fault.category !== 'omission'),
       },
     }),
   },

@@ -191,7 +191,7 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly invariants: re
     bug: misread('spikes', (fault) => ({
       ticks(...given: never) {
         const ticks =
-          fault.question === 'delay' ? fault.ticks(...(given as Parameters<typeof fault.ticks>)) : null
+          fault.category === 'delay' ? fault.ticks(...(given as Parameters<typeof fault.ticks>)) : null
         return ticks === null ? null : ticks + 1000
       },
     })),

@@ -35,7 +35,7 @@ const isStopped = (kind: string) => [{ at: 200, kind, from: 1, to: 0 }]
 const streamsPass = (kind: string): Bug => ({
   faults: (faults) =>
     faults.map((fault) =>
-      fault.kind === kind && fault.question === 'passage'
+      fault.kind === kind && fault.category === 'omission'
         ? ({
             ...fault,
             passes: (...given: Parameters<typeof fault.passes>) =>

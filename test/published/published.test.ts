@@ -27,6 +27,7 @@ interface Link {
   readonly digest: string
   readonly tick: number
   readonly scenario: unknown
+  /** The view state. */
   readonly looks: object
 }
 
@@ -88,7 +89,7 @@ describe('a published link', () => {
     const read = readFragment(fragment, LOCAL_REGISTRY)
     expect(read).toMatchObject({ ok: true, value: { scenario, tick, digest } })
     if (!read.ok) return
-    expect(viewStateFrom(read.value.looks)).toEqual(viewStateFrom(looks))
+    expect(viewStateFrom(read.value.viewState)).toEqual(viewStateFrom(looks))
     // Two links report changed rules: a leave is now announced, and detectors now ignore the wall clock.
     expect(digestAt(read.value.scenario, tick) === digest).toBe(tick !== 180 && tick !== 230)
   })
@@ -105,7 +106,11 @@ test('a published file still opens, with its two branches and its digest', () =>
   ])
   if (!read.ok) return
   expect(read.value.branch).toBe(1)
-  expect(viewStateFrom(read.value.looks)).toMatchObject({ view: 'matrix', beside: 'graph', muted: ['stale'] })
+  expect(viewStateFrom(read.value.viewState)).toMatchObject({
+    view: 'matrix',
+    beside: 'graph',
+    muted: ['stale'],
+  })
   expect(digestAt(read.value.scenario, 90)).toBe('d45541703727b113')
 })
 

@@ -26,7 +26,9 @@ import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/reg
 import { measured } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
-const release = JSON.parse(readFileSync(join(import.meta.dirname, 'release-03e52e71.json'), 'utf8'))
+// The recording has what that release's readers returned, and they called the view state `looks`.
+const recorded = readFileSync(join(import.meta.dirname, 'release-03e52e71.json'), 'utf8')
+const release = JSON.parse(recorded.replaceAll('"looks":', '"viewState":'))
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -52,7 +54,7 @@ describe('links and files', () => {
       value: {
         scenario,
         tick: value.round * scenario.params.ticksPerRound,
-        looks: { focus: member, selected: close, followed: { member, round: 4 } },
+        viewState: { focus: member, selected: close, followed: { member, round: 4 } },
       },
     })
   })

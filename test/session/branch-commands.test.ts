@@ -115,7 +115,7 @@ describe('loading', () => {
 
 describe('at the branch limit', () => {
   const branches = Array.from({ length: MAXIMUM_BRANCHES - 1 }, (_, id) => rootBranch(id, scenario))
-  const file = savedText({ scenario, tick: 0, looks: {}, digest: null, branches, branch: 0 })
+  const file = savedText({ scenario, tick: 0, viewState: {}, digest: null, branches, branch: 0 })
 
   test('no load, file or reset adds a branch', async () => {
     const { run, engines } = openSmallRun()
@@ -191,7 +191,7 @@ test('a file can replace only a run without actions', async () => {
   const saved = savedText({
     scenario,
     tick: 0,
-    looks: {},
+    viewState: {},
     digest: null,
     branch: 0,
     branches: [rootBranch(0, scenario), rootBranch(1, scenarioOf({ nodes: 3 }))],

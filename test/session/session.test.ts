@@ -25,7 +25,7 @@ test('the page opens with the run of its link, at its tick', async () => {
 test('a run takes its view and speed from its link, and reports a digest mismatch', async () => {
   const shared = openLocalRun(scenarioOf({ nodes: 5 }))
   await shared.player.seek(40)
-  const link = shared.fragment({ speed: 8, looks: { selected: 2 }, digest: '0'.repeat(16) })
+  const link = shared.fragment({ speed: 8, viewState: { selected: 2 }, digest: '0'.repeat(16) })
   const run = open(link.ok ? link.value : '')
   expect(stateOf(run)).toMatchObject({ selected: 2 })
   await run.player.step(0)

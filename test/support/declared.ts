@@ -37,13 +37,26 @@ export function declaredOf(protocol: Declaration, rules?: number): object {
   return { ranges: Object.fromEntries(ranges), usual, cases: Object.fromEntries(cases) }
 }
 
+/** The fault categories as the recorded declarations and the golden files spell them, under the key `question`. */
+export const RECORDED_CATEGORIES: Readonly<Record<Fault['category'], string>> = {
+  process: 'life',
+  slowdown: 'pace',
+  clock: 'clock',
+  omission: 'passage',
+  delay: 'delay',
+  duplication: 'copies',
+  corruption: 'content',
+  message: 'flight',
+  recovery: 'none',
+}
+
 /** Returns the ranges of a fault action's fields, and the fault's declared properties. */
-export function declaredOfFault({ targetKind, question, fields, apart, ordered, ...fault }: Fault): object {
+export function declaredOfFault({ targetKind, category, fields, apart, ordered, ...fault }: Fault): object {
   const ranges = fields.map((field) => [field.name, rangeOf(field)])
   const usual = fields.map((field) => [field.name, field.default])
   return {
     strikes: targetKind,
-    question,
+    question: RECORDED_CATEGORIES[category],
     ranges: Object.fromEntries(ranges),
     usual: Object.fromEntries(usual),
     apart: apart ?? null,

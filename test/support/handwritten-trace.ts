@@ -35,7 +35,7 @@ export interface Pen {
   down(node: number, reason?: number): Pen
   wake(node: number): Pen
   froze(node: number): Pen
-  goesOn(node: number): Pen
+  resumed(node: number): Pen
   deliver(from: number, seq: number, to: number): Pen
   drop(from: number, seq: number, to: number, reason?: number): Pen
   moved(from: number, seq: number, to: number, dueTick: number): Pen
@@ -58,7 +58,7 @@ export function wordsBy(write: (pen: Pen) => unknown): Uint32Array<ArrayBuffer> 
     down: (node, reason = 0) => writer.write1(headWord(DOWN, node, reason)),
     wake: (node) => writer.write1(headWord(WAKE, node, 0)),
     froze: (node) => writer.write1(headWord(PAUSE, node, FROZE)),
-    goesOn: (node) => writer.write1(headWord(PAUSE, node, RESUMED)),
+    resumed: (node) => writer.write1(headWord(PAUSE, node, RESUMED)),
     deliver: (from, seq, to) => writer.write3(headWord(DELIVER, to, 0), from, seq),
     drop: (from, seq, to, reason = 0) => writer.write3(headWord(DROP, to, reason), from, seq),
     moved: (from, seq, to, dueTick) => touch(MOVED, from, seq, to, dueTick),

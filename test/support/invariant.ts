@@ -36,7 +36,7 @@ export function invariant(
 /** Returns the URL fragment that opens a case at its end. */
 function linkTo({ scenario, rounds }: Case): string {
   const tick = rounds * scenario.params.ticksPerRound
-  return writeFragment({ scenario, tick, looks: {}, digest: null }, LOCAL_REGISTRY)
+  return writeFragment({ scenario, tick, viewState: {}, digest: null }, LOCAL_REGISTRY)
 }
 
 /** An assertion for hot loops, which is cheap when it holds. */

@@ -13,7 +13,7 @@ const shared = {
     ],
   }),
   tick: 120,
-  looks: {
+  viewState: {
     selected: 4,
     view: 'graph',
     beside: 'table',
@@ -24,7 +24,7 @@ const shared = {
   },
   digest: '0123456789abcdef',
 }
-const { looks: viewState, ...others } = shared
+const { viewState, ...others } = shared
 const TEXT = JSON.stringify({ ...others, ...viewState })
 const WORDS = [
   '__proto__',

@@ -99,7 +99,7 @@ export function act(scene: Scene) {
     up: (tick, node) => tick > 0 && fates.push(`${tick} n${node} up`),
     down: (tick, node, reason) => fates.push(`${tick} n${node} ${REASONS[reason]}`),
     froze: (tick, node) => fates.push(`${tick} n${node} stops`),
-    goesOn: (tick, node) => fates.push(`${tick} n${node} resumes`),
+    resumed: (tick, node) => fates.push(`${tick} n${node} resumes`),
     drop: (tick, _, seq) => fates.push(`${tick} #${seq} lost`),
     moved: (tick, _, seq) => fates.push(`${tick} #${seq} moved`),
     garbled: (tick, _, seq) => fates.push(`${tick} #${seq} garbled`),

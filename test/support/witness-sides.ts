@@ -9,7 +9,7 @@ export function canPass(schedule: FaultSchedule, from: number, to: number, tick:
   const flight = { from, to, seq: 0, kind: 0, sentTick: tick, ticks: 1, seed: schedule.scenario.seed }
   return schedule.activeFaults.every((activeFault) => {
     const { fault, action } = activeFault
-    if (fault.question !== 'passage' || tick < activeFault.from || tick >= activeFault.until) return true
+    if (fault.category !== 'omission' || tick < activeFault.from || tick >= activeFault.until) return true
     if (action.transport === 'streams') return true
     return Array.from({ length: FACES }, (_, face) => face).some((face) =>
       fault.passes(

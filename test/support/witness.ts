@@ -195,7 +195,7 @@ export class Witness {
     if (kind === 'pause' && detail === 0) this.fall(node, 'frozen', 0)
     // A node that is frozen at its start resumes later.
     if (kind === 'up' && this.truth[node] !== 'frozen') this.rise(node, 'up')
-    if (kind === 'pause' && detail === 1) this.rise(node, 'goes-on')
+    if (kind === 'pause' && detail === 1) this.rise(node, 'resumed')
     if (kind === 'learn') {
       ;(this.stamps[this.actor] as (number | null)[])[node] = (b | 0) * 4294967296 + a
       ;(this.learned[this.actor] as number[])[node] = this.tick

@@ -28,7 +28,7 @@ export function playgroundStateOf(run: Run): PlaygroundState {
   // applied.
   for (const action of scenario.actions) {
     const fault = FAULTS.find(({ kind }) => kind === action.kind)
-    if (action.at !== cursorTick || fault?.question !== 'life') continue
+    if (action.at !== cursorTick || fault?.category !== 'process') continue
     const change = fault.change(action)
     truths[change.node] = truthAfter(truths[change.node] as Truth, change)
   }

@@ -50,7 +50,7 @@ export function openLinkedRuns(run: Run): void {
     const read = run.reportError(readFragment(fragment, run.loadRegistry))
     if (!read.ok) return
     const { hide, language, present } = run.viewState.get()
-    await run.openLink({ ...read.value, looks: { hide, language, present, ...read.value.looks } })
+    await run.openLink({ ...read.value, viewState: { hide, language, present, ...read.value.viewState } })
   }
   route.watch(() => {
     const { fragment } = route.get()

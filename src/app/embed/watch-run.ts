@@ -1,9 +1,15 @@
 /** Reports a run's state and events to the host page. */
 import type { Run } from '../../session/session.ts'
+import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { Playground } from '../api/api.ts'
 
 /** Changes within this interval are reported together. */
 const THROTTLE_MS = 100
+
+/** Host pages know the end of a pause as `goes-on`. */
+function toPublicEvent(event: ClusterEvent): object {
+  return event.kind === 'resumed' ? { ...event, kind: 'goes-on' } : event
+}
 
 /** Emits the run's state after each change, and the events that the cursor has passed. */
 export function watchRun(run: Run, api: Playground, emit: (event: object) => void): void {
@@ -18,7 +24,7 @@ export function watchRun(run: Run, api: Playground, emit: (event: object) => voi
     reportedTick = cursorTick
     const state = await api.state().catch(() => null)
     if (state) emit({ event: 'state', state })
-    if (news.length > 0) emit({ event: 'news', news })
+    if (news.length > 0) emit({ event: 'news', news: news.map(toPublicEvent) })
   }
   const schedule = (): void => {
     if (!isScheduled) setTimeout(() => void report(), THROTTLE_MS)

@@ -37,10 +37,10 @@ export function trialUrl(plan: SweepPlan, cell: number, trial: number, registry:
   const one = prepareTrial(plan, cell, trial)
   const { scenario, tick, node } = one
   const followed = plan.measure.name === 'spreading' ? trialUpdateOf(one, registry) : null
-  const looks = { ...(node === null ? {} : { selected: node }), ...(followed ? { followed } : {}) }
+  const viewState = { ...(node === null ? {} : { selected: node }), ...(followed ? { followed } : {}) }
   // One tick later the update exists, and only its author has it.
   const at = followed ? tick + 1 : tick
-  return new URL(writeFragment({ scenario, tick: at, looks, digest: null }, registry), pageUrl()).href
+  return new URL(writeFragment({ scenario, tick: at, viewState, digest: null }, registry), pageUrl()).href
 }
 
 /** Returns the next update of the trial's node, assuming no faults until then. */

@@ -21,7 +21,7 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
   'false-alarm': 4,
   recovered: 5,
   froze: 1,
-  'goes-on': 1,
+  resumed: 1,
   agreed: 2,
   'fault-begun': 1,
   'fault-over': 1,

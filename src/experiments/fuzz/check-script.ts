@@ -118,7 +118,7 @@ function generateCase(about: Scenario, number: number, hasTrueClocks: boolean): 
   // A script need not know the later parameters, so they keep the values that its own scenario has.
   const parameters = declaration.parameters.filter(({ name }) => !LATER_PARAMETERS.has(name))
   const protocols = [{ ...declaration, parameters }]
-  const faults = LOCAL_REGISTRY.faults.filter(({ question }) => !hasTrueClocks || question !== 'clock')
+  const faults = LOCAL_REGISTRY.faults.filter(({ category }) => !hasTrueClocks || category !== 'clock')
   const { scenario, rounds } = generateFuzzCase(SEED, number, { ...LOCAL_REGISTRY, protocols, faults })
   // Turn off the features that the listings omit for readability.
   const params = { ...about.params, ...scenario.params, ...protocolListingOf(protocol)?.without }

@@ -172,9 +172,9 @@ function collectEvidence(run: FinishedRun, happened: Set<string>): Evidence {
       frozen.add(node)
       events.add(`${tick}/froze/${node}`)
     },
-    goesOn(tick, node) {
+    resumed(tick, node) {
       frozen.delete(node)
-      events.add(`${tick}/goes on/${node}`)
+      events.add(`${tick}/resumed/${node}`)
     },
     drop: (_tick, _from, _seq, _to, reason) => dropReasons.add(reason),
     cell: (tick, node) => events.add(`${tick}/cell/${node}`),
@@ -207,37 +207,37 @@ function tookEffect(
 ): boolean {
   const { at } = action
   const saw = (what: string): boolean => evidence.events.has(`${at}/${what}`)
-  switch (fault.question) {
-    case 'life': {
+  switch (fault.category) {
+    case 'process': {
       const change = fault.change(action)
       const { does, node } = change
       if (does === 'remove') return saw(`removes/${node}/${change.member}`)
       if (does === 'write') return saw(`cell/${node}`)
       if (does === 'freeze') return saw(`froze/${node}`)
-      if (does === 'thaw') return saw(`goes on/${node}`)
+      if (does === 'thaw') return saw(`resumed/${node}`)
       return saw(`${does === 'restart' || does === 'join' ? 'up' : 'down'}/${node}`)
     }
-    case 'pace':
+    case 'slowdown':
     case 'clock':
       return until > from && from < end
-    case 'passage':
+    case 'omission':
       return evidence.dropReasons.has(faultReasonCode(fault.kind))
     case 'delay':
       return evidence.sends.some(
         ({ tick, ...link }) => tick >= from && tick < until && concerns(action, link),
       )
-    case 'copies':
+    case 'duplication':
       return evidence.copies
-    case 'content':
+    case 'corruption':
       return evidence.garbled
-    case 'flight': {
+    case 'message': {
       const { does } = fault.touch(action)
       const name = `${action.from}/${action.seq}`
       if (does === 'drop') return evidence.dropReasons.has(faultReasonCode(fault.kind))
       if (does === 'duplicate') return saw(`copied/${action.from}`)
       return saw(`${does === 'flip' ? 'garbled' : 'moved'}/${name}`)
     }
-    case 'none':
+    case 'recovery':
       return activeFaults.some(
         (other) => other.until === at && other.from < at && fault.ends?.(action, other.action, other.fault),
       )

@@ -65,7 +65,7 @@ export const complete: Exercise<Completeness> = {
       demo: ringDemo(nodes, successors, successors + 1, 1, 3),
     }
   },
-  pose({ nodes, successors, picks, crashes }, text) {
+  toProblem({ nodes, successors, picks, crashes }, text) {
     const t = text.complete
     const tolerated = crashesAlwaysDetected(ringWatchers(nodes, successors))
     // A node can be left out unless everyone has to pick all the others.
@@ -112,7 +112,7 @@ export const design: Exercise<Design> = {
       demo: ringDemo(nodes, crashes, crashes, period, timeout),
     }
   },
-  pose({ nodes, crashes, period, timeout }, { design: t }) {
+  toProblem({ nodes, crashes, period, timeout }, { design: t }) {
     let watchers = 1
     while (watchers < nodes - 1 && crashesAlwaysDetected(ringWatchers(nodes, watchers)) < crashes) watchers++
     const rate = (each: number): number => ringWatchers(nodes, each).flat().length / period
@@ -179,7 +179,7 @@ export const probes: Exercise<Probes> = {
     }
     return { given, demo: { scenario, viewState: GRAPH, roundsPerSecond: 1, askedTick: 0, until: 400 } }
   },
-  pose({ lossPercent, helpers }, { probes: t }) {
+  toProblem({ lossPercent, helpers }, { probes: t }) {
     const loss = lossPercent / 100
     const direct = probeFailureProbability(loss, 0)
     const indirect = probeFailureProbability(loss, helpers)
@@ -239,7 +239,7 @@ export const tradeoffs: Exercise<Tradeoffs> = {
       demo: { scenario, viewState: GRAPH, roundsPerSecond: 1, askedTick: 0, until: 40 * others },
     }
   },
-  pose({ changes, others }, text) {
+  toProblem({ changes, others }, text) {
     const t = text.tradeoffs
     return {
       statement: t.statement,
@@ -286,7 +286,7 @@ export const quorum: Exercise<Quorum> = {
     const viewState = { ...GRAPH, focus: 1 }
     return { given, demo: { scenario, viewState, roundsPerSecond: 1, askedTick: 230, until: 460 } }
   },
-  pose({ masters, replicas, flaggingMasters, flaggingReplicas }, text) {
+  toProblem({ masters, replicas, flaggingMasters, flaggingReplicas }, text) {
     const t = text.quorum
     const needed = quorumOf(masters)
     const isFailed = flaggingMasters >= needed

@@ -20,7 +20,7 @@ export const endgame: Exercise<Endgame> = {
     const viewState = { view: 'graph', followed: { member: 0, stamp: 1 } }
     return { given, demo: { scenario, viewState, roundsPerSecond: 1, askedTick: 0, until: 300 } }
   },
-  pose({ nodes, left }, { endgame: t }) {
+  toProblem({ nodes, left }, { endgame: t }) {
     const after = (exchange: 'push' | 'pull', rounds: number): number =>
       rounds === 0 ? left : nodes * uninformedAfterRound(after(exchange, rounds - 1) / nodes, exchange)
     const blank = (exchange: 'push' | 'pull', rounds: number) => {
@@ -67,7 +67,7 @@ export const pushSum: Exercise<PushSumStep> = {
     const demo = { scenario, viewState: { view: 'graph' }, roundsPerSecond: 1, askedTick: 0, until: 150 }
     return { given: { a, b }, demo }
   },
-  pose({ a, b }, { pushSum: t }) {
+  toProblem({ a, b }, { pushSum: t }) {
     const [sender, receiver] = [{ ...a }, { ...b }]
     addShare(receiver, splitShare(sender))
     const total = { ...sender }

@@ -1,5 +1,5 @@
 /**
- * The types of an exercise, and its marking. An exercise draws its numbers from a seed and poses them as a
+ * The types of an exercise, and its marking. An exercise draws its numbers from a seed and turns them into a
  * problem with blanks. Each blank knows its answer and the answers that common misconceptions lead to.
  */
 
@@ -11,7 +11,7 @@ import type { LessonSetup, ScenarioTrace } from '../lesson.ts'
 export interface Exercise<Given> {
   draw(rng: Rng, simulate: Simulate): Drawn<Given> | Promise<Drawn<Given>>
   /** Works for any numbers, not only those that `draw` picks. */
-  pose(given: Given, t: ExerciseText): Problem
+  toProblem(given: Given, t: ExerciseText): Problem
 }
 
 /** Runs an unvalidated scenario: in a worker on the page, and on one thread elsewhere. */

@@ -13,8 +13,8 @@ export function worksheetAsGift(
 ): string {
   const { units } = EXERCISE_TEXTS[t.language]
   return writeGift(
-    exercises.flatMap(({ name, pose }) => {
-      const { statement, table, blanks, why } = pose(t.language)
+    exercises.flatMap(({ name, toProblem }) => {
+      const { statement, table, blanks, why } = toProblem(t.language)
       return blanks.map((blank, at) => {
         const unit = blank.kind === 'number' && blank.unit ? ` (${units[blank.unit]})` : ''
         return {

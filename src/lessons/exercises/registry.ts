@@ -16,15 +16,15 @@ export const EXERCISE_TEXTS: Readonly<Record<Language, ExerciseText>> = { en: en
 export interface DrawnExercise {
   readonly name: ExerciseName
   readonly demo: Demo
-  pose(language: Language): Problem
+  toProblem(language: Language): Problem
 }
 
 type Drawer = (rng: Rng, simulate: Simulate) => Promise<Omit<DrawnExercise, 'name'>>
 
-function drawer<Given>({ draw, pose }: Exercise<Given>): Drawer {
+function drawer<Given>({ draw, toProblem }: Exercise<Given>): Drawer {
   return async (rng, simulate) => {
     const { given, demo } = await draw(rng, simulate)
-    return { demo, pose: (language) => pose(given, EXERCISE_TEXTS[language]) }
+    return { demo, toProblem: (language) => toProblem(given, EXERCISE_TEXTS[language]) }
   }
 }
 

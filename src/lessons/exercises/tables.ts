@@ -149,7 +149,7 @@ export const merge: Exercise<Delivery> = {
         demo: { scenario, viewState, roundsPerSecond: 1, askedTick: given.now, until: 'message' },
       }
     }),
-  pose(given, text) {
+  toProblem(given, text) {
     const { names, now, table, list } = given
     const t = text.merge
     const [receiver, sender] = [names[given.receiver] as string, names[given.sender] as string]
@@ -202,7 +202,7 @@ export const expiry: Exercise<Expiry> = {
       return { given, demo: { scenario, viewState, roundsPerSecond: 1, askedTick: given.now, until } }
     })
   },
-  pose(given, { expiry: t }) {
+  toProblem(given, { expiry: t }) {
     const { names, member, now, tFail, furtherWait } = given
     const [receiver, name] = [names[given.receiver] as string, names[member] as string]
     const held = given.table[member] ?? null

@@ -47,7 +47,7 @@ export const enEvents = ({ number, plural }: Format) => ({
     left: (node: number): string => `${nodeName(node)} left`,
     quit: (node: number): string => `${nodeName(node)} quit`,
     froze: (node: number): string => `${nodeName(node)} was paused`,
-    goesOn: (node: number): string => `${nodeName(node)} resumed`,
+    resumed: (node: number): string => `${nodeName(node)} resumed`,
     firstStart: (node: number): string => `${nodeName(node)} joined`,
     restarted: (node: number): string => `${nodeName(node)} restarted`,
     agreed: 'converged: all beliefs are correct',

@@ -79,7 +79,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       starting: (count: number): string => `starting ${nodes(count)} …`,
       ended: (node: number, how: string): string => `${nodeName(node)} ${how}`,
       froze: (node: number): string => `${nodeName(node)} paused`,
-      goesOn: (node: number): string => `${nodeName(node)} resumed`,
+      resumed: (node: number): string => `${nodeName(node)} resumed`,
       restarted: (node: number): string => `${nodeName(node)} restarted`,
       firstNoticed: (node: number, observer: number): string =>
         `${nodeName(observer)} detects ${nodeName(node)}`,

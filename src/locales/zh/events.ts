@@ -49,7 +49,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
     left: (node) => `${nodeName(node)} 离开`,
     quit: (node) => `${nodeName(node)} 退出`,
     froze: (node) => `${nodeName(node)} 被暂停`,
-    goesOn: (node) => `${nodeName(node)} 恢复运行`,
+    resumed: (node) => `${nodeName(node)} 恢复运行`,
     firstStart: (node) => `${nodeName(node)} 加入`,
     restarted: (node) => `${nodeName(node)} 重启`,
     agreed: '已收敛：所有判断均正确',

@@ -52,7 +52,7 @@ export const shiviz: ExportFormat = {
           froze(tick, node) {
             text += logEvent(node, `tick ${tick}: frozen`)
           },
-          goesOn(tick, node) {
+          resumed(tick, node) {
             text += logEvent(node, `tick ${tick}: goes on`)
           },
           copied(_tick, from, seq) {

@@ -30,7 +30,7 @@ function transitionsOf({ activeFaults, absent }: FaultSchedule): readonly Transi
   const pauseEnds: Scheduled[] = []
   const injected: Scheduled[] = []
   for (const [index, { fault, action, from, until }] of activeFaults.entries()) {
-    if (fault.question !== 'life') continue
+    if (fault.category !== 'process') continue
     const change = fault.change(action)
     injected.push({ tick: from, change, index })
     if (change.does === 'freeze' && until < NEVER && until === actionEndTick(action, fault))
@@ -52,11 +52,11 @@ export function processEventsOf(schedule: FaultSchedule): readonly ClusterEvent[
   const events: ClusterEvent[] = []
   for (const { tick, change, before, after } of transitionsOf(schedule)) {
     const { node, does } = change
-    const isReplaced = does === 'restart' || does === 'pose'
+    const isReplaced = does === 'restart' || does === 'impersonate'
     if (before !== 'down' && (after === 'down' || isReplaced))
       events.push({ kind: 'down', tick, node, reason: REASONS[does] ?? KILLED, stages: 0 })
     if (after === 'up' && (before === 'down' || isReplaced)) events.push({ kind: 'up', tick, node })
-    else if (after === 'up' && before === 'frozen') events.push({ kind: 'goes-on', tick, node })
+    else if (after === 'up' && before === 'frozen') events.push({ kind: 'resumed', tick, node })
     else if (after === 'frozen' && before === 'up') events.push({ kind: 'froze', tick, node, stages: 0 })
   }
   return events
@@ -102,7 +102,7 @@ export function readNodeStates(
     const { kind, node, tick } = event
     frozen[node] = Number(kind === 'froze' && up[node] === 1)
     if (kind === 'froze') frozenTick[node] = tick
-    else if (kind !== 'goes-on') {
+    else if (kind !== 'resumed') {
       sinceTick[node] = tick
       reason[node] = event.kind === 'down' ? event.reason : QUIT
     }

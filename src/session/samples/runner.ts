@@ -81,7 +81,7 @@ export function startRunner(start: StartWorkers, scenario: Scenario, workers: nu
 export function shardsFor(scenario: Scenario, workers: number): number {
   const isNumbered = scenario.protocol === 'timestamps'
   const needsOne = scheduleOf(scenario, FAULTS).activeFaults.some(
-    (active) => !isFastEngineFault(active) || (isNumbered && active.fault.question === 'content'),
+    (active) => !isFastEngineFault(active) || (isNumbered && active.fault.category === 'corruption'),
   )
   return needsOne ? 1 : Math.min(workers, scenario.nodes)
 }

@@ -28,11 +28,11 @@ const MAXIMUM_NAME_CHARACTERS = 80
 export function serializeRunFile({
   branches,
   branch: take,
-  looks,
+  viewState,
   speed,
   ...shared
 }: SavedRun): Result<string> {
-  const rest = { format: FORMAT, version: VERSION, ...shared, speed: writeSpeed(speed), ...looks, take }
+  const rest = { format: FORMAT, version: VERSION, ...shared, speed: writeSpeed(speed), ...viewState, take }
   const opening = `${JSON.stringify(rest).slice(0, -1)},"takes":[`
   const closing = ']}\n'
   const parts: string[] = []

@@ -24,7 +24,7 @@ export interface SharedRun {
   /** Rounds per second. If absent, the current or default speed applies. */
   readonly speed?: number | undefined
   /** The view state. Omitted fields have their defaults. */
-  readonly looks: Partial<ViewState>
+  readonly viewState: Partial<ViewState>
   /** The trace's digest up to the cursor, or null. */
   readonly digest: string | null
   /** The rules edition of the digest. Defaults to the first. */
@@ -137,7 +137,7 @@ function endOfObject(json: string): number | null {
 
 /** Returns a run's fragment. Defaults are omitted to keep the QR code small. */
 export function writeFragment(
-  { scenario, tick, speed, looks, digest, rules = RULES_EDITION }: SharedRun,
+  { scenario, tick, speed, viewState, digest, rules = RULES_EDITION }: SharedRun,
   registry: Registry,
 ): string {
   const given = {
@@ -147,7 +147,7 @@ export function writeFragment(
     digest,
     rules,
   }
-  const entries = Object.entries({ ...given, ...compactViewState(looks) }).filter(
+  const entries = Object.entries({ ...given, ...compactViewState(viewState) }).filter(
     ([, value]) => value !== null,
   )
   const compact = Object.fromEntries(entries)
@@ -182,12 +182,12 @@ function readCrowdLink(raw: Record<string, unknown>, registry: Registry): Result
   const member = readNode(raw.member, scenario.nodes) ?? 0
   const marks = Array.isArray(raw.marks) ? raw.marks.map(roundIn) : []
   const mark = marks.reduce((last, one) => (one < round ? Math.max(last, one) : last), 0)
-  const looks: Partial<ViewState> = {
+  const viewState: Partial<ViewState> = {
     focus: member,
     selected: readNode(raw.close, scenario.nodes) ?? null,
     followed: mark > 0 ? { member, stamp: 0, next: true, round: mark } : null,
   }
-  return ok({ scenario, tick: round * scenario.params.ticksPerRound, looks, digest: null })
+  return ok({ scenario, tick: round * scenario.params.ticksPerRound, viewState, digest: null })
 }
 
 /** Reads the fields common to links and files. */
@@ -198,12 +198,14 @@ export function readShared(raw: object, registry: Registry): Result<SharedRun> {
   if (!read.ok) return read
   const scenario = read.value
   const tick = readPosition(wanted, 0)
-  const looks = readViewState(raw, scenario.nodes)
+  const viewState = readViewState(raw, scenario.nodes)
   return ok({
     scenario,
     tick,
     speed: readSpeed(speed),
-    looks: looks.twin ? { ...looks, twin: withFormerPreset(looks.twin, editionIn(given), registry) } : looks,
+    viewState: viewState.twin
+      ? { ...viewState, twin: withFormerPreset(viewState.twin, editionIn(given), registry) }
+      : viewState,
     // The digest is only valid at its original position.
     digest: tick === wanted && isDigest(digest) ? digest : null,
     ...(typeof rules === 'number' ? { rules } : {}),

@@ -47,7 +47,7 @@ export function createShareCommands(
       tick,
       speed,
       // The goal belongs to the challenge, which is not shared.
-      looks: { ...viewState.get(), goal: null },
+      viewState: { ...viewState.get(), goal: null },
       digest: cursor.digest(),
       rules: RULES_EDITION,
     }
@@ -81,15 +81,15 @@ export function createShareCommands(
       const opened = reportError(switcher.openBranches(saved.branches, saved.branch, instead))
       if (!opened.ok) return opened
       // What is sampled on the way depends on the focus member.
-      if (cursor.recording.kind === 'samples') viewState.open(saved.looks)
+      if (cursor.recording.kind === 'samples') viewState.open(saved.viewState)
       await goTo({ ...saved, scenario: opened.value.scenario })
-      viewState.open(saved.looks)
+      viewState.open(saved.viewState)
       return ok(saved)
     })
   }
   return {
     openShared(shared) {
-      viewState.open(shared.looks)
+      viewState.open(shared.viewState)
       return enqueue(() => goTo(shared))
     },
     fragment(overrides) {

@@ -27,7 +27,7 @@ export interface ActionInterval<Asked = Action> {
 }
 
 /**
- * A fault is data plus pure functions for one aspect of the run, named by `question`. Its action's fields are
+ * A fault is data plus pure functions for one aspect of the run, named by `category`. Its action's fields are
  * declared like parameters. An action with a `forTicks` field stays active for that many ticks or, with 0,
  * until another action ends it.
  */
@@ -36,10 +36,10 @@ export type Fault<Fields extends AnyFields = AnyFields> = Declared<Fields> &
     | ProcessFault<ActionOf<Fields>>
     | SlowdownFault<ActionOf<Fields>>
     | ClockFault<ActionOf<Fields>>
-    | PassageFault<ActionOf<Fields>>
+    | OmissionFault<ActionOf<Fields>>
     | DelayFault<ActionOf<Fields>>
-    | CopyFault<ActionOf<Fields>>
-    | ContentFault<ActionOf<Fields>>
+    | DuplicationFault<ActionOf<Fields>>
+    | CorruptionFault<ActionOf<Fields>>
     | MessageFault<ActionOf<Fields>>
     | RecoveryFault
   )
@@ -78,20 +78,20 @@ interface Declared<Fields extends AnyFields> {
 
 /** Starts, stops or pauses a process. */
 interface ProcessFault<A> {
-  readonly question: 'life'
+  readonly category: 'process'
   change(action: A): ProcessChange
 }
 
 /** Slows a node down: it runs only on every `every`-th tick. */
 interface SlowdownFault<A> {
-  readonly question: 'pace'
+  readonly category: 'slowdown'
   node(action: A): number
   every(action: A): number
 }
 
 /** Skews a node's wall clock by `aheadMs`, given the time since the fault began. */
 interface ClockFault<A> {
-  readonly question: 'clock'
+  readonly category: 'clock'
   node(action: A): number
   aheadMs(action: A, elapsedMs: number): number
   /** How much too fast the monotonic clock runs, in parts per thousand. Defaults to 0. */
@@ -99,14 +99,14 @@ interface ClockFault<A> {
 }
 
 /** Decides whether a message gets through. */
-interface PassageFault<A> {
-  readonly question: 'passage'
+interface OmissionFault<A> {
+  readonly category: 'omission'
   passes(interval: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Overrides a message's latency in ticks; null leaves it unchanged. */
 interface DelayFault<A> {
-  readonly question: 'delay'
+  readonly category: 'delay'
   ticks(interval: ActionInterval<A>, flight: SentMessage, rng: Rng): number | null
   /** Bounds on `ticks`. The `maxTicks` argument is the maximum latency without this fault. */
   minTicks(action: A): number
@@ -114,26 +114,26 @@ interface DelayFault<A> {
 }
 
 /** Decides whether a message is duplicated. */
-interface CopyFault<A> {
-  readonly question: 'copies'
+interface DuplicationFault<A> {
+  readonly category: 'duplication'
   doubles(interval: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Decides whether a bit of a message is flipped. */
-interface ContentFault<A> {
-  readonly question: 'content'
+interface CorruptionFault<A> {
+  readonly category: 'corruption'
   garbles(interval: ActionInterval<A>, flight: SentMessage, rng: Rng): boolean
 }
 
 /** Acts on one in-flight message. */
 interface MessageFault<A> {
-  readonly question: 'flight'
+  readonly category: 'message'
   touch(action: A): MessageOperation
 }
 
 /** Has no effect except to end other faults. */
 interface RecoveryFault {
-  readonly question: 'none'
+  readonly category: 'recovery'
 }
 
 /** The effect of a process fault. */
@@ -144,7 +144,7 @@ export type ProcessChange =
   /** A new process joins knowing only `through`; a running one is told by an operator to contact it. */
   | { readonly does: 'join'; readonly node: number; readonly through: number; readonly running?: boolean }
   /** Starts or replaces a process with another member's name or address. */
-  | { readonly does: 'pose'; readonly node: number; readonly as: ClaimedIdentity }
+  | { readonly does: 'impersonate'; readonly node: number; readonly as: ClaimedIdentity }
   | { readonly does: 'freeze'; readonly node: number; readonly forTicks: number }
   /** An operator tells a running node to remove a member permanently. */
   | { readonly does: 'remove'; readonly node: number; readonly member: number }

@@ -34,7 +34,7 @@ export function latencyBounds({ params }: Scenario, activeFaults: readonly Activ
   let min = params.latencyMinTicks
   let max = baseMax
   for (const { action, fault } of activeFaults)
-    if (fault.question === 'delay') {
+    if (fault.category === 'delay') {
       min = Math.min(min, fault.minTicks(action))
       max = Math.max(max, fault.maxTicks(action, baseMax))
     }

@@ -36,13 +36,13 @@ export interface Network {
   ): Transit
 }
 
-type FaultType = 'passage' | 'delay' | 'copies' | 'content'
-type FaultOfType<Q extends FaultType> = Fault & { readonly question: Q }
+type LinkCategory = 'omission' | 'delay' | 'duplication' | 'corruption'
+type FaultIn<Category extends LinkCategory> = Fault & { readonly category: Category }
 
-/** An active fault, narrowed to one type. */
-interface ActiveOfType<Q extends FaultType> {
+/** An active fault, narrowed to one category. */
+interface ActiveIn<Category extends LinkCategory> {
   readonly activeFault: ActiveFault
-  readonly fault: FaultOfType<Q>
+  readonly fault: FaultIn<Category>
 }
 
 /** Opening a stream costs one extra one-way latency. */
@@ -53,12 +53,12 @@ const MAX_TRIES = 6
 /** Creates the network that all nodes of a scenario share. */
 export function createNetwork(scenario: Scenario, activeFaults: readonly ActiveFault[]): Network {
   const { seed } = scenario
-  const passages = activeOfType(activeFaults, 'passage')
-  const delays = activeOfType(activeFaults, 'delay')
-  const copies = activeOfType(activeFaults, 'copies')
-  const contents = activeOfType(activeFaults, 'content')
+  const omissions = activeIn(activeFaults, 'omission')
+  const delays = activeIn(activeFaults, 'delay')
+  const copies = activeIn(activeFaults, 'duplication')
+  const corruptions = activeIn(activeFaults, 'corruption')
   // Fast path for scenarios without link faults.
-  if (passages.length + delays.length + copies.length + contents.length === 0)
+  if (omissions.length + delays.length + copies.length + corruptions.length === 0)
     return {
       judge: (from, to, seq, _kind, sentTick, transport) => ({
         ticks: latencyTicks(scenario, from, sentTick, to, seq) * (transport === 'stream' ? 1 + HANDSHAKE : 1),
@@ -89,7 +89,7 @@ export function createNetwork(scenario: Scenario, activeFaults: readonly ActiveF
     const oneWayTicks = ticksOf(flight)
     // The handshake's reply travels in the reverse direction.
     let ticks = oneWayTicks + HANDSHAKE * ticksOf({ ...flight, from: flight.to, to: flight.from })
-    for (const { activeFault } of passages) {
+    for (const { activeFault } of omissions) {
       const losses = isActiveFor(activeFault, flight) ? streamRetransmissions(activeFault, flight) : 0
       if (losses === Number.POSITIVE_INFINITY)
         return { ticks, lost: faultReasonCode(activeFault.fault.kind), copyTicks: -1, garbling: null }
@@ -113,11 +113,11 @@ export function createNetwork(scenario: Scenario, activeFaults: readonly ActiveF
       }
       if (transport === 'stream') return streamTransit(flight)
       const ticks = ticksOf(flight)
-      const lost = firstApplicable(passages, flight, ({ fault, activeFault }, rng) =>
+      const lost = firstApplicable(omissions, flight, ({ fault, activeFault }, rng) =>
         fault.passes(activeFault, flight, rng) ? null : faultReasonCode(fault.kind),
       )
       if (lost !== null) return { ticks, lost, copyTicks: -1, garbling: null }
-      const garbling = firstApplicable(contents, flight, ({ fault, activeFault }, rng) =>
+      const garbling = firstApplicable(corruptions, flight, ({ fault, activeFault }, rng) =>
         fault.garbles(activeFault, flight, rng) ? rng : null,
       )
       return { ticks, lost: -1, copyTicks: copyTicksOf(flight), garbling }
@@ -130,7 +130,7 @@ export function createNetwork(scenario: Scenario, activeFaults: readonly ActiveF
  */
 export function streamRetransmissions(activeFault: ActiveFault, flight: SentMessage): number {
   const { fault } = activeFault
-  if (fault.question !== 'passage') return 0
+  if (fault.category !== 'omission') return 0
   let all = 0
   for (const way of [
     flight,
@@ -145,10 +145,10 @@ export function streamRetransmissions(activeFault: ActiveFault, flight: SentMess
 }
 
 /** Returns the first non-null result among the faults that are active for the message. */
-function firstApplicable<Q extends FaultType, T>(
-  candidates: readonly ActiveOfType<Q>[],
+function firstApplicable<Category extends LinkCategory, T>(
+  candidates: readonly ActiveIn<Category>[],
   flight: SentMessage,
-  evaluate: (one: ActiveOfType<Q>, rng: Rng) => T | null,
+  evaluate: (one: ActiveIn<Category>, rng: Rng) => T | null,
 ): T | null {
   for (const one of candidates) {
     const result = isActiveFor(one.activeFault, flight)
@@ -159,13 +159,13 @@ function firstApplicable<Q extends FaultType, T>(
   return null
 }
 
-function activeOfType<Q extends FaultType>(
+function activeIn<Category extends LinkCategory>(
   activeFaults: readonly ActiveFault[],
-  question: Q,
-): ActiveOfType<Q>[] {
+  category: Category,
+): ActiveIn<Category>[] {
   return activeFaults.flatMap((activeFault) =>
-    activeFault.fault.question === question && activeFault.until > activeFault.from
-      ? [{ activeFault, fault: activeFault.fault as FaultOfType<Q> }]
+    activeFault.fault.category === category && activeFault.until > activeFault.from
+      ? [{ activeFault, fault: activeFault.fault as FaultIn<Category> }]
       : [],
   )
 }

@@ -28,7 +28,7 @@ export function createNodeClock(
 ): NodeClock {
   const clockFaults = activeFaults.filter(
     ({ fault, action, from, until }) =>
-      fault.question === 'clock' && fault.node(action) === node && until > from,
+      fault.category === 'clock' && fault.node(action) === node && until > from,
   )
   if (clockFaults.length === 0)
     return {
@@ -46,7 +46,7 @@ export function createNodeClock(
     const trueMs = clockAt(tick, timeBase)
     let ms = trueMs
     for (const { fault, action, from, until } of clockFaults)
-      if (fault.question === 'clock' && now >= from && now < until)
+      if (fault.category === 'clock' && now >= from && now < until)
         ms += fault.aheadMs(action, trueMs - clockAt(from, timeBase))
     return ms
   }
@@ -102,7 +102,7 @@ export function createMonotonicClock(
   timeBase: TimeBase,
 ): MonotonicClock {
   const drifts = activeFaults.flatMap(({ fault, action, from, until }) =>
-    fault.question === 'clock' && fault.node(action) === node && fault.drift && until > from
+    fault.category === 'clock' && fault.node(action) === node && fault.drift && until > from
       ? [{ from, until, ppt: fault.drift(action) }]
       : [],
   )

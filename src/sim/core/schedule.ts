@@ -55,7 +55,7 @@ function createSchedule(scenario: Scenario, faults: readonly Fault[]): FaultSche
   const monotonics: MonotonicClock[] = []
   // Nodes without clock faults share one clock object, which is faster to read than thousands.
   const faultyNodes = new Set(
-    activeFaults.map(({ fault, action }) => (fault.question === 'clock' ? fault.node(action) : NOBODY)),
+    activeFaults.map(({ fault, action }) => (fault.category === 'clock' ? fault.node(action) : NOBODY)),
   )
   const clockOwner = (node: number): number => (faultyNodes.has(node) ? node : NOBODY)
   const clockOf = (node: number): NodeClock => {
@@ -90,7 +90,7 @@ function createSchedule(scenario: Scenario, faults: readonly Fault[]): FaultSche
 function ticksAdded(activeFaults: readonly ActiveFault[]): number {
   let ticks = 0
   for (const { action, fault } of activeFaults) {
-    const touch = fault.question === 'flight' ? fault.touch(action) : null
+    const touch = fault.category === 'message' ? fault.touch(action) : null
     if (touch && 'ticks' in touch) ticks += touch.ticks
   }
   return ticks
@@ -106,7 +106,7 @@ export function absentNodes(actions: readonly Action[], faults: readonly Fault[]
   const otherFaults: Action[] = []
   for (const action of actions) {
     const fault = faults.find(({ kind }) => kind === action.kind)
-    if (fault?.question !== 'life') {
+    if (fault?.category !== 'process') {
       if (fault) otherFaults.push(action)
       continue
     }
@@ -122,7 +122,7 @@ export function absentNodes(actions: readonly Action[], faults: readonly Fault[]
 
 /** Whether the change can start a node that did not exist before. */
 export function canAddNode({ does }: ProcessChange): boolean {
-  return does === 'join' || does === 'pose'
+  return does === 'join' || does === 'impersonate'
 }
 
 /** Whether a link, clock or message action mentions the member. */
@@ -142,7 +142,7 @@ export type Slowdown = (tick: number) => number
 export function createSlowdown(activeFaults: readonly ActiveFault[], node: number): Slowdown | null {
   const slow: { readonly from: number; readonly until: number; readonly every: number }[] = []
   for (const { fault, action, from, until } of activeFaults)
-    if (fault.question === 'pace' && fault.node(action) === node && until > from)
+    if (fault.category === 'slowdown' && fault.node(action) === node && until > from)
       slow.push({ from, until, every: fault.every(action) })
   if (slow.length === 0) return null
   return (tick) => {

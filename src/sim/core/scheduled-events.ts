@@ -23,8 +23,8 @@ export interface ClockChange {
 export function scheduledEventsOf({ activeFaults }: FaultSchedule): readonly ScheduledEvent[] {
   return activeFaults.flatMap(({ action, fault }): readonly ScheduledEvent[] => {
     const { at, kind } = action
-    if (fault.question === 'life') return [{ at, kind, change: fault.change(action), touch: null }]
-    if (fault.question === 'flight') return [{ at, kind, change: null, touch: fault.touch(action) }]
+    if (fault.category === 'process') return [{ at, kind, change: fault.change(action), touch: null }]
+    if (fault.category === 'message') return [{ at, kind, change: null, touch: fault.touch(action) }]
     return []
   })
 }
@@ -43,13 +43,13 @@ export function thawTick({ activeFaults }: FaultSchedule, node: number, tick: nu
 }
 
 function changesOf({ action, fault, from, until }: ActiveFault): readonly ClockChange[] {
-  if (fault.question !== 'clock' || until <= from) return []
+  if (fault.category !== 'clock' || until <= from) return []
   const node = fault.node(action)
   return [from, until].filter((tick) => tick < NEVER).map((at) => ({ at, node }))
 }
 
 function isFreezeOf({ action, fault }: ActiveFault, node: number): boolean {
-  if (fault.question !== 'life') return false
+  if (fault.category !== 'process') return false
   const change = fault.change(action)
   return change.does === 'freeze' && change.node === node
 }

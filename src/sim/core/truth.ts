@@ -38,7 +38,7 @@ export function truthAfter(before: Truth, { does }: ProcessChange): Truth {
     case 'leave':
       return before === 'frozen' ? 'frozen' : 'down'
     case 'restart':
-    case 'pose':
+    case 'impersonate':
       return 'up'
     case 'join':
       return before === 'down' ? 'up' : before

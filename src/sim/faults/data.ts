@@ -11,7 +11,7 @@ export const DATA_FAULTS: readonly Fault[] = [
     targetKind: 'node',
     table: 'keys',
     fields: [NODE_FIELD, KEY, number('value', { unit: 'count', default: 2, minimum: 0, maximum: MAX_VALUE })],
-    question: 'life',
+    category: 'process',
     change: ({ node, key, value }) => ({ does: 'write', node, key: KEYS.indexOf(key), value }),
   }),
   fault({
@@ -19,7 +19,7 @@ export const DATA_FAULTS: readonly Fault[] = [
     targetKind: 'node',
     table: 'keys',
     fields: [NODE_FIELD, KEY],
-    question: 'life',
+    category: 'process',
     change: ({ node, key }) => ({ does: 'write', node, key: KEYS.indexOf(key), value: null }),
   }),
 ]

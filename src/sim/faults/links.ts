@@ -62,7 +62,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     kind: 'loss',
     targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(10), FOR_TICKS, transportField('datagrams')],
-    question: 'passage',
+    category: 'omission',
     passes: ({ action }, flight, rng) => !usesLink(action, flight) || rng.below(100) >= action.percent,
   }),
   // Replaces the scenario's latency with a fixed value or a range.
@@ -71,7 +71,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     targetKind: 'link',
     fields: [...LINK_FIELDS, ticksField('minTicks', 10), ticksField('maxTicks', 10), FOR_TICKS],
     ordered: ['minTicks', 'maxTicks'],
-    question: 'delay',
+    category: 'delay',
     ticks: ({ action }, flight, rng) => (usesLink(action, flight) ? ticksWithin(action, rng) : null),
     minTicks: ({ minTicks }) => minTicks,
     maxTicks: ({ maxTicks }, max) => Math.max(maxTicks, max),
@@ -81,7 +81,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     kind: 'spikes',
     targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(5), ticksField('ticks', 100), FOR_TICKS],
-    question: 'delay',
+    category: 'delay',
     ticks: ({ action }, flight, rng) =>
       usesLink(action, flight) && rng.below(100) < action.percent ? action.ticks : null,
     minTicks: ({ ticks }) => ticks,
@@ -92,7 +92,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     kind: 'reorder',
     targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(25), ticksField('ticks', 20), FOR_TICKS],
-    question: 'delay',
+    category: 'delay',
     ticks({ action }, flight, rng) {
       if (flight.transport === 'stream' || !usesLink(action, flight)) return null
       if (rng.below(100) >= action.percent) return null
@@ -107,7 +107,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     kind: 'duplicates',
     targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(10), FOR_TICKS],
-    question: 'copies',
+    category: 'duplication',
     doubles: ({ action }, flight, rng) => usesLink(action, flight) && rng.below(100) < action.percent,
   }),
   // Flips one bit of one stamp in a percentage of datagrams.
@@ -115,7 +115,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     kind: 'garble',
     targetKind: 'link',
     fields: [...LINK_FIELDS, percentField(1), FOR_TICKS],
-    question: 'content',
+    category: 'corruption',
     garbles: ({ action }, flight, rng) => usesLink(action, flight) && rng.below(100) < action.percent,
   }),
   // Cuts the link between two nodes in both directions.
@@ -124,7 +124,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     targetKind: 'link',
     fields: [memberField('from'), memberField('to'), FOR_TICKS, transportField('both')],
     apart: ['from', 'to'],
-    question: 'passage',
+    category: 'omission',
     passes: ({ action: { from, to } }, flight) =>
       !(flight.from === from && flight.to === to) && !(flight.from === to && flight.to === from),
   }),
@@ -134,7 +134,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     targetKind: 'link',
     fields: [memberField('from'), memberField('to'), FOR_TICKS, transportField('both')],
     apart: ['from', 'to'],
-    question: 'passage',
+    category: 'omission',
     passes: ({ action: { from, to } }, flight) => flight.from !== from || flight.to !== to,
   }),
   // Puts a node behind a firewall or NAT: it gets the replies to what it sends, and nothing else.
@@ -142,7 +142,7 @@ export const LINK_FAULTS: readonly Fault[] = [
     kind: 'firewall',
     targetKind: 'node',
     fields: [NODE_FIELD, FOR_TICKS, transportField('both')],
-    question: 'passage',
+    category: 'omission',
     passes: ({ action }, flight) => flight.to !== action.node || flight.isSolicited === true,
   }),
 ]

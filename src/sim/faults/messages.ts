@@ -13,14 +13,14 @@ export const MESSAGE_FAULTS: readonly Fault[] = [
     kind: 'drop',
     targetKind: 'message',
     fields: MESSAGE_FIELDS,
-    question: 'flight',
+    category: 'message',
     touch: ({ from, seq }) => ({ does: 'drop', from, seq }),
   }),
   fault({
     kind: 'delay',
     targetKind: 'message',
     fields: [...MESSAGE_FIELDS, ticksField('ticks', 20)],
-    question: 'flight',
+    category: 'message',
     touch: ({ from, seq, ticks }) => ({ does: 'delay', from, seq, ticks }),
   }),
   // Delivers the message immediately.
@@ -28,7 +28,7 @@ export const MESSAGE_FAULTS: readonly Fault[] = [
     kind: 'deliver',
     targetKind: 'message',
     fields: MESSAGE_FIELDS,
-    question: 'flight',
+    category: 'message',
     touch: ({ from, seq }) => ({ does: 'deliver', from, seq }),
   }),
   // The copy arrives `ticks` later.
@@ -36,7 +36,7 @@ export const MESSAGE_FAULTS: readonly Fault[] = [
     kind: 'duplicate',
     targetKind: 'message',
     fields: [...MESSAGE_FIELDS, ticksField('ticks', 5, 0)],
-    question: 'flight',
+    category: 'message',
     touch: ({ from, seq, ticks }) => ({ does: 'duplicate', from, seq, ticks }),
   }),
   // Flips one bit of the subject's stamp.
@@ -48,7 +48,7 @@ export const MESSAGE_FAULTS: readonly Fault[] = [
       memberField('subject'),
       number('bit', { unit: 'bit', default: 16, minimum: 0, maximum: 40 }),
     ],
-    question: 'flight',
+    category: 'message',
     touch: ({ from, seq, subject, bit }) => ({ does: 'flip', from, seq, subject, bit }),
   }),
 ]

@@ -5,11 +5,11 @@ import { createRng } from '../core/rng.ts'
 import { crossesBoundary, percentField, SIDE_FIELD, ticksField, ticksWithin } from './links.ts'
 
 /** The fault types that `heal` ends. */
-export const NETWORK_FAULT_TYPES: ReadonlySet<Fault['question']> = new Set([
-  'passage',
+export const NETWORK_CATEGORIES: ReadonlySet<Fault['category']> = new Set([
+  'omission',
   'delay',
-  'copies',
-  'content',
+  'duplication',
+  'corruption',
 ])
 
 export const NETWORK_FAULTS: readonly Fault[] = [
@@ -18,7 +18,7 @@ export const NETWORK_FAULTS: readonly Fault[] = [
     kind: 'partition',
     targetKind: 'cluster',
     fields: [SIDE_FIELD, FOR_TICKS, transportField('both')],
-    question: 'passage',
+    category: 'omission',
     passes: ({ action }, flight) => !crossesBoundary(action, flight),
   }),
   // Ends every network fault.
@@ -26,8 +26,8 @@ export const NETWORK_FAULTS: readonly Fault[] = [
     kind: 'heal',
     targetKind: 'cluster',
     fields: [],
-    question: 'none',
-    ends: (_action, _earlier, of) => NETWORK_FAULT_TYPES.has(of.question),
+    category: 'recovery',
+    ends: (_action, _earlier, of) => NETWORK_CATEGORIES.has(of.category),
   }),
   // Puts some members in a remote region, with high latency to and from the rest.
   fault({
@@ -35,7 +35,7 @@ export const NETWORK_FAULTS: readonly Fault[] = [
     targetKind: 'cluster',
     fields: [SIDE_FIELD, ticksField('minTicks', 20), ticksField('maxTicks', 30), FOR_TICKS],
     ordered: ['minTicks', 'maxTicks'],
-    question: 'delay',
+    category: 'delay',
     ticks: ({ action }, flight, rng) => (crossesBoundary(action, flight) ? ticksWithin(action, rng) : null),
     minTicks: ({ minTicks }) => minTicks,
     maxTicks: ({ maxTicks }, max) => Math.max(maxTicks, max),
@@ -48,7 +48,7 @@ export const NETWORK_FAULTS: readonly Fault[] = [
     targetKind: 'cluster',
     fields: [percentField(50), { ...FOR_TICKS, default: 200, minimum: 2 }],
     unfolds: true,
-    question: 'passage',
+    category: 'omission',
     passes({ action: { percent, forTicks }, from, key }, flight) {
       // Key the RNG by link, not by message, so that all messages agree on whether it is cut.
       const [low, high] = flight.from < flight.to ? [flight.from, flight.to] : [flight.to, flight.from]

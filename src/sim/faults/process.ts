@@ -8,7 +8,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     kind: 'kill',
     targetKind: 'node',
     fields: [NODE_FIELD],
-    question: 'life',
+    category: 'process',
     change: ({ node }) => ({ does: 'kill', node }),
     ends: endsFreeze,
   }),
@@ -18,7 +18,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     kind: 'restart',
     targetKind: 'node',
     fields: [NODE_FIELD, onOrOff('memory', { default: false })],
-    question: 'life',
+    category: 'process',
     change: ({ node, memory }) => ({ does: 'restart', node, memory }),
     ends: endsFreeze,
   }),
@@ -27,7 +27,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     kind: 'crash',
     targetKind: 'node',
     fields: [NODE_FIELD],
-    question: 'life',
+    category: 'process',
     change: ({ node }) => ({ does: 'crash', node }),
     ends: endsFreeze,
   }),
@@ -37,7 +37,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     kind: 'freeze',
     targetKind: 'node',
     fields: [NODE_FIELD, FOR_TICKS],
-    question: 'life',
+    category: 'process',
     change: ({ node, forTicks }) => ({ does: 'freeze', node, forTicks }),
     ends: endsFreeze,
   }),
@@ -46,7 +46,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     kind: 'thaw',
     targetKind: 'node',
     fields: [NODE_FIELD],
-    question: 'life',
+    category: 'process',
     change: ({ node }) => ({ does: 'thaw', node }),
     ends: endsFreeze,
   }),
@@ -59,7 +59,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
       number('every', { unit: 'ticks', default: 10, minimum: 1, maximum: 1000 }),
       FOR_TICKS,
     ],
-    question: 'pace',
+    category: 'slowdown',
     node: ({ node }) => node,
     every: ({ every }) => every,
     ends: ({ node }, earlier, of) => of.kind === 'slow' && earlier.node === node,
@@ -69,7 +69,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     kind: 'leave',
     targetKind: 'node',
     fields: [NODE_FIELD],
-    question: 'life',
+    category: 'process',
     change: ({ node }) => ({ does: 'leave', node }),
   }),
   // A new process joins, knowing only `through`. If this is the node's first action it is absent until then,
@@ -80,7 +80,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     fields: [NODE_FIELD, memberField('through'), onOrOff('running', { default: false, rare: true })],
     apart: ['node', 'through'],
     newcomer: 'node',
-    question: 'life',
+    category: 'process',
     change: ({ node, through, running }) => ({ does: 'join', node, through, running }),
   }),
   // Starts a process with a copied configuration, so that it claims another member's name or address.
@@ -96,8 +96,8 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     ],
     apart: ['node', 'other'],
     newcomer: 'node',
-    question: 'life',
-    change: ({ node, other, shared }) => ({ does: 'pose', node, as: { [shared]: other } }),
+    category: 'process',
+    change: ({ node, other, shared }) => ({ does: 'impersonate', node, as: { [shared]: other } }),
     ends: endsFreeze,
   }),
   // An operator tells one member to remove another: Serf's force-leave, Cassandra's removenode, Redis's
@@ -107,12 +107,12 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     targetKind: 'node',
     fields: [NODE_FIELD, memberField('by')],
     apart: ['node', 'by'],
-    question: 'life',
+    category: 'process',
     change: ({ node, by }) => ({ does: 'remove', node: by, member: node }),
   }),
 ]
 
 /** A process fault ends the node's earlier freeze. */
 function endsFreeze({ node }: { readonly node: number }, earlier: Action, of: Fault): boolean {
-  return of.question === 'life' && earlier.node === node
+  return of.category === 'process' && earlier.node === node
 }

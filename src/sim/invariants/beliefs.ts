@@ -139,7 +139,7 @@ function isPowerOfTwo(value: number): boolean {
 function nodesWithWrongClocks(run: FinishedRun): ReadonlySet<number> {
   return new Set(
     faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) =>
-      fault.question === 'clock' ? [fault.node(action)] : [],
+      fault.category === 'clock' ? [fault.node(action)] : [],
     ),
   )
 }
@@ -148,7 +148,7 @@ function nodesWithWrongClocks(run: FinishedRun): ReadonlySet<number> {
 function statefulRestarts(run: FinishedRun): ReadonlySet<string> {
   return new Set(
     faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) => {
-      const change = fault.question === 'life' ? fault.change(action) : null
+      const change = fault.category === 'process' ? fault.change(action) : null
       return change?.does === 'restart' && change.memory ? [`${action.at}/${change.node}`] : []
     }),
   )

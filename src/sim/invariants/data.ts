@@ -98,7 +98,7 @@ const written: Invariant = {
     // Node 0 starts with a = 1.
     const writes = new Set(['0/0/0/1'])
     for (const { action, fault } of faultScheduleOf(run).activeFaults) {
-      const change = fault.question === 'life' ? fault.change(action) : null
+      const change = fault.category === 'process' ? fault.change(action) : null
       if (change?.does === 'write')
         writes.add(`${action.at}/${change.node}/${change.key}/${change.value ?? TOMBSTONE}`)
     }

@@ -65,7 +65,7 @@ export function impersonationsIn(
   run: FinishedRun,
 ): readonly { readonly node: number; readonly as: ClaimedIdentity }[] {
   return faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) => {
-    const change = fault.question === 'life' ? fault.change(action) : null
-    return change?.does === 'pose' ? [change] : []
+    const change = fault.category === 'process' ? fault.change(action) : null
+    return change?.does === 'impersonate' ? [change] : []
   })
 }

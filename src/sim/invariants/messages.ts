@@ -118,8 +118,8 @@ function isJustified(
   const { tick, dueTick, sentTick, from, seq } = flight
   return activeFaults.some(({ action, fault, from: began, until }) => {
     if (faultReasonCode(fault.kind) !== reason) return false
-    if (fault.question === 'passage') return dueTick === tick && sentTick >= began && sentTick < until
-    return fault.question === 'flight' && action.at === tick && action.from === from && action.seq === seq
+    if (fault.category === 'omission') return dueTick === tick && sentTick >= began && sentTick < until
+    return fault.category === 'message' && action.at === tick && action.from === from && action.seq === seq
   })
 }
 
@@ -128,7 +128,7 @@ const obeyed: Invariant = {
   sentence: 'a link drops exactly the messages that a fault blocks, and records the first such fault',
   check(run) {
     const { seed } = run.scenario
-    const passages = faultScheduleOf(run).activeFaults.filter(({ fault }) => fault.question === 'passage')
+    const omissions = faultScheduleOf(run).activeFaults.filter(({ fault }) => fault.category === 'omission')
     const expected = new Map<string, number>()
     const land = (tick: number, from: number, seq: number, reason: number): void => {
       const should = expected.get(`${from}/${seq}`) ?? -1
@@ -139,7 +139,7 @@ const obeyed: Invariant = {
       )
       expected.delete(`${from}/${seq}`)
     }
-    const linkReasons = new Set(passages.map(({ fault }) => faultReasonCode(fault.kind)))
+    const linkReasons = new Set(omissions.map(({ fault }) => faultReasonCode(fault.kind)))
     visitEvents(run, {
       send(tick, from, seq, to, dueTick, kind, _bytes, isStream) {
         // Only messages that pass are duplicated.
@@ -156,14 +156,14 @@ const obeyed: Invariant = {
           transport,
           isSolicited: isSolicited(run.protocol, run.scenario.params, kind),
         } as const
-        const first = passages.find(
+        const first = omissions.find(
           (activeFault) =>
             tick >= activeFault.from &&
             tick < activeFault.until &&
             affectsTransport(activeFault.action, transport) &&
             (isStream
               ? streamRetransmissions(activeFault, flight) === Number.POSITIVE_INFINITY
-              : activeFault.fault.question === 'passage' &&
+              : activeFault.fault.category === 'omission' &&
                 !activeFault.fault.passes(activeFault, flight, faultRng(activeFault, flight))),
         )
         if (first) expected.set(`${from}/${seq}`, faultReasonCode(first.fault.kind))
@@ -193,7 +193,7 @@ const timely: Invariant = {
   check(run) {
     const { scenario } = run
     const { activeFaults } = faultScheduleOf(run)
-    const delays = activeFaults.filter(({ fault }) => fault.question === 'delay')
+    const delays = activeFaults.filter(({ fault }) => fault.category === 'delay')
     visitEvents(run, {
       send(tick, from, _seq, to, dueTick, _kind, bytes, isStream) {
         const ticks = dueTick - tick
@@ -215,7 +215,7 @@ const timely: Invariant = {
 }
 
 function dropsStreamPackets({ action, fault }: ActiveFault): boolean {
-  return fault.question === 'passage' && affectsTransport(action, 'stream')
+  return fault.category === 'omission' && affectsTransport(action, 'stream')
 }
 
 const numbered: Invariant = {
@@ -250,7 +250,7 @@ const silent: Invariant = {
     // A node that leaves or runs an operator's command sends immediately.
     const commanded = new Set(
       activeFaults.flatMap(({ action, fault }) => {
-        const change = fault.question === 'life' ? fault.change(action) : null
+        const change = fault.category === 'process' ? fault.change(action) : null
         return change && IMMEDIATE_COMMANDS.includes(change.does) ? [`${action.at}/${change.node}`] : []
       }),
     )
@@ -278,8 +278,8 @@ const silent: Invariant = {
         listener.froze(tick, node)
         frozen[node] = true
       },
-      goesOn(tick, node) {
-        listener.goesOn(tick, node)
+      resumed(tick, node) {
+        listener.resumed(tick, node)
         frozen[node] = false
       },
       deliver: (tick, _from, _seq, to) => acts(tick, to),
@@ -306,7 +306,7 @@ function trackStates({ up, lives, frozeTicks, thawTicks }: NodeStates) {
       if (thawTicks[node] === tick) thawTicks[node] = -1
       else frozeTicks[node] = tick
     },
-    goesOn(tick: number, node: number) {
+    resumed(tick: number, node: number) {
       thawTicks[node] = tick
     },
   }

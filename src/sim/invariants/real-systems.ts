@@ -57,7 +57,7 @@ const aloof: Invariant = {
     const removed = new Set<string>()
     const joins = new Set(
       faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) =>
-        fault.question === 'life' && fault.change(action).does === 'join'
+        fault.category === 'process' && fault.change(action).does === 'join'
           ? [`${action.at}/${action.node}`]
           : [],
       ),
@@ -203,7 +203,7 @@ const quarantined: Invariant = {
 function driftingNodes(run: FinishedRun): ReadonlySet<number> {
   return new Set(
     faultScheduleOf(run).activeFaults.flatMap(({ action, fault }) =>
-      fault.question === 'clock' && fault.drift ? [fault.node(action)] : [],
+      fault.category === 'clock' && fault.drift ? [fault.node(action)] : [],
     ),
   )
 }

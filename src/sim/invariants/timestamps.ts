@@ -149,7 +149,7 @@ const roused: Invariant = {
         overdue.delete(node)
       },
       froze: (_tick, node) => overdue.delete(node),
-      goesOn(tick, node) {
+      resumed(tick, node) {
         const oldestMs = clockOf(node).at(tick) - tFailMs
         if ([...(live[node]?.values() ?? [])].some((stampMs) => stampMs < oldestMs)) overdue.add(node)
       },

@@ -84,7 +84,7 @@ export function foldFrame(frame: Frame, words: Uint32Array, until: number): void
       frozen[node] = 1
       frozenTick[node] = tick
     },
-    goesOn(_tick, node) {
+    resumed(_tick, node) {
       frozen[node] = 0
     },
     learn(tick, observer, subject, stamp) {

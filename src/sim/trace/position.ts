@@ -26,7 +26,7 @@ export function stepListener(
     deliver: (tick, _from, _seq, to, at) => begin('deliver', tick, to, at),
     drop: (tick, _from, _seq, to, _reason, at) => begin('drop', tick, to, at),
     froze: pause,
-    goesOn: pause,
+    resumed: pause,
   }
 }
 

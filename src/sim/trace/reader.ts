@@ -68,7 +68,7 @@ export interface EventListener {
   /** A number in the node's table changed; see `node-table.ts`. */
   cell?(tick: number, node: number, cell: number, value: number, at: number): void
   froze?(tick: number, node: number, at: number): void
-  goesOn?(tick: number, node: number, at: number): void
+  resumed?(tick: number, node: number, at: number): void
   /** An in-flight message was given a new due tick. */
   moved?(tick: number, from: number, seq: number, to: number, dueTick: number, at: number): void
   /** An in-flight message was duplicated. `seq` is the duplicate's, as defined in `event.ts`. */
@@ -89,7 +89,7 @@ export interface WordSpan {
 export function readEvents(words: Uint32Array, listener: EventListener, span?: WordSpan): void {
   // Destructure once: listeners have many shapes, and there are very many events.
   const { tick: begins, down, up, wake, drop, deliver, send, learn, judge, note } = listener
-  const { cell, froze, goesOn, moved, copied, garbled, about = -1 } = listener
+  const { cell, froze, resumed, moved, copied, garbled, about = -1 } = listener
   const end = span?.end ?? words.length
   let tick = span?.tick ?? 0
   let actor = 0
@@ -162,7 +162,7 @@ export function readEvents(words: Uint32Array, listener: EventListener, span?: W
         break
       case PAUSE:
         if (eventDetail(head) === FROZE) froze?.(tick, eventNode(head), at)
-        else goesOn?.(tick, eventNode(head), at)
+        else resumed?.(tick, eventNode(head), at)
         break
       case TOUCH: {
         const [sender, number, dueTick] = [

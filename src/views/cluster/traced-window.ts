@@ -100,7 +100,7 @@ function lifetimes(up: Uint8Array, events: readonly ClusterEvent[]): Lane[] {
   for (const event of events) {
     if (event.kind === 'up') start(event.node, 'running', event.tick)
     if (event.kind === 'froze') start(event.node, 'paused', event.tick)
-    if (event.kind === 'goes-on' || event.kind === 'down') end(event.node, 'paused', event.tick)
+    if (event.kind === 'resumed' || event.kind === 'down') end(event.node, 'paused', event.tick)
     if (event.kind === 'down') end(event.node, 'running', event.tick)
   }
   return lanes.map((spans) => ({ spans, signals: [] }))

@@ -81,8 +81,8 @@ function describeEvent(item: ClusterEvent, { happened, views }: Messages): strin
       return happened[item.isFirst ? 'firstStart' : 'restarted'](item.node)
     case 'froze':
       return happened.froze(item.node)
-    case 'goes-on':
-      return happened.goesOn(item.node)
+    case 'resumed':
+      return happened.resumed(item.node)
     case 'first-noticed':
       return describeFirstDetection(item, happened)
     case 'all-noticed':

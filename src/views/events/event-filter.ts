@@ -20,7 +20,7 @@ const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, IconName>
   'false-alarm': 'alarm',
   recovered: 'check',
   froze: 'pause',
-  'goes-on': 'play',
+  resumed: 'play',
   agreed: 'check',
   'fault-over': 'check',
 }
@@ -36,7 +36,7 @@ export function eventCategory(item: LogEvent): EventCategory {
     case 'down':
     case 'up':
     case 'froze':
-    case 'goes-on':
+    case 'resumed':
       return 'deaths'
     case 'first-noticed':
     case 'all-noticed':

@@ -60,8 +60,8 @@ function eventMark(item: LogEvent, t: Messages): MarkContent | null {
       return { look: 'plain', icon: 'reset', text: transport.restarted(item.node), rank: 1 }
     case 'froze':
       return { look: 'plain', icon: 'pause', text: transport.froze(item.node), rank: 1 }
-    case 'goes-on':
-      return { look: 'plain', icon: 'play', text: transport.goesOn(item.node), rank: 1 }
+    case 'resumed':
+      return { look: 'plain', icon: 'play', text: transport.resumed(item.node), rank: 1 }
     case 'all-noticed':
     case 'all-declared': {
       // The removal of a member that all had already marked stale needs no mark.

@@ -22,3 +22,16 @@ test('rewinding and replaying emits the events again', async () => {
   expect(first).toHaveLength(1)
   expect(await newsAfter(0, 300)).toEqual(first)
 })
+
+test('a pause and its end reach the host under their published names', async () => {
+  const actions = [{ at: 30, kind: 'freeze', node: 2, forTicks: 5 }]
+  const run = openLocalRun(scenarioOf({ nodes: 5, actions }))
+  const heard: { news?: readonly object[] }[] = []
+  const api = { state: async () => ({}) } as unknown as Playground
+  watchRun(run, api, (event) => heard.push(event))
+  await run.player.seek(100)
+  await vi.advanceTimersByTimeAsync(1000)
+  const news = heard.flatMap((event) => event.news ?? [])
+  expect(news).toContainEqual(expect.objectContaining({ kind: 'froze', tick: 30, node: 2 }))
+  expect(news).toContainEqual({ kind: 'goes-on', tick: 35, node: 2 })
+})

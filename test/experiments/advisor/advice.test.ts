@@ -205,12 +205,12 @@ test('a latency that ticks cannot express is stated', () => {
 test('the comparison has the values that were entered', () => {
   const [current, other] = candidatesIn(planOf({ nodes: 200, settings: { suspicionMult: 3 } }), registry)
   if (!current || !other) throw new Error('there are no candidates')
-  const { scenario, looks } = unwrap(readFragment(compareFragment(current, other, registry), registry))
-  const comparison = readComparison(looks.twin ?? null, scenario, registry)
+  const { scenario, viewState } = unwrap(readFragment(compareFragment(current, other, registry), registry))
+  const comparison = readComparison(viewState.twin ?? null, scenario, registry)
   const twin = unwrap(comparison && comparisonScenario(scenario, comparison, registry))
   expect([scenario.params, twin.params]).toEqual([current.scenario.params, other.scenario.params])
   expect(simulatedTimes(twin)).toEqual({ latencyMs: 1, regionMs: 0, pauseMs: 10_000 })
-  expect([looks.view, twin.nodes, twin.actions]).toEqual(['compare', 200, scenario.actions])
+  expect([viewState.view, twin.nodes, twin.actions]).toEqual(['compare', 200, scenario.actions])
 })
 
 test('a plan of the former advisor names its systems, and takes the default as current', () => {

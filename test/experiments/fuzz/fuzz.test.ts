@@ -90,7 +90,7 @@ describe('the fuzzer', () => {
       throw new Error('boom')
     }
     const faults = LOCAL_REGISTRY.faults.map((fault) =>
-      fault.question === 'passage' ? lasting({ ...fault, passes }) : fault,
+      fault.category === 'omission' ? lasting({ ...fault, passes }) : fault,
     )
     const registry = { ...LOCAL_REGISTRY, faults }
     const report = runFuzzer(1, 60, registry)
@@ -111,7 +111,7 @@ describe('the fuzzer', () => {
     const tick = 2 * scenario.params.ticksPerRound
     const opened = readFragment(fuzzCaseLink(schedule, tick + 1), LOCAL_REGISTRY)
     expect(opened).toMatchObject({ ok: true, value: { scenario, tick } })
-    const own = { scenario, tick, looks: { view: 'graph' }, digest: null }
+    const own = { scenario, tick, viewState: { view: 'graph' }, digest: null }
     expect(readFragment(writeFragment(own, LOCAL_REGISTRY), LOCAL_REGISTRY)).toEqual(opened)
   })
 })

@@ -23,11 +23,11 @@ const simulate: Simulate = async (raw, rounds) => {
 
 /** Draws an exercise and runs its demo to the end. */
 async function watch(name: ExerciseName, seed: string) {
-  const { demo, pose } = await drawExercise(name, seed, simulate)
+  const { demo, toProblem } = await drawExercise(name, seed, simulate)
   const { ticksPerRound } = scenarioOf(demo.scenario).params
   const end = demo.until === 'message' ? demo.askedTick + 1 : demo.until
   const played = await simulate(demo.scenario, Math.ceil(end / ticksPerRound))
-  const problem = pose('en')
+  const problem = toProblem('en')
   return { ...played, demo, end, problem, key: problem.blanks.map(({ answer }) => answer) }
 }
 
@@ -82,8 +82,8 @@ describe.each(SEEDS)('seed %s', (seed) => {
   })
 
   test('both languages have the same key, valid demos, and feedback for every wrong answer', async () => {
-    for (const { pose, demo } of await drawWorksheet(seed, simulate)) {
-      const [en, zh] = [pose('en'), pose('zh')]
+    for (const { toProblem, demo } of await drawWorksheet(seed, simulate)) {
+      const [en, zh] = [toProblem('en'), toProblem('zh')]
       expect(() => scenarioOf(demo.scenario)).not.toThrow()
       expect(zh.blanks.map(({ answer }) => answer)).toEqual(en.blanks.map(({ answer }) => answer))
       expect(JSON.stringify([en, zh])).not.toMatch(/undefined|NaN|null/)
@@ -98,7 +98,7 @@ describe.each(SEEDS)('seed %s', (seed) => {
 })
 
 test('a seed gives the same numbers every time, and another seed gives others', async () => {
-  const problemOf = async (seed: string) => (await drawExercise('merge', seed, simulate)).pose('en')
+  const problemOf = async (seed: string) => (await drawExercise('merge', seed, simulate)).toProblem('en')
   expect(await problemOf('group a')).toEqual(await problemOf('group a'))
   expect(await problemOf('group a')).not.toEqual(await problemOf('group b'))
 })
@@ -126,7 +126,7 @@ test.each([0, 3])('SWIM’s probes fail as often as the formula says, with %i he
 })
 
 test('probing in turn leaves at most the key’s periods between two probes of a member', async () => {
-  const { demo, pose } = await drawExercise('tradeoffs', '1', simulate)
+  const { demo, toProblem } = await drawExercise('tradeoffs', '1', simulate)
   const scenario = scenarioOf(demo.scenario)
   const lastRounds = new Map<string, number>()
   let longest = 0
@@ -138,17 +138,17 @@ test('probing in turn leaves at most the key’s periods between two probes of a
       lastRounds.set(`${from} ${to}`, round)
     },
   })
-  expect(longest).toBe(pose('en').blanks.at(-1)?.answer)
+  expect(longest).toBe(toProblem('en').blanks.at(-1)?.answer)
 })
 
 test('no tolerance of any exercise covers a known mistake', async () => {
-  const rounded = (await drawWorksheet('1', simulate)).filter(({ pose }) =>
-    pose('en').blanks.some((blank) => blank.kind === 'number' && blank.tolerance > 0),
+  const rounded = (await drawWorksheet('1', simulate)).filter(({ toProblem }) =>
+    toProblem('en').blanks.some((blank) => blank.kind === 'number' && blank.tolerance > 0),
   )
   expect(rounded).not.toEqual([])
   for (const { name } of rounded)
     for (let seed = 0; seed < 300; seed++) {
-      const { blanks } = (await drawExercise(name, String(seed), simulate)).pose('en')
+      const { blanks } = (await drawExercise(name, String(seed), simulate)).toProblem('en')
       for (const { label, answer, tolerance, mistakes } of blanks.filter((blank) => blank.kind === 'number'))
         expect(
           mistakes.filter(({ value }) => Math.abs(value - answer) <= tolerance + 1e-9),
@@ -177,7 +177,7 @@ describe('GIFT', () => {
   })
 
   test('a worksheet has a question for each blank, with its key', async () => {
-    const blanks = (await drawWorksheet('7', simulate)).flatMap(({ pose }) => pose('en').blanks)
+    const blanks = (await drawWorksheet('7', simulate)).flatMap(({ toProblem }) => toProblem('en').blanks)
     const questions = (await worksheetsAsGift(['7'], 'en')).split('\n\n')
     expect(questions).toHaveLength(blanks.length)
     for (const [at, blank] of blanks.entries())

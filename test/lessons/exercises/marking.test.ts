@@ -40,13 +40,13 @@ const DELIVERY: Delivery = {
 }
 
 describe('merging two tables', () => {
-  const problem = merge.pose(DELIVERY, en)
+  const problem = merge.toProblem(DELIVERY, en)
 
   test('takes newer and new counters at the receiver’s time', () =>
     expectAnswers(problem, [57, 200, 44, 200, 90, 181, 12, 195, 3, 200]))
 
   test('ignores a counter about the receiver, keeps an unsent entry, and has no row for an unknown member', () => {
-    const other = merge.pose({ ...DELIVERY, now: 203, list: [99, 42, null, 13, null] }, en)
+    const other = merge.toProblem({ ...DELIVERY, now: 203, list: [99, 42, null, 13, null] }, en)
     expectAnswers(other, [57, 200, 42, 203, 90, 181, 13, 203])
   })
 
@@ -66,13 +66,14 @@ describe('merging two tables', () => {
 describe('stale, then deleted', () => {
   const given = { ...DELIVERY, member: 2, tFail: 25, furtherWait: 25 }
 
-  test('T_cleanup is a further wait', () => expectAnswers(expiry.pose(given, en), [206, 231]))
-  test('a further wait of 0', () => expectAnswers(expiry.pose({ ...given, furtherWait: 0 }, en), [206, 206]))
+  test('T_cleanup is a further wait', () => expectAnswers(expiry.toProblem(given, en), [206, 231]))
+  test('a further wait of 0', () =>
+    expectAnswers(expiry.toProblem({ ...given, furtherWait: 0 }, en), [206, 206]))
   test('a newer counter restarts both', () =>
-    expectAnswers(expiry.pose({ ...given, member: 1 }, en), [225, 250]))
+    expectAnswers(expiry.toProblem({ ...given, member: 1 }, en), [225, 250]))
 
   test('names counting from the wrong moment', () => {
-    const problem = expiry.pose({ ...given, furtherWait: 40 }, en)
+    const problem = expiry.toProblem({ ...given, furtherWait: 40 }, en)
     expect(replyTo(problem, 0, 225)).toBe(en.expiry.fromArrival)
     expect(replyTo(problem, 1, 221)).toBe(en.expiry.fromHeartbeat)
   })
@@ -80,14 +81,14 @@ describe('stale, then deleted', () => {
 
 test('completeness and accuracy', () => {
   const given = { nodes: 8, successors: 2, picks: 3, crashes: 3 }
-  expectAnswers(complete.pose(given, en), [2, 'Yes', 'No', 'No', 'No'])
-  expectAnswers(complete.pose({ ...given, successors: 4, crashes: 4 }, en), [4, 'No', 'No', 'No', 'Yes'])
-  expect(replyTo(complete.pose(given, en), 0, 3)).toBe(en.complete.firstFailing)
+  expectAnswers(complete.toProblem(given, en), [2, 'Yes', 'No', 'No', 'No'])
+  expectAnswers(complete.toProblem({ ...given, successors: 4, crashes: 4 }, en), [4, 'No', 'No', 'No', 'Yes'])
+  expect(replyTo(complete.toProblem(given, en), 0, 3)).toBe(en.complete.firstFailing)
 })
 
 test('changing one thing', () => {
   const changes = CHANGES.map((name) => ({ name, order: [2, 0, 1] }))
-  expectAnswers(tradeoffs.pose({ changes, others: 6 }, en), [
+  expectAnswers(tradeoffs.toProblem({ changes, others: 6 }, en), [
     'Fewer false positives, but slower detection',
     'Faster spread, so a shorter timeout will do, but more bandwidth',
     'Shorter lists, but dead members come back',
@@ -98,7 +99,7 @@ test('changing one thing', () => {
 })
 
 test('push and pull at the end', () => {
-  const problem = endgame.pose({ nodes: 10_000, left: 1000 }, en)
+  const problem = endgame.toProblem({ nodes: 10_000, left: 1000 }, en)
   expectAnswers(problem, [100, 1, 407, 156])
   expect(replyTo(problem, 0, 407)).toBe(en.endgame.swapped.pull)
   expect(replyTo(problem, 1, 10)).toBe(en.endgame.oldShare)
@@ -107,9 +108,9 @@ test('push and pull at the end', () => {
 })
 
 test('a detector and its price', () => {
-  const problem = design.pose({ nodes: 40, crashes: 3, period: 1, timeout: 4 }, en)
+  const problem = design.toProblem({ nodes: 40, crashes: 3, period: 1, timeout: 4 }, en)
   expectAnswers(problem, [3, 120, 1560, 3, 4])
-  expectAnswers(design.pose({ nodes: 30, crashes: 5, period: 2, timeout: 7 }, en), [5, 75, 435, 5, 7])
+  expectAnswers(design.toProblem({ nodes: 30, crashes: 5, period: 2, timeout: 7 }, en), [5, 75, 435, 5, 7])
   expect(replyTo(problem, 0, 4)).toBe(en.design.oneTooMany)
   expect(replyTo(problem, 2, 780)).toBe(en.design.pairs)
 })
@@ -119,7 +120,7 @@ test.each([
   [10, 19, 0.77],
   [30, 51, 22],
 ])('at %i%% loss a probe fails in %f%%, and in %f%% with three helpers', (lossPercent, direct, indirect) => {
-  const problem = probes.pose({ lossPercent, helpers: 3 }, en)
+  const problem = probes.toProblem({ lossPercent, helpers: 3 }, en)
   expectAnswers(problem, [direct, indirect])
   expect(replyTo(problem, 0, lossPercent)).toBe(en.probes.oneMessage)
   expect(replyTo(problem, 0, direct / 100)).toBe(en.probes.share)
@@ -127,16 +128,16 @@ test.each([
 
 test('the quorum of Redis', () => {
   const given = { masters: 5, replicas: 5, flaggingMasters: 2, flaggingReplicas: 4 }
-  expectAnswers(quorum.pose(given, en), [3, 'No'])
-  expectAnswers(quorum.pose({ ...given, masters: 6, flaggingMasters: 4 }, en), [4, 'Yes'])
-  expect(replyTo(quorum.pose(given, en), 0, 6)).toBe(en.quorum.countedReplicas)
+  expectAnswers(quorum.toProblem(given, en), [3, 'No'])
+  expectAnswers(quorum.toProblem({ ...given, masters: 6, flaggingMasters: 4 }, en), [4, 'Yes'])
+  expect(replyTo(quorum.toProblem(given, en), 0, 6)).toBe(en.quorum.countedReplicas)
 })
 
 test('one step of push-sum', () => {
-  const problem = pushSum.pose({ a: { sum: 10, weight: 1 }, b: { sum: 2, weight: 1 } }, en)
+  const problem = pushSum.toProblem({ a: { sum: 10, weight: 1 }, b: { sum: 2, weight: 1 } }, en)
   expectAnswers(problem, [5, 0.5, 10, 7, 1.5, 4.67, 6])
   expectAnswers(
-    pushSum.pose({ a: { sum: 9, weight: 2 }, b: { sum: 1, weight: 0.5 } }, en),
+    pushSum.toProblem({ a: { sum: 9, weight: 2 }, b: { sum: 1, weight: 0.5 } }, en),
     [4.5, 1, 4.5, 5.5, 1.5, 3.67, 4],
   )
   expect(replyTo(problem, 1, 1)).toBe(en.pushSum.copied)
@@ -145,8 +146,8 @@ test('one step of push-sum', () => {
 })
 
 test('answers are read as people write them', () => {
-  const rates = design.pose({ nodes: 40, crashes: 3, period: 1, timeout: 4 }, en)
-  const losses = probes.pose({ lossPercent: 10, helpers: 3 }, en)
+  const rates = design.toProblem({ nodes: 40, crashes: 3, period: 1, timeout: 4 }, en)
+  const losses = probes.toProblem({ lossPercent: 10, helpers: 3 }, en)
   expect(['1,560', '1 560', '１５６０'].map((text) => replyTo(rates, 2, text))).toEqual(
     Array(3).fill('right'),
   )

@@ -25,7 +25,7 @@ const linesOf = (to: ExportFormat, write: (pen: Pen) => unknown): string[] =>
 
 test('a JSON line holds all fields of its event', () => {
   const lines = linesOf(jsonLines, (pen) => {
-    pen.tick(5).up(0).learn(0, 9).froze(1).goesOn(1)
+    pen.tick(5).up(0).learn(0, 9).froze(1).resumed(1)
     pen.moved(0, 3, 1, 8).copied(0, 4, 1, 9).garbled(0, 3, 1)
     pen.tick(7).deliver(1, 2, 0).learn(1, 8).judge(1, UNKNOWN, LIVE).note(1, 0, 7).send(1, 3, 9, 2)
     pen.drop(1, 5, 2, faultReasonCode('loss')).down(2, KILLED).wake(1)
@@ -52,7 +52,7 @@ test('a JSON line holds all fields of its event', () => {
 test('the ShiViz log has a clock and a description per event, and a duplicate carries its original’s clock', () => {
   const lines = linesOf(shiviz, (pen) => {
     pen.tick(1).up(0).send(1, 0, 4).up(1).send(2, 0, 9).froze(2).copied(0, MANUAL_COPY, 1, 6)
-    pen.tick(4).deliver(0, 0, 1).judge(0, UNKNOWN, DEAD).judge(1, UNKNOWN, LIVE).goesOn(2).down(0, KILLED)
+    pen.tick(4).deliver(0, 0, 1).judge(0, UNKNOWN, DEAD).judge(1, UNKNOWN, LIVE).resumed(2).down(0, KILLED)
     pen.tick(6).deliver(0, MANUAL_COPY, 2).drop(1, 0, 2)
   })
   expect(lines).toEqual([

@@ -160,7 +160,7 @@ test.each(['timestamps', 'phi', 'rumour'])(
       judge: count,
       note: count,
       froze: count,
-      goesOn: count,
+      resumed: count,
       moved: count,
       copied: count,
       garbled: count,

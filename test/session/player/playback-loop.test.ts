@@ -17,7 +17,7 @@ async function openAt(tick: number) {
 describe('playback', () => {
   test('can start while an opened run is still seeking, and plays from the target', async () => {
     const scenario = scenarioOf({ nodes: 3 })
-    const run = openLocalRun(scenario, { shared: { scenario, tick: 300, looks: {}, digest: null } })
+    const run = openLocalRun(scenario, { shared: { scenario, tick: 300, viewState: {}, digest: null } })
     run.player.play()
     run.player.draw(50, true)
     const turnsBefore = () => run.act({ kind: 'kill', node: 9 })

@@ -105,7 +105,7 @@ test('pressing Play during a link’s long seek plays from the target', async ()
     goOn = resolve
   })
   const run = openLocalRun(scenario, {
-    shared: { scenario, tick: 2150, looks: {}, digest: null },
+    shared: { scenario, tick: 2150, viewState: {}, digest: null },
     startEngine(next) {
       const engine = createLocalRun(next, WORKER_REGISTRY)
       return {

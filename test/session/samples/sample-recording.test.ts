@@ -60,7 +60,7 @@ test.each([
     const read = async (run: Run, tick: number) => {
       await drawAt(run, tick)
       const { up, frozen, sinceTick, reason } = run.frame
-      const isProcessEvent = (kind: string): boolean => ['down', 'up', 'froze', 'goes-on'].includes(kind)
+      const isProcessEvent = (kind: string): boolean => ['down', 'up', 'froze', 'resumed'].includes(kind)
       return {
         state: playgroundStateOf(run),
         nodes: [...up].map((isUp, node) => [isUp, frozen[node], sinceTick[node], isUp || reason[node]]),

@@ -17,7 +17,7 @@ describe('a saved file', () => {
         const saved = {
           scenario,
           tick,
-          looks: {
+          viewState: {
             view: 'graph',
             observer: 0,
             muted: ['stale'],
@@ -37,7 +37,7 @@ describe('a saved file', () => {
     const scenario = scenarioOf({})
     const left = (cursorTick: number, seenTick: number) => {
       const branches = [{ ...rootBranch(0, scenario), cursorTick, seenTick }]
-      const saved = { scenario, tick: cursorTick, looks: {}, digest: null, branches, branch: 0 }
+      const saved = { scenario, tick: cursorTick, viewState: {}, digest: null, branches, branch: 0 }
       return parseRunFile(savedText(saved), LOCAL_REGISTRY)
     }
     expect(left(1_000_000, 2_000_000)).toMatchObject({
@@ -54,7 +54,7 @@ describe('a saved file', () => {
     const withBranches = (count: number): SavedRun => ({
       scenario,
       tick: 0,
-      looks: {},
+      viewState: {},
       digest: null,
       branch: 0,
       branches: Array.from({ length: count }, (_, id) => rootBranch(id, scenario)),
@@ -79,7 +79,7 @@ describe('a saved file', () => {
     const named = (length: number): SavedRun => ({
       scenario,
       tick: 0,
-      looks: {},
+      viewState: {},
       digest: null,
       branch: 0,
       branches: [{ ...rootBranch(0, scenario), name: 'n'.repeat(length) }, rootBranch(1, scenario)],
@@ -93,7 +93,7 @@ describe('a saved file', () => {
     const scenario = scenarioOf({})
     const branches = [{ ...rootBranch(0, scenario), name: 'n'.repeat(81) }]
     const read = parseRunFile(
-      savedText({ scenario, tick: 0, looks: {}, digest: null, branches, branch: 0 }),
+      savedText({ scenario, tick: 0, viewState: {}, digest: null, branches, branch: 0 }),
       LOCAL_REGISTRY,
     )
     expect(read).toMatchObject({ value: { branches: [{ name: 'n'.repeat(80) }] } })

@@ -15,10 +15,10 @@ const codeOf = (fragment: string) => {
   return result.ok ? null : result.error.code
 }
 /** Returns the view state that a link opens with. */
-const looksOf = (fragment: string) => {
+const viewStateOf = (fragment: string) => {
   const result = read(fragment)
   if (!result.ok) throw new Error(result.error.code)
-  return viewStateFrom(result.value.looks)
+  return viewStateFrom(result.value.viewState)
 }
 const encode = (text: string) => `#run=${Buffer.from(text).toString('base64url')}`
 const scenario = scenarioOf({})
@@ -41,7 +41,7 @@ describe('a link', () => {
           const shared = {
             scenario: one.scenario,
             tick,
-            looks: {
+            viewState: {
               selected: selects ? 0 : null,
               view: 'table',
               beside: selects ? 'graph' : null,
@@ -57,9 +57,9 @@ describe('a link', () => {
           const fragment = writeFragment(shared, WORKER_REGISTRY)
           expect(isRunFragment(fragment)).toBe(true)
           expect(fragment).toMatch(/^#run=[\w-]+$/)
-          const { looks, ...others } = shared
+          const { viewState, ...others } = shared
           expect(read(fragment)).toMatchObject({ ok: true, value: others })
-          expect(looksOf(fragment)).toEqual(viewStateFrom(looks))
+          expect(viewStateOf(fragment)).toEqual(viewStateFrom(viewState))
         },
       ),
       { numRuns: CASES.plain },
@@ -77,15 +77,15 @@ describe('a link', () => {
 
   test('from before stamps could be followed still opens', () => {
     expect(read(encode('{"scenario":{},"tick":40,"view":"graph"}'))).toMatchObject({
-      value: { tick: 40, looks: { view: 'graph' } },
+      value: { tick: 40, viewState: { view: 'graph' } },
     })
-    expect(looksOf(encode('{"scenario":{},"followed":{"member":3,"stamp":750,"next":1}}'))).toEqual(
+    expect(viewStateOf(encode('{"scenario":{},"followed":{"member":3,"stamp":750,"next":1}}'))).toEqual(
       viewStateFrom({ followed: { member: 3, stamp: 750 } }),
     )
   })
 
   test('of the default scenario is short', () => {
-    const shared = { scenario, tick: 0, looks: viewStateFrom({}), digest: null }
+    const shared = { scenario, tick: 0, viewState: viewStateFrom({}), digest: null }
     const fragment = writeFragment(shared, WORKER_REGISTRY)
     expect(fragment.length).toBeLessThan(200)
     expect(Buffer.from(fragment.slice(5), 'base64url').toString()).not.toContain('null')
@@ -153,7 +153,7 @@ describe('a hostile link', () => {
     }
     const oddLink = encode(JSON.stringify(odd))
     expect(read(oddLink)).toMatchObject({ ok: true, value: { scenario, tick: 0, digest: null } })
-    expect(looksOf(oddLink)).toEqual(viewStateFrom({ muted: ['live'] }))
+    expect(viewStateOf(oddLink)).toEqual(viewStateFrom({ muted: ['live'] }))
     const far = {
       scenario: {},
       tick: 1e12,
@@ -170,7 +170,7 @@ describe('a hostile link', () => {
     expect(read(encode(`{"scenario":{},"digest":["${'0'.repeat(16)}"]}`))).toMatchObject({
       value: { digest: null },
     })
-    expect(looksOf(farLink)).toEqual(viewStateFrom({}))
+    expect(viewStateOf(farLink)).toEqual(viewStateFrom({}))
   })
 })
 
@@ -180,8 +180,8 @@ test.each([
   [7, { changes: [{ name: 'preset', value: 'pekko' }] }, [100, 1, 1]],
 ])('a comparison with a preset keeps the network of edition %i', (rules, twin, expected) => {
   const link = writeLink('run', JSON.stringify({ scenario: { protocol: 'phi' }, rules, twin }))
-  const { scenario, looks } = read(link).value
-  const comparison = readComparison(looks.twin, scenario, WORKER_REGISTRY)
+  const { scenario, viewState } = read(link).value
+  const comparison = readComparison(viewState.twin, scenario, WORKER_REGISTRY)
   const { params } = comparisonScenario(scenario, comparison, WORKER_REGISTRY).value
   expect([params.ticksPerRound, params.latencyMinTicks, params.latencyMaxTicks]).toEqual(expected)
 })

@@ -3,7 +3,7 @@ import { checkSharedDigest, type SharedRun } from '../../../src/session/share/li
 import { scenarioOf } from '../../support/play.ts'
 
 const [here, there] = ['0123456789abcdef', 'fedcba9876543210']
-const shared: SharedRun = { scenario: scenarioOf({}), tick: 40, looks: {}, digest: here }
+const shared: SharedRun = { scenario: scenarioOf({}), tick: 40, viewState: {}, digest: here }
 
 test('a digest mismatch is reported only at the shared position of the shared run', () => {
   expect(checkSharedDigest(shared, { ...shared, digest: there })).toEqual({

@@ -7,7 +7,7 @@ import { randomFaults } from '../../../src/sim/core/random-faults.ts'
 const tempest = fault({
   kind: 'tempest',
   targetKind: 'cluster',
-  question: 'none',
+  category: 'recovery',
   fields: [
     memberField('node'),
     FOR_TICKS,

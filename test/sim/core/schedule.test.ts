@@ -29,7 +29,7 @@ describe('the schedule of a scenario', () => {
     ).toBe(256)
   })
 
-  test.each(FAULTS.filter(({ question }) => question === 'delay'))(
+  test.each(FAULTS.filter(({ category }) => category === 'delay'))(
     'bounds how long a message takes under $kind',
     ({ kind, fields }) => {
       const members = fields.some(({ name }) => name === 'members') ? { members: '0-2' } : {}

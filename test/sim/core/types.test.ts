@@ -63,14 +63,14 @@ test('a fault’s functions receive its declared fields', () => {
     kind: 'stop',
     targetKind: 'node',
     fields: [NODE_FIELD, FOR_TICKS],
-    question: 'life',
+    category: 'process',
     change: ({ node, forTicks }) => ({ does: 'freeze', node, forTicks }),
   })
   const wrong = fault({
     kind: 'wrong',
     targetKind: 'node',
     fields: [NODE_FIELD],
-    question: 'pace',
+    category: 'slowdown',
     node: ({ node }) => node,
     // @ts-expect-error it declares no such field
     every: ({ every }) => every,

@@ -72,7 +72,7 @@ describe('a node that is frozen for 30 rounds', () => {
     const trace = traceOf(scenario, play(scenario, 80))
     const ofIt = clusterEventsOf(trace).filter((item) => 'node' in item && item.node === 3)
     expect(ofIt.some(({ kind, tick }) => kind === 'false-alarm' && tick < AT + 300)).toBe(false)
-    expect(ofIt.filter(({ kind }) => kind === 'froze' || kind === 'goes-on').map(({ tick }) => tick)).toEqual(
+    expect(ofIt.filter(({ kind }) => kind === 'froze' || kind === 'resumed').map(({ tick }) => tick)).toEqual(
       [AT, AT + 300],
     )
   })

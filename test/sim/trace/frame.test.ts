@@ -36,7 +36,7 @@ const words = wordsBy((pen) => {
   pen.tick(2).up(0).learn(0, 5).judge(0, UNKNOWN, LIVE).note(1, 1, 8)
   pen.up(1).learn(1, 6).learn(2, 3).judge(2, UNKNOWN, LIVE).note(2, 0, 4).note(2, 1, -4)
   pen.tick(4).deliver(0, 0, 1).learn(0, 5).judge(0, UNKNOWN, STALE)
-  pen.tick(5).froze(1).tick(6).froze(0).goesOn(1)
+  pen.tick(5).froze(1).tick(6).froze(0).resumed(1)
   pen.tick(7).wake(1).judge(2, LIVE, REMOVED).tick(8).froze(1).tick(9).down(1, 3).up(2)
 })
 const at = (tick: number): Frame => {

@@ -29,14 +29,14 @@ const ALL = [
   'judge',
   'note',
   'froze',
-  'goesOn',
+  'resumed',
   'moved',
   'copied',
   'garbled',
 ]
 
 const words = wordsBy((pen) => {
-  pen.tick(20).up(1).learn(1, -7).send(2, 5, 24, 3).froze(2).goesOn(2)
+  pen.tick(20).up(1).learn(1, -7).send(2, 5, 24, 3).froze(2).resumed(2)
   pen.tick(22).moved(1, 5, 2, 29).copied(1, 6, 2, 31).garbled(1, 5, 2)
   pen.tick(29).deliver(1, 5, 2).learn(1, 5e12).judge(1, 0, 5).note(1, 3, -2).drop(1, 6, 2, 17)
   pen
@@ -53,7 +53,7 @@ describe('the reader of a round', () => {
       'learn 20 1 1 -7 -1 -1',
       `send 20 1 5 2 24 3 ${WRITTEN_BYTES} false`,
       'froze 20 2',
-      'goesOn 20 2',
+      'resumed 20 2',
       'moved 22 1 5 2 29',
       'copied 22 1 6 2 31',
       'garbled 22 1 5 2',

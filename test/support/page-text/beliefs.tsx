@@ -133,7 +133,7 @@ const legend: TextCheck = {
       frozen: witness.truth.includes('frozen'),
       slow: inForce.some(
         ({ fault, action }) =>
-          fault.question === 'pace' && isUp(fault.node(action)) && fault.every(action) > 1,
+          fault.category === 'slowdown' && isUp(fault.node(action)) && fault.every(action) > 1,
       ),
       clock: witness.nodes.some(
         (node) =>

@@ -60,7 +60,7 @@ export function factsOf(
   const isWhole = (tick: number): boolean =>
     new Set(sidesByWitness(schedule, tick, witness.thereAfter(tick)).filter((side) => side >= 0)).size < 2
   // Only the end of a cut can end a partition. Another fault may end in the same tick by chance.
-  const cuts = schedule.activeFaults.filter(({ fault }) => fault.question === 'passage')
+  const cuts = schedule.activeFaults.filter(({ fault }) => fault.category === 'omission')
   const ends = [...new Set(cuts.map(({ until }) => until))].filter(
     (tick) => tick > 0 && tick < frame.tick && isWhole(tick) && !isWhole(tick - 1),
   )
@@ -92,7 +92,7 @@ export function marksByWitness(
         down: () => transport.ended(node, ends[endOf(reason)]),
         frozen: () => transport.froze(node),
         up: () => (isJoin(witness, group[0] as Fact) ? happened.firstStart(node) : transport.restarted(node)),
-        'goes-on': () => transport.goesOn(node),
+        resumed: () => transport.resumed(node),
         'all-noticed': () => transport.allNoticed(node, belief),
         'all-declared': () => transport.allNoticed(node, belief),
       }
@@ -209,8 +209,8 @@ function inWords(
       return happened.froze(node)
     case 'up':
       return isJoin(witness, facts[0] as Fact) ? happened.firstStart(node) : happened.restarted(node)
-    case 'goes-on':
-      return happened.goesOn(node)
+    case 'resumed':
+      return happened.resumed(node)
     case 'all-noticed':
     case 'all-declared':
       return happened.byAll(node, to == null ? null : beliefName(to))

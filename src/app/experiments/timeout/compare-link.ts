@@ -33,6 +33,6 @@ export function compareFragment(current: Candidate, other: Candidate, registry: 
   }
   const scenario = shortened(current)
   const twin = comparisonOf(differenceOf(scenario, shortened(other), registry))
-  const looks = { view: COMPARE, twin, focus: pauseMs > 0 ? nodes - 1 : nodes - 2 }
-  return writeFragment({ scenario, tick: tickAt(pauseAtMs, scenario), looks, digest: null }, registry)
+  const viewState = { view: COMPARE, twin, focus: pauseMs > 0 ? nodes - 1 : nodes - 2 }
+  return writeFragment({ scenario, tick: tickAt(pauseAtMs, scenario), viewState, digest: null }, registry)
 }

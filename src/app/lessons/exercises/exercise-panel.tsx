@@ -75,7 +75,7 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
   const messages = useMessages()
   const { exercises: t, language } = messages
   const { statement, blanks, table, why, watch } = useMemo(
-    () => exercise.pose(language),
+    () => exercise.toProblem(language),
     [exercise, language],
   )
   const demo = useDemo(run, exercise.demo, title)

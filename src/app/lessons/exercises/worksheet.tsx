@@ -110,14 +110,14 @@ interface SheetProps {
 function Sheet({ exercises, seed, isKey }: SheetProps) {
   const { exerciseTitles, language } = useMessages()
   const Heading = isKey ? 'h4' : 'h3'
-  return exercises.map(({ name, pose }, at) => {
+  return exercises.map(({ name, toProblem }, at) => {
     const title = `${at + 1}. ${exerciseTitles[name]?.title}`
     return (
       <section key={name}>
         <Heading>
           {isKey ? title : <RouteLink to={{ lesson: EXERCISE_PREFIX + name, at: seed }}>{title}</RouteLink>}
         </Heading>
-        <PrintedProblem problem={pose(language)} isKey={isKey} />
+        <PrintedProblem problem={toProblem(language)} isKey={isKey} />
       </section>
     )
   })

@@ -48,7 +48,7 @@ export function hasExpectedEffect(fault: Fault, context: FaultContext): boolean 
 
 /** Whether a fault applies to a stream, which never duplicates or corrupts data. */
 export function appliesToStream({ fault, given }: FaultChoice): boolean {
-  if (fault.question !== 'flight') return true
+  if (fault.category !== 'message') return true
   const { does } = fault.touch({ at: 0, kind: fault.kind, ...given })
   return does !== 'duplicate' && does !== 'flip'
 }
@@ -97,13 +97,13 @@ function linkEndFields(
 function changesAnything(fault: Fault, action: Action, context: FaultContext): boolean {
   const { truths, inForce, removes, names, table } = context
   // These corrupt a member's stamp, and a node table's messages have none.
-  if (table && (fault.question === 'content' || fault.kind === 'flip')) return false
+  if (table && (fault.category === 'corruption' || fault.kind === 'flip')) return false
   const { node } = action
   const truth = typeof node === 'number' ? truths[node] : undefined
-  if (fault.question === 'none')
+  if (fault.category === 'recovery')
     return inForce.some((activeFault) => fault.ends?.(action, activeFault.action, activeFault.fault) === true)
-  const change = fault.question === 'life' ? fault.change(action) : null
-  if (change?.does === 'pose') return names
+  const change = fault.category === 'process' ? fault.change(action) : null
+  if (change?.does === 'impersonate') return names
   if (truth === undefined) return true
   if (change === null) return truth !== 'down'
   if (change.does === 'remove') return removes

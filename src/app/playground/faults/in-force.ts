@@ -4,7 +4,7 @@ import { actionLabel, lookUpLabel } from '../../../locales/label.ts'
 import type { Run } from '../../../session/session.ts'
 import type { ActiveFault } from '../../../sim/core/active-fault.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
-import { NETWORK_FAULT_TYPES } from '../../../sim/faults/network.ts'
+import { NETWORK_CATEGORIES } from '../../../sim/faults/network.ts'
 import { hasNotJoined } from '../../../sim/trace/queries/detection.ts'
 import { exitReasonKey, runTimeBase } from '../../../views/actual-state.ts'
 
@@ -56,13 +56,13 @@ function lastingFaults(run: Run, t: Messages): FaultInForce[] {
   const { tick } = run.frame
   const words = t.acting.inForce
   const active = run.schedule.activeFaults.filter(({ from, until }) => from < tick && tick < until)
-  const ofNetwork = active.filter(({ fault }) => NETWORK_FAULT_TYPES.has(fault.question))
+  const ofNetwork = active.filter(({ fault }) => NETWORK_CATEGORIES.has(fault.category))
   const remedyOf = (one: ActiveFault): Pick<FaultInForce, 'remedy' | 'end'> | null => {
     const { fault, action } = one
     const { node } = action
-    if (fault.question === 'clock')
+    if (fault.category === 'clock')
       return { remedy: words.correct, end: () => run.inject({ kind: 'sync', node }) }
-    if (fault.question === 'pace' && fault.every(action) > 1)
+    if (fault.category === 'slowdown' && fault.every(action) > 1)
       return { remedy: words.speedUp, end: () => run.inject({ kind: 'slow', node, every: 1 }) }
     if (!ofNetwork.includes(one)) return null
     const healAll = () => run.inject({ kind: 'heal' })

@@ -79,7 +79,7 @@ function ShareRun({ run, close }: Omit<Props, 'subject'>) {
   const viewState = run.viewState.get()
   const link = runLink(run, {
     ...(options.fromStart ? { tick: 0, digest: null } : {}),
-    looks: {
+    viewState: {
       ...viewState,
       caption: options.caption.trim() || viewState.caption,
       language: options.inLanguage ? language : viewState.language,

@@ -70,8 +70,8 @@ export function supportsFastEngine(scenario: Scenario, { faults }: Pick<EngineRe
 
 /** Whether the fast engine supports one scheduled fault. */
 export function isFastEngineFault({ fault, action }: ActiveFault): boolean {
-  if (fault.question === 'life') return ['kill', 'freeze', 'restart'].includes(fault.change(action).does)
-  return !['pace', 'clock', 'flight'].includes(fault.question)
+  if (fault.category === 'process') return ['kill', 'freeze', 'restart'].includes(fault.change(action).does)
+  return !['slowdown', 'clock', 'message'].includes(fault.category)
 }
 
 /** Creates a synchronous fast engine. */

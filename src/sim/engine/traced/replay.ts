@@ -107,7 +107,7 @@ function flippedAt(
 ): Message[] {
   const flipped: Message[] = []
   for (const { fault, action } of scheduleOf(scenario, faults).activeFaults) {
-    const touch = fault.question === 'flight' && action.at === tick ? fault.touch(action) : null
+    const touch = fault.category === 'message' && action.at === tick ? fault.touch(action) : null
     if (touch?.does !== 'flip') continue
     const inFlight = [...engine.hosts.flatMap((host) => host?.snapshot().inbox ?? []), ...flipped]
     const message = inFlight.findLast(({ from, seq }) => from === touch.from && seq === touch.seq)

@@ -88,7 +88,7 @@ export function applyProcessChange(roster: Roster, change: ProcessChange, tick: 
       if (up) end(node, KILLED, tick)
       startProcess(node, tick, change.memory ? { memory: true } : {})
       break
-    case 'pose':
+    case 'impersonate':
       if (up) end(node, KILLED, tick)
       status.identity = change.as
       startProcess(node, tick)

@@ -10,7 +10,7 @@ export type ClusterEvent =
   | (Staged & { readonly kind: 'froze'; readonly tick: number; readonly node: number })
   /** `isFirst` marks a node's first start. Like `tied`, it is set only for the page's own log. */
   | { readonly kind: 'up'; readonly tick: number; readonly node: number; readonly isFirst?: true }
-  | { readonly kind: 'goes-on'; readonly tick: number; readonly node: number }
+  | { readonly kind: 'resumed'; readonly tick: number; readonly node: number }
   /** The first observer to detect that a node is down or paused. */
   | (Judged & Staged & Tied & { readonly kind: 'first-noticed' })
   /** The first observer to declare a suspected node dead, rightly or not. */

@@ -30,7 +30,7 @@ export function detectorPropertiesOf(events: readonly ClusterEvent[], frame: Fra
     if (item.kind === 'agreed') continue
     const { kind, node, tick } = item
     if (kind === 'froze') paused.add(node)
-    if (kind === 'goes-on' || kind === 'down') paused.delete(node)
+    if (kind === 'resumed' || kind === 'down') paused.delete(node)
     if (kind === 'up' || kind === 'down') crashes.delete(node)
     if (kind === 'down' && item.reason !== LEFT) {
       crashes.set(node, tick)

@@ -276,11 +276,11 @@ export function readClusterEvents({ items, tally, ties }: EventLogState, words: 
         () => noteFrozen(tally, node, true),
         () => ({ kind: 'froze', tick, node, stages: tally.reported[node] as number }),
       ),
-    goesOn(tick, node) {
+    resumed(tick, node) {
       closeStep()
       noteFrozen(tally, node, false)
       tally.reported[node] = 0
-      items.push({ kind: 'goes-on', tick, node })
+      items.push({ kind: 'resumed', tick, node })
       emitConvergence(tick)
     },
     judge(tick, observer, node, from, to) {

@@ -16,7 +16,7 @@ export interface FaultEvent {
   readonly index: number
 }
 
-const TRACED_FAULTS: ReadonlySet<Fault['question']> = new Set(['life', 'flight'])
+const TRACED_FAULTS: ReadonlySet<Fault['category']> = new Set(['process', 'message'])
 
 /**
  * Returns the starts and ends of faults in tick order. A fault that another action ends gets no end event;
@@ -26,7 +26,7 @@ export function faultEventsOf(activeFaults: readonly ActiveFault[]): readonly Fa
   const events: FaultEvent[] = []
   activeFaults.forEach((activeFault, index) => {
     const { action, fault, from, until } = activeFault
-    if (TRACED_FAULTS.has(fault.question)) return
+    if (TRACED_FAULTS.has(fault.category)) return
     events.push({ kind: 'fault-begun', tick: from, activeFault, index })
     const ends = until > from && until < NEVER && until === actionEndTick(action, fault)
     if (ends) events.push({ kind: 'fault-over', tick: until, activeFault, index })

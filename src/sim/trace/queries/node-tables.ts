@@ -99,6 +99,8 @@ export function sharesInFlight(trace: Trace, frame: Frame, schedule: FaultSchedu
 /** The earliest tick at which a message that is still unread can have been due. */
 function unreadSince({ tick, frozen, frozenTick }: Frame, { activeFaults }: FaultSchedule): number {
   const pausedAt = frozenTick.filter((_, node) => frozen[node] === 1)
-  const waits = activeFaults.map(({ fault, action }) => (fault.question === 'pace' ? fault.every(action) : 0))
+  const waits = activeFaults.map(({ fault, action }) =>
+    fault.category === 'slowdown' ? fault.every(action) : 0,
+  )
   return Math.min(tick, ...pausedAt) - Math.max(0, ...waits)
 }

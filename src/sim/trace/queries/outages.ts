@@ -163,7 +163,7 @@ function readRound({ frame, all }: State, words: Uint32Array, round: number): vo
       if (frozen[node] === 0) endOutage(tick, node, { round, at })
       up[node] = 1
     },
-    goesOn(tick, node, at) {
+    resumed(tick, node, at) {
       endOutage(tick, node, { round, at })
       frozen[node] = 0
       // What it detected before its pause keeps the earlier tick.

@@ -41,7 +41,7 @@ function classify(schedule: FaultSchedule): Pick<PartitionCache, 'cuts' | 'class
   const targetsOf = ({ action: { members, from, to } }: ActiveFault): string[] =>
     [members, from, to].map((target) => String(target ?? '')).filter(Boolean)
   const activeFaults = schedule.activeFaults.filter(
-    (each) => each.fault.question === 'passage' && targetsOf(each).length > 0,
+    (each) => each.fault.category === 'omission' && targetsOf(each).length > 0,
   )
   let classes = new Int32Array(nodes)
   for (const target of new Set(activeFaults.flatMap(targetsOf))) {
@@ -96,7 +96,7 @@ export function cutSides(schedule: FaultSchedule, tick: number, up: Uint8Array):
 function keyAt({ activeFaults }: FaultSchedule, tick: number): string {
   const keys: string[] = []
   activeFaults.forEach(({ fault, from, until }, at) => {
-    if (fault.question !== 'passage' || tick < from || tick >= until) return
+    if (fault.category !== 'omission' || tick < from || tick >= until) return
     keys.push(fault.unfolds ? `${at} at ${tick}` : `${at}`)
   })
   return keys.join()
@@ -138,12 +138,12 @@ export interface Cuts {
 
 export function createCuts({ activeFaults, scenario: { seed } }: FaultSchedule): Cuts {
   // A link counts as cut if it drops datagrams, which are nearly all of the traffic.
-  const passages = activeFaults.filter(
+  const omissions = activeFaults.filter(
     ({ action, fault, from, until }) =>
-      fault.question === 'passage' && until > from && affectsTransport(action, 'datagram'),
+      fault.category === 'omission' && until > from && affectsTransport(action, 'datagram'),
   )
   const inForce = (tick: number): readonly ActiveFault[] =>
-    passages.filter(({ from, until }) => from <= tick && tick < until)
+    omissions.filter(({ from, until }) => from <= tick && tick < until)
   const isCut = (from: number, to: number, tick: number): boolean => {
     const flight: SentMessage = {
       from,
@@ -157,7 +157,7 @@ export function createCuts({ activeFaults, scenario: { seed } }: FaultSchedule):
     }
     return inForce(tick).some(
       (activeFault) =>
-        activeFault.fault.question === 'passage' &&
+        activeFault.fault.category === 'omission' &&
         !activeFault.fault.passes(activeFault, flight, LOWEST) &&
         !activeFault.fault.passes(activeFault, flight, HIGHEST),
     )

@@ -81,7 +81,7 @@ function readRound({ rounds, census }: HistoryState, words: Uint32Array, round: 
     froze(_tick, node) {
       frozen[node] = 1
     },
-    goesOn(_tick, node) {
+    resumed(_tick, node) {
       frozen[node] = 0
     },
     judge(_tick, observer, subject, from, to) {

@@ -20,7 +20,7 @@ function eventsUnder(
 ): readonly ClusterEvent[] {
   const events = clusterEventsOf(trace)
   if (!detectsFailures(protocol)) return events.filter(({ kind }) => kind !== 'agreed')
-  const cuts = schedule.activeFaults.filter(({ fault }) => fault.question === 'passage')
+  const cuts = schedule.activeFaults.filter(({ fault }) => fault.category === 'omission')
   if (cuts.length === 0) return events
   const sidesAt = cutSidesIn(events, schedule)
   const isCut = (tick: number): boolean => sideSizes(sidesAt(tick)).length > 1

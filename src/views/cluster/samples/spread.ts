@@ -91,7 +91,7 @@ export function hasDiedOut(
   // A paused or slow node may have the rumour in its inbox, and a node that starts may bring it back.
   const quietTick = first * timeBase.ticksPerRound
   return activeFaults.every(({ fault, from, until }) => {
-    if (fault.kind === 'freeze' || fault.question === 'pace') return until < quietTick
-    return fault.question !== 'life' || from < quietTick
+    if (fault.kind === 'freeze' || fault.category === 'slowdown') return until < quietTick
+    return fault.category !== 'process' || from < quietTick
   })
 }

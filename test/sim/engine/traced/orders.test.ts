@@ -65,7 +65,7 @@ describe('a pause', () => {
       writer.enqueue([], 100)
       hear(writer.takeChunks(), {
         froze: (tick, node) => events.push(`${tick} froze ${node}`),
-        goesOn: (tick, node) => events.push(`${tick} resumes ${node}`),
+        resumed: (tick, node) => events.push(`${tick} resumes ${node}`),
       })
       return events
     }

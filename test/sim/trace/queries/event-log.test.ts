@@ -20,10 +20,10 @@ const holds =
   (observer: number, from: number, to: number): Step =>
   (pen) =>
     pen.wake(observer).judge(0, from, to)
-const [down, froze, goesOn] = [
+const [down, froze, resumed] = [
   (pen: Pen) => pen.down(0),
   (pen: Pen) => pen.froze(0),
-  (pen: Pen) => pen.goesOn(0),
+  (pen: Pen) => pen.resumed(0),
 ] as const
 
 /** Three converged nodes, followed by one step per tick from tick 10 on. */
@@ -73,8 +73,8 @@ test.each<[string, readonly Step[], string]>([
   ],
   [
     'an undetected pause ends in agreement',
-    [froze, goesOn, froze],
-    '10 froze, 11 goes-on, 11–12 agreed, 12 froze',
+    [froze, resumed, froze],
+    '10 froze, 11 resumed, 11–12 agreed, 12 froze',
   ],
   [
     'an undetected restart converges as the node starts',
@@ -94,8 +94,8 @@ test.each<[string, readonly Step[], string]>([
   ],
   [
     'a resumed node can be declared dead again',
-    [froze, ...stages.slice(0, 3), goesOn, buries(2)],
-    '10 froze, 11 first-noticed, 12 all-noticed, 13 declared wrongly, 14 goes-on, 15 declared wrongly',
+    [froze, ...stages.slice(0, 3), resumed, buries(2)],
+    '10 froze, 11 first-noticed, 12 all-noticed, 13 declared wrongly, 14 resumed, 15 declared wrongly',
   ],
   [
     'removing a dead member is not an event',
@@ -139,7 +139,7 @@ test.each<[string, readonly Step[], string]>([
 test('convergence is reopened when the event that ended it is cut off, and only that one', () => {
   const trace = traceBy(
     begin,
-    (pen) => pen.tick(18).froze(0).tick(19).goesOn(0),
+    (pen) => pen.tick(18).froze(0).tick(19).resumed(0),
     (pen) => pen.tick(20).down(0),
   )
   const before = clusterEventsOf(trace).slice(0, 3)

@@ -35,7 +35,7 @@ describe('a backward search finds', () => {
 test('a node’s steps are its own actions, each ending at the next step of any node', () => {
   const steps = traceBy((pen) => {
     pen.tick(0).up(0).learn(0, 5).up(1)
-    pen.tick(3).drop(0, 0, 1).froze(1).goesOn(1).wake(1).learn(1, 5).down(0)
+    pen.tick(3).drop(0, 0, 1).froze(1).resumed(1).wake(1).learn(1, 5).down(0)
   })
   expect(nodeStepsOf(steps, 0, 0)).toEqual([
     { start: 2, end: 6, tick: 0, isBound: true },

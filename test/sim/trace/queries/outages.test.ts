@@ -20,7 +20,7 @@ const holds =
     pen.wake(observer).judge(0, from, to)
 const suspects = (observer: number) => holds(observer, LIVE, SUSPECT)
 const does =
-  (what: 'down' | 'up' | 'froze' | 'goesOn', node: number): Step =>
+  (what: 'down' | 'up' | 'froze' | 'resumed', node: number): Step =>
   (pen) =>
     pen[what](node)
 
@@ -36,7 +36,7 @@ function goOn(trace: Trace, steps: readonly Step[]): Trace {
 }
 
 const after = (steps: readonly Step[]) => goOn(traceBy(), [begin, ...steps])
-const [death, pause, end] = [does('down', 0), does('froze', 1), does('goesOn', 1)] as const
+const [death, pause, end] = [does('down', 0), does('froze', 1), does('resumed', 1)] as const
 
 test.each([
   [

@@ -50,7 +50,7 @@ describe('a fault whose cut links change over time', () => {
     })
 
   test('declares that it unfolds, or the page would show its first tick forever', () => {
-    const steady = FAULTS.filter(({ question, unfolds }) => question === 'passage' && !unfolds)
+    const steady = FAULTS.filter(({ category, unfolds }) => category === 'omission' && !unfolds)
     expect(steady.filter(changes).map(({ kind }) => kind)).toEqual([])
   })
 
@@ -59,7 +59,7 @@ describe('a fault whose cut links change over time', () => {
       kind: 'flap',
       targetKind: 'cluster',
       fields: [FOR_TICKS],
-      question: 'passage',
+      category: 'omission',
       passes: (_, { sentTick }) => sentTick % 4 < 2,
     })
     expect(changes(flap)).toBe(true)
