@@ -1,14 +1,22 @@
-/** The paths and links in the documentation lead somewhere. */
+/** The paths and links in the documentation lead somewhere, and its generated reference is current. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { parameterReference } from '../scripts/docs/parameter-reference.ts'
 import { inProject } from '../scripts/project.mjs'
+import { RULES_EDITION } from '../src/sim/core/digest.ts'
 
 const manual = readdirSync(inProject('docs')).filter((name) => name.endsWith('.md'))
 const pages = ['README.md', 'README.zh.md', 'CONTRIBUTING.md', ...manual.map((name) => `docs/${name}`)]
 
 const read = (path: string) => readFileSync(inProject(path), 'utf8')
 const exists = (path: string) => existsSync(inProject(path))
+
+const sourceNames = new Set(
+  ['src', 'scripts', 'test']
+    .flatMap((folder) => readdirSync(inProject(folder), { recursive: true, encoding: 'utf8' }))
+    .map((path) => basename(path)),
+)
 
 const anchorsOf = (page: string) =>
   [...read(page).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
@@ -24,6 +32,11 @@ describe.each(pages)('%s', (page) => {
     expect(paths.filter((path) => !/\bNAME\b/.test(path) && !exists(path))).toEqual([])
   })
 
+  test('names a source file without its folder only if there is one of that name', () => {
+    const names = [...read(page).matchAll(/`([\w.-]+\.(?:tsx?|mjs|css))`/g)].map(([, name = '']) => name)
+    expect(names.filter((name) => !sourceNames.has(name) && !exists(name))).toEqual([])
+  })
+
   test('links only to pages and headings that exist', () => {
     const links = [...read(page).matchAll(/\]\((?!https?:|#)([^)#\s]+)(?:#([\w-]+))?\)/g)]
     const broken = links.filter(([, path = '', anchor]) => {
@@ -32,4 +45,30 @@ describe.each(pages)('%s', (page) => {
     })
     expect(broken.map(([link]) => link)).toEqual([])
   })
+})
+
+test('docs/parameters.md is current (`npm run parameters` rewrites it)', () => {
+  expect(read('docs/parameters.md')).toBe(parameterReference())
+})
+
+test.each([
+  [
+    'a default that a choice changes',
+    'suspicionMult',
+    '| 3; 4 with `dialect` = `memberlist` or `serf` | 1 to 100 |',
+  ],
+  ['a computed default', 'tCleanupMs', '| ms | 10,000; follows `tFailMs` |'],
+  [
+    'when it applies, and its default then',
+    'reapLeft',
+    'Needs `dialect` = `memberlist` or `serf`. |  | `true` |',
+  ],
+])('the row of a parameter gives %s', (_what, name, expected) => {
+  const rows = parameterReference().split('\n')
+  expect(rows.find((row) => row.startsWith(`| \`${name}\``))).toContain(expected)
+})
+
+test('docs/compatibility.md lists this version with its rules edition', () => {
+  const { version } = JSON.parse(read('package.json'))
+  expect(read('docs/compatibility.md')).toContain(`| ${version} | ${RULES_EDITION} |`)
 })
