@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import manifest from '../../package.json' with { type: 'json' }
 import { call, expect, openPage, test } from './fixture.ts'
 
 const linkTo = (said: object) => `/#run=${Buffer.from(JSON.stringify(said)).toString('base64url')}`
@@ -72,6 +73,16 @@ test.describe('in a lecture hall', () => {
     }
   })
 })
+
+for (const [language, label] of [
+  ['en', 'Version'],
+  ['zh', '版本'],
+])
+  test(`the help shows the package's version in ${language}`, async ({ page }) => {
+    await openPage(page, linkTo({ scenario: {}, language }))
+    await page.keyboard.press('?')
+    await expect(page.locator('.help .version')).toHaveText(`${label} ${manifest.version}`)
+  })
 
 test('a presenter shows an open dialog in large and small type', async ({ page }) => {
   await openPage(page)

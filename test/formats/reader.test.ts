@@ -6,10 +6,10 @@ import { zhLazy } from '../../src/locales/zh-lazy.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { contentOf, errorOf, sample, sampleJson, sentenceOf } from '../support/files.ts'
+import { release } from '../support/release.ts'
 import { savedText } from '../support/saved.ts'
 import { openSmallRun } from '../support/small-run.ts'
 
-const release = JSON.parse(readFileSync(inProject('test/published/release-03e52e71.json'), 'utf8'))
 const [LESSON, SCENARIO] = [sampleJson('l-plain'), sampleJson('s-plain')]
 const PLAN = { measure: 'noticing', across: { name: 'nodes', values: [3, 4] } }
 const withQuestion = (change: object) => ({ ...LESSON, questions: [{ ...LESSON.questions[0], ...change }] })

@@ -25,10 +25,7 @@ import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { measured } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
-
-// The recording has what that release's readers returned, and they called the view state `looks`.
-const recorded = readFileSync(join(import.meta.dirname, 'release-03e52e71.json'), 'utf8')
-const release = JSON.parse(recorded.replaceAll('"looks":', '"viewState":'))
+import { release } from '../support/release.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
