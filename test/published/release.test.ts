@@ -25,8 +25,7 @@ import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { measured } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
-
-const release = JSON.parse(readFileSync(join(import.meta.dirname, 'release-03e52e71.json'), 'utf8'))
+import { release } from '../support/release.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -52,7 +51,7 @@ describe('links and files', () => {
       value: {
         scenario,
         tick: value.round * scenario.params.ticksPerRound,
-        looks: { focus: member, selected: close, followed: { member, round: 4 } },
+        viewState: { focus: member, selected: close, followed: { member, round: 4 } },
       },
     })
   })
