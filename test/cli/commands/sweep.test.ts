@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { root } from '../../../scripts/project.mjs'
+import { RULES_EDITION } from '../../../src/sim/core/digest.ts'
 import { measured } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 
@@ -47,7 +48,7 @@ measured('shards come together to the table of one machine, and each of them is 
   expect((await merge([...shards, ...shards.slice(1)])).stderr).toContain('appear twice')
   const csv = (await merge([...shards, '--csv'])).stdout.split('\n')
   expect(csv).toHaveLength(12)
-  expect(csv.at(-1), 'the plan is in it').toBe(`# ${JSON.stringify(PLAN)}`)
+  expect(csv.at(-1), 'the plan is in it').toBe(`# ${JSON.stringify({ rules: RULES_EDITION, ...PLAN })}`)
 })
 
 measured('any number of shards comes to the same table', async () => {
@@ -67,7 +68,9 @@ measured(
   'a process that is killed amid its work leaves behind what the next one goes on from',
   async () => {
     writeFileSync(path('plan.json'), JSON.stringify({ ...PLAN, trials: 200 }))
-    const child = spawn(process.execPath, ['scripts/lab.mjs', 'sweep', path('plan.json')], { cwd: root })
+    const child = spawn(process.execPath, ['scripts/cli/any-command.mjs', 'sweep', path('plan.json')], {
+      cwd: root,
+    })
     const part = path('plan.jsonl.part')
     const lines = (): number => (existsSync(part) ? readFileSync(part, 'utf8').split('\n').length : 0)
     while (child.exitCode === null && lines() < 10) await setTimeout(5)
@@ -135,7 +138,15 @@ measured('what another plan has found is not written over', async () => {
 
 measured('two threads find what one does', async () => {
   const wanted = await alone()
-  const args = ['scripts/lab.mjs', 'sweep', path('plan.json'), '--jobs', '2', '--out', path('other.jsonl')]
+  const args = [
+    'scripts/cli/any-command.mjs',
+    'sweep',
+    path('plan.json'),
+    '--jobs',
+    '2',
+    '--out',
+    path('other.jsonl'),
+  ]
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' })
   expect(stdout.trim(), stderr).toBe(wanted)
   expect(read('other.jsonl')).toBe(read('plan.jsonl'))
@@ -150,7 +161,9 @@ measured(
     const saved = () => (existsSync(part) ? readFileSync(part, 'utf8').split('\n').length - 2 : 0)
     const interrupt = async () => {
       const before = saved()
-      const child = spawn(process.execPath, ['scripts/lab.mjs', 'sweep', path('plan.json')], { cwd: root })
+      const child = spawn(process.execPath, ['scripts/cli/any-command.mjs', 'sweep', path('plan.json')], {
+        cwd: root,
+      })
       while (child.exitCode === null && saved() <= before) await setTimeout(5)
       child.kill('SIGINT')
       const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')])
