@@ -6,10 +6,13 @@ import { BELIEFS } from '../../../src/sim/core/belief.ts'
 import { clockAt } from '../../../src/sim/core/clock.ts'
 import { runTimeBase } from '../../../src/views/actual-state.ts'
 import { describeCell } from '../../../src/views/beliefs.ts'
+import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
+import { publishMarks } from '../../../src/views/graph/marks.ts'
 import { Legend } from '../../../src/views/legend/legend.tsx'
 import { beliefOfStyle, EMPTY_CELL, SELF_CELL } from '../../../src/views/matrix/cell-style.ts'
 import { cellStyles } from '../../../src/views/matrix/scene.ts'
 import { MemberList } from '../../../src/views/panel/member-list.tsx'
+import { drawCluster } from '../graph.ts'
 import { readMatrix } from '../matrix.ts'
 import { endOf, type Witness } from '../witness.ts'
 import { canPass } from '../witness-sides.ts'
@@ -119,7 +122,12 @@ function truthBy(witness: Witness, node: number, run: Run, { truth, ends }: Mess
 
 const legend: TextCheck = {
   name: 'what the legend explains',
-  says: (run, t) => textsOf(<Legend run={run} />, t, /<li class="state .*?">(.*?)<\/li>/g),
+  says(run, t) {
+    publishMarks(run, drawCluster(run, readTracedCluster(run, t), { t }).input)
+    const texts = textsOf(<Legend run={run} />, t, /<li class="(?:state .*?|wall)">(.*?)<\/li>/g)
+    // A wall stands for the links that it cuts.
+    return [...new Set(texts.map((text) => (text === t.picture.legend.wall ? t.legend.states.cut : text)))]
+  },
   should(witness, run, t) {
     const { states } = t.legend
     const { schedule, frame } = run
@@ -149,7 +157,7 @@ const legend: TextCheck = {
     const shown = Object.entries(states).flatMap(([state, text]) =>
       can[state as keyof typeof can] ? [text] : [],
     )
-    // The legend does not change during a run, so it may explain more than there is, but never less.
+    // A lost message is on the screen too, so the legend may explain more than these states, but never less.
     return [...new Set([...legend.says(run, t), ...shown])]
   },
 }

@@ -118,7 +118,8 @@ function expectedLabel({ focus, detectsFailures }, node, now) {
   const { brief, belief } = now(focus)
   if (!detectsFailures) return [brief]
   if (belief === UNKNOWN) return []
-  if (belief === LIVE && !brief.startsWith('alive')) return [`n${focus}:`, brief]
+  if (belief === LIVE && !brief.startsWith('alive'))
+    return `n${focus}: ${brief}`.length <= 8 ? [`n${focus}: ${brief}`] : [`n${focus}:`, brief]
   return node === focus ? [] : [`thinks n${focus}`, `is ${brief}`]
 }
 

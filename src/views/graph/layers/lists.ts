@@ -81,6 +81,9 @@ function entryStyle({ cluster }: SceneInput, node: number): { readonly ink: Ink 
   return { ink }
 }
 
+/** So many characters fit in one line beside a node. */
+const MAX_LINE_LENGTH = 8
+
 /**
  * What a node holds for the focus member, in up to two lines. A belief is always worded as one. Dozens of such
  * sentences would bury the picture, so a larger cluster shows only numbers.
@@ -93,8 +96,10 @@ function entryLines({ cluster, layoutName, level, t }: SceneInput, node: number)
   if (belief === UNKNOWN) return []
   const isState = belief !== LIVE || text.startsWith(lists?.stateText(LIVE) ?? t.beliefs.live)
   if (level === 'number' && cluster.size > MAX_FULLY_LINKED) return isState ? [] : [text]
-  if (!isState) return layoutName === 'age' ? [text] : [`${cluster.name(focus)}:`, text]
-  return node === focus ? [] : t.picture.thinks(cluster.name(focus), text)
+  if (isState) return node === focus ? [] : t.picture.thinks(cluster.name(focus), text)
+  if (layoutName === 'age') return [text]
+  const lines = [`${cluster.name(focus)}:`, text]
+  return lines.join(' ').length <= MAX_LINE_LENGTH ? [lines.join(' ')] : lines
 }
 
 function drawStrip(pen: Pen, input: SceneInput, tables: TableInput, node: number, size: Size): void {
@@ -184,8 +189,8 @@ function addBadges(shapes: Shape[], input: SceneInput, node: number): void {
   })
   // At the edge of the stage, a box may have been pushed back over its node.
   const list = listBoxOf(input, node)
-  const isClear = (box: Box): boolean => distanceToBox(place, box) > radius && !(list && overlaps(box, list))
-  const box = boxes.find(isClear) ?? (boxes[0] as Box)
+  const beside = boxes.filter((box) => distanceToBox(place, box) > radius)
+  const box = beside.find((each) => !(list && overlaps(each, list))) ?? beside[0] ?? (boxes[0] as Box)
   const pen = createPen(shapes, box, scale)
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', opacity: 0.88, radius: 4 })
   for (const [line, badge] of shown.entries()) {
