@@ -78,6 +78,8 @@ export const enCodeErrors = ({ number, plural }: Format) => {
     'to-itself': () => 'A node cannot send a message to itself.',
     'not-a-member': ({ value, maximum }) =>
       `This message offers ${code(value)} as a member, but the members are the numbers 0 to ${figure(maximum)}.`,
+    'not-entries': ({ node, fields }) =>
+      `Node ${node} runs the built-in protocol, so the body must be a list of records with the numbers ${code(`{ ${fields} }`)}.`,
     'unknown-kind': ({ name, kinds }) =>
       `There is no message kind called ${code(name)}. The kinds are ${kinds}.`,
     'unknown-transport': ({ name }) =>

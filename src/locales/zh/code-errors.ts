@@ -75,6 +75,8 @@ export const zhCodeErrors = ({ number }: Format) => {
     'to-itself': () => '节点不能给自己发消息。',
     'not-a-member': ({ value, maximum }) =>
       `这条消息把 ${code(value)} 当作成员发送，但成员只能是 0 到 ${figure(maximum)} 的整数。`,
+    'not-entries': ({ node, fields }) =>
+      `节点 ${node} 运行内置协议，因此消息内容必须是由 ${code(`{ ${fields} }`)} 记录组成的列表，且各字段均为数字。`,
     'unknown-kind': ({ name, kinds }) => `没有名为${code(name)}的消息类型。可用的类型：${kinds}。`,
     'unknown-transport': ({ name }) =>
       `消息以${code("'datagram'")}或${code("'stream'")}传输，而不是${code(name)}。`,

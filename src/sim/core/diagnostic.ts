@@ -45,6 +45,7 @@ export type DiagnosticCode =
   | 'too-large'
   | 'to-itself'
   | 'not-a-member'
+  | 'not-entries'
   | 'unknown-kind'
   | 'unknown-transport'
   | 'not-per-member'

@@ -46,8 +46,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly messageKinds: readonly MessageKind[]
   /** The indexes of the message kinds that can occur with these parameters. Defaults to all. */
   kindsUnder?(params: SettingsOf<Parameters>): readonly number[]
-  /** If a message body is a list of records, their field that names a member. A script must send valid ones. */
-  readonly memberField?: string
+  /** If a body is a list of records, their numeric fields. The first names a member. `send` checks them. */
+  readonly entryFields?: readonly [member: string, ...others: string[]]
   /** The names of the extra per-member values in `Members.notes`. */
   readonly notes?: readonly string[]
   /**
@@ -233,6 +233,8 @@ export interface Env<Settings = ScenarioParams> {
   readonly topology: Topology
   /** The members that were absent at the start. */
   readonly absent: ReadonlySet<number>
+  /** If the scenario has a script, the member set that runs it. The other nodes run the built-in protocol. */
+  readonly scripted?: string | undefined
   readonly params: Settings
   readonly tick: number
   /** The node's wall clock, which can be set. */

@@ -65,7 +65,7 @@ export const peerSamplingDeclaration: Declaration<typeof PARAMETERS> = {
   stamp: 'age',
   beliefs: [LIVE],
   notes: ['ages'],
-  memberField: 'member',
+  entryFields: ['member', 'age'],
   messageKinds: [
     { name: 'offer', shape: 'ask', letter: 'O' },
     { name: 'reply', shape: 'answer', letter: 'R' },
@@ -96,7 +96,7 @@ export const peerSampling: Protocol<PeerSamplingState, typeof PARAMETERS> = {
   onMessage(state, { from, kind, body }, env) {
     const replies = kind === OFFER && env.params.exchange === 'push-pull'
     const outgoing = replies ? [makeOffer(state, from, REPLY, env)] : []
-    merge(state, body as readonly ViewEntry[], env)
+    merge(state, entriesIn(body, env.nodes), env)
     increaseAges(state)
     return outgoing
   },
@@ -151,12 +151,16 @@ function makeOffer(state: PeerSamplingState, to: number, kind: number, env: Env<
   return { to, kind, body, bytes: ENTRY_BYTES * body.length }
 }
 
+/** Returns the valid entries of a body of any shape. */
+function entriesIn(body: unknown, nodes: number): readonly ViewEntry[] {
+  if (!Array.isArray(body)) return []
+  return body.filter((entry) => isMember(entry?.member, nodes) && typeof entry.age === 'number')
+}
+
 function merge(state: PeerSamplingState, offer: readonly ViewEntry[], env: Env<Settings>): void {
   const { healing, swapping } = sharesOf(env.params)
   let view = [...state.view]
   for (const entry of offer) {
-    // A script may use entries of another shape.
-    if (!isMember(entry?.member, env.nodes)) continue
     const held = view.find(({ member }) => member === entry.member)
     if (entry.member === env.self || (held && held.age <= entry.age)) continue
     view = [...view.filter((other) => other !== held), entry]

@@ -2,7 +2,7 @@
 
 import { tickIn } from '../core/clock.ts'
 import { exp, ln, log10 } from '../core/math.ts'
-import { isMember } from '../core/member-set.ts'
+import { inMemberSet, isMember } from '../core/member-set.ts'
 import { abbreviateValue } from '../core/result.ts'
 import { pickSome } from '../core/rng.ts'
 import { neighboursOf } from '../core/topology.ts'
@@ -17,6 +17,7 @@ import {
   expectNumber,
   expectString,
   expectTable,
+  type Fields,
   isRecordValue,
   isTable,
   rejectNaN,
@@ -222,7 +223,7 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): null {
   if (index < 0) fail(at, 'unknown-kind', { name: String(kind), kinds: kinds.join(', ') })
   if (outgoing.length >= MAX_MESSAGES) fail(at, 'too-large', { what: 'messages', maximum: MAX_MESSAGES })
   const body = copyValue(content, at, (entries) => allocate(machine, entries, at))
-  checkMembers(body, machine, at)
+  checkEntries(body, receiver, machine, at)
   const bytes =
     size === undefined ? defaultBodyBytes(body, machine, at) : expectInteger(size, 0, MAX_BYTES, at)
   if (transport !== 'datagram' && transport !== 'stream')
@@ -232,12 +233,20 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): null {
   return null
 }
 
-/** A receiver would store an invalid member and fail when it calls it, far from the mistake. */
-function checkMembers(body: Value, { env, memberField }: Machine, at: SourceRange): void {
-  if (memberField === undefined || !Array.isArray(body)) return
-  for (const entry of body) {
-    const member = isRecordValue(entry) ? entry[memberField] : undefined
-    if (member !== undefined && !isMember(member, env.nodes))
+/**
+ * Fails at the mistake, instead of leaving it to the receiver. Scripts may agree on bodies of their own shape, but a
+ * built-in node understands only a list of the protocol's entries.
+ */
+function checkEntries(body: Value, receiver: number, { env, entryFields }: Machine, at: SourceRange): void {
+  if (entryFields === undefined) return
+  const isEntry = (value: Value): value is Fields =>
+    isRecordValue(value) && entryFields.every((name) => typeof value[name] === 'number')
+  const isBuiltIn = !inMemberSet(env.scripted ?? '', receiver)
+  if (isBuiltIn && !(Array.isArray(body) && body.every(isEntry)))
+    fail(at, 'not-entries', { node: receiver, fields: entryFields.join(', ') })
+  for (const entry of Array.isArray(body) ? body.filter(isEntry) : []) {
+    const member = entry[entryFields[0]]
+    if (!isMember(member, env.nodes))
       fail(at, 'not-a-member', { value: abbreviateValue(member), maximum: env.nodes - 1 })
   }
 }

@@ -13,7 +13,7 @@ export interface Machine {
   env: Env
   /** The names of the message kinds. */
   readonly kinds: readonly string[]
-  readonly memberField: Declaration['memberField']
+  readonly entryFields: Declaration['entryFields']
   /** The messages sent in this call. */
   outgoing: Outgoing[]
   /** The RNG streams opened in this call, by purpose. */
@@ -28,10 +28,10 @@ export interface Machine {
 }
 
 /** Creates a machine. `resetMachine` prepares it for each call. */
-export function createMachine({ messageKinds, memberField }: Declaration): Machine {
+export function createMachine({ messageKinds, entryFields }: Declaration): Machine {
   return {
     kinds: messageKinds.map(({ name }) => name),
-    memberField,
+    entryFields,
     globals: [],
     outgoing: [],
     streams: new Map(),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { simulate } from '../../../src/index.ts'
 import { parametersOf } from '../../../src/sim/core/cluster-parameters.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
-import { protocolListingOf, scriptOf } from '../../../src/sim/script/listings/registry.ts'
+import { scriptOf } from '../../../src/sim/script/listings/registry.ts'
 import { cli } from '../../support/cli.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -54,17 +54,4 @@ test('an idle node is told from one that is down', async () => {
   const scenario = { nodes: 3, code, actions: [{ at: 25, kind: 'kill', node: 2 }] }
   expect((await follow(scenario, '--node 1 --tick 50')).stderr).toContain('Node 1 is idle')
   expect((await follow(scenario, '--node 2 --tick 50')).stderr).toContain('Node 2 is not running')
-})
-
-test.each(['99', '-1', '1.5', "'n1'"])('a script that offers the member %s fails itself', async (member) => {
-  const text = protocolListingOf('peer-sampling').text.replace('member: self, age', `member: ${member}, age`)
-  const scenario = { protocol: 'peer-sampling', nodes: 6, code: { text, members: '0' } }
-  const { killed } = simulate(scenario, { rounds: 20 })
-  expect(killed.map(({ node }) => node)).toEqual([0])
-})
-
-test('built-in nodes skip the entries of an offer that name no member', () => {
-  const text = protocolListingOf('peer-sampling').text.replace('{ member: self, age: 0 }', '{ age: 0 }, 99')
-  const scenario = { protocol: 'peer-sampling', nodes: 6, code: { text, members: '0' } }
-  expect(simulate(scenario, { rounds: 20 }).killed).toEqual([])
 })

@@ -1,6 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createSimulation } from '../../../src/library/simulation.ts'
+import { unpackDiagnostic } from '../../../src/sim/core/diagnostic.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { peerSampling as protocol } from '../../../src/sim/protocols/peer-sampling.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { viewOf } from '../../../src/sim/trace/queries/overlay.ts'
@@ -122,6 +125,55 @@ describe('a merge', () => {
       }
     })
     fc.assert(property, { numRuns: CASES.plain })
+  })
+})
+
+test.each(
+  [null, 99, 'abc', { member: 9, age: 0 }, [null, 9, { age: 0 }, { member: 9 }, { member: 99, age: 0 }]].map(
+    (body) => [body],
+  ),
+)('a node takes nothing from the body %j', (body) => {
+  const node = nodeWith({ 1: 1 }, {})
+  node.hear(1, REPLY, body)
+  expect(agesOf(node.state.view)).toEqual({ 1: 2 })
+})
+
+describe('a script on node 0 that sends to node 1', () => {
+  function crashesOf(body: string, members: string): string[] {
+    const text = `let memberList = perMember(ABSENT)
+let beliefs = perMember(UNKNOWN)
+function onRound() { if (self === 0) send(1, 'offer', ${body}) }`
+    const scenario = scenarioOf({ protocol: 'peer-sampling', nodes: 6, code: { text, members } })
+    const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+    engine.run(300)
+    return engine.crashes.map(({ nodes, message }) => `${nodes} ${unpackDiagnostic(message)?.code}`)
+  }
+
+  test.each([
+    '{ member: 99, age: 0 }',
+    '99',
+    'null',
+    "'abc'",
+    'perMember(0)',
+    '[99]',
+    '[null]',
+    '[{ age: 0 }]',
+    '[{ member: 2 }]',
+    "[{ member: 2, age: 'x' }]",
+    "[{ member: 'n1', age: 0 }]",
+    '[{ member: -1, hops: 0 }]',
+  ])('fails on the body %s only if the receiver is built in', (body) => {
+    expect(crashesOf(body, '0')).toEqual(['0 not-entries'])
+    for (const members of ['', '0-5', '0,1']) expect(crashesOf(body, members)).toEqual([])
+  })
+
+  test.each(['99', '-1', '1.5'])('fails if it offers the member %s to any node', (member) => {
+    for (const members of ['0', ''])
+      expect(crashesOf(`[{ member: ${member}, age: 0 }]`, members)).toEqual(['0 not-a-member'])
+  })
+
+  test.each(['[]', '[{ member: 2, age: 0, hops: 1 }]'])('may send %s to a built-in node', (body) => {
+    expect(crashesOf(body, '0')).toEqual([])
   })
 })
 

@@ -38,6 +38,7 @@ export function createNodeEnvironment(
     seeds: [] as readonly number[],
     topology: topologyOf(scenario),
     absent: schedule.absent,
+    scripted: scenario.code?.members,
     params,
     tick: 0,
     clockMs: 0,
