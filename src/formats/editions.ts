@@ -54,7 +54,7 @@ export function changedTimes(
 ): ChangedTime[] {
   const { params, nodes } = current.scenario
   const { params: formerParams } = former.scenario
-  if (ticksInMs(1, formerParams) === ticksInMs(1, params)) return []
+  if (Object.keys(params).every((name) => params[name] === formerParams[name])) return []
 
   const compare = (parent: Field, times: readonly Time[], before: Params, now: Params): ChangedTime[] =>
     times.flatMap(({ name, unit }) => {

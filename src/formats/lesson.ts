@@ -10,7 +10,7 @@ import { RULES_EDITION } from '../sim/core/digest.ts'
 import { abbreviateValue } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
-import { readQuietly, readRules, ticksInMs, warnOfChangedTimes } from './editions.ts'
+import { type ChangedTime, readQuietly, readRules, ticksInMs, warnOfChangedTimes } from './editions.ts'
 import {
   alternativesTo,
   attempt,
@@ -27,7 +27,7 @@ import {
   warn,
 } from './field.ts'
 import { matchName } from './names.ts'
-import { readWrittenScenario, warnOfFormerScenario } from './scenario.ts'
+import { readFormerScenario, readWrittenScenario } from './scenario.ts'
 import { cleanNumber, readChoice, readVersion, readWhole } from './values.ts'
 
 export interface LessonJson {
@@ -144,6 +144,10 @@ export function readWrittenLesson(
   const read = itemsOf(fields.questions, 1, MAX_QUESTIONS).map((item) =>
     readQuestion(item, registry, views, rules),
   )
+  const changes = read.flatMap((stop) => stop.changes)
+  const changedNumbers = changes.filter(({ isPresetValue }) => !isPresetValue)
+  // A preset's latency can change a right answer. Every warning names the same fix, so one about it is enough.
+  warnOfChangedTimes(changedNumbers.length > 0 ? changedNumbers : changes.slice(0, 1))
   return {
     lesson: {
       rules: rules ?? RULES_EDITION,
@@ -168,7 +172,7 @@ function readQuestion(
   registry: Registry,
   views: readonly string[] | undefined,
   rules: number | undefined,
-): { question: QuestionJson; scenario: Scenario } {
+): { question: QuestionJson; scenario: Scenario; changes: ChangedTime[] } {
   const fields = fieldsOf(field, QUESTION_KEYS, OPEN)
   const { clean, scenario } = readWrittenScenario(fields.scenario, registry, rules)
   const { params: timeBase, nodes } = scenario
@@ -194,20 +198,22 @@ function readQuestion(
     ...(isGiven(form) && { form: readForm(form, nodes) }),
     ...Object.fromEntries(texts.map((key) => [key, readText(fields[key])])),
   }
-  const former = rules === undefined ? warnOfFormerScenario(fields.scenario, registry) : null
-  if (former) warnOfFormerTicks([fields.asked, answered], former.params, timeBase)
-  return { question, scenario }
+  const former = rules === undefined ? readFormerScenario(fields.scenario, registry) : null
+  const changes = former
+    ? [...former.changes, ...changedTicks([fields.asked, answered], former.scenario.params, timeBase)]
+    : []
+  return { question, scenario, changes }
 }
 
-/** Warns of each of a stop's ticks that was another time in the former edition. */
-function warnOfFormerTicks(fields: readonly Field[], former: TimeBase, current: TimeBase): void {
-  for (const field of fields) {
+/** Returns those of a stop's ticks that were another time in the former edition. */
+function changedTicks(fields: readonly Field[], former: TimeBase, current: TimeBase): ChangedTime[] {
+  return fields.flatMap((field) => {
     const [formerMs, currentMs] = [former, current].map((timeBase) => {
       const ticks = readQuietly(field, (quiet) => cleanNumber(quiet, { unit: 'ticks', timeBase }))
       return typeof ticks === 'number' ? ticksInMs(ticks, timeBase) : null
     })
-    if (formerMs && currentMs && formerMs !== currentMs) warnOfChangedTimes([{ field, formerMs, currentMs }])
-  }
+    return formerMs && currentMs && formerMs !== currentMs ? [{ field, formerMs, currentMs }] : []
+  })
 }
 
 function readEvent(field: Field, nodes: number): NonNullable<QuestionJson['answered']> {

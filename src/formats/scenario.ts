@@ -31,6 +31,7 @@ import {
   type RawScenario,
 } from '../sim/core/scenario-variation.ts'
 import {
+  type ChangedTime,
   changedTimes,
   FORMER_EDITION,
   readQuietly,
@@ -75,18 +76,25 @@ export function readWrittenScenario(field: Field, registry: Registry, rules?: nu
 }
 
 /**
- * For a scenario in a file that names no edition, warns of each number that meant another time in the former
- * edition. Returns the scenario as that edition read it, or null if there is no second reading.
+ * Returns a scenario as the former edition read it, and the times that have changed since. Returns null if there is
+ * no second reading.
  */
-export function warnOfFormerScenario(field: Field, registry: Registry): Scenario | null {
+export function readFormerScenario(
+  field: Field,
+  registry: Registry,
+): { scenario: Scenario; changes: ChangedTime[] } | null {
   if (fieldNamed(field, 'preset').value === undefined) return null
   const [former, current] = [FORMER_EDITION, undefined].map((rules) =>
     readQuietly(field, (quiet) => readWrittenScenario(quiet, registry, rules)),
   )
   if (!former || !current) return null
-  const changes = changedTimes(field, former, current, registry)
+  return { scenario: former.scenario, changes: changedTimes(field, former, current, registry) }
+}
+
+/** For a scenario in a file that names no edition, warns of each number that meant another time in the former one. */
+export function warnOfFormerScenario(field: Field, registry: Registry): void {
+  const changes = readFormerScenario(field, registry)?.changes ?? []
   warnOfChangedTimes(changes.filter(({ isPresetValue }) => !isPresetValue))
-  return former.scenario
 }
 
 /**

@@ -51,6 +51,30 @@ test('a plan warns of its bare ticks and of its presets’ latency, unless it na
     })
 })
 
+const changesIn = (file) =>
+  contentOf(file).warnings.map(({ values }) => [values.path, values.formerMs, values.currentMs])
+
+test('a plan that sets the length of a tick still warns of its preset’s latency', () => {
+  const scenario = { preset: 'pekko', params: { ticksPerRound: 10 } }
+  const file = { measure: 'noticing', scenario, across: { name: 'nodes', values: [5] } }
+  expect(changesIn(file)).toEqual([
+    ['scenario.params.latencyMinTicks', 300, 100],
+    ['scenario.params.latencyMaxTicks', 800, 100],
+  ])
+  expect(changesIn({ ...file, scenario: { ...scenario, params: FORMER } })).toEqual([])
+  expect(changesIn(scenario)).toEqual([])
+})
+
+test('a lesson whose times all have units warns once, of its preset’s latency', () => {
+  const stop = { scenario: killAt('20 s'), asked: '21 s' }
+  const lesson = { title: 'Units', questions: [stop, stop] }
+  expect(changesIn(lesson)).toEqual([['questions[0].scenario.params.latencyMinTicks', 300, 10]])
+  expect(changesIn({ ...lesson, questions: [stop, { ...stop, asked: 210 }] })).toEqual([
+    ['questions[1].asked', 21_000, 2100],
+  ])
+  for (const rules of [6, 7]) expect(changesIn({ rules, ...lesson })).toEqual([])
+})
+
 test.each([0, 99, 'six', 6.5])('%j is no edition', (rules) => {
   for (const file of [killAt(200), plan]) expect(errorOf({ rules, ...file })).toContain('rules')
 })

@@ -74,7 +74,7 @@ export const enFileErrors = ({
     'two-readings': ({ value, first, second }) =>
       `${quoted(value)} can mean ${first} or ${second}. Write the number without quotes.`,
     'two-editions': ({ name, formerMs, currentMs, former, current }) =>
-      `${quoted(name)} is read as ${duration(Number(currentMs))}, but was ${duration(Number(formerMs))} up to rules edition ${former}, when the φ presets had longer ticks. Add "rules": ${former} at the top for the old time, or "rules": ${current} to keep this one.`,
+      `${quoted(name)} is read as ${duration(Number(currentMs))}, but was ${duration(Number(formerMs))} up to rules edition ${former}, when the φ presets had longer ticks and more latency. Add "rules": ${former} at the top for the old time, or "rules": ${current} to keep this one.`,
     'unit-not-allowed': ({ value, unit }) =>
       `The unit of ${quoted(value)} does not apply here. ${UNITS[String(unit)] ?? 'Write a plain number.'}`,
     'between-ticks': ({ value, ticks }) =>

@@ -80,7 +80,7 @@ export const zhFileErrors = ({
     'two-readings': ({ value, first, second }) =>
       `${quoted(value)}可能表示 ${first}，也可能表示 ${second}。请直接写数字，不加引号。`,
     'two-editions': ({ name, formerMs, currentMs, former, current }) =>
-      `${quoted(name)}现在表示 ${duration(Number(currentMs))}，但在第 ${former} 版及更早的规则中表示 ${duration(Number(formerMs))}，因为当时 φ 预设的 tick 更长。在最外层添加 "rules": ${former} 可恢复原来的时间，添加 "rules": ${current} 则保持现在的时间。`,
+      `${quoted(name)}现在表示 ${duration(Number(currentMs))}，但在第 ${former} 版及更早的规则中表示 ${duration(Number(formerMs))}，因为当时 φ 预设的 tick 更长、延迟更高。在最外层添加 "rules": ${former} 可恢复原来的时间，添加 "rules": ${current} 则保持现在的时间。`,
     'unit-not-allowed': ({ value, unit }) =>
       `${quoted(value)}的单位不适用于此处。${UNITS[String(unit)] ?? '请只填写数字。'}`,
     'between-ticks': ({ value, ticks }) =>
