@@ -2,7 +2,7 @@
  * Validation errors as sentences for the command and the library. Unlike the page, they name fields by their
  * JSON keys.
  */
-import { enFileErrors } from '../locales/en/file-errors.ts'
+import { enAdvice, enFileErrors } from '../locales/en/file-errors.ts'
 import { createFormat } from '../locales/format.ts'
 import { showControls } from '../sim/core/control-characters.ts'
 import { stepsOf } from '../sim/core/input-path.ts'
@@ -73,9 +73,9 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
   'too-long': ({ maximum }) => `The text is longer than the limit of ${maximum} characters.`,
 }
 
-/** Returns the place, the cause and any suggestion as one line. */
+/** Returns the place, the cause and any advice as one line. */
 export function describeError({ code, values }: InputError): string {
-  const { line, column, path = '', name = '', suggestion } = values
+  const { line, column, path = '', name = '' } = values
   const sentence = SENTENCES[code]?.(values) ?? `The input is not valid (${code}).`
   const where = stepsOf(String(path))
     .map((step) => (typeof step === 'string' ? step : `${step.noun} ${step.number}`))
@@ -89,6 +89,6 @@ export function describeError({ code, values }: InputError): string {
     : where === '' || where === name
       ? sentence
       : `${where}: ${sentence}`
-  const text = `${position}${located}${suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`}`
+  const text = `${position}${located}${enAdvice(values)}`
   return showControls(text.replace(/[“”]/g, '"'))
 }

@@ -10,9 +10,9 @@ import { MAX_FILE_LENGTH, type SavedRun } from '../session/share/file.ts'
 import { err, type FileKind, type InputError, type Result } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { Incident } from '../sim/trace/incident.ts'
-import { readQuietly, readRules } from './editions.ts'
+import { FORMER_EDITION, readQuietly, readRules } from './editions.ts'
 import { decodeText } from './encoding.ts'
-import { attempt, check, childOf, type Field, fieldNamed, reject, rootField } from './field.ts'
+import { attempt, check, childOf, type Field, fieldNamed, Rejection, reject, rootField } from './field.ts'
 import { readWrittenIncident } from './incident.ts'
 import { parseJson } from './json.ts'
 import { LESSON_KEYS, readWrittenLesson, type WrittenLesson } from './lesson.ts'
@@ -159,7 +159,20 @@ function planInExport(text: string): string | null {
   return last.startsWith('# {') ? json : null
 }
 
-function readJson(
+/** If a file that names no edition is valid only under the former one, its error says so. */
+function readJson(field: Field, kinds: readonly Kind[], options: Options): Content {
+  const read = attempt(() => readContent(field, kinds, options))
+  if (read.ok) return read.value
+  const { code, values } = read.error
+  if (isRecord(field.value) && fieldNamed(field, 'rules').value === undefined) {
+    const named = { ...field, value: { ...field.value, rules: FORMER_EDITION } }
+    if (readQuietly(named, (quiet) => readContent(quiet, kinds, options)))
+      throw new Rejection({ code, values: { ...values, validEdition: FORMER_EDITION } })
+  }
+  throw new Rejection(read.error)
+}
+
+function readContent(
   field: Field,
   kinds: readonly Kind[],
   { registry, runRegistry = registry, views }: Options,

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import { readCustomLesson } from '../../src/app/lessons/custom/custom-lesson.ts'
+import { describeError } from '../../src/formats/describe-error.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { contentOf, errorOf, sentenceOf } from '../support/files.ts'
+import { contentOf, errorOf, read, sentenceOf } from '../support/files.ts'
 
 const FORMER = { ticksPerRound: 10, latencyMinTicks: 3, latencyMaxTicks: 8 }
 const killAt = (at) => ({ preset: 'pekko', nodes: 4, actions: [{ at, kind: 'kill', node: 1 }] })
@@ -73,6 +74,27 @@ test('a lesson whose times all have units warns once, of its preset’s latency'
     ['questions[1].asked', 21_000, 2100],
   ])
   for (const rules of [6, 7]) expect(changesIn({ rules, ...lesson })).toEqual([])
+})
+
+const mixedLesson = {
+  title: 'Mixed',
+  questions: [{ scenario: killAt('20 s'), asked: '21 s', answered: 600 }],
+}
+const mixedLatency = { preset: 'pekko', params: { latencyMinTicks: '300 ms', latencyMaxTicks: 8 } }
+
+test.each([
+  ['lesson', mixedLesson],
+  ['scenario', mixedLatency],
+  ['plan', { measure: 'calm', scenario: mixedLatency, across: { name: 'nodes', values: [5] } }],
+])('the error of a %s that is valid only under edition 6 names the fix', (kind, file) => {
+  for (const sentence of [errorOf(file), errorOf(file, zhLazy), describeError(read(file).error)])
+    expect(sentence).toContain('"rules": 6')
+  expect(contentOf({ rules: 6, ...file }).kind).toBe(kind)
+  expect(errorOf({ rules: 7, ...file })).not.toMatch(/accepted|"rules"/)
+})
+
+test('an error that edition 6 would not cure names no edition', () => {
+  expect(errorOf({ ...killAt(200), nodes: 0 })).not.toMatch(/accepted|"rules"/)
 })
 
 test.each([0, 99, 'six', 6.5])('%j is no edition', (rules) => {

@@ -94,13 +94,21 @@ export const enFileErrors = ({
   }
 }
 
-/** Puts the place before an error's sentence, and the suggestion after it. */
-export function enWithPlace(sentence: string, { line, column, path, name, suggestion }: Values): string {
+/** Returns the advice that follows an error's sentence, if there is any. */
+export function enAdvice({ suggestion, validEdition }: Values): string {
+  if (validEdition !== undefined)
+    return ` The file is valid under rules edition ${validEdition}. If it was written for that, add "rules": ${validEdition} at the top.`
+  return suggestion === undefined ? '' : ` Did you mean ${quoted(suggestion)}?`
+}
+
+/** Puts the place before an error's sentence, and any advice after it. */
+export function enWithPlace(sentence: string, values: Values): string {
+  const { line, column, path, name } = values
   const steps = path === undefined || path === name ? [] : stepsOf(String(path))
   const where = steps
     .map((step) => (typeof step === 'string' ? step : `${step.noun} ${step.number}`))
     .join(', ')
   const position =
     line === undefined ? '' : `Line ${line}${column === undefined ? '' : `, column ${column}`}: `
-  return `${position}${where && `In ${where}: `}${sentence}${suggestion === undefined ? '' : ` Did you mean ${quoted(suggestion)}?`}`
+  return `${position}${where && `In ${where}: `}${sentence}${enAdvice(values)}`
 }

@@ -98,12 +98,19 @@ export const zhFileErrors = ({
   }
 }
 
-/** Puts the place before an error's sentence, and the suggestion after it. */
-export function zhWithPlace(sentence: string, { line, column, path, name, suggestion }: Values): string {
+function adviceOn({ suggestion, validEdition }: Values): string {
+  if (validEdition !== undefined)
+    return `此文件在第 ${validEdition} 版规则下有效。如果它是为该版本编写的，请在最外层添加 "rules": ${validEdition}。`
+  return suggestion === undefined ? '' : `是否应为${quoted(suggestion)}？`
+}
+
+/** Puts the place before an error's sentence, and any advice after it. */
+export function zhWithPlace(sentence: string, values: Values): string {
+  const { line, column, path, name } = values
   const steps = path === undefined || path === name ? [] : stepsOf(String(path))
   const where = steps
     .map((step) => (typeof step === 'string' ? step : `第 ${step.number} ${NOUNS[step.noun]}`))
     .join('，')
   const position = line === undefined ? '' : `第 ${line} 行${column === undefined ? '' : `第 ${column} 列`}：`
-  return `${position}${where && `${where}：`}${sentence}${suggestion === undefined ? '' : `是否应为${quoted(suggestion)}？`}`
+  return `${position}${where && `${where}：`}${sentence}${adviceOn(values)}`
 }

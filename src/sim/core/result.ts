@@ -4,7 +4,10 @@
  */
 export interface InputError {
   readonly code: InputErrorCode
-  /** The file reader adds the place, as `line` and `column` or as a `path`, and may add a `suggestion`. */
+  /**
+   * The file reader adds the place, as `line` and `column` or as a `path`. It may add a `suggestion`, and a
+   * `validEdition` under which the file has no error.
+   */
   readonly values: Readonly<Record<string, string | number>>
 }
 
