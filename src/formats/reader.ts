@@ -25,7 +25,7 @@ import { cleanAction, readWrittenScenario, WRITTEN_SCENARIO_KEYS, warnOfFormerSc
 export type Content = { readonly warnings: readonly InputError[] } & (
   | { readonly kind: 'scenario' | 'run'; readonly scenario: Scenario; readonly run: SavedRun }
   | ({ readonly kind: 'lesson'; readonly written: object } & WrittenLesson)
-  | ({ readonly kind: 'plan' } & WrittenPlan)
+  | ({ readonly kind: 'plan'; readonly written: object } & WrittenPlan)
   | ({ readonly kind: 'results' } & Results)
   | { readonly kind: 'incident'; readonly incident: Incident }
 )
@@ -184,12 +184,17 @@ function readContent(
   if (found === 'table') {
     const plan = childOf(field, 'plan', (field.value as { plan: unknown }).plan)
     const rules = readQuietly(fieldNamed(field, 'rules'), readRules) ?? undefined
-    return { kind: 'plan', ...readWrittenPlan(plan, registry, rules), warnings }
+    return {
+      kind: 'plan',
+      ...readWrittenPlan(plan, registry, rules),
+      written: plan.value as object,
+      warnings,
+    }
   }
-  if (kind === 'plan') return { kind, ...readWrittenPlan(field, registry), warnings }
+  const written = field.value as object
+  if (kind === 'plan') return { kind, ...readWrittenPlan(field, registry), written, warnings }
   if (kind === 'incident') return { kind, incident: readWrittenIncident(field), warnings }
-  if (kind === 'lesson')
-    return { kind, ...readWrittenLesson(field, registry, views), written: field.value as object, warnings }
+  if (kind === 'lesson') return { kind, ...readWrittenLesson(field, registry, views), written, warnings }
   if (kind === 'run') {
     const run = readWrittenRun(field, runRegistry, views)
     return { kind, scenario: run.branches[run.branch]?.scenario ?? run.scenario, run, warnings }

@@ -71,7 +71,7 @@ test('a rewritten plan has the same digest', () => {
       if (clean.kind !== 'plan' || plan.kind !== 'plan') throw new Error('not read as a plan')
       expect(plan.plan.key).toBe(clean.plan.key)
       // This text is what the worker threads and the results file get.
-      expect(contentOf(plan.text)).toEqual(plan)
+      expect(contentOf(plan.text)).toEqual({ ...plan, written: expect.anything() })
     }),
     runs,
   )

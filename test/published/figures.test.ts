@@ -104,6 +104,20 @@ describe('files with bare ticks under a φ preset', () => {
     expect(readFileSync(`${out}.edition-6`, 'utf8')).toBe(results)
   })
 
+  test('sweep knows the old results of a plan whose scenario has a preset, and of no other', async () => {
+    const old = read('stored/results-preset-edition-6.jsonl')
+    const out = join(folder, 'preset.jsonl')
+    writeFileSync(out, old)
+    const sweep = (preset) => {
+      const plan = { ...JSON.parse(old.split('\n')[0]), scenario: { preset, nodes: 5 } }
+      return cli(['sweep', '-', '--out', out], { stdin: JSON.stringify(plan) })
+    }
+    expect((await sweep('pekko')).stderr).toContain('holds the results of another plan')
+    const { code, stderr } = await sweep('cassandra')
+    expect(code, stderr).toBe(0)
+    expect(readFileSync(`${out}.edition-6`, 'utf8')).toBe(old)
+  })
+
   test('the command and the library warn with both times and the fix', async () => {
     const warning = /"at" is read as 2\ss.*, but was 20\ss.*"rules": 6/
     for (const line of ['run - --rounds 1', 'check -', 'follow -'])

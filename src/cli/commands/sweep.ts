@@ -3,9 +3,9 @@ import { appendFileSync, copyFileSync, existsSync, renameSync, writeFileSync } f
 import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
-import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { formatBlockLine, formatPlanLine, type Results } from '../../experiments/sweep/results.ts'
 import { asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
+import { type ContentOf, readFile } from '../../formats/reader.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { LARGE_CLUSTER_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
@@ -40,13 +40,14 @@ export function sweepCommand(context: Context): Command {
 
 async function sweep(path: string, options: Options, context: Context): Promise<void> {
   const { jobs, shard: { shard, shards } = { shard: 1, shards: 1 } } = options
-  const { plan, text } = await loadFile(path, ['plan'], context)
+  const file = await loadFile(path, ['plan'], context)
+  const { plan, text } = file
   if (path === '-' && options.out === undefined)
     throw new CliError('A plan on standard input needs --out, the file for its results.')
   const out =
     options.out ?? `${path.replace(/\.jsonc?$/, '')}${shards > 1 ? `.${shard}-of-${shards}` : ''}.jsonl`
   const partial = `${out}.part`
-  const found = await savedResults(plan, [out, partial], context)
+  const found = await savedResults(file, [out, partial], context)
   const save = (): void => writeFileSync(partial, formatPlanLine(text) + found.map(formatBlockLine).join(''))
   // Rewriting the file drops a torn last line, so that new lines follow whole ones.
   writing(out, save)
@@ -90,14 +91,14 @@ function parseShard(text: string): Options['shard'] {
 
 /** The results that earlier sweeps of this plan saved under the current rules, each block once. */
 async function savedResults(
-  plan: SweepPlan,
+  file: ContentOf<'plan'>,
   paths: readonly string[],
   context: Context,
 ): Promise<BlockResult[]> {
   const blocks = new Map<string, BlockResult>()
   for (const path of paths.filter((one) => existsSync(one))) {
     const results = await loadFile(path, ['results'], context)
-    if (!isOfPlan(results, plan))
+    if (!isOfPlan(results, file))
       throw new CliError(`${path} holds the results of another plan. Delete it, or choose another --out.`)
     // This version cannot measure them again, and the sweep is about to overwrite the file.
     const other = results.found.find(({ rules }) => rules !== RULES_EDITION)
@@ -112,12 +113,18 @@ async function savedResults(
   return [...blocks.values()]
 }
 
-/** A plan's file need not name an edition, so an earlier version may have read the same file with other defaults. */
-function isOfPlan({ plan: measured, text, found }: Results, plan: SweepPlan): boolean {
+/** An earlier version may have read the same plan with other defaults and presets, so both editions count. */
+function isOfPlan({ plan: measured, text, found }: Results, { plan, written }: ContentOf<'plan'>): boolean {
   if (measured.key === plan.key) return true
-  if (editionOf(found) === RULES_EDITION) return false
-  const reread = readPlan({ ...JSON.parse(text), rules: plan.rules }, LARGE_CLUSTER_REGISTRY)
-  return reread.ok && reread.value.key === plan.key
+  const edition = editionOf(found)
+  if (edition === RULES_EDITION) return false
+  return keyUnder(plan.rules, JSON.parse(text)) === plan.key || keyUnder(edition, written) === measured.key
+}
+
+/** Returns the key that a plan has under a rules edition, or null if it is invalid there. */
+function keyUnder(rules: number, plan: object): string | null {
+  const read = readFile({ ...plan, rules }, ['plan'], { registry: LARGE_CLUSTER_REGISTRY })
+  return read.ok ? read.value.plan.key : null
 }
 
 /** Turns a failed write into a sentence. */
