@@ -212,6 +212,20 @@ function expectKind(root: Field, kind: FileKind, isAccepted: boolean): void {
 /** An object with more keys than this is rejected for one of the first. */
 const MAX_KEYS = 100
 
+/** For each report that the command prints, a key that no other file has. */
+const REPORT_KEYS = [
+  'inFlight', // run
+  'firstSuspicion', // detect
+  'quantiles', // spread and theory
+  'tLast', // rumour
+  'share', // stale
+  'roundsNeeded', // mistake
+  'happened', // storm
+  'isWhole', // follow
+  'verdict', // advise
+  ...['lesson', 'cells', 'blocks', 'incident'], // check
+]
+
 /** Detects the kind by the keys that only it has, or else by the most keys in common. */
 function kindOf(value: unknown, expected: readonly Kind[]): FileKind {
   const written = isRecord(value) ? Object.keys(value).slice(0, MAX_KEYS) : []
@@ -222,9 +236,7 @@ function kindOf(value: unknown, expected: readonly Kind[]): FileKind {
   if (count('measure', 'across') > 0) return 'plan'
   // This is what a link holds.
   if (count('scenario') > 0 && count(...PLAN_KEYS) === count('scenario', 'version', 'rules')) return 'run'
-  // A scenario can start with its edition too, and one other key is more likely a slip than a report.
-  if (written[0] === 'rules' && written.length > count('$schema', ...WRITTEN_SCENARIO_KEYS) + 1)
-    return 'report'
+  if (count('rules') > 0 && count(...REPORT_KEYS) > 0) return 'report'
   if (count('events', 'findings') === 2) return 'report'
   if (count('system', 'members', 'events') >= 2) return 'incident'
   const scores = {

@@ -91,6 +91,29 @@ test.each([
   })
 })
 
+test.each([
+  ['run - --rounds 1', '{}'],
+  ['follow -', '{}'],
+  ['check -', JSON.stringify(release.lesson)],
+  ['check -', JSON.stringify(release.plan)],
+  ['check -', release.results],
+  ['detect --nodes 3 --trials 1', ''],
+  ['spread --nodes 3 --trials 1', ''],
+  ['rumour --nodes 3 --trials 1', ''],
+  ['stale --nodes 3 --rounds 1', ''],
+  ['theory --nodes 3', ''],
+  ['mistake', ''],
+  ['storm --schedules 1', ''],
+])('what %s prints is known as a report (%#)', async (line, stdin) => {
+  const { stdout } = await cli(line, { stdin })
+  expect((await cli('check -', { stdin: stdout })).stderr).toContain('This is a report')
+})
+
+test('a scenario with its edition and several misspelt keys is no report', async () => {
+  const stdin = '{"rules":6,"preset":"cassandra","node":6,"action":[]}'
+  expect((await cli('check -', { stdin })).stderr).toContain('no field called "node". Did you mean "nodes"?')
+})
+
 test('errors and warnings name the file and the place', async () => {
   const path = samplePath('l-third-bad')
   expect((await cli(['check', path])).stderr).toContain(
