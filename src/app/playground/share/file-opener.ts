@@ -1,7 +1,6 @@
 /** Opens a file of any kind where it belongs: a run or logs in the playground, a lesson, or an experiment. */
 import { blocksInCell, TRIALS_PER_BLOCK } from '../../../experiments/sweep/block.ts'
 import { editionOf } from '../../../experiments/sweep/table.ts'
-import { matchName } from '../../../formats/names.ts'
 import {
   ALL_KINDS,
   type Content,
@@ -12,15 +11,12 @@ import {
 } from '../../../formats/reader.ts'
 import type { Run } from '../../../session/session.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
-import { err, type InputError, ok, type Result } from '../../../sim/core/result.ts'
+import { err, ok, type Result } from '../../../sim/core/result.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
 import { planRoute } from '../../experiments/links.ts'
 import { MAX_PAGE_BLOCKS, measurement } from '../../experiments/measurement.ts'
-import {
-  CUSTOM_LESSON,
-  customLessonFragment,
-  rememberFileWarning,
-} from '../../lessons/custom/custom-lesson.ts'
+import { CUSTOM_LESSON, rememberFileWarning } from '../../lessons/custom/custom-lesson.ts'
+import { lessonFileFragment } from '../../lessons/custom/lesson-address.ts'
 import { navigate, route } from '../../route.ts'
 import { showSaved } from '../logs/imported-logs.ts'
 import { closeLogsDialog, isLogFile, logRequest } from '../logs/log-request.ts'
@@ -64,7 +60,7 @@ async function open(run: Run, content: Content): Promise<Result<unknown>> {
   if (content.kind === 'plan' || content.kind === 'results') return openExperiment(content)
   if (content.kind === 'incident') return ok(await showSaved(run, content.incident))
   if (content.kind === 'lesson') {
-    const fragment = customLessonFragment(lessonForAddress(content))
+    const fragment = lessonFileFragment(content)
     if (fragment.length > MAXIMUM_CHARACTERS) return TOO_LONG_FOR_ADDRESS
     rememberFileWarning(
       fragment,
@@ -75,18 +71,6 @@ async function open(run: Run, content: Content): Promise<Result<unknown>> {
   const opened = await run.openSaved(content.run)
   if (opened.ok && route.get().page !== 'playground') navigate({})
   return opened
-}
-
-/**
- * The lesson's panel finds the file's slips in the address, so that has such a lesson as it was written. Students'
- * answers are stored by address, so the choice between the two forms must not change.
- */
-function lessonForAddress({ lesson, written, warnings }: ContentOf<'lesson'>): object {
-  const isAboutStop = ({ code, values }: InputError): boolean =>
-    code === 'two-editions' && !String(values.path).includes('.scenario.')
-  if (warnings.every(isAboutStop)) return lesson
-  const others = Object.entries(written).filter(([key]) => !matchName(key, ['rules']))
-  return { rules: lesson.rules, ...Object.fromEntries(others) }
 }
 
 function openExperiment(content: ContentOf<'plan' | 'results'>): Result<unknown> {

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { answersName } from '../../../../src/app/lessons/course/answered.ts'
+import { lessonFileFragment } from '../../../../src/app/lessons/custom/lesson-address.ts'
+import { contentOf } from '../../../support/files.ts'
+
+const stop = (action = {}, scenario = {}, asked: unknown = '21 s') => ({
+  scenario: {
+    preset: 'cassandra',
+    nodes: 6,
+    actions: [{ at: '20 s', kind: 'kill', node: 3, ...action }],
+    ...scenario,
+  },
+  asked,
+})
+const lesson = (...questions) => ({ version: 1, title: 't', questions })
+
+// The names are those that release 1b11b27e gave, and must not be regenerated.
+test.each([
+  ['times with units', lesson(stop()), 'own-2877d54bb25567b6'],
+  ['a default in ticks', lesson(stop({ kind: 'slow' })), 'own-f84270c1c1aa623b'],
+  ['bare ticks', lesson(stop({ at: 200 })), 'own-d9fba7fc5ce98943'],
+  ['ticks as a unit', lesson(stop({ at: '200 ticks' })), 'own-6fbc0d164831f37a'],
+  ['a bare latency', lesson(stop({}, { params: { latencyMaxTicks: 5 } })), 'own-76afc744bace21ec'],
+  [
+    'its own tick length',
+    lesson(stop({ at: 200 }, { params: { ticksPerRound: 10 } })),
+    'own-5f18873e97b13cd5',
+  ],
+  ['a bare tick for the question', lesson(stop({}, {}, 2100)), 'own-2877d54bb25567b6'],
+  ['another preset', lesson(stop({ at: 200 }, { preset: 'consul' })), 'own-834622d79280c469'],
+  ['edition 6', { ...lesson(stop()), rules: 6 }, 'own-710a211b08b65a03'],
+  ['edition 7', { ...lesson(stop()), rules: 7 }, 'own-0c4e9403580578a5'],
+  [
+    'a remark after many warnings',
+    lesson(...Array(25).fill(stop({}, {}, 2100)), { ...stop(), author: 'A' }),
+    'own-c3ce8a4c3ca3b2cc',
+  ],
+])('a lesson file with %s keeps the name of its stored answers', (_, file, name) => {
+  expect(answersName('own', lessonFileFragment(contentOf(file)))).toBe(name)
+})
