@@ -10,9 +10,9 @@ import { MAX_FILE_LENGTH, type SavedRun } from '../session/share/file.ts'
 import { err, type FileKind, type InputError, type Result } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { Incident } from '../sim/trace/incident.ts'
-import { readQuietly, readRules } from './editions.ts'
+import { FORMER_EDITION, readQuietly, readRules } from './editions.ts'
 import { decodeText } from './encoding.ts'
-import { attempt, check, childOf, type Field, fieldNamed, reject, rootField } from './field.ts'
+import { attempt, check, childOf, type Field, fieldNamed, Rejection, reject, rootField } from './field.ts'
 import { readWrittenIncident } from './incident.ts'
 import { parseJson } from './json.ts'
 import { LESSON_KEYS, readWrittenLesson, type WrittenLesson } from './lesson.ts'
@@ -25,7 +25,7 @@ import { cleanAction, readWrittenScenario, WRITTEN_SCENARIO_KEYS, warnOfFormerSc
 export type Content = { readonly warnings: readonly InputError[] } & (
   | { readonly kind: 'scenario' | 'run'; readonly scenario: Scenario; readonly run: SavedRun }
   | ({ readonly kind: 'lesson'; readonly written: object } & WrittenLesson)
-  | ({ readonly kind: 'plan' } & WrittenPlan)
+  | ({ readonly kind: 'plan'; readonly written: object } & WrittenPlan)
   | ({ readonly kind: 'results' } & Results)
   | { readonly kind: 'incident'; readonly incident: Incident }
 )
@@ -159,7 +159,20 @@ function planInExport(text: string): string | null {
   return last.startsWith('# {') ? json : null
 }
 
-function readJson(
+/** If a file that names no edition is valid only under the former one, its error says so. */
+function readJson(field: Field, kinds: readonly Kind[], options: Options): Content {
+  const read = attempt(() => readContent(field, kinds, options))
+  if (read.ok) return read.value
+  const { code, values } = read.error
+  if (isRecord(field.value) && fieldNamed(field, 'rules').value === undefined) {
+    const named = { ...field, value: { ...field.value, rules: FORMER_EDITION } }
+    if (readQuietly(named, (quiet) => readContent(quiet, kinds, options)))
+      throw new Rejection({ code, values: { ...values, validEdition: FORMER_EDITION } })
+  }
+  throw new Rejection(read.error)
+}
+
+function readContent(
   field: Field,
   kinds: readonly Kind[],
   { registry, runRegistry = registry, views }: Options,
@@ -171,12 +184,17 @@ function readJson(
   if (found === 'table') {
     const plan = childOf(field, 'plan', (field.value as { plan: unknown }).plan)
     const rules = readQuietly(fieldNamed(field, 'rules'), readRules) ?? undefined
-    return { kind: 'plan', ...readWrittenPlan(plan, registry, rules), warnings }
+    return {
+      kind: 'plan',
+      ...readWrittenPlan(plan, registry, rules),
+      written: plan.value as object,
+      warnings,
+    }
   }
-  if (kind === 'plan') return { kind, ...readWrittenPlan(field, registry), warnings }
+  const written = field.value as object
+  if (kind === 'plan') return { kind, ...readWrittenPlan(field, registry), written, warnings }
   if (kind === 'incident') return { kind, incident: readWrittenIncident(field), warnings }
-  if (kind === 'lesson')
-    return { kind, ...readWrittenLesson(field, registry, views), written: field.value as object, warnings }
+  if (kind === 'lesson') return { kind, ...readWrittenLesson(field, registry, views), written, warnings }
   if (kind === 'run') {
     const run = readWrittenRun(field, runRegistry, views)
     return { kind, scenario: run.branches[run.branch]?.scenario ?? run.scenario, run, warnings }
@@ -201,6 +219,20 @@ function expectKind(root: Field, kind: FileKind, isAccepted: boolean): void {
 /** An object with more keys than this is rejected for one of the first. */
 const MAX_KEYS = 100
 
+/** For each report that the command prints, a key that no other file has. */
+const REPORT_KEYS = [
+  'inFlight', // run
+  'firstSuspicion', // detect
+  'quantiles', // spread and theory
+  'tLast', // rumour
+  'share', // stale
+  'roundsNeeded', // mistake
+  'happened', // storm
+  'isWhole', // follow
+  'verdict', // advise
+  ...['lesson', 'cells', 'blocks', 'incident'], // check
+]
+
 /** Detects the kind by the keys that only it has, or else by the most keys in common. */
 function kindOf(value: unknown, expected: readonly Kind[]): FileKind {
   const written = isRecord(value) ? Object.keys(value).slice(0, MAX_KEYS) : []
@@ -211,9 +243,7 @@ function kindOf(value: unknown, expected: readonly Kind[]): FileKind {
   if (count('measure', 'across') > 0) return 'plan'
   // This is what a link holds.
   if (count('scenario') > 0 && count(...PLAN_KEYS) === count('scenario', 'version', 'rules')) return 'run'
-  // A scenario can start with its edition too, and one other key is more likely a slip than a report.
-  if (written[0] === 'rules' && written.length > count('$schema', ...WRITTEN_SCENARIO_KEYS) + 1)
-    return 'report'
+  if (count('rules') > 0 && count(...REPORT_KEYS) > 0) return 'report'
   if (count('events', 'findings') === 2) return 'report'
   if (count('system', 'members', 'events') >= 2) return 'incident'
   const scores = {
