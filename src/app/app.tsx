@@ -119,7 +119,7 @@ export function App({ run }: RunProps) {
             )}
             {simulation && (
               <div className="stage-foot">
-                <Legend run={run} />
+                <Legend run={simulation} />
               </div>
             )}
           </main>

@@ -1,5 +1,9 @@
-/** Compares actions and scenarios by value. */
+/** Compares lists, actions and scenarios by value. */
 import type { Action, Scenario } from '../sim/core/scenario.ts'
+
+export function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.length === b.length && a.every((each, i) => each === b[i])
+}
 
 /** Returns a string that is equal for flat records with equal contents. */
 export function recordKey(record: object): string {

@@ -11,3 +11,9 @@ export function messagesInFlight(run: Run): readonly InFlightMessage[] {
     .filter((flight) => isInFlight(flight, frame, shownTick))
     .sort((a, b) => dueAt(a, shownTick) - dueAt(b, shownTick) || a.from - b.from || a.seq - b.seq)
 }
+
+/** The messages that can still be in flight, or whose loss can still be seen. */
+export function recentFlights({ trace, shownTick, schedule }: Run): readonly InFlightMessage[] {
+  const round = Math.floor(shownTick / trace.ticksPerRound)
+  return messagesSentBetween(trace, round - schedule.flightRounds - 1, round)
+}

@@ -15,18 +15,13 @@ import { messageKey, readEvents } from '../../sim/trace/reader.ts'
 import type { FollowedSpread } from '../follow/followed.ts'
 import { messageRows } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
+import { recentFlights } from '../messages-in-flight.ts'
 import { type Call, LOST_AT, type ShownMessage } from './cluster.ts'
 
 /** For how many rounds the mark of a lost message is seen. */
 const LOSS_ROUNDS = 0.8
 /** Fetching a round's contents replays it. In a larger cluster that would slow playback down. */
 const MAX_NODES_WITH_CONTENTS = 24
-
-/** The messages that can still be in flight, or whose loss can still be seen. */
-export function recentFlights({ trace, shownTick, schedule }: Run): readonly InFlightMessage[] {
-  const round = Math.floor(shownTick / trace.ticksPerRound)
-  return messagesSentBetween(trace, round - schedule.flightRounds - 1, round)
-}
 
 export function tracedMessages(
   run: Run,

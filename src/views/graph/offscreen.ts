@@ -3,7 +3,7 @@ import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
-import { readTracedCluster } from '../cluster/traced.ts'
+import { readCluster } from '../cluster/read.ts'
 import { NO_ZOOM } from './layout/projection.ts'
 import { publishMarks } from './marks.ts'
 import { wholePicture } from './scene.ts'
@@ -29,7 +29,8 @@ export function createOffscreenGraph(
     // Reading requests the contents and timers that are missing, one round at a time.
     for (let reads = 1; ; reads++) {
       const { version, capacity } = run.details
-      const cluster = readTracedCluster(run, t)
+      const cluster = readCluster(run, t)
+      if (cluster === null) return []
       const staging = stage.step(cluster, run.viewState.get(), viewport, elapsedMs)
       const input = sceneInputOf(run, cluster, staging, context)
       const scene = wholePicture(input)

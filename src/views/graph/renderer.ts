@@ -3,6 +3,7 @@
  * repainted when they move or their lists change. React makes the elements.
  */
 
+import { areSame } from '../../session/equality.ts'
 import type { Session } from '../../session/session.ts'
 import { clearCanvas, paintScene } from '../../ui/draw/canvas.ts'
 import type { Point, Size } from '../../ui/draw/geometry.ts'
@@ -20,7 +21,7 @@ import { NO_ZOOM, type Viewport, type Zoom } from './layout/projection.ts'
 import { publishMarks } from './marks.ts'
 import { flattenScene, type GraphScene, graphScene, trafficOf, wholePicture } from './scene.ts'
 import { type SceneContext, type SceneInput, sceneInputOf } from './scene-input.ts'
-import { AT_ONCE, areSame, createStage } from './stage.ts'
+import { AT_ONCE, createStage } from './stage.ts'
 
 export type PageContext = Omit<SceneContext, 'pointed'>
 

@@ -3,6 +3,7 @@
  * towards there. It uses no DOM.
  */
 
+import { areSame } from '../../session/equality.ts'
 import type { Arrangement, ViewState } from '../../session/view-state.ts'
 import { between, distance, type Point } from '../../ui/draw/geometry.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -122,10 +123,6 @@ export function createStage(): Stage {
       return progress === FINISHED ? shown : { ...shown, progress }
     },
   }
-}
-
-export function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a.length === b.length && a.every((each, i) => each === b[i])
 }
 
 /** Moves the nodes, and turns their lists, a share of the way to the target. */

@@ -2,7 +2,7 @@
 import './legend.css'
 import '../../ui/menu.css'
 import { useId, useLayoutEffect, useRef } from 'react'
-import type { SessionProps } from '../../session/session.ts'
+import type { RunProps, SessionProps } from '../../session/session.ts'
 import { setLegendItemHidden } from '../../session/view-state.ts'
 import { patchShapes } from '../../ui/draw/svg-layer.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
@@ -10,17 +10,17 @@ import { Icon } from '../../ui/icon.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { readLegend } from '../cluster/legend.ts'
 import { useCluster } from '../cluster/read.ts'
 import { marksOf } from '../graph/marks.ts'
 import type { LegendItem } from './item.ts'
+import { legendItems } from './items.ts'
 import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */
-export function Legend({ run }: SessionProps) {
+export function Legend({ run }: RunProps) {
   useCluster(run)
   useStore(marksOf(run))
-  const entries = readLegend(run, useOpeningMessages())
+  const entries = legendItems(run, useOpeningMessages())
   return entries.length > 0 && <LegendRow run={run} entries={entries} />
 }
 
@@ -40,7 +40,7 @@ function countFitting(entries: readonly LegendItem[], width: number): number {
 }
 
 /** The first entries in one row, and the rest behind a button. */
-function LegendRow({ run, entries }: SessionProps & { readonly entries: readonly LegendItem[] }) {
+export function LegendRow({ run, entries }: SessionProps & { readonly entries: readonly LegendItem[] }) {
   const { legend, views } = useOpeningMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()

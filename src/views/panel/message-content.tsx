@@ -8,9 +8,9 @@ import type { Run } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../actual-state.ts'
-import { recentFlights } from '../cluster/traced-messages.ts'
 import { messageRows } from '../lists/changes.ts'
 import { readMemberLists } from '../lists/rows.ts'
+import { recentFlights } from '../messages-in-flight.ts'
 import { useChanges } from '../use-run.ts'
 
 interface Props {

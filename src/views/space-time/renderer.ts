@@ -1,10 +1,11 @@
 /** Paints the space–time diagram. Lanes and arrows are cached on an offscreen canvas, which each frame copies. */
+
+import { areSame } from '../../session/equality.ts'
 import { paintScene } from '../../ui/draw/canvas.ts'
 import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { clearedContext, type Surface } from '../../ui/draw/use-surface.ts'
 import { requestPaint } from '../../ui/painters.ts'
-import { areSame } from '../graph/stage.ts'
 import { type Diagram, dynamicLayer, staticLayer } from './scene.ts'
 
 interface DiagramRenderer {

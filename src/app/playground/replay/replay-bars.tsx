@@ -7,8 +7,8 @@ import { useStore } from '../../../ui/use-store.ts'
 import { signOf } from '../../../views/cluster/logged-events.ts'
 import { describeEvent } from '../../../views/cluster/logged-text.ts'
 import { EventMark, LogLineText } from '../../../views/events/event-row.tsx'
-import { Legend } from '../../../views/legend/legend.tsx'
 import { route } from '../../route.ts'
+import { ReplayLegend } from './replay-legend.tsx'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 
 type PartProps = SessionProps & ReplayProps
@@ -46,7 +46,7 @@ export function ReplayFoot({ run, replay }: PartProps) {
         {event && <LogLineText line={event.line} />}
       </div>
       <div className="stage-foot">
-        <Legend run={run} />
+        <ReplayLegend run={run} replay={replay} />
       </div>
     </div>
   )

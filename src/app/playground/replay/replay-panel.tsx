@@ -3,9 +3,9 @@ import type { SessionProps } from '../../../session/session.ts'
 import { Choices } from '../../../ui/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { EventLog } from '../../../views/events/event-log.tsx'
-import { Legend } from '../../../views/legend/legend.tsx'
 import { IncidentPanel } from '../logs/incident-panel.tsx'
 import { MemberDetails } from './member-details.tsx'
+import { ReplayLegend } from './replay-legend.tsx'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 
 const PANELS = ['findings', 'events'] as const
@@ -40,7 +40,7 @@ export function ReplayEvents({ run, replay }: SessionProps & ReplayProps) {
       <section className="event-log" aria-label={panel.events}>
         <EventLog run={run} />
       </section>
-      <Legend run={run} />
+      <ReplayLegend run={run} replay={replay} />
     </>
   )
 }

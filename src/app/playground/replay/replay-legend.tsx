@@ -1,25 +1,29 @@
-/** The legend's items for whichever recording a run has. Real logs have signs of their own. */
-import type { OpeningMessages } from '../../locales/index.ts'
-import type { Replay } from '../../session/incident/replay.ts'
-import type { Session } from '../../session/session.ts'
-import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
-import type { Shape } from '../../ui/draw/shape.ts'
-import { accusationArrow } from '../graph/layers/accusations.ts'
-import { addIdleBody } from '../graph/layers/body.ts'
-import type { LegendItem } from '../legend/item.ts'
-import { legendItems } from '../legend/items.ts'
-import { drawn, type LegendSymbol } from '../legend/symbols.ts'
-import { cellStyle, styleShapes } from '../matrix/cell-style.ts'
-import { shownView, supportedViews } from '../registry.ts'
-import { spanShapes } from '../space-time/spans.ts'
-import type { Accusation, ActualState } from './cluster.ts'
-import { reportOf } from './logged.ts'
+/** The legend of an incident, whose signs differ from those of a simulated run. */
 
-export function readLegend(run: Session, t: OpeningMessages): LegendItem[] {
-  const { replay, simulation } = run
-  if (replay === null) return legendItems(simulation, t)
+import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Replay } from '../../../session/incident/replay.ts'
+import type { SessionProps } from '../../../session/session.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
+import type { Shape } from '../../../ui/draw/shape.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
+import type { Accusation, ActualState } from '../../../views/cluster/cluster.ts'
+import { reportOf } from '../../../views/cluster/logged.ts'
+import { useCluster } from '../../../views/cluster/read.ts'
+import { accusationArrow } from '../../../views/graph/layers/accusations.ts'
+import { addIdleBody } from '../../../views/graph/layers/body.ts'
+import type { LegendItem } from '../../../views/legend/item.ts'
+import { LegendRow } from '../../../views/legend/legend.tsx'
+import { drawn, type LegendSymbol } from '../../../views/legend/symbols.ts'
+import { cellStyle, styleShapes } from '../../../views/matrix/cell-style.ts'
+import { shownView, supportedViews } from '../../../views/registry.ts'
+import { spanShapes } from '../../../views/space-time/spans.ts'
+import type { ReplayProps } from './use-replay.ts'
+
+export function ReplayLegend({ run, replay }: SessionProps & ReplayProps) {
+  useCluster(run)
   const viewState = supportedViews(run)
-  return loggedLegend(replay, [shownView(viewState).name, viewState.beside], t)
+  const entries = loggedLegend(replay, [shownView(viewState).name, viewState.beside], useOpeningMessages())
+  return <LegendRow run={run} entries={entries} />
 }
 
 /** Returns the items for the named views, the main one first. */
