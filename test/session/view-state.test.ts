@@ -21,6 +21,7 @@ const chosen: ViewState = {
   focus: 2,
   compared: 'spread',
   arrange: 'age',
+  oneRow: true,
 }
 
 describe('the view state', () => {
@@ -44,6 +45,7 @@ describe('the view state', () => {
       focus: null,
       compared: null,
       arrange: 'links',
+      oneRow: false,
     })
   })
 
@@ -85,6 +87,7 @@ describe('the view state', () => {
       goal,
       step,
       focus,
+      oneRow: false,
     })
   })
 

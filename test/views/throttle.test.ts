@@ -4,12 +4,10 @@ import { throttledChanges } from '../../src/views/throttle.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 
-const FRAME_MS = 25
-
 afterEach(() => void vi.useRealTimers())
 
 /** Returns a run at rest, the ticks at which its panels render, and a function that draws frames. */
-async function watchRun(nodes) {
+async function watchRun(nodes, frameMs = 25) {
   const run = openLocalRun(scenarioOf({ nodes }))
   await run.player.step(4)
   await drawAt(run, 0)
@@ -18,8 +16,8 @@ async function watchRun(nodes) {
   throttledChanges(run).watch(() => rendered.push(run.frame.tick))
   const drawFrames = (count) => {
     for (let frame = 0; frame < count; frame++) {
-      vi.advanceTimersByTime(FRAME_MS)
-      run.controls.draw(FRAME_MS, true)
+      vi.advanceTimersByTime(frameMs)
+      run.controls.draw(frameMs, true)
       paintAll()
     }
   }
@@ -27,17 +25,22 @@ async function watchRun(nodes) {
 }
 
 test.each([
-  [5, 8],
-  [33, 4],
-])('%i playing nodes render %i times in a second, and then where they were paused', async (nodes, times) => {
-  const { run, rendered, drawFrames } = await watchRun(nodes)
-  run.player.play()
-  drawFrames(1000 / FRAME_MS)
-  expect(rendered).toHaveLength(times)
-  run.player.pause()
-  drawFrames(4)
-  expect(rendered.at(-1)).toBe(run.player.store.get().cursorTick)
-})
+  [5, 8, 80],
+  // Slow frames leave less time for text.
+  [5, 6, 40],
+  [33, 4, 40],
+])(
+  '%i playing nodes render %i times in a second of %i frames, and then where they were paused',
+  async (nodes, times, frames) => {
+    const { run, rendered, drawFrames } = await watchRun(nodes, 1000 / frames)
+    run.player.play()
+    drawFrames(frames)
+    expect(rendered).toHaveLength(times)
+    run.player.pause()
+    drawFrames(4)
+    expect(rendered.at(-1)).toBe(run.player.store.get().cursorTick)
+  },
+)
 
 test('a paused run renders each change without waiting for the interval, and nothing else', async () => {
   const { run, rendered, drawFrames } = await watchRun(33)
