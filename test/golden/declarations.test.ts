@@ -1,5 +1,5 @@
 /** Pins the protocol declarations: links omit defaults, and forms, legends and validation derive from the rest. */
-import { test } from 'vitest'
+import { expect, test } from 'vitest'
 import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
 import { type Params, readParams } from '../../src/sim/core/parameter.ts'
 import { type Declaration, kindsInUse } from '../../src/sim/core/protocol.ts'
@@ -60,7 +60,15 @@ const PUBLISHED = [
 const published = DECLARATIONS.filter(({ name }) => PUBLISHED.includes(name))
 
 test.each(published)('the declaration of $name matches its golden file', (declaration) => {
-  const { parameters, ...rest } = declaration
+  // No link or run depends on the facts that only choose views, limits and hints.
+  const {
+    parameters,
+    holds: _holds,
+    atScale: _atScale,
+    realName: _realName,
+    probesAtRandom: _probes,
+    ...rest
+  } = declaration
   const defaults = factsUnder(declaration, {})
   const changes = (given: Params) => factsUnder(declaration, given).filter((fact) => !defaults.includes(fact))
   const lines = [
@@ -72,4 +80,15 @@ test.each(published)('the declaration of $name matches its golden file', (declar
     ),
   ]
   expectGolden(`declaration-${declaration.name}`, `${lines.join('\n')}\n`)
+})
+
+test('the protocols keep what their nodes hold, and their limits', () => {
+  const others = DECLARATIONS.filter(({ holds }) => holds.kind !== 'member-list')
+  expect(others.slice(0, 3).map(({ name, holds }) => `${name} ${holds.kind}`)).toEqual([
+    'anti-entropy table',
+    'push-sum table',
+    'peer-sampling partial-view',
+  ])
+  const large = published.flatMap(({ name, atScale }) => (atScale ? `${name} ${atScale.maxNodes}` : []))
+  expect(large).toEqual(['timestamps 10000', 'heartbeats 4096', 'swim 10000', 'rumour 10000'])
 })

@@ -27,6 +27,7 @@ function graphOf(raw, rounds) {
     const run = {
       ...source,
       player,
+      controls: player,
       store,
       shownTick: tick,
       trace: { ticksPerRound: 10 },

@@ -7,6 +7,7 @@ import {
 } from '../../../../src/app/playground/faults/fault-choices.ts'
 
 const moment: FaultContext = {
+  holds: { kind: 'member-list' },
   timeBase: { roundMs: 250, ticksPerRound: 10 },
   nodes: 3,
   maxNodes: 256,
