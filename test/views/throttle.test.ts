@@ -56,7 +56,7 @@ test('a paused run renders each change without waiting for the interval, and not
 test('the animation of a step is throttled, and its end is shown', async () => {
   const { run, rendered, drawFrames } = await watchRun(5)
   await run.player.step(1)
-  drawFrames(1000 / FRAME_MS)
+  drawFrames(40)
   expect(rendered.length).toBeLessThan(8)
   expect(rendered.at(-1)).toBe(run.trace.ticksPerRound)
 })
