@@ -139,6 +139,8 @@ export function describeAdvice(
     rateAfter: other.falsePositives.mean > 0 ? format.number(roundRate(other.falsePositives.mean)) : null,
     timeBefore: time(current),
     timeAfter: time(other),
+    pauseMs: question.pausesPerDay > 0 ? question.pauseMs : 0,
+    loss: question.loss,
   })
   const shown = alternative ? [current, alternative] : [current]
   const columns = shown.map((one) => ({

@@ -12,6 +12,9 @@ interface Conditions {
 
 /** The current settings against the best alternative. */
 interface Comparison {
+  /** The longest pause and the loss that the runs assumed. */
+  readonly pauseMs: number
+  readonly loss: number
   /** Null until an alternative has a run. */
   readonly change: string | null
   readonly runs: number
@@ -94,8 +97,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     verdicts: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }: Comparison): string =>
         `Set ${change}: false positives fall from about ${rateBefore} a day to ${rateAfter ? `about ${rateAfter}` : `none in ${number(runs)} runs`}, and detecting a real failure takes ${timeAfter} instead of ${timeBefore}.`,
-      faster: ({ change, runs, timeBefore, timeAfter }: Comparison): string =>
-        `Set ${change}: detecting a failure takes ${timeAfter} instead of ${timeBefore}, still with no false positive in ${number(runs)} runs.`,
+      faster: ({ change, runs, timeBefore, timeAfter, pauseMs, loss }: Comparison): string =>
+        `If ${pauseMs > 0 ? `no process pauses for longer than ${duration(pauseMs)}` : 'no process ever pauses'} and loss stays at ${number(loss)}% or less, set ${change}: detecting a failure takes ${timeAfter} instead of ${timeBefore}, still with no false positive in ${number(runs)} runs.`,
       unclear: ({ change, runs }: Comparison): string =>
         change === null
           ? 'Keep your current settings for now: no alternative has been measured yet.'

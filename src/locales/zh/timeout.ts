@@ -63,8 +63,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     verdicts: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }) =>
         `建议设置 ${change}：误报从每天约 ${rateBefore} 次降到${rateAfter ? `约 ${rateAfter} 次` : ` ${number(runs)} 次运行中一次也没有`}，检测真实故障的时间从 ${timeBefore}变为 ${timeAfter}。`,
-      faster: ({ change, runs, timeBefore, timeAfter }) =>
-        `建议设置 ${change}：故障检测时间从 ${timeBefore}缩短到 ${timeAfter}，且 ${number(runs)} 次运行中仍无误报。`,
+      faster: ({ change, runs, timeBefore, timeAfter, pauseMs, loss }) =>
+        `如果${pauseMs > 0 ? `进程暂停不超过 ${duration(pauseMs)}` : '进程从不暂停'}，且丢包率不超过 ${number(loss)}%，建议设置 ${change}：故障检测时间从 ${timeBefore}缩短到 ${timeAfter}，且 ${number(runs)} 次运行中仍无误报。`,
       unclear: ({ change, runs }) =>
         change === null
           ? '暂时保留当前设置：备选设置尚未测量。'
