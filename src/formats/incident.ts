@@ -5,6 +5,7 @@ import {
   type Incident,
   isLoggedBelief,
   LOGGED_BELIEFS,
+  LOGGED_DETAILS,
   LOGGED_SIGNALS,
   LOGGED_SYSTEMS,
   type LoggedEvent,
@@ -15,7 +16,7 @@ import { type Field, fieldsOf, itemsOf, reject, required } from './field.ts'
 import { cleanSwitch, readChoice, readVersion, readWhole } from './values.ts'
 
 export const INCIDENT_KEYS = ['version', 'system', 'members', 'events'] as const
-export const MEMBER_KEYS = ['name', 'unnamed', 'labelled'] as const
+export const MEMBER_KEYS = ['name', 'unnamed', 'labelled', 'merged', 'quiet'] as const
 export const LOGGED_EVENT_KEYS = [
   'time',
   'kind',
@@ -23,6 +24,8 @@ export const LOGGED_EVENT_KEYS = [
   'subject',
   'accuser',
   'durationMs',
+  'detail',
+  'process',
   'line',
 ] as const
 export const LINE_KEYS = ['file', 'number', 'text'] as const
@@ -64,15 +67,20 @@ function readMember(field: Field): LoggedMember {
   const fields = fieldsOf(field, MEMBER_KEYS)
   const name = readText(fields.name, MAX_NAME_LENGTH)
   if (name.trim() === '') reject(fields.name, 'missing-key')
-  const [unnamed, labelled] = [fields.unnamed, fields.labelled].map((flag) => {
+  const flags = [fields.unnamed, fields.labelled, fields.merged, fields.quiet]
+  const [unnamed, labelled, merged, quiet] = flags.map((flag) => {
     const isOn = cleanSwitch(flag.value ?? false)
     return typeof isOn === 'boolean' ? isOn : reject(flag, 'not-a-switch')
   })
-  return unnamed ? { name, unnamed } : labelled ? { name, labelled } : { name }
+  if (unnamed) return { name, unnamed, ...(merged && { merged }) }
+  return { name, ...(labelled && { labelled }), ...(quiet && { quiet }) }
 }
 
 function readEvent(field: Field, members: number): LoggedEvent {
-  const { time, kind, observer, subject, accuser, durationMs, line } = fieldsOf(field, LOGGED_EVENT_KEYS)
+  const { time, kind, observer, subject, accuser, durationMs, detail, process, line } = fieldsOf(
+    field,
+    LOGGED_EVENT_KEYS,
+  )
   const readIndex = (member: Field): number => readWhole(member, { minimum: 0, maximum: members - 1 })
   const event = {
     timeMs: readTime(time),
@@ -83,6 +91,8 @@ function readEvent(field: Field, members: number): LoggedEvent {
     ...(isGiven(durationMs) && {
       durationMs: readWhole(durationMs, { unit: 'ms', minimum: 0, maximum: Number.MAX_SAFE_INTEGER }),
     }),
+    ...(isGiven(detail) && { detail: readChoice(detail, LOGGED_DETAILS) }),
+    ...(isGiven(process) && { process: readWhole(process, { minimum: 1, maximum: MAX_INCIDENT_EVENTS }) }),
     ...(isGiven(line) && { line: readLine(line) }),
   }
   return event.subject === null && isLoggedBelief(event.kind) ? reject(subject, 'missing-key') : event

@@ -27,7 +27,7 @@ import { DEFAULT_NODES, DEFAULT_SEED, isTargetField, MAXIMUM_ACTIONS } from '../
 import { presetsOf } from '../sim/core/scenario-variation.ts'
 import { FAULTS } from '../sim/faults/registry.ts'
 import { DECLARATIONS } from '../sim/protocols/registry.ts'
-import { LOGGED_SYSTEMS } from '../sim/trace/incident.ts'
+import { LOGGED_DETAILS, LOGGED_SYSTEMS } from '../sim/trace/incident.ts'
 import {
   type INCIDENT_KEYS,
   type LINE_KEYS,
@@ -343,6 +343,11 @@ const LOGGED_EVENT = object<typeof LOGGED_EVENT_KEYS>(
     subject: { anyOf: [LOGGED_MEMBER, { type: 'null' }] },
     accuser: LOGGED_MEMBER,
     durationMs: integer(0, Number.MAX_SAFE_INTEGER),
+    detail: { enum: LOGGED_DETAILS, description: 'What the line says besides its kind.' },
+    process: {
+      ...integer(1, MAX_INCIDENT_EVENTS),
+      description: "Which of the subject's processes is meant, if it takes a new name at each start.",
+    },
     line: object<typeof LINE_KEYS>(
       {
         file: LOGGED_NAME,
@@ -371,6 +376,8 @@ const INCIDENT = object<typeof INCIDENT_KEYS>(
             type: 'boolean',
             description: "The name is a label, such as a container's, that was not matched to a member.",
           },
+          merged: { type: 'boolean', description: 'The unnamed file mixes the lines of several hosts.' },
+          quiet: { type: 'boolean', description: "The member's log was read, but has no event." },
         },
         ['name'],
       ),

@@ -79,6 +79,13 @@ function spaced(format: Intl.NumberFormat, value: number): string {
   return parts.map((part) => (part.type === 'unit' ? `\u00a0${part.value}` : part.value)).join('')
 }
 
+/** A logged duration, to tenths of a second, or to whole seconds from a minute up. */
+export function roughDuration(longDuration: Format['longDuration'], ms: number): string {
+  const stepMs = ms < 60_000 ? 100 : 1000
+  const rounded = Math.round(ms / stepMs) * stepMs
+  return rounded > 0 ? longDuration(rounded) : `<\u00a0${longDuration(1000)}`
+}
+
 const SUPERSCRIPTS = '⁰¹²³⁴⁵⁶⁷⁸⁹'
 /** Smaller probabilities are easier to read as a power of ten. */
 const MIN_PERCENT = 0.001

@@ -7,6 +7,8 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 const FOLDER = inProject('test/interop/captures/serf-outage')
 const OUTAGE = readdirSync(FOLDER).map((name) => ({ name, content: readFileSync(`${FOLDER}/${name}`) }))
 
+const OUTAGES = inProject('test/interop/logs/outages')
+
 const drop = (page: Page, files: readonly { name: string; content: Buffer | string }[]): Promise<boolean> =>
   page.evaluate(
     (all) => {
@@ -49,8 +51,8 @@ test('dropped logs give findings, whose evidence jumps to its line, and which ca
   await expect(summary).toContainText('14:51:43 – 14:52:04 UTC')
   await expect(summary.getByRole('combobox'), 'these logs leave no question').toHaveCount(0)
   const titles = page.locator('.finding h3')
-  await expect(titles).toHaveText([/^web-2 is accused/, /^web-4 is accused/])
-  const killed = page.locator('.finding').last()
+  await expect(titles).toHaveText([/^web-4 has been down since 14:51:59/, /^web-2 was down for/])
+  const killed = page.locator('.finding').first()
   await killed.locator('summary').click()
   await killed.locator('li button').first().click()
   await expect(killed).toContainText('14:51:59 [INFO] memberlist: Suspect web-4 has failed')
@@ -60,7 +62,7 @@ test('dropped logs give findings, whose evidence jumps to its line, and which ca
   const anonymous = await save(page, true)
   expect(anonymous).not.toMatch(/web-|127\.0/)
   await drop(page, [{ name: 'incident.json', content: anonymous }])
-  await expect(titles).toHaveText([/^node-2 is accused/, /^node-4 is accused/])
+  await expect(titles).toHaveText([/^node-4 has been down/, /^node-2 was down/])
   await summary.getByText('Hosts and clocks').click()
   await summary.getByLabel('Clock offset of node-1').fill('-1 h')
   await page.keyboard.press('Enter')
@@ -70,7 +72,7 @@ test('dropped logs give findings, whose evidence jumps to its line, and which ca
   await expect(page.getByText('n3 stands for node-4.')).toBeVisible()
   await expect(page.locator('.chip')).toContainText('5 nodes · Serf, SWIM')
   await expect(titles).toHaveCount(0)
-  await expect(page.locator('.toast')).toHaveText([/^Simulating “node-4 is accused/])
+  await expect(page.locator('.toast')).toHaveText([/^Simulating “node-4 has been down/])
   const [caption, tabs] = [page.locator('.caption'), page.locator('.head-first')]
   expect((await caption.boundingBox())?.height, 'one line').toBeLessThan(
     (await tabs.boundingBox())?.height ?? 0,
@@ -82,7 +84,45 @@ test('dropped logs give findings, whose evidence jumps to its line, and which ca
   await expect(caption).toHaveCount(0)
 })
 
-test('on a phone the findings show at once, and the summary asks which member a container is', async ({
+test('a row of the table moves the replay by keyboard, and a row of many members opens', async ({ page }) => {
+  await openPage(page)
+  const rack = ['r1', 'r2', 'r3'].map(
+    (name) => `2025/03/04 11:00:00 [INFO] serf: EventMemberFailed: ${name} 10.0.1.1\n`,
+  )
+  await paste(page, `${readFileSync(`${OUTAGES}/two-outages.log`)}${rack.join('')}`)
+  const table = page.getByRole('region', { name: 'Outages' })
+  await expect(table.locator('.outage')).toHaveText([
+    /db2.*02:10:00.*12\ss.*dead.*came back/,
+    /db2.*09:30:00.*1\sh 15\smin 12\ss/,
+    /3 members.*11:00:00/,
+  ])
+  await table.getByRole('button', { name: 'db2, 09:30:00' }).focus()
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.position')).toContainText('09:30:00')
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('Space')
+  await expect(table.locator('.outage.part')).toHaveText([/^r1/, /^r2/, /^r3/])
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('Enter')
+  await expect(table.getByRole('button', { name: 'r1, 11:00:00' })).toHaveAttribute('aria-current', 'true')
+  await expect(page.locator('.position')).toContainText('11:00:00')
+  expect(await violations(page)).toEqual([])
+})
+
+test('Grafana’s download is read as logs, and an assumed order of day and month can be changed', async ({
+  page,
+}) => {
+  await openPage(page)
+  await drop(page, [{ name: 'download.json', content: readFileSync(`${OUTAGES}/grafana-download.json`) }])
+  const summary = page.getByRole('region', { name: 'Import summary' })
+  await expect(summary).toContainText('Serf: 3 members, logs from 3 hosts')
+  await paste(page, '12/03/2025 23:59:52 [INFO] serf: EventMemberFailed: web3 10.0.0.3')
+  await expect(summary).toContainText('2025-12-03')
+  await summary.getByLabel(/whether the day or the month comes first/).selectOption('day-first')
+  await expect(summary).toContainText('2025-03-12')
+})
+
+test('on a phone the outages show at once, and the summary asks which member a container is', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 })
@@ -94,7 +134,7 @@ test('on a phone the findings show at once, and the summary asks which member a 
   await expect(summary).toContainText('Consul: 3 to 4 members')
   await expect(summary).toContainText('agent_2 may be among the other members')
   await expect(summary).toContainText('2 hosts were matched')
-  await expect(page.locator('.finding h3').first()).toBeInViewport()
+  await expect(page.locator('.outage').first()).toBeInViewport()
   await summary.getByText('Say which host is which member').click()
   await expect(summary.getByLabel('Which member is agent_1?')).toHaveValue('67f4af358a5f')
   await summary.getByLabel('Which member is agent_2?').selectOption('fb3d80f252c7')

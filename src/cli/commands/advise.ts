@@ -35,7 +35,7 @@ import type { Context } from '../context.ts'
 import { CliError, unwrap } from '../errors.ts'
 import { nameOf, readBytes } from '../input.ts'
 import { countOption, optionFor } from '../options.ts'
-import { examples, printReport } from '../output.ts'
+import { alignColumns, examples, printReport } from '../output.ts'
 import { runBlocks } from '../pool.ts'
 import { withProgress } from '../progress-bar.ts'
 
@@ -151,13 +151,7 @@ function textOf(
     ['', ...columns.map(({ change }) => change)],
     ...labels.map((label, row) => [label, ...columns.map(({ figures }) => figures[row]?.join(' ') ?? '')]),
   ]
-  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0))
-  const table = rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widthOf(column)))
-      .join('   ')
-      .trimEnd(),
-  )
+  const table = alignColumns(rows)
   const more = verdict === 'unclear' && moreTrials ? [`For more runs, add --trials ${moreTrials}.`] : []
   const heading =
     found.length > 0 ? timeout.recognised(system.name, found.length) : `${system.name}: default settings.`

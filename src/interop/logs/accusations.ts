@@ -2,98 +2,70 @@
 import type { Incident, LoggedEvent } from '../../sim/trace/incident.ts'
 import { LOG_SYSTEMS } from './systems.ts'
 
-/** An event with its index among the incident's events. */
-export type Indexed = LoggedEvent & { readonly event: number }
-
-export interface Accusation {
-  /** An index into the incident's events. */
+/** An event with its index among the incident's events, and what it says as an accusation. */
+export interface Indexed extends Omit<LoggedEvent, 'accuser' | 'line'> {
   readonly event: number
-  readonly timeMs: number
-  /** Null if the subject refutes an accusation without saying whose. */
+  /** Null if it is no accusation, or if the subject refutes one without saying whose. */
   readonly accuser: number | null
-  readonly subject: number
   /** The accuser's own detector raised it. */
   readonly firstHand: boolean
   /** Other members, which the line does not name, agree: memberlist's confirmations, or Redis's quorum. */
   readonly isConfirmed: boolean
 }
 
-/** Accusations further apart than this belong to different outages. */
-export const EPISODE_GAP_MS = 120_000
+export type Accusation = Indexed & { readonly subject: number }
 
-/** Cassandra logs a member as down just before it logs why. */
-const STOP_LAG_MS = 1000
-/** Accusations of the old process still circulate for this long after a restart. */
-export const RESTART_LAG_MS = 10_000
+/** No suspicion lasts this long, so accusations further apart have nothing to do with each other. */
+export const EPISODE_GAP_MS = 120_000
+/** Detectors notice one event within this time of each other. */
+export const TOGETHER_MS = 30_000
+/** A probe that is under way when a member returns still ends in an accusation. */
+export const PROBE_LAG_MS = 2000
 
 export const isAccusation = (kind: string): boolean =>
   kind === 'suspect' || kind === 'dead' || kind === 'accused'
 
-export function eventsWhere({ events }: Incident, test: (event: LoggedEvent) => boolean): Indexed[] {
-  return events.flatMap((one, event) => (test(one) ? { ...one, event } : []))
-}
+export const accuses = (one: Indexed): one is Accusation => one.subject !== null && isAccusation(one.kind)
+
+/** Serf's first join is the agent's own. A Consul leader also logs that of its own member, at any time. */
+export const isStart = ({ kind, observer, subject, detail }: Indexed): boolean =>
+  kind === 'started' || (kind === 'live' && subject === observer && detail !== 'restated')
 
 /** The member that an event is about. */
-export const memberOf = ({ subject, observer }: LoggedEvent): number => subject ?? observer
+export const memberOf = ({ subject, observer }: Indexed): number => subject ?? observer
 
-/** Leaves, shutdowns and removals that somebody asked for. */
-export function departuresOf(incident: Incident): Indexed[] {
-  const { system } = incident
-  // Akka stops a member because it was downed, and only ScyllaDB removes none by itself.
-  const isAkka = LOG_SYSTEMS[system].family === 'akka'
-  return eventsWhere(
-    incident,
-    ({ kind }) =>
-      kind === 'left' || (kind === 'stopped' && !isAkka) || (kind === 'removed' && system === 'scylla'),
-  )
-}
-
-/** In order of time. Those against a member that is away on purpose are left out. */
-export function accusationsOf(incident: Incident): Accusation[] {
-  const { family } = LOG_SYSTEMS[incident.system]
-  const departures = groupBy(departuresOf(incident), memberOf)
-  const returns = groupBy(
-    eventsWhere(incident, ({ kind }) => kind === 'live' || kind === 'started'),
-    memberOf,
-  )
-  function isAway(member: number, timeMs: number): boolean {
-    const own = departures.get(member) ?? []
-    const last = own[indexFrom(own, timeMs + STOP_LAG_MS + 1) - 1]
-    if (last === undefined || timeMs - last.timeMs > EPISODE_GAP_MS) return false
-    return !firstBetween(returns.get(member), last.timeMs + 1, timeMs - RESTART_LAG_MS)
-  }
-  return incident.events.flatMap(({ kind, timeMs, observer, subject, accuser }, event) => {
-    if (subject === null || !isAccusation(kind) || isAway(subject, timeMs)) return []
+export function indexEvents({ system, events }: Incident): Indexed[] {
+  const { family } = LOG_SYSTEMS[system]
+  return events.map(({ timeMs, kind, observer, subject, accuser, durationMs, detail, process }, event) => {
     const by = kind === 'accused' ? (accuser ?? observer) : observer
-    const isConfirmed =
-      kind === 'accused' ? accuser === undefined && by !== subject : kind === 'dead' && family === 'redis'
-    // In Cassandra every node reaches its own verdict, and in Redis one that counts a quorum.
-    const firstHand =
-      kind !== 'dead' || family === 'cassandra' || (family === 'redis' && accuser === undefined)
-    return { event, timeMs, accuser: by === subject ? null : by, subject, firstHand, isConfirmed }
+    return {
+      event,
+      timeMs,
+      kind,
+      observer,
+      subject,
+      durationMs,
+      detail,
+      process,
+      accuser: isAccusation(kind) && by !== subject ? by : null,
+      // In Cassandra every node reaches its own verdict, and in Redis one that counts a quorum.
+      firstHand: kind !== 'dead' || family === 'cassandra' || (family === 'redis' && accuser === undefined),
+      isConfirmed:
+        kind === 'accused' ? accuser === undefined && by !== subject : kind === 'dead' && family === 'redis',
+    }
   })
 }
 
 export const distinct = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b)
-export const accusersIn = (list: readonly Accusation[]): number[] =>
-  distinct(list.flatMap(({ accuser }) => accuser ?? []))
+export const accusersIn = (list: readonly Indexed[]): number[] =>
+  distinct(list.map(({ accuser }) => accuser).filter((accuser) => accuser !== null))
 export const evidenceIn = (list: readonly { readonly event: number }[]): number[] =>
   distinct(list.map(({ event }) => event))
 
 /** The first of the largest items. */
 export function largest<T>(items: readonly T[], size: (item: T) => number): T | undefined {
   const sizes = items.map(size)
-  return items[sizes.indexOf(sizes.reduce((a, b) => Math.max(a, b), 0))]
-}
-
-/** Cuts accusations, which are in order of time, at each long gap. */
-export function episodesOf(accusations: readonly Accusation[]): Accusation[][] {
-  const episodes: Accusation[][] = []
-  for (const [index, accusation] of accusations.entries()) {
-    if (accusation.timeMs - (accusations[index - 1]?.timeMs ?? -Infinity) > EPISODE_GAP_MS) episodes.push([])
-    episodes.at(-1)?.push(accusation)
-  }
-  return episodes
+  return items[sizes.indexOf(sizes.reduce((a, b) => Math.max(a, b), -Infinity))]
 }
 
 /** The first of the items, which are in order of time, that lies between two times. */

@@ -17,7 +17,7 @@ export interface LogRecord extends Statement {
 
 /** An event with its names as written. */
 export interface LogEvent
-  extends Pick<Statement, 'subject' | 'accuser' | 'alias' | 'writerIs' | 'durationMs'> {
+  extends Pick<Statement, 'subject' | 'accuser' | 'alias' | 'writerIs' | 'durationMs' | 'detail'> {
   readonly kind: LoggedEvent['kind']
   readonly timeMs: number
   /** The parts that the written time lacks; see `missingParts`. */
@@ -27,6 +27,8 @@ export interface LogEvent
   /** The name that the log gives its writer, or else the envelope's label. */
   readonly observer: string | null
   readonly isLabel: boolean
+  /** Its file mixes the lines of several hosts, and this one does not say whose it is. */
+  readonly isMerged: boolean
   /** Other names and addresses that the writer's log has for it. */
   readonly writerAliases?: ReadonlySet<string>
   readonly line: LogLine
@@ -57,7 +59,7 @@ export function attribute(
       return isInWan(record) ? 'consul-wan' : 'consul'
     }
     const pools = records.map(poolOf)
-    return eventsOf(records, pools, writersOf(records, pools))
+    return eventsOf(records, pools, byLocalAddress(records, pools, writersOf(records, pools)))
   })
 }
 
@@ -119,6 +121,36 @@ interface Writer {
 interface Attribution {
   readonly name?: string
   readonly aliases?: ReadonlySet<string>
+  readonly label?: string
+  readonly isMerged?: true
+}
+
+/** Nameless lines with different local addresses are not one host's. Each address then labels its own lines. */
+function byLocalAddress(
+  records: readonly LogRecord[],
+  pools: readonly LoggedSystem[],
+  writers: readonly Attribution[],
+): readonly Attribution[] {
+  const isNameless = (index: number): boolean => !writers[index]?.name && !records[index]?.label
+  const addressAt = (index: number): string | undefined => {
+    const { table, own } = records[index] as LogRecord
+    return table === 'memberlist' && own !== '0.0.0.0' && own !== '::' ? own : undefined
+  }
+  // One host may have an address for each pool, for each IP version and for loopback.
+  const firstAddresses = new Map<string, string>()
+  const isMerged = records.some((_, index) => {
+    const address = addressAt(index)
+    if (address === undefined || !isNameless(index)) return false
+    const network = `${pools[index]} ${address.includes(':')} ${/^(?:127\.|::1$)/.test(address)}`
+    if (!firstAddresses.has(network)) firstAddresses.set(network, address)
+    return firstAddresses.get(network) !== address
+  })
+  if (!isMerged) return writers
+  return writers.map((writer, index) => {
+    if (!isNameless(index)) return writer
+    const label = addressAt(index)
+    return label === undefined ? { isMerged } : { label }
+  })
 }
 
 function writersOf(records: readonly LogRecord[], pools: readonly LoggedSystem[]): Attribution[] {
@@ -159,7 +191,9 @@ function writersOf(records: readonly LogRecord[], pools: readonly LoggedSystem[]
     const { table, label, pid } = records[index] as LogRecord
     // In a log that merges several nodes by time, the previous line says nothing about this one's writer.
     const isMerged = writer?.shared.has(pid) && (table === 'akka' || (!label && !writer.isConcatenated))
-    return isMerged ? { name: given } : { name: name ?? writer?.firstName, aliases: writer?.aliases }
+    return isMerged
+      ? { name: given, isMerged: true }
+      : { name: name ?? writer?.firstName, aliases: writer?.aliases }
   })
 }
 
@@ -167,6 +201,8 @@ type Beliefs = Map<LoggedSystem, { readonly kind: LoggedBelief; readonly timeMs:
 
 /** One host cannot reach the same verdict twice within this time. */
 const MIN_REPEAT_MS = 10_000
+/** No probe takes longer, so a later suspicion shows that the member had come back. */
+const MAX_PROBE_MS = 60_000
 /** The tables that have one line for each verdict. */
 const LOGS_ONCE: readonly LoggedSystem[] = ['memberlist', 'serf', 'cassandra']
 
@@ -177,42 +213,48 @@ function eventsOf(
 ): LogEvent[] {
   /** By pool, observer and subject, the last belief in each table. */
   const beliefs = new Map<string, Beliefs>()
-  return records.flatMap(
-    ({ kind, table, time, label, subject, accuser, alias, writerIs, durationMs, line }, index) => {
-      if (time === null || isFact(kind)) return []
-      const { name, aliases } = writers[index] as Attribution
-      const [pool, observer] = [pools[index] as LoggedSystem, name ?? label ?? null]
-      const { family } = LOG_SYSTEMS[pool]
-      const key = `${pool} ${observer} ${family === 'cassandra' ? subject?.replace(/^.*\//, '') : subject}`
-      const held: Beliefs = (kind !== 'live' && kind !== 'started' && beliefs.get(key)) || new Map()
-      beliefs.set(key, held)
-      const gone = [...held.values()].find((one) => one.kind === 'left' || one.kind === 'removed')
-      let actual = kind
-      // A probe that was still under way when the member failed changes no belief.
-      if (kind === 'suspect' && held.get('serf')?.kind === 'dead') actual = 'probe-failed'
-      // Cassandra and ScyllaDB mark a member as down in the course of removing it.
-      if (kind === 'dead' && family === 'cassandra' && gone) actual = gone.kind
-      const before = held.get(table)
-      const isRepeat = actual === 'dead' && before?.kind === 'dead' && time.ms - before.timeMs < MIN_REPEAT_MS
-      if (isLoggedBelief(actual) && actual !== 'suspect') held.set(table, { kind: actual, timeMs: time.ms })
-      const event = {
-        kind: actual,
-        timeMs: time.ms,
-        missing: time.missing,
-        pool,
-        observer,
-        isLabel: name === undefined && label !== undefined,
-        writerAliases: aliases,
-        subject,
-        accuser,
-        alias,
-        writerIs,
-        durationMs,
-        line,
-      }
-      // The file merges several hosts, so another member agrees.
-      const isConfirmed = isRepeat && observer === null && LOGS_ONCE.includes(table)
-      return isConfirmed ? [event, { ...event, kind: 'accused' }] : event
-    },
-  )
+  const lastPids = new Map<string | undefined, string | undefined>()
+  return records.flatMap((record, index) => {
+    const { kind, table, time, subject, accuser, alias, writerIs, durationMs, pid, line } = record
+    const { name, aliases, label = record.label, isMerged = false } = writers[index] as Attribution
+    const isSameProcess = kind === 'demoted' && pid !== undefined && lastPids.get(name ?? label) === pid
+    lastPids.set(name ?? label, pid)
+    if (time === null || isFact(kind)) return []
+    const [pool, observer] = [pools[index] as LoggedSystem, name ?? label ?? null]
+    const { family } = LOG_SYSTEMS[pool]
+    const key = `${pool} ${observer} ${family === 'cassandra' ? subject?.replace(/^.*\//, '') : subject}`
+    const held: Beliefs = (kind !== 'live' && kind !== 'started' && beliefs.get(key)) || new Map()
+    beliefs.set(key, held)
+    const gone = [...held.values()].find((one) => one.kind === 'left' || one.kind === 'removed')
+    let actual = kind
+    // A probe that was still under way when the member failed changes no belief.
+    const verdict = held.get('serf')
+    if (kind === 'suspect' && verdict?.kind === 'dead' && time.ms - verdict.timeMs <= MAX_PROBE_MS)
+      actual = 'probe-failed'
+    // Cassandra and ScyllaDB mark a member as down in the course of removing it.
+    if (kind === 'dead' && family === 'cassandra' && gone) actual = gone.kind
+    const before = held.get(table)
+    const isRepeat = actual === 'dead' && before?.kind === 'dead' && time.ms - before.timeMs < MIN_REPEAT_MS
+    if (isLoggedBelief(actual) && actual !== 'suspect') held.set(table, { kind: actual, timeMs: time.ms })
+    const event: LogEvent = {
+      kind: actual,
+      timeMs: time.ms,
+      missing: time.missing,
+      pool,
+      observer,
+      isLabel: name === undefined && label !== undefined,
+      isMerged,
+      writerAliases: aliases,
+      subject,
+      accuser,
+      alias,
+      writerIs,
+      durationMs,
+      detail: isSameProcess ? 'same-process' : record.detail,
+      line,
+    }
+    // The file merges several hosts, so another member agrees.
+    const isConfirmed = isRepeat && observer === null && LOGS_ONCE.includes(table)
+    return isConfirmed ? [event, { ...event, kind: 'accused' }] : event
+  })
 }

@@ -61,12 +61,33 @@ const HOST_KEYS = ['pod_name', 'pod', '_HOSTNAME', 'hostname']
 /** Appended to the message in this order, as hclog's text format would have them. */
 const MEMBER_KEYS = ['member', 'node', 'name', 'reason']
 
+/** Loki's labels that name a writer, best first, as JSON or as `{pod="a"}`. */
+const HOST_LABELS = [
+  ...['pod(?:_name)?', 'host(?:_?name)?', 'instance', 'container(?:_name)?', 'node(?:_?name)?'].map(
+    (name) => new RegExp(String.raw`(?:\b|k8s_)${name}"?[=:] ?"?/?([\w.:-]{1,253})`),
+  ),
+  /\bfilename"?[=:] ?"?([\w./-]{1,300}?)(?:\.log)?(?![\w./-])/,
+]
+
+export function hostInLabels(labels: string): string | undefined {
+  return HOST_LABELS.find((pattern) => pattern.test(labels))?.exec(labels)?.[1]
+}
+
+/** logcli writes a time and the labels in front of each line. */
+const LOGCLI = new RegExp(String.raw`^(${ISO_TIME} +)?\{((?:\w{1,128}="[^"]{0,1000}",? ?){0,64})\} +`)
+
 export function unwrap(line: string, depth = 0): Unwrapped {
+  const logcli = depth === 0 ? LOGCLI.exec(line) : null
+  if (logcli !== null) {
+    const [prefix, time = '', labels = ''] = logcli
+    const inner = unwrap(line.slice(prefix.length), 1)
+    return { text: time + inner.text, label: inner.label ?? hostInLabels(labels) }
+  }
   // A message without a time of its own has no envelope, whatever it starts with.
   const label = depth === 0 || /\d:\d\d:\d\d/.test(line) ? labelOf(withoutZoneName(line)) : undefined
   const structure = depth < MAX_DEPTH ? (readJson(line) ?? readLogfmt(line)) : null
   if (structure === null) return { text: withoutRepeatCount(line), label }
-  const { start, fields } = structure
+  const { start, fields, labels } = structure
   const valuesOf = (keys: readonly string[]): string[] => keys.flatMap((key) => fields.get(key) ?? [])
   const [message] = valuesOf(MESSAGE_KEYS)
   if (message === undefined) return { text: line, label }
@@ -82,7 +103,7 @@ export function unwrap(line: string, depth = 0): Unwrapped {
       inner.text,
       ...members,
     ].join(' '),
-    label: inner.label ?? valuesOf(HOST_KEYS)[0] ?? label,
+    label: inner.label ?? valuesOf(HOST_KEYS)[0] ?? (labels && hostInLabels(JSON.stringify(labels))) ?? label,
   }
 }
 
@@ -115,6 +136,8 @@ function matchPrefix(line: string, index: number): RegExpExecArray | null {
 interface Structure {
   readonly start: number
   readonly fields: ReadonlyMap<string, string>
+  /** Those of a record that Grafana or logcli exported. */
+  readonly labels?: object
 }
 
 function readJson(line: string): Structure | null {
@@ -122,7 +145,9 @@ function readJson(line: string): Structure | null {
   // JSON inside a quoted logfmt value has its quotes escaped, so it is not found here.
   if (start < 0) return null
   try {
-    return { start, fields: new Map(scalarsOf(JSON.parse(line.slice(start, line.lastIndexOf('}') + 1)))) }
+    const record = JSON.parse(line.slice(start, line.lastIndexOf('}') + 1))
+    const labels = 'line' in record ? [record.labels, record.fields] : undefined
+    return { start, fields: new Map(scalarsOf(record)), labels }
   } catch {
     return null
   }

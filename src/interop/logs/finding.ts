@@ -1,6 +1,7 @@
 /** A finding says what the logs show, and lists every cause that fits. */
+import type { Outage } from './outages.ts'
 
-/** Causes before symptoms, which is the order in which they are reported. */
+/** Causes before symptoms, which is the order of findings whose outages are equally long. */
 export const FINDING_KINDS = [
   'split',
   'paused',
@@ -11,6 +12,7 @@ export const FINDING_KINDS = [
   'rejected',
   'overloaded',
   'accuses-many',
+  'lost-together',
   'accused-by-many',
   'flapping',
   'accused',
@@ -38,11 +40,13 @@ export type Cause =
   | 'udp-blocked'
   | 'tcp-blocked'
   | 'conflict'
+  /** It tells the others to reach it at a loopback or unspecified address. */
+  | 'wrong-address'
   | 'rejected'
 
 export interface Finding {
   readonly kind: FindingKind
-  /** The member that it is about, one side of a split, or all that left on purpose. */
+  /** The member that it is about, one side of a split, or all that share a cause. */
   readonly members: readonly number[]
   /** Its accusers, the members that it accuses or cannot reach, or the other side. */
   readonly others: readonly number[]
@@ -57,17 +61,23 @@ export interface Finding {
   /** A line says that further members, which it does not name, agreed. */
   readonly isConfirmed?: boolean
   /**
-   * What became of an accused member. `suspected` and `refuted` mean that nobody declared it dead, and `running` that
+   * What became of an accused member. `suspected` and `refuted` mean that no observer logged it as dead, and `running` that
    * only its own log goes on.
    */
   readonly outcome?: 'silent' | 'suspected' | 'running' | 'refuted' | 'back' | 'restarted'
   /** It had recovered before, and was accused again. */
   readonly isRepeated?: boolean
+  /** What its own log shows during `mainOutage`. */
+  readonly ownLog?: 'silent' | 'lost-others'
+  /** The outages that it explains, in order of time. */
+  readonly outages: readonly Outage[]
+  /** Of one member's outages, that to which `causes` apply: the longest, or one that may still go on. */
+  readonly mainOutage?: Outage
   /** Indexes into the incident's events, in order. */
   readonly evidence: readonly number[]
-  /** How long the pause or the last outage lasted; absent if the logs show no end. */
+  /** How long the pause or the main outage lasted; absent if the logs show no end. */
   readonly durationMs?: number
-  /** For a flap: how often the member failed, and the time between failures if that is regular. */
+  /** How often the member was declared dead, if more than once, and the time between failures if that is regular. */
   readonly failures?: number
   readonly periodMs?: number
 }

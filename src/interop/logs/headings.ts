@@ -13,6 +13,8 @@ const CERTAIN = [
   // The command that printed the lines.
   /\b(?:kubectl|docker|podman)(?: -n \S+)? logs(?: (?:-[cn]|--namespace|--since|--tail) \S+| (?!-[cnl] |--(?:namespace|since|tail) )-\S+)* (?:pod\/)?(\w[\w.-]*)(?= |$)/,
   /^\[?[\w.-]+@(\w[\w.-]*)[: ][^$#]*[$#] (?:sudo )?(?:journalctl |.* \/var\/log\/)/,
+  // logcli prints the labels that all lines share only once.
+  /\bCommon labels: \{.*?\b(?:pod|host(?:name)?)="([\w.-]+)"/,
   // Ansible
   /^(\w[\w.-]*) \| (?:SUCCESS|CHANGED) \| rc=0 >>$/,
   // In a sentence, only a word with a digit is surely a host.

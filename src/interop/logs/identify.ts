@@ -1,6 +1,7 @@
 /** Works out which names stand for one member: a container's label is rarely the name that it gossips under. */
 import { groupBy, indexFrom } from './accusations.ts'
 import { hostIdOf, type LogEvent } from './attribute.ts'
+import type { NamedWriter } from './read.ts'
 import type { Family } from './systems.ts'
 
 type Rename = (name: string) => string
@@ -21,6 +22,50 @@ export function canonicalNames(events: readonly LogEvent[]): Rename {
     return only(withPort.get(address) ?? []) ?? address
   }
 }
+
+/** Loki, Mimir and Tempo append it to the pod's name at each start. */
+const RANDOM_SUFFIX = /-[0-9a-f]{8}$/
+
+/** For each name that is one of several of a pod: the pod, and which of its processes it is, from 1. */
+export function podProcesses(events: readonly LogEvent[]): Map<string, { pod: string; process: number }> {
+  const spans = new Map<string, { name: string; firstMs: number; aliveMs: number }>()
+  for (const { observer, subject, accuser, kind, timeMs } of events)
+    for (const name of [subject, accuser, observer]) {
+      if (!name || !RANDOM_SUFFIX.test(name)) continue
+      const span = spans.get(name) ?? { name, firstMs: timeMs, aliveMs: -Infinity }
+      if (name === observer || (name === subject && kind === 'live')) span.aliveMs = timeMs
+      spans.set(name, span)
+    }
+  const pods = groupBy([...spans.values()], ({ name }) => name.replace(RANDOM_SUFFIX, ''))
+  return new Map(
+    [...pods].flatMap(([pod, own]) => {
+      // Of two names that first appear together, the one that goes on writing is the newer.
+      own.sort((a, b) => Math.max(a.firstMs, a.aliveMs) - Math.max(b.firstMs, b.aliveMs))
+      // Processes that run side by side only share the start of their names.
+      const isOnePod = own.every(({ firstMs }, index) => (own[index - 1]?.aliveMs ?? -Infinity) < firstMs)
+      return own.length > 1 && isOnePod
+        ? own.map(({ name }, index) => [name, { pod, process: index + 1 }])
+        : []
+    }),
+  )
+}
+
+/** A Redis id tells nobody anything, so a node goes by its label, or by its file if each node has its own. */
+export function redisHostNames(writers: readonly NamedWriter[]): Map<string, string> {
+  const byFile = groupBy(writers, ({ file }) => file)
+  const names = new Map<string, string>()
+  // The last choice is a folder, for files that all have the same name.
+  for (const choice of [2, 0]) {
+    const nameOf = ({ file, label }: NamedWriter): string | undefined =>
+      label ?? (byFile.size > 1 && byFile.get(file)?.length === 1 ? namesInFileName(file)[choice] : undefined)
+    for (const [name, [writer, other]] of groupBy(writers, nameOf))
+      if (name && writer && !other && !names.has(writer.name) && !NOT_A_NAME.test(name))
+        names.set(writer.name, name)
+  }
+  return names
+}
+
+const NOT_A_NAME = /^(?:pasted|standard input|(?:redis|valkey)(?:-server)?|logs?)$/
 
 /** A host `alder` gossips as `alder.dc1`, and a pod `ingester-1` as `ingester-1-9855036a`. */
 export function memberNamed(host: string, mentioned: ReadonlySet<string>): string {
@@ -95,7 +140,7 @@ export function inferWriters(
 }
 
 /** `alder` for `alder.log.1.gz`, `consul-alder.txt` and `alder/system.log`. */
-function namesInFileName(file: string): string[] {
+export function namesInFileName(file: string): string[] {
   const stem = file.replace(/\.(?:log|txt|out|json|gz)\b.*/, '')
   const program = '(?:consul|nomad|serf|redis|valkey|system|logs?)'
   const [name = '', folder = ''] = stem.split(/[/\\]/).reverse()

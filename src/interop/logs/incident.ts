@@ -2,11 +2,18 @@
 import type { Incident, LoggedEvent, LoggedMember, LoggedSystem } from '../../sim/trace/incident.ts'
 import { groupBy, isAccusation } from './accusations.ts'
 import { hostIdOf, type LogEvent } from './attribute.ts'
-import { canonicalNames, inferWriters, memberNamed } from './identify.ts'
+import {
+  canonicalNames,
+  inferWriters,
+  memberNamed,
+  namesInFileName,
+  podProcesses,
+  redisHostNames,
+} from './identify.ts'
 import { type Inversion, inversionsOf } from './inversions.ts'
 import type { Logs } from './read.ts'
 import { LOG_SYSTEMS } from './systems.ts'
-import { completeTime, missingParts, type TimePart } from './time.ts'
+import { completeTime, type DateOrder, missingParts, type TimePart } from './time.ts'
 
 /** What only the user can know. `writers` and `offsetsMs` are keyed by a host's `id`. */
 export interface Corrections {
@@ -15,6 +22,8 @@ export interface Corrections {
   readonly writers?: ReadonlyMap<string, string>
   /** Added to a host's times. */
   readonly offsetsMs?: ReadonlyMap<string, number>
+  /** For the files in which no line decides it. It takes effect when they are read. */
+  readonly dateOrder?: DateOrder
 }
 
 /** A writer of log lines. */
@@ -43,6 +52,7 @@ export interface Summary {
   readonly usedLines: number
   readonly ignoredLines: number
   readonly inversions: readonly Inversion[]
+  readonly assumedDateOrder?: DateOrder
 }
 
 /** The events with the corrections applied, in order of time. Without `pool`, those of all pools. */
@@ -73,12 +83,16 @@ export function buildIncident(
   const dated = { ...logs, events: withDates(logs.events) }
   const logged = correctedEvents(dated, { ...corrections, pool: system })
   const { family } = LOG_SYSTEMS[system]
-  const canonical = family === 'cassandra' ? canonicalNames(logged) : String
+  const processes = podProcesses(system === 'loki' ? logged : [])
+  const canonical =
+    family === 'cassandra' ? canonicalNames(logged) : (name: string) => processes.get(name)?.pod ?? name
   const mentioned = new Set(
     logged.flatMap(({ subject, accuser }) => [subject ?? [], accuser ?? []].flat().map(canonical)),
   )
   const { writers = new Map<string, string>() } = corrections
-  const inferred = inferWriters(correctedEvents(dated, { pool: system }), family, mentioned, canonical)
+  const isCorrected = writers.size > 0 || corrections.offsetsMs?.size
+  const asWritten = isCorrected ? correctedEvents(dated, { pool: system }) : logged
+  const inferred = inferWriters(asWritten, family, mentioned, canonical)
   const answers = new Set(writers.values())
   for (const [id, name] of inferred) if (answers.has(name) && !writers.has(id)) inferred.delete(id)
 
@@ -96,7 +110,17 @@ export function buildIncident(
     { member: number; namedBy: Host['namedBy']; events: number; missing: number }
   >()
   const events = logged.map(
-    ({ host: id, observer: given, kind, timeMs, writerIs, durationMs, line, ...event }): LoggedEvent => {
+    ({
+      host: id,
+      observer: given,
+      kind,
+      timeMs,
+      writerIs,
+      durationMs,
+      detail,
+      line,
+      ...event
+    }): LoggedEvent => {
       let host = hosts.get(id)
       if (host === undefined) {
         const guess = writers.has(id) ? undefined : inferred.get(id)
@@ -109,6 +133,7 @@ export function buildIncident(
         )
         // The user knows the host by its label, and can see from both names what was inferred.
         if (guess && event.isLabel && !id.includes(guess)) members[member] = { name: `${id} (${guess})` }
+        if (given === null && event.isMerged) members[member] = { name, unnamed: true, merged: true }
         host = {
           member,
           namedBy: isKnown ? 'log' : event.isLabel ? 'label' : 'none',
@@ -126,6 +151,7 @@ export function buildIncident(
       })
       // A refutation "from" the observer itself came inside a whole list, so its accuser is not known.
       const hasAccuser = accuser !== undefined && accuser !== subject
+      const process = processes.get((writerIs === 'subject' ? given : event.subject) ?? '')?.process
       return {
         timeMs,
         kind,
@@ -133,10 +159,23 @@ export function buildIncident(
         subject: subject ?? null,
         ...(hasAccuser && { accuser }),
         ...(durationMs && { durationMs }),
+        ...(detail && { detail }),
+        ...(process && { process }),
         line,
       }
     },
   )
+
+  const observers = new Set([...hosts.values()].map(({ member }) => member))
+  for (const name of suppliedNames(logs)) {
+    const member = indexes.get(memberNamed(canonical(name), mentioned))
+    if (member !== undefined && !observers.has(member))
+      members[member] = { ...(members[member] as LoggedMember), quiet: true }
+  }
+  for (const [id, name] of redisHostNames(family === 'redis' ? logs.writers : [])) {
+    const member = indexes.get(id)
+    if (member !== undefined && !indexes.has(name)) members[member] = { ...members[member], name }
+  }
 
   const incident = { system, members, events }
   const total = (key: 'lines' | 'usedLines'): number => logs.files.reduce((sum, file) => sum + file[key], 0)
@@ -151,8 +190,18 @@ export function buildIncident(
     usedLines: total('usedLines'),
     ignoredLines: total('lines') - total('usedLines'),
     inversions: inversionsOf(incident),
+    assumedDateOrder: logs.assumedDateOrder,
   }
   return { incident, summary }
+}
+
+/** The names of the writers, and those that the files without an event may have. */
+function suppliedNames({ files, events, writers }: Logs): string[] {
+  const withEvents = new Set(events.map(({ line }) => line.file))
+  return [
+    ...writers.map(({ name }) => name),
+    ...files.flatMap(({ name }) => (withEvents.has(name) ? [] : namesInFileName(name))),
+  ]
 }
 
 /** Whether `end` is the path, its base name, or that with some of its folders. */
@@ -203,7 +252,7 @@ function withDates(events: readonly LogEvent[]): LogEvent[] {
       previousMs.has(host),
     )
     previousMs.set(host, timeMs)
-    return { ...event, timeMs }
+    return timeMs === event.timeMs ? event : { ...event, timeMs }
   })
 }
 

@@ -1,5 +1,6 @@
 /** Streams the lines of a file that may be gzipped, coloured, or saved as UTF-16, without holding its text. */
 import { LogError, type LogLimits } from './errors.ts'
+import { recordSplitterFor } from './json-records.ts'
 
 /** A browser's `File` is one. */
 export interface LogFile {
@@ -48,18 +49,21 @@ export async function readLines(
   }
   const emit = (text: string): void => {
     const plain = text.replace(NOISE, '').replace(TYPOGRAPHIC, (character) => PLAIN[character] as string)
-    for (const line of plain.split(/\r{0,2}\n|\r/)) {
+    for (const line of plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')) {
       checkLength(line)
       onLine(line)
     }
   }
   let decoder: InstanceType<typeof TextDecoder> | undefined
+  let splitRecords: ((chunk: string) => string) | undefined
   let rest = ''
   for await (const bytes of unpack(withHeader(chunksOf(file.stream(), onRead)), file.name)) {
     onUnpacked(bytes.length)
     decoder ??= decoderFor(bytes, file.name)
     // A crash or a rotation can leave a run of NULs.
-    const text = decoder.decode(bytes, { stream: true }).replace(/\0+/g, '')
+    const decoded = decoder.decode(bytes, { stream: true }).replaceAll('\0', '')
+    splitRecords ??= recordSplitterFor(decoded)
+    const text = splitRecords(decoded)
     // A CR at the very end may be the first half of a CRLF.
     const end = text.includes('\n') ? text.lastIndexOf('\n') : text.slice(0, -1).lastIndexOf('\r')
     if (end >= 0) {

@@ -2,7 +2,7 @@
  * The messages that each system logs about its members. A template is a regular expression with placeholders.
  * The first row that matches wins.
  */
-import type { LoggedBelief, LoggedSignal, LoggedSystem } from '../../sim/trace/incident.ts'
+import type { LoggedBelief, LoggedDetail, LoggedSignal, LoggedSystem } from '../../sim/trace/incident.ts'
 
 /** What a line can say about the log itself. */
 export type Fact =
@@ -29,11 +29,14 @@ interface Options {
   readonly writerIs?: 'subject' | 'accuser'
   /** A second event that the line gives. */
   readonly also?: LoggedSignal
+  readonly detail?: LoggedDetail
 }
 
 export type Row = readonly [template: string, kind: MessageKind, options?: Options]
 
 const ON_WRITER = { writerIs: 'subject' } as const
+
+const AT_START = { ...ON_WRITER, also: 'started' } as const
 
 const MEMBERLIST: readonly Row[] = [
   ['Suspect {subject} has failed', 'suspect'],
@@ -44,7 +47,12 @@ const MEMBERLIST: readonly Row[] = [
     { keyword: ' as failed, ', also: 'accused' },
   ],
   ['Marking {subject} as failed, suspect timeout', 'dead', { keyword: ' as failed, ' }],
-  ['Refuting a (?:suspect|dead) message(?: \\(from: {accuser}\\))?', 'accused', ON_WRITER],
+  ['Refuting a suspect message(?: \\(from: {accuser}\\))?', 'accused', ON_WRITER],
+  [
+    'Refuting a dead message(?: \\(from: {accuser}\\))?',
+    'accused',
+    { ...ON_WRITER, detail: 'declared-dead' },
+  ],
   ["Refuting an alive message(?: for '{self}')?", 'conflict', ON_WRITER],
   ['Failed (?:UDP )?ping: {subject} \\(timeout', 'probe-failed', { keyword: ' ping: ' }],
   ['Was able to (?:connect to|reach) {subject} (?:over TCP|but other probes|via TCP)', 'tcp-only'],
@@ -57,6 +65,7 @@ const MEMBERLIST: readonly Row[] = [
   ['Remote state is encrypted and encryption is not', 'rejected'],
   ['Encryption is configured but remote state is not', 'rejected'],
   ['Push/Pull with {subject} failed: {…}(?:dial tcp|timeout|timed out|connection reset)', 'tcp-failed'],
+  ["Got ping for unexpected node '?{subject}'? from={loopback}", 'conflict', { detail: 'loopback' }],
   ["Got ping for unexpected node '?{subject}'?{end}", 'conflict'],
   ['Conflicting address for {subject}\\. Mine', 'conflict'],
   ['Updating address for left or failed node {subject} from', 'started'],
@@ -69,6 +78,8 @@ const MEMBERLIST: readonly Row[] = [
   ['Got invalid checksum for UDP packet', 'rejected'],
   ['handler queue full', 'overloaded'],
   ['Too many pending push/pull requests', 'overloaded'],
+  // Any other network error shows the writer's address.
+  ['memberlist: {…}(?:read|write) (?:tcp|udp) \\S{1,60}->', 'alias', { keyword: '->' }],
 ]
 
 const SERF: readonly Row[] = [
@@ -88,27 +99,29 @@ const SERF: readonly Row[] = [
   ['Shutdown without a Leave', 'stopped', ON_WRITER],
   ["Name conflict for '{subject}'", 'conflict'],
   ['Node name conflicts with another node', 'conflict', ON_WRITER],
+  ['minority in name conflict resolution', 'conflict', { ...ON_WRITER, detail: 'outvoted' }],
   ['Serf agent starting', 'banner'],
   ['Starting (?:Serf|Consul|Nomad) agent\\.', 'banner', { keyword: ' agent...' }],
   ['Node name: [\'"]{self}[\'"]', 'name'],
 ]
 
+const BY_LEADER = { detail: 'restated' } as const
 const CONSUL: readonly Row[] = [
-  ["member '{subject}' failed, marking health", 'dead'],
-  ["member '{subject}' joined, marking health", 'live'],
-  ["member '{subject}' left, deregistering", 'left'],
+  ["member '{subject}' failed, marking health", 'dead', BY_LEADER],
+  ["member '{subject}' joined, marking health", 'live', BY_LEADER],
+  ["member '{subject}' left, deregistering", 'left', BY_LEADER],
   ["member '{subject}' reaped, deregistering", 'removed'],
-  ['member failed, marking health critical{…} member={"subject"}', 'dead'],
-  ['member joined, marking health alive{…} member={"subject"}', 'live'],
-  ['deregistering member{…} member={"subject"} {…}reason=left', 'left'],
+  ['member failed, marking health critical{…} member={"subject"}', 'dead', BY_LEADER],
+  ['member joined, marking health alive{…} member={"subject"}', 'live', BY_LEADER],
+  ['deregistering member{…} member={"subject"} {…}reason=left', 'left', BY_LEADER],
   ['deregistering member{…} member={"subject"} {…}reason=reaped', 'removed'],
   ['\\(DC: {subject}\\)', 'datacenter', { keyword: '(DC: ' }],
   ["Datacenter: '{subject}'", 'datacenter'],
 ]
 
 const LOKI: readonly Row[] = [
-  ['Using memberlist cluster label and node name{…} node={"self"}', 'new-name'],
-  ['Using memberlist cluster node name{…} name={"self"}', 'new-name'],
+  ['Using memberlist cluster label and node name{…} node={"self"}', 'new-name', AT_START],
+  ['Using memberlist cluster node name{…} name={"self"}', 'new-name', AT_START],
 ]
 
 /** Its "peer left" and "peer rejoined" only repeat these. */
@@ -129,7 +142,7 @@ const SWARM: readonly Row[] = [
 ]
 
 const REDIS: readonly Row[] = [
-  ["Node configuration loaded, I'm {self}(?<=[0-9a-f]{40}){end}", 'name', { ...ON_WRITER, also: 'started' }],
+  ["Node configuration loaded, I'm {self}(?<=[0-9a-f]{40}){end}", 'name', AT_START],
   ["I'm {self}(?<=[0-9a-f]{40}){end}", 'name', { keyword: " I'm " }],
   ['NODE {subject}{(alias)} possibly failing', 'suspect', { keyword: 'possibly failing' }],
   [
@@ -142,6 +155,7 @@ const REDIS: readonly Row[] = [
   ['Clear FAIL state for node {subject}{(alias)}:', 'live'],
   ['Connection with Node {subject}{(alias)} at {…} failed', 'tcp-failed'],
   ['Cluster state changed: fail', 'cluster-down'],
+  ['Configuration change detected\\. Reconfiguring myself as a (?:replica|slave)', 'demoted', ON_WRITER],
   ['User requested shutdown', 'stopped', ON_WRITER],
 ]
 
@@ -162,8 +176,8 @@ const CASSANDRA: readonly Row[] = [
   ['Announcing that I have left the ring', 'stopped', ON_WRITER],
   ['Removing tokens \\[[-\\d, ]{0,9000}\\] for {subject}{end}', 'left'],
   // Before 4.0, members are named without their port.
-  ['Starting Messaging Service on (?!/0\\.0\\.0\\.0){self}:\\d{1,5}\\b', 'name'],
-  ['Listening on address: \\((?!/0\\.0\\.0\\.0){self}\\), nic', 'name'],
+  ['Starting Messaging Service on (?!/0\\.0\\.0\\.0){self}:\\d{1,5}\\b', 'name', AT_START],
+  ['Listening on address: \\((?!/0\\.0\\.0\\.0){self}\\), nic', 'name', AT_START],
 ]
 
 const SCYLLA: readonly Row[] = [
@@ -173,7 +187,7 @@ const SCYLLA: readonly Row[] = [
 ]
 
 const MARKING = { keyword: 'Marking ' }
-const DOWNED = { ...ON_WRITER, also: 'accused' } as const
+const DOWNED = { ...ON_WRITER, also: 'accused', detail: 'declared-dead' } as const
 const AKKA: readonly Row[] = [
   ['Marking node(?:\\(s\\))? as UNREACHABLE {members}', 'suspect', MARKING],
   ['Marking node(?:\\(s\\))? as REACHABLE {members}', 'live', MARKING],
@@ -182,6 +196,8 @@ const AKKA: readonly Row[] = [
   ['Marking node as TERMINATED {members}', 'suspect', MARKING],
   ['Marking (?:unreachable )?node \\[{subject}\\] as \\[Down\\]', 'dead', MARKING],
   ['Leader is moving node \\[{subject}\\] to \\[(?:Weakly)?Up\\]', 'live'],
+  ['Leader is moving node \\[{subject}\\] to \\[Exiting\\]', 'leaving'],
+  ['Marked address \\[{subject}\\] as \\[Leaving\\]', 'leaving'],
   ['Leader is removing (?:unreachable|confirmed Exiting|exiting) node {members}', 'removed'],
   ['Leader can currently not perform its duties, reachability status: {links}', 'accused'],
   ['Node \\[{subject}\\] is JOINING', 'started', { keyword: ' is JOINING' }],
@@ -191,7 +207,11 @@ const AKKA: readonly Row[] = [
   ['Node has been marked as DOWN', 'stopped', DOWNED],
   ['Scheduled sending of heartbeat was delayed\\. Previous heartbeat was sent \\[{ms}\\]', 'paused'],
   ['heartbeat interval is growing too large for address {subject}: \\d', 'late-reply'],
-  ['SBR (?:took decision \\w{1,40} and )?is downing {members}', 'accused', { writerIs: 'accuser' }],
+  [
+    'SBR (?:took decision \\w{1,40} and )?is downing {members}',
+    'accused',
+    { writerIs: 'accuser', detail: 'declared-dead' },
+  ],
 ]
 
 /** By the most general system that writes them. */

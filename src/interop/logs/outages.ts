@@ -1,333 +1,292 @@
-/**
- * Explains accusations. It tells a member that many cannot reach from one that cannot reach many, and narrows the
- * causes down by what the accused did meanwhile and afterwards.
- */
-import type { Incident, LoggedEvent } from '../../sim/trace/incident.ts'
+/** Lists every outage that the events record. The findings are drawn from this list. */
+import type { Incident } from '../../sim/trace/incident.ts'
 import {
-  type Accusation,
   accusersIn,
+  accuses,
   distinct,
   EPISODE_GAP_MS,
-  episodesOf,
-  eventsWhere,
   evidenceIn,
   firstBetween,
   groupBy,
   type Indexed,
-  indexFrom,
-  isAccusation,
-  largest,
+  indexEvents,
+  isStart,
   memberOf,
-  RESTART_LAG_MS,
+  PROBE_LAG_MS,
+  TOGETHER_MS,
 } from './accusations.ts'
-import type { Cause, Finding } from './finding.ts'
 import { LOG_SYSTEMS } from './systems.ts'
 
-/** A probe that is under way when a member returns still ends in an accusation. */
-const PROBE_LAG_MS = 2000
-/** Detectors notice one event within this time of each other. */
-const TOGETHER_MS = 30_000
-/** Fewer accusers than this may be the ones that are cut off. */
-const MIN_WITNESSES = 3
-/** The largest cluster that is simulated. It bounds the work when very many members fail at once. */
-const MAX_LOST_WITH = 256
-/** Of an outage's believers, only so many are looked for among another's. */
-const MAX_COMPARED = 8
+export type Ending = 'refuted' | 'came-back' | 'restarted' | 'left' | 'removed' | 'unknown'
 
-/** The accusations against one member, without a long gap. */
-interface Outage {
+/** From the first line that accuses a member or has it leave, to the first that shows it back. */
+export interface Outage {
   readonly member: number
-  readonly accusations: readonly Accusation[]
-  readonly believers: readonly number[]
-  /** The believers whose own detectors raised an accusation. */
-  readonly witnesses: readonly number[]
-  readonly isConfirmed: boolean
-  /** Its only accuser, unless the others agree and it stays away: then that one was simply the first to find out. */
-  readonly loneAccuser?: number
-  readonly firstMs: number
-  /** The first accusation after any earlier recovery. */
-  readonly sinceMs: number
-  readonly outcome: NonNullable<Finding['outcome']>
-  readonly isDeclared: boolean
-  /** The event that ends it. */
-  readonly end?: Indexed
+  readonly startMs: number
+  /** The time of its last accusation or departure. */
+  readonly lastMs: number
+  /** Absent if no line gives the end, or if only the end is logged. */
+  readonly durationMs?: number
+  /** The worst that was believed. It is `left` only if nobody accused the member. */
+  readonly worst: 'suspect' | 'dead' | 'left'
+  /** Its accusers, or else those who logged its departure. */
+  readonly reporters: readonly number[]
+  readonly ending: Ending
+  /** The member announced it, or somebody asked for it. */
+  readonly isPlanned: boolean
+  /** The member is still held to be down when the logs end. */
+  readonly isOngoing: boolean
+  /** Indexes into the incident's events, in order. */
+  readonly evidence: readonly number[]
 }
 
-/** A member's own events and those about it, each in order of time. */
-interface History {
-  readonly recoveries: readonly Indexed[]
-  readonly starts: readonly Indexed[]
-  readonly verdicts: readonly Indexed[]
-  readonly written: readonly Indexed[]
-  /** Its lines that say that it cannot reach others. */
-  readonly ownAccusations: readonly Indexed[]
-  readonly pauses: readonly Indexed[]
+/** For sorting: one that has not ended is the longest, and one without a logged end lasted at least this long. */
+export const lengthOf = ({ isOngoing, durationMs, startMs, lastMs }: Outage): number =>
+  isOngoing ? Number.MAX_SAFE_INTEGER : (durationMs ?? lastMs - startMs)
+
+/** Accusations of the old process still circulate for this long after a restart. */
+const RESTART_LAG_MS = 10_000
+/** Cassandra logs a member as down just before it logs why. */
+const STOP_LAG_MS = 1000
+/** One observer's verdicts that are closer together than this are about the same failure. */
+const MIN_REPEAT_MS = 10_000
+
+/** What the systems' lines mean. */
+interface Rules {
+  /** Only memberlist's members refute. An Akka member also logs accusations against itself. */
+  isRefutation(step: Indexed): boolean
+  isDeparture(step: Indexed): boolean
+  /** A belief that stands until its observer logs another. Other suspicions end without a line. */
+  isVerdict(step: Indexed): boolean
+  /** A verdict that its observer logs again only if the member was back in between. */
+  isLoggedOnce(step: Indexed): boolean
+  /** A line that shows that the member was taken for alive until shortly before. */
+  impliesReturn(step: Indexed): boolean
+  startsOf(member: number): readonly Indexed[]
 }
 
-const isStart = ({ kind, observer, subject }: LoggedEvent): boolean =>
-  kind === 'started' || (kind === 'live' && subject === observer)
-
-/** `acrossSplit` has the events that a split explains. */
-export function outageFindings(
-  incident: Incident,
-  accusations: readonly Accusation[],
-  acrossSplit: ReadonlySet<number>,
-): Finding[] {
-  const historyOf = histories(incident)
-  const outages = [...groupBy(accusations, ({ subject }) => subject)]
-    .flatMap(([member, own]) => episodesOf(own).map((one) => outageOf(one, historyOf(member))))
-    .sort((a, b) => a.firstMs - b.firstMs)
-  const sharedOf = groupBy(outages.filter(isShared), ({ member }) => member)
-  const outageDuring = (member: number, fromMs: number, toMs: number): Outage | undefined =>
-    sharedOf
-      .get(member)
-      ?.find(
-        ({ firstMs, end }) =>
-          firstMs <= toMs + TOGETHER_MS && (end?.timeMs ?? Infinity) >= fromMs - TOGETHER_MS,
-      )
-
-  const losses = outages.map(({ firstMs }) => ({ timeMs: firstMs }))
-  function outagesWith(one: Outage): Outage[] {
-    const from = indexFrom(losses, one.firstMs - TOGETHER_MS)
-    const to = Math.min(from + MAX_LOST_WITH, indexFrom(losses, one.firstMs + TOGETHER_MS))
-    return outages.slice(from, to).filter((other) => isLostWith(one, other))
+function rulesOf({ system }: Incident, events: readonly Indexed[]): Rules {
+  const { family } = LOG_SYSTEMS[system]
+  const starts = groupBy(events.filter(isStart), memberOf)
+  const isLoggedOnce = ({ kind, detail }: Indexed): boolean =>
+    kind === 'dead' && detail !== 'restated' && family !== 'akka'
+  return {
+    isRefutation: ({ kind, observer, subject }) =>
+      family === 'memberlist' && kind === 'accused' && subject === observer,
+    // Akka stops a member because it was downed, and only ScyllaDB removes none by itself.
+    isDeparture: ({ kind }) =>
+      kind === 'left' ||
+      kind === 'leaving' ||
+      (kind === 'stopped' && family !== 'akka') ||
+      (kind === 'removed' && system === 'scylla'),
+    isVerdict: ({ kind }) => kind === 'dead' || (kind === 'suspect' && family === 'akka'),
+    isLoggedOnce,
+    impliesReturn: (step) => family === 'memberlist' && (step.kind === 'suspect' || isLoggedOnce(step)),
+    startsOf: (member) => starts.get(member) ?? [],
   }
+}
 
-  // When a split heals, its verdicts echo on both sides. But a member that stays away may have failed since.
-  const isOfSplit = ({ accusations: own, outcome }: Outage): boolean =>
-    (outcome === 'silent' ? own.slice(-1) : own).some(({ event }) => acrossSplit.has(event))
-  const explained = new Set(outages.filter(isOfSplit))
-  const findings: Finding[] = []
-  const open = outages.filter((one) => !explained.has(one))
-  for (const [member, own] of groupBy(open, ({ loneAccuser }) => loneAccuser)) {
-    if (member === undefined) continue
-    const made = own.flatMap((one) => one.accusations.filter(({ accuser }) => accuser === member))
-    const subjectsIn = (list: readonly Accusation[]): number[] => distinct(list.map(({ subject }) => subject))
-    const episode =
-      largest(episodesOf(made.sort((a, b) => a.event - b.event)), (one) => subjectsIn(one).length) ?? []
-    const events = new Set(evidenceIn(episode))
-    const victims = own.filter((one) => one.accusations.some(({ event }) => events.has(event)))
-    const [fromMs, toMs] = [episode[0]?.timeMs ?? 0, episode.at(-1)?.timeMs ?? 0]
-    const against = outageDuring(member, fromMs, toMs)
-    const others = subjectsIn(episode)
-    // A member that is away itself explains even one false accusation.
-    const isAway = against !== undefined && (against.end?.timeMs ?? Infinity) + PROBE_LAG_MS >= fromMs
-    if (others.length > 1 || isAway) for (const one of victims) explained.add(one)
-    if (others.length < 2) continue
-    // If its log ends, it may have crashed afterwards, which is a finding of its own.
-    if (against && against.outcome !== 'silent' && against.outcome !== 'restarted') explained.add(against)
-    const finding = accuserFinding(member, episode, victims, against, historyOf(member))
-    const company = against
-      ? outagesWith(against).filter(({ witnesses }) => witnesses.length >= MIN_WITNESSES)
-      : []
-    const lostWith = membersOf(company)
-    findings.push(
-      lostWith.length > 0 ? { ...finding, lostWith, causes: ['partition', ...finding.causes] } : finding,
-    )
-  }
+const isRecovery = ({ kind }: Indexed): boolean => kind === 'live' || kind === 'started'
 
-  const rest = outages.filter((one) => !explained.has(one))
-  const { family } = LOG_SYSTEMS[incident.system]
-  for (const [member, own] of groupBy(rest, (one) => one.member)) {
-    const last = own.at(-1) as Outage
-    const weight = (one: Outage): number => one.believers.length + Number(one.isConfirmed)
-    // That it is still away matters more than an earlier outage.
-    const isStillAway = last.end === undefined && (isShared(last) || last.isDeclared)
-    const worst = isStillAway ? last : (largest(own, weight) as Outage)
-    const lostWith = membersOf(outagesWith(worst).filter((one) => !explained.has(one) || isOfSplit(one)))
-    const trusted = worst.witnesses.filter((one) => {
-      const own = outageDuring(one, worst.firstMs, worst.firstMs)
-      return own === undefined || (own.end?.timeMs ?? Infinity) < worst.firstMs
+/** In order of their start. */
+export function outagesOf(incident: Incident, events: readonly Indexed[] = indexEvents(incident)): Outage[] {
+  const rules = rulesOf(incident, events)
+  const outvoted = groupBy(
+    events.filter(({ detail }) => detail === 'outvoted'),
+    memberOf,
+  )
+  // The process that loses a name quits, while the member of that name goes on.
+  const isOutvoted = (step: Indexed): boolean =>
+    step.kind === 'stopped' &&
+    firstBetween(outvoted.get(memberOf(step)), step.timeMs - TOGETHER_MS, step.timeMs) !== undefined
+  const steps = events.filter(
+    (step) =>
+      accuses(step) ||
+      isRecovery(step) ||
+      step.kind === 'removed' ||
+      (rules.isDeparture(step) && !isOutvoted(step)),
+  )
+  const lastProcess = new Map<number | null, number>()
+  for (const { subject, process } of events)
+    if (process) lastProcess.set(subject, Math.max(process, lastProcess.get(subject) ?? 0))
+
+  const timelines = [...groupBy(steps, memberOf).values()].flatMap((own) => [
+    ...groupBy(own, ({ process }) => process).values(),
+  ])
+  return timelines
+    .flatMap((timeline) => {
+      const { subject, process = Infinity } = timeline[0] as Indexed
+      const isReplaced = process < (lastProcess.get(subject) ?? 0)
+      const drafts = cutIntoOutages(timeline, rules)
+      return drafts.map((draft) => finish(draft, rules, draft === drafts.at(-1), isReplaced))
     })
-    // Redis's verdict takes a majority.
-    const isCertain = trusted.length >= MIN_WITNESSES || (family === 'redis' && worst.isConfirmed)
-    // memberlist's accusers log nothing when a suspicion is refuted.
-    const isOpen = family === 'memberlist' && worst.outcome === 'silent' && !worst.isDeclared
-    findings.push(
-      accusedFinding(
-        isOpen ? { ...worst, outcome: 'suspected' } : worst,
-        { lostWith, isCertain },
-        historyOf(member),
-      ),
-    )
-  }
-  return findings
+    .sort((a, b) => (a.evidence[0] as number) - (b.evidence[0] as number))
 }
 
-const membersOf = (outages: readonly Outage[]): number[] => distinct(outages.map(({ member }) => member))
-const isShared = ({ believers, isConfirmed }: Outage): boolean => believers.length > 1 || isConfirmed
-
-function isLostWith(one: Outage, other: Outage): boolean {
-  const overlaps = [one, other].every(
-    ({ end }) => (end?.timeMs ?? Infinity) > Math.max(one.firstMs, other.firstMs),
-  )
-  return (
-    overlaps &&
-    one.member !== other.member &&
-    one.believers.slice(0, MAX_COMPARED).some((by) => other.believers.includes(by))
-  )
+interface Draft {
+  /** Its accusations and departures. */
+  steps: Indexed[]
+  end?: Indexed
+  isPlanned: boolean
+  /** By observer, the time of its last verdict. */
+  readonly verdicts: Map<number, number>
+  /** By observer, the line in which it takes its verdict back. */
+  readonly retractions: Map<number, Indexed>
+  /** The observers that have logged the member as back. */
+  readonly recovered: Set<number>
 }
 
-function histories(incident: Incident): (member: number) => History {
-  const about = (test: (event: LoggedEvent) => boolean) => groupBy(eventsWhere(incident, test), memberOf)
-  const by = (test: (event: LoggedEvent) => boolean) =>
-    groupBy(eventsWhere(incident, test), ({ observer }) => observer)
-  // An Akka member also logs accusations against itself, but cannot refute them.
-  const canRefute = LOG_SYSTEMS[incident.system].family === 'memberlist'
-  const recoveries = about(
-    (one) => one.kind === 'live' || one.kind === 'started' || (canRefute && isRefutation(one)),
-  )
-  const starts = about(isStart)
-  const verdicts = about(({ kind }) => kind === 'dead')
-  const written = by(() => true)
-  const ownAccusations = by(
-    ({ kind, observer, subject }) => kind === 'cluster-down' || (isAccusation(kind) && subject !== observer),
-  )
-  const pauses = by(({ kind }) => kind === 'paused')
-  return (member) => ({
-    recoveries: recoveries.get(member) ?? [],
-    starts: starts.get(member) ?? [],
-    verdicts: verdicts.get(member) ?? [],
-    written: written.get(member) ?? [],
-    ownAccusations: ownAccusations.get(member) ?? [],
-    pauses: pauses.get(member) ?? [],
-  })
+const newDraft = (steps: Indexed[]): Draft => ({
+  steps,
+  isPlanned: false,
+  verdicts: new Map(),
+  retractions: new Map(),
+  recovered: new Set(),
+})
+
+/** Cuts the lines about one member at each recovery, whether it is logged or only implied. */
+function cutIntoOutages(timeline: readonly Indexed[], rules: Rules): Draft[] {
+  const retractionOf = retractionsIn(timeline, rules)
+  const drafts: Draft[] = []
+  for (const step of timeline) {
+    const last = drafts.at(-1)
+    if (isRecovery(step)) {
+      if (last?.end) last.recovered.add(step.observer)
+      else if (last && isEndedBy(last, step, rules)) drafts.splice(-1, 1, ...close(last, step))
+      continue
+    }
+    if (step.kind === 'removed' && !rules.isDeparture(step)) {
+      if (last && !last.end) last.steps.push(step)
+      continue
+    }
+    const retraction = retractionOf.get(step)
+    const isPart = last?.end ? isLate(last, step, retraction, rules) : last && continues(last, step, rules)
+    if (!isPart) drafts.push(newDraft(last && rules.isVerdict(step) ? takeLateSuspicions(last, step) : []))
+    const draft = drafts.at(-1) as Draft
+    draft.steps.push(step)
+    if (rules.isDeparture(step) && step.timeMs - (draft.steps[0] as Indexed).timeMs <= STOP_LAG_MS)
+      draft.isPlanned = true
+    if (rules.isVerdict(step)) draft.verdicts.set(step.observer, step.timeMs)
+    if (retraction) draft.retractions.set(step.observer, retraction)
+    // A refutation ends nothing while an observer has yet to take its verdict back.
+    if (draft.retractions.size > 0 && draft.end && rules.isRefutation(draft.end)) draft.end = undefined
+    if (draft.retractions.size === 0 && rules.isRefutation(step)) draft.end ??= step
+  }
+  return drafts
 }
 
-function outageOf(accusations: readonly Accusation[], history: History): Outage {
-  const first = accusations[0] as Accusation
-  const { recoveries, starts, verdicts, written } = history
-  /** The first recovery after an accusation. A refutation is both, and clocks may have only whole seconds. */
-  function recoveryAfter({ timeMs, event }: Accusation): Indexed | undefined {
-    let index = indexFrom(recoveries, timeMs)
-    const isEarlier = (one?: Indexed): boolean => one?.kind === 'live' && one.event < event
-    while (isEarlier(recoveries[index])) index++
-    return recoveries[index]
+/** For each verdict, the line in which the same process of its observer sees the member back from it. */
+function retractionsIn(timeline: readonly Indexed[], rules: Rules): Map<Indexed, Indexed> {
+  const retractions = new Map<Indexed, Indexed>()
+  const next = new Map<number, { readonly recovery: Indexed; verdictMs?: number }>()
+  for (const step of timeline.toReversed()) {
+    const { observer, timeMs } = step
+    if (isRecovery(step)) next.set(observer, { recovery: step })
+    const later = next.get(observer)
+    if (later === undefined || !rules.isVerdict(step)) continue
+    const failsAgain = (later.verdictMs ?? timeMs) - timeMs > MIN_REPEAT_MS
+    if (failsAgain || firstBetween(rules.startsOf(observer), timeMs + 1, later.recovery.timeMs)) continue
+    if (rules.isLoggedOnce(step)) later.verdictMs = timeMs
+    retractions.set(step, later.recovery)
   }
-  let [since, end] = [first, recoveryAfter(first)]
-  for (const accusation of accusations) {
-    const isNew = end && accusation.timeMs > end.timeMs + PROBE_LAG_MS
-    if (isNew) [since, end] = [accusation, recoveryAfter(accusation)]
-  }
-  const lastMs = (accusations.at(-1) as Accusation).timeMs
+  return retractions
+}
+
+const quietMs = ({ steps }: Draft, { timeMs }: Indexed): number => timeMs - (steps.at(-1) as Indexed).timeMs
+
+function isEndedBy(draft: Draft, recovery: Indexed, rules: Rules): boolean {
+  const { observer, timeMs } = recovery
+  if (draft.retractions.size > 0) return draft.retractions.has(observer)
+  if (draft.verdicts.size > 0 || draft.isPlanned) return true
+  // An observer that has just started lists the suspects along with all other members.
+  const isNewcomer =
+    !isStart(recovery) && firstBetween(rules.startsOf(observer), timeMs - RESTART_LAG_MS, timeMs)
+  return !isNewcomer && quietMs(draft, recovery) <= EPISODE_GAP_MS
+}
+
+/** Observers that go on holding the member to be down, long after another saw it back, get an outage of their own. */
+function close(draft: Draft, end: Indexed): Draft[] {
+  draft.end = end
+  draft.recovered.add(end.observer)
+  const late = [...draft.retractions.values()].filter(({ timeMs }) => timeMs - end.timeMs > EPISODE_GAP_MS)
+  if (late.length === 0) return [draft]
+  const holdouts = new Set(late.map(({ observer }) => observer))
+  const theirs = newDraft(draft.steps.filter(({ observer }) => holdouts.has(observer)))
+  theirs.end = late.reduce((a, b) => (b.event < a.event ? b : a))
+  draft.steps = draft.steps.filter(({ observer }) => !holdouts.has(observer))
+  return [theirs, draft]
+}
+
+/** Whether a line belongs to an outage that has no logged end so far. */
+function continues(draft: Draft, step: Indexed, rules: Rules): boolean {
+  const isRecent = quietMs(draft, step) <= EPISODE_GAP_MS
+  if (rules.isDeparture(step)) return isRecent || draft.isPlanned || draft.verdicts.size > 0
+  if (draft.retractions.size > 0) return true
+  if (draft.verdicts.size === 0) return isRecent
+  // Loki logs no recovery, and people filter logs.
+  const isRepeat = step.timeMs - (draft.verdicts.get(step.observer) ?? Infinity) > MIN_REPEAT_MS
+  if (rules.impliesReturn(step)) return isRecent && !isRepeat
+  return !(isRepeat && rules.isLoggedOnce(step))
+}
+
+/** Whether a line after the end of an outage is still about it, because news of the recovery takes time. */
+function isLate(draft: Draft, step: Indexed, retraction: Indexed | undefined, rules: Rules): boolean {
+  const end = draft.end as Indexed
+  const isVerdict = rules.isVerdict(step)
+  const isChange = isVerdict || rules.isDeparture(step)
+  // A verdict that is taken back at once is an echo, or another host's line in a merged file.
+  const heldMs = (retraction?.timeMs ?? Infinity) - step.timeMs
+  if (isChange && draft.recovered.has(step.observer) && heldMs > PROBE_LAG_MS) return false
+  if (rules.isDeparture(step) && !draft.isPlanned) return false
+  if (retraction && heldMs > EPISODE_GAP_MS && !rules.isRefutation(end)) return false
+  const start = firstBetween(rules.startsOf(memberOf(step)), end.timeMs - PROBE_LAG_MS, step.timeMs)
+  const lagMs = draft.isPlanned || (start && !isVerdict) ? RESTART_LAG_MS : PROBE_LAG_MS
+  return step.timeMs - end.timeMs <= lagMs
+}
+
+/** Suspicions that seemed to come late turn out to begin the next outage, if a verdict follows them. */
+function takeLateSuspicions(draft: Draft, verdict: Indexed): Indexed[] {
+  const { steps, end } = draft
+  if (end === undefined || quietMs(draft, verdict) > TOGETHER_MS) return []
+  const isEarlier = ({ kind, event }: Indexed): boolean => kind !== 'suspect' || event <= end.event
+  return steps.splice(steps.findLastIndex(isEarlier) + 1)
+}
+
+/** `isReplaced` means that a process with a new name has taken this one's place. */
+function finish(draft: Draft, rules: Rules, isLast: boolean, isReplaced: boolean): Outage {
+  const { steps, isPlanned, verdicts } = draft
+  const first = steps[0] as Indexed
+  const member = memberOf(first)
+  const accusations = steps.filter(accuses)
+  const lastMs = (accusations.at(-1) ?? first).timeMs
   // A new process is accused in the old one's place, and learns of older accusations as it joins.
-  const lagMs = end?.event === since.event ? RESTART_LAG_MS : PROBE_LAG_MS
-  const restart = firstBetween(starts, lastMs - lagMs, (end?.timeMs ?? lastMs) + PROBE_LAG_MS)
-  const isDeclared =
-    firstBetween(verdicts, first.timeMs - EPISODE_GAP_MS, lastMs + EPISODE_GAP_MS) !== undefined
-  // No suspicion lasts that long, so a later refutation answers another one.
-  if (end && isRefutation(end) && !isDeclared && end.timeMs > lastMs + EPISODE_GAP_MS) end = undefined
-  let outcome: Outage['outcome'] = 'silent'
-  if (restart) outcome = 'restarted'
-  else if (end) outcome = isRefutation(end) && !isDeclared ? 'refuted' : 'back'
-  else if (firstBetween(written, since.timeMs)) outcome = 'running'
+  const fromMs = Math.min(first.timeMs, lastMs - (draft.end === first ? RESTART_LAG_MS : PROBE_LAG_MS))
+  const toMs = (draft.end?.timeMs ?? lastMs) + PROBE_LAG_MS
+  const restart = firstBetween(rules.startsOf(member), isPlanned ? first.timeMs : fromMs, toMs)
+  const exit = steps.find((step) => !accuses(step))
+  const hasSuccessor = isReplaced && isLast && !draft.end
+  const successor = hasSuccessor
+    ? rules.startsOf(member).find(({ process }) => process === (first.process ?? 0) + 1)
+    : undefined
+  const isSeenStarting = successor !== undefined && successor.event > first.event
+  const end = draft.end ?? (isSeenStarting ? successor : isPlanned ? undefined : exit)
 
-  const believers = accusersIn(accusations)
-  const witnesses = accusersIn(accusations.filter(({ firstHand }) => firstHand))
-  const isConfirmed = accusations.some((one) => one.isConfirmed)
-  const isLone =
-    witnesses.length === 1 && !isConfirmed && !restart && (end !== undefined || believers.length === 1)
+  let ending: Ending = 'unknown'
+  if (restart || hasSuccessor) ending = 'restarted'
+  else if (draft.end) ending = rules.isRefutation(draft.end) ? 'refuted' : 'came-back'
+  else if (exit) ending = exit.kind === 'removed' ? 'removed' : 'left'
+  const isDead = accusations.some(({ kind, detail }) => kind === 'dead' || detail === 'declared-dead')
+  const isAccused = accusations.length > 0
   return {
-    member: first.subject,
-    accusations,
-    believers,
-    witnesses,
-    isConfirmed,
-    loneAccuser: isLone ? witnesses[0] : undefined,
-    firstMs: first.timeMs,
-    sinceMs: since.timeMs,
-    outcome,
-    isDeclared,
-    end: end ?? restart,
+    member,
+    startMs: first.timeMs,
+    lastMs,
+    durationMs: end && end !== first ? end.timeMs - first.timeMs : undefined,
+    worst: isDead ? 'dead' : isAccused ? 'suspect' : 'left',
+    reporters: isAccused ? accusersIn(accusations) : distinct(steps.map(({ observer }) => observer)),
+    ending,
+    isPlanned,
+    isOngoing: isLast && ending === 'unknown' && (isDead || verdicts.size > 0),
+    evidence: evidenceIn(steps.concat(end ?? [], restart && restart.event > first.event ? restart : [])),
   }
-}
-
-function isRefutation({ kind, observer, subject }: LoggedEvent): boolean {
-  return kind === 'accused' && subject === observer
-}
-
-/** One member accuses several that nobody else does. `against` is its own outage at that time. */
-function accuserFinding(
-  member: number,
-  accusations: readonly Accusation[],
-  victims: readonly Outage[],
-  against: Outage | undefined,
-  { recoveries, pauses }: History,
-): Finding {
-  const probes = accusations.filter(({ firstHand }) => firstHand)
-  const [fromMs, toMs] = [probes[0]?.timeMs ?? 0, probes.at(-1)?.timeMs ?? 0]
-  const others = membersOf(victims)
-  // A refutation shows that the member's accusations get out, and one of its own that it receives too.
-  const isHeard = victims.some(({ outcome }) => outcome === 'refuted')
-  const hears = firstBetween(recoveries, fromMs, toMs - PROBE_LAG_MS)
-  const isSlow = (isHeard && hears) || firstBetween(pauses, fromMs - TOGETHER_MS, toMs)
-  const causes: Finding['causes'] = isSlow ? ['pause', 'cut-off'] : [isHeard ? 'one-way' : 'cut-off', 'pause']
-  const isCorroborated = (against?.witnesses.length ?? 0) >= MIN_WITNESSES
-  return {
-    kind: 'accuses-many',
-    members: [member],
-    others,
-    causes: isCorroborated ? causes : [...causes, 'others'],
-    logsNeeded: isCorroborated ? [] : others,
-    isConfirmed: against !== undefined,
-    evidence: evidenceIn([...accusations, ...(against?.accusations ?? [])]),
-  }
-}
-
-/** What the other outages say about one. */
-interface Context {
-  readonly lostWith: readonly number[]
-  /** Enough members accuse it, and are not accused themselves, to rule out a fault on their side. */
-  readonly isCertain: boolean
-}
-
-function accusedFinding(outage: Outage, context: Context, history: History): Finding {
-  const { member, accusations, believers, witnesses, isConfirmed, firstMs, sinceMs, outcome, end } = outage
-  const judges = new Set(witnesses)
-  const causes = causesOf(outage, context, history)
-  const hasOwnLog = firstBetween(history.written, firstMs) !== undefined
-  const isOwnEnd = end === undefined || end.event === accusations[0]?.event || end.timeMs < sinceMs
-  return {
-    kind: isShared(outage) ? 'accused-by-many' : 'accused',
-    members: [member],
-    others: believers,
-    causes,
-    logsNeeded: causes.length > 1 && !hasOwnLog ? [member] : [],
-    lostWith: causes.includes('partition') ? context.lostWith : [],
-    hearsay: believers.filter((believer) => !judges.has(believer)),
-    isConfirmed,
-    outcome,
-    isRepeated: sinceMs > firstMs,
-    evidence: evidenceIn([...accusations, ...(end ? [end] : [])]),
-    durationMs: isOwnEnd ? undefined : end.timeMs - sinceMs,
-  }
-}
-
-/** Everything that silences a member, except what a line rules out. */
-function causesOf(
-  outage: Outage,
-  { lostWith, isCertain }: Context,
-  { ownAccusations, pauses, written }: History,
-): Finding['causes'] {
-  const { outcome, accusations, believers, firstMs, sinceMs, end } = outage
-  const endMs = end?.timeMs ?? Infinity
-  if (outcome === 'restarted') return ['restart']
-  if (outcome !== 'silent' && firstBetween(pauses, sinceMs - PROBE_LAG_MS, endMs + PROBE_LAG_MS))
-    return ['pause']
-
-  const network: Cause[] = [outcome === 'refuted' ? 'packet-loss' : 'cut-off']
-  if (lostWith.length > 0) network.unshift('partition')
-  // A paused process writes nothing, whereas one that is cut off reports that it has lost the others.
-  const isAwake =
-    outcome !== 'refuted' && firstBetween(ownAccusations, sinceMs - PROBE_LAG_MS, endMs - PROBE_LAG_MS)
-  const process: Cause[] = outcome === 'silent' ? ['crash', 'pause'] : ['pause']
-  if (outcome === 'suspected') process.push('crash')
-  const causes = isAwake ? [...network, ...process] : [...process, ...network]
-  // A process in trouble may write a few more lines before it dies.
-  if (outcome === 'running' && !firstBetween(written, (accusations.at(-1) as Accusation).timeMs))
-    causes.push('crash')
-  // Only its own log shows a restart, and a refutation that names no accuser may be the new process's.
-  if (end && (believers.length === 0 || !firstBetween(written, firstMs))) causes.push('restart')
-  if (!isCertain && (lostWith.length === 0 || !isShared(outage))) causes.push('others')
-  return causes as [Cause, ...Cause[]]
 }

@@ -1,5 +1,5 @@
 /** Matches one log entry against the message tables. */
-import type { LoggedSystem } from '../../sim/trace/incident.ts'
+import type { LoggedDetail, LoggedSystem } from '../../sim/trace/incident.ts'
 import { unwrap } from './envelope.ts'
 import { MESSAGES, type MessageKind } from './messages.ts'
 import { LOG_SYSTEMS, systemOf } from './systems.ts'
@@ -27,6 +27,7 @@ export interface Statement {
   readonly own?: string
   readonly writerIs?: 'subject' | 'accuser'
   readonly durationMs?: number
+  readonly detail?: LoggedDetail
 }
 
 const MAX_NAME_LENGTH = 300
@@ -52,6 +53,8 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '"self"': value('self'),
   end: END,
   ip: String.raw`(?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f:]{0,30}::[\da-f:]{0,30}|(?:[\da-f]{1,4}:){7}[\da-f]{1,4})${END}`,
+  // A listener on all interfaces gives its own address as unspecified.
+  loopback: String.raw`(?:\[::1?\]|127\.[\d.]{5,11}|0\.0\.0\.0|localhost):`,
   own: String.raw`(?<own>\w{1,64})`,
   alias: String.raw`(?<alias>[\w.:]{1,64})`,
   '(alias)': String.raw`(?: \((?<alias>[^()]{0,256})\))?`,
@@ -89,7 +92,7 @@ const KEYWORDS = new RegExp(
 export const mayHaveMessage = (text: string): boolean => KEYWORDS.test(text)
 
 const ADDRESS = String.raw`(?:akka|pekko)[\w.]{0,40}://[\w-]{1,100}@(?:\[[\w:.%]{1,60}\]|[\w.-]{1,150})(?::\d{1,5})?`
-const MEMBERS = new RegExp(`(?<subject>${ADDRESS})`, 'g')
+const MEMBERS = new RegExp(`(?<subject>${ADDRESS})(?<leaving>, (?:status = )?(?:Leaving|Exiting))?`, 'g')
 const LINKS = new RegExp(`(?<accuser>${ADDRESS}) -> (?<subject>${ADDRESS}): (?:Unreachable|Terminated)`, 'g')
 const CLUSTER_NODE = new RegExp(String.raw`Cluster Node \[(${ADDRESS})\]`)
 /** The few messages without `Cluster Node` may have the path of the actor that logs them. */
@@ -100,7 +103,7 @@ const LOCAL_ADDRESS = /(?:read|write) (?:tcp|udp) \[?([\da-f.:]{2,45}?)\]?:\d{1,
 /** Returns nothing if the entry is not about membership. */
 export function parseEntry(entry: string): Statement[] {
   const { text, label } = unwrap(entry)
-  for (const { keyword, pattern, table, kind, writerIs, also } of RULES) {
+  for (const { keyword, pattern, table, kind, writerIs, also, detail } of RULES) {
     const match = text.includes(keyword) && pattern.exec(text)
     if (!match) continue
     const { self, subject, accuser, alias, own, ms, ns, members, links } = match.groups ?? {}
@@ -124,15 +127,17 @@ export function parseEntry(entry: string): Statement[] {
       alias: alias || undefined,
       own: table === 'memberlist' ? LOCAL_ADDRESS.exec(text)?.[1] : own,
       writerIs,
+      detail,
       durationMs: ms ? Number(ms) : ns ? Math.round(Number(ns) / 1e6) : undefined,
     }
     if (members === undefined && links === undefined)
       return also ? [statement, { ...statement, kind: also }] : [statement]
     const list = bracketed(text, match.index + match[0].length)
-    return [...list.matchAll(links === undefined ? MEMBERS : LINKS)].map(({ groups }) => ({
-      ...statement,
-      ...groups,
-    }))
+    return [...list.matchAll(links === undefined ? MEMBERS : LINKS)].flatMap(({ groups }) => {
+      const { leaving, ...names } = groups ?? {}
+      const one = { ...statement, ...names }
+      return leaving && kind === 'suspect' ? [{ ...one, kind: 'leaving' as const }, one] : one
+    })
   }
   return []
 }

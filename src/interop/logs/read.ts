@@ -1,12 +1,14 @@
 /** Reads log files into events, with names as written. Memory grows with the events, not with the text. */
 import type { LoggedSystem } from '../../sim/trace/incident.ts'
 import { attribute, type LogEvent, type LogRecord } from './attribute.ts'
+import { type DatedFile, withDateOrder } from './date-order.ts'
 import { createEntryReader, type Entry } from './entries.ts'
 import { LogError, type LogLimits, type LogRefusal, PAGE_LIMITS } from './errors.ts'
 import { type LogFile, readLines } from './lines.ts'
 import { isFact } from './messages.ts'
 import { mostSpecific, systemOf } from './systems.ts'
 import { createTableReader } from './table.ts'
+import { type DateOrder, dateOrderIn } from './time.ts'
 
 export type { LogFile } from './lines.ts'
 
@@ -26,6 +28,16 @@ export interface Logs {
   readonly files: readonly FileSummary[]
   /** File by file, oldest first. */
   readonly events: readonly LogEvent[]
+  /** The writers that name themselves, even if they log no event. */
+  readonly writers: readonly NamedWriter[]
+  /** Set if no line of some file shows whether its day or its month comes first. */
+  readonly assumedDateOrder?: DateOrder
+}
+
+export interface NamedWriter {
+  readonly name: string
+  readonly file: string
+  readonly label?: string
 }
 
 export type LogsResult =
@@ -42,12 +54,14 @@ export async function readLogs(
   files: readonly LogFile[],
   onProgress?: (readBytes: number, totalBytes: number) => void,
   limits: LogLimits = PAGE_LIMITS,
+  dateOrder?: DateOrder,
 ): Promise<LogsResult> {
   const totalBytes = files.reduce((sum, { size }) => sum + size, 0)
   const members = new Set<string>()
   const intern = createInterner()
   const summaries: FileSummary[] = []
-  const records: LogRecord[][] = []
+  const dated: DatedFile[] = []
+  const writers = new Map<string, NamedWriter>()
   let [readBytes, reportedBytes, unpackedBytes, recordCount] = [0, 0, 0, 0]
 
   function check(
@@ -61,6 +75,7 @@ export async function readLogs(
   async function readFile(file: LogFile, name: string): Promise<void> {
     const own: LogRecord[] = []
     const [used, sniffed] = [new Set<LoggedSystem | undefined>(), new Set<LoggedSystem | undefined>()]
+    const orders = new Set<DateOrder>()
     let [lines, usedLines, untimedLines] = [0, 0, 0]
 
     function addEntry({ statements, heading, number, lineCount, text }: Entry): void {
@@ -78,16 +93,14 @@ export async function readLogs(
           self: intern(self),
           subject: intern(subject),
           accuser: intern(accuser),
-        }
-        own.push({
-          ...statement,
-          ...names,
           alias: intern(alias),
           own: intern(statement.own),
           pid: intern(pid),
-          line,
-        })
+        }
+        own.push(Object.assign(statement, names, { line }))
         used.add(system)
+        if (names.self !== undefined && !writers.has(names.self))
+          writers.set(names.self, { name: names.self, file: name, label: names.label })
         // A label usually repeats a member's name, so it is counted only where nothing else names the writer.
         for (const one of [names.self ?? names.label, names.subject, names.accuser])
           if (one !== undefined) members.add(one)
@@ -101,6 +114,8 @@ export async function readLogs(
     await readLines(file, limits, {
       onLine(text) {
         if (++lines <= SNIFFED_LINES) sniffed.add(systemOf(text.slice(0, MAX_STORED_LINE_LENGTH)))
+        const order = dateOrderIn(text)
+        if (order) orders.add(order)
         table.push(text)
       },
       onRead(bytes) {
@@ -116,7 +131,7 @@ export async function readLogs(
     })
     table.end()
     entries.end()
-    records.push(own)
+    dated.push({ records: own, orders })
     summaries.push({
       name,
       lines,
@@ -133,11 +148,16 @@ export async function readLogs(
     if (error instanceof LogError) return { ok: false, error: error.refusal }
     throw error
   }
+  const { records, assumed } = withDateOrder(dated, dateOrder)
   const events = attribute(
     records,
     summaries.map(({ system }) => system),
   )
-  if (events.length > 0) return { ok: true, value: { files: summaries, events } }
+  if (events.length > 0)
+    return {
+      ok: true,
+      value: { files: summaries, events, writers: [...writers.values()], assumedDateOrder: assumed },
+    }
   const lines = summaries.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
   const system = mostSpecific(summaries.map((file) => file.system))
   return { ok: false, error: lines > 0 ? { code: 'no-times', lines } : { code: 'no-events', system } }

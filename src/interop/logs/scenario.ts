@@ -49,10 +49,11 @@ export function scenarioFor(
   const node = side[0] as number
   const at = START_ROUND * Number(ticksPerRound)
   // A pause is logged with its length, but an outage only from its first accusation on.
-  const hasSuspicion = events[finding.evidence[0] ?? 0]?.kind === 'suspect'
+  const hasSuspicion = events[(finding.mainOutage ?? finding).evidence[0] ?? 0]?.kind === 'suspect'
   const silentMs = SILENT_MS[LOG_SYSTEMS[system].family](Number(roundMs), hasSuspicion)
   const loggedMs = finding.durationMs ?? DEFAULT_DURATION_MS
-  const isBrief = finding.outcome === 'refuted' || finding.outcome === 'suspected'
+  const isBrief =
+    finding.mainOutage?.worst !== 'dead' && (finding.outcome === 'refuted' || finding.outcome === 'suspected')
   const outageMs = isBrief ? REFUTED_ROUNDS * Number(roundMs) : loggedMs + silentMs
   const forTicks = ticks(finding.kind === 'paused' ? loggedMs : outageMs)
   const isolate = { at, kind: 'partition', members: side.join(','), forTicks }

@@ -1,7 +1,9 @@
 /** Finds a partition: two observers that each hold the other, and at least one more member, to be down at once. */
 import type { Incident } from '../../sim/trace/incident.ts'
-import { type Accusation, distinct, EPISODE_GAP_MS } from './accusations.ts'
+import { type Accusation, distinct, EPISODE_GAP_MS, groupBy, indexFrom } from './accusations.ts'
+import { type Case, type Evidence, explaining } from './cases.ts'
 import type { Finding } from './finding.ts'
+import { longestOf } from './outage-table.ts'
 import { LOG_SYSTEMS } from './systems.ts'
 
 interface Sides {
@@ -9,24 +11,35 @@ interface Sides {
   readonly timeMs: number
 }
 
-/** Returns the split that takes in the most members. */
-export function findSplit(incident: Incident, accusations: readonly Accusation[]): Finding | null {
-  const split = largestSplit(incident)
-  if (split === null) return null
-  const around = accusations.filter(({ timeMs }) => Math.abs(timeMs - split.timeMs) <= EPISODE_GAP_MS)
-  const [members, others] = completeSides(split.sides, around)
-  const [one, other] = [new Set(members), new Set(others)]
-  const crosses = (from: number | null, to: number | null): boolean =>
-    from !== null && to !== null && ((one.has(from) && other.has(to)) || (other.has(from) && one.has(to)))
-  const crossing = around.filter(({ accuser, subject }) => crosses(accuser, subject))
-  if (crossing[0] === undefined) return null
-  const healed = incident.events.find(
-    ({ kind, observer, subject, timeMs }) =>
-      kind === 'live' && timeMs > split.timeMs && crosses(observer, subject),
-  )
-  const evidence = crossing.map(({ event }) => event)
-  const durationMs = healed && healed.timeMs - crossing[0].timeMs
-  return { kind: 'split', members, others, causes: ['partition'], evidence, durationMs }
+/** One finding for each pair of sides. Takes the outages across them out of `open`. */
+export function splitFindings(open: Set<Case>, { incident, cases }: Evidence): Finding[] {
+  const splits = splitsIn(incident).flatMap(({ sides, timeMs }) => {
+    const around = cases.slice(
+      indexFrom(cases, timeMs - EPISODE_GAP_MS),
+      indexFrom(cases, timeMs + EPISODE_GAP_MS),
+    )
+    const [members, others] = completeSides(
+      sides,
+      around.flatMap(({ accusations }) => accusations),
+    )
+    const [near, far] = [new Set(members), new Set(others)]
+    const crosses = ({ accuser, subject }: Accusation): boolean =>
+      accuser !== null && ((near.has(accuser) && far.has(subject)) || (far.has(accuser) && near.has(subject)))
+    // When a split heals, its verdicts echo on both sides. But a member that stays away may have failed since.
+    const isEcho = ({ outage, outcome }: Case): boolean =>
+      (near.has(outage.member) || far.has(outage.member)) && (outcome === 'back' || outcome === 'refuted')
+    const isAcross = ({ accusations, outcome }: Case): boolean =>
+      (outcome === 'silent' ? accusations.slice(-1) : accusations).some(crosses)
+    const across = around.filter((one) => (isAcross(one) || isEcho(one)) && open.delete(one))
+    return across.length > 0 ? { members, others, across } : []
+  })
+  return [...groupBy(splits, ({ members, others }) => `${members} ${others}`).values()].map((repeats) => {
+    const { members = [], others = [] } = repeats[0] ?? {}
+    const explained = explaining(repeats.flatMap(({ across }) => across))
+    const ended = explained.outages.filter(({ durationMs }) => durationMs !== undefined)
+    const durationMs = ended.length > 0 ? longestOf(ended).durationMs : undefined
+    return { kind: 'split', members, others, causes: ['partition'], durationMs, ...explained }
+  })
 }
 
 /** Adds the members that have no verdict yet. One that exchanges accusations with only one side is on the other. */
@@ -45,7 +58,8 @@ function completeSides(sides: Sides['sides'], accusations: readonly Accusation[]
   return [distinct([...sides[0], ...only(far, near)]), distinct([...sides[1], ...only(near, far)])]
 }
 
-function largestSplit({ system, members, events }: Incident): Sides | null {
+/** Of the splits that are close together in time, returns the one that takes in the most members. */
+function splitsIn({ system, members, events }: Incident): Sides[] {
   // memberlist does not log the end of a suspicion, so only its verdicts count.
   const downKinds = LOG_SYSTEMS[system].family === 'memberlist' ? ['dead'] : ['suspect', 'dead']
   /** For each observer, since when it holds each member to be down, oldest first. */
@@ -59,7 +73,7 @@ function largestSplit({ system, members, events }: Incident): Sides | null {
     return down
   }
 
-  let best: Sides | null = null
+  const splits: Sides[] = []
   let bestSize = 0
   for (const { kind, observer, subject, timeMs } of events) {
     if (subject === null || subject === observer) continue
@@ -77,14 +91,16 @@ function largestSplit({ system, members, events }: Incident): Sides | null {
     )
     if (rival === undefined) continue
     const theirs = downAt(rival, timeMs)
-    if (mine.size + theirs.size <= bestSize) continue
+    const isSame = timeMs - (splits.at(-1)?.timeMs ?? -Infinity) <= EPISODE_GAP_MS
+    if (isSame && mine.size + theirs.size <= bestSize) continue
     // A member that both hold to be down is on neither side.
     const only = (a: Map<number, number>, b: Map<number, number>): number[] =>
       [...a.keys()].filter((member) => !b.has(member)).sort((x, y) => x - y)
     const [near, far] = [only(theirs, mine), only(mine, theirs)]
     if (near.length < 2 || far.length < 2) continue
     bestSize = mine.size + theirs.size
-    best = { sides: (near[0] as number) < (far[0] as number) ? [near, far] : [far, near], timeMs }
+    if (isSame) splits.pop()
+    splits.push({ sides: (near[0] as number) < (far[0] as number) ? [near, far] : [far, near], timeMs })
   }
-  return best
+  return splits
 }

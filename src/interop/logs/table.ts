@@ -2,7 +2,7 @@
  * Reads the exports of Kibana, Grafana and spreadsheets: CSV with a header that names a message column. Rows become
  * log lines, and the lines of any other file pass through.
  */
-import { unwrap } from './envelope.ts'
+import { hostInLabels, unwrap } from './envelope.ts'
 import { findTime, spellEpoch } from './time.ts'
 
 const SEPARATORS = [',', ';', '\t', '|']
@@ -29,9 +29,6 @@ const HOST = [
 const TIME = /(?:^|\.)(?:date|(?:date)?time(?:stamp)?|ts(?:ns)?)(?:\.|$)/
 /** Grafana can put all labels in one column. */
 const LABELS = [/^labels$/]
-const HOST_LABELS = ['pod', 'host(?:name)?', 'instance'].map(
-  (name) => new RegExp(String.raw`\b${name}"?[=:] ?"?([\w.:-]{1,253})`),
-)
 
 /** Positions are −1 for a missing column. */
 interface Columns {
@@ -128,10 +125,7 @@ function lineOf(given: readonly string[], columns: Columns): [text: string, host
   const message = whole.trim()
 
   const labels = cells[columns.labels] ?? ''
-  const host = [
-    ...columns.hosts.map((index) => cells[index]),
-    ...HOST_LABELS.map((one) => one.exec(labels)?.[1]),
-  ]
+  const host = [...columns.hosts.map((index) => cells[index]), hostInLabels(labels)]
     // Kibana writes a hyphen for a missing value.
     .find((name) => name && name !== '-')
 

@@ -9,6 +9,23 @@ export interface LogTime {
   readonly ms: number
   /** One bit for each of `TIME_PARTS`, the highest for the first, so that a smaller value is more complete. */
   readonly missing: number
+  /** For a date such as 12/03/2025, which `ms` reads month first: the time if the day comes first. */
+  readonly dayFirstMs?: number
+}
+
+export const DATE_ORDERS = ['day-first', 'month-first'] as const
+export type DateOrder = (typeof DATE_ORDERS)[number]
+
+const SLASHED_DATE = /(?<![\d/])(\d\d?)\/(\d\d?)\/\d{4},? \d\d?:\d\d/
+
+/** The order of the line's date with slashes, if it can be read in only one. */
+export function dateOrderIn(line: string): DateOrder | undefined {
+  // Every line is tested, and this is much faster than the pattern.
+  const match = line.includes('/20') ? SLASHED_DATE.exec(line) : null
+  if (match === null) return undefined
+  const [isFirstDay, isSecondDay] = [Number(match[1]) > 12, Number(match[2]) > 12]
+  if (isFirstDay === isSecondDay) return undefined
+  return isFirstDay ? 'day-first' : 'month-first'
 }
 
 const bitOf = (part: TimePart): number => 8 >> TIME_PARTS.indexOf(part)
@@ -38,10 +55,9 @@ const CLOCK = new RegExp(
 /** How a date can be written. Each must end where the clock begins. */
 const DATES = [
   /(?<year>\d{4})[-/.](?<month>\d\d)[-/.](?<day>\d\d)[T _-]{1,3}$/,
-  // A spreadsheet may put the day first, which shows only from the 13th on.
-  /(?<day>1[3-9]|2\d|3[01])\/(?<month>\d\d?)\/(?<year>\d{4}) $/,
-  // Akka's own logger puts the month first.
-  /(?<month>\d\d?)\/(?<day>\d\d?)\/(?<year>\d{4}) $/,
+  // With slashes, either may come first, which shows only from the 13th on.
+  /(?<day>1[3-9]|2\d|3[01])\/(?<month>\d\d?)\/(?<year>\d{4}),? $/,
+  /(?<month>\d\d?)(?<slash>\/)(?<day>\d\d?)\/(?<year>\d{4}),? $/,
   // With dots, the day comes first.
   /(?<![\d.])(?<day>\d\d?)\.(?<month>0?[1-9]|1[0-2])\.(?<year>\d{4}),? $/,
   // Redis
@@ -81,10 +97,14 @@ function timeAt(
   const zoneMinutes = zone === undefined ? undefined : minutesEast(zone)
   const seconds = (hour * 60 + Number(minute) - (zoneMinutes ?? 0)) * 60 + Number(second)
   const given = { date, year: date?.year, zone: zoneMinutes, fraction }
-  return {
-    ms: midnight.getTime() + seconds * 1000 + Number((fraction ?? '').slice(0, 3).padEnd(3, '0')),
+  const clockMs = seconds * 1000 + Number((fraction ?? '').slice(0, 3).padEnd(3, '0'))
+  const time = {
+    ms: midnight.getTime() + clockMs,
     missing: TIME_PARTS.reduce((bits, part) => (given[part] === undefined ? bits | bitOf(part) : bits), 0),
   }
+  if (date?.slash === undefined || Number(day) > 12 || Number(day) === month) return time
+  // biome-ignore lint/style/noRestrictedGlobals: calendar arithmetic, not the current time.
+  return { ...time, dayFirstMs: Date.UTC(Number(year), Number(day) - 1, month) + clockMs }
 }
 
 /** Undefined if the zone is ambiguous. */

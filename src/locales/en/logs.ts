@@ -31,6 +31,11 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
       `No membership lines in ${files.length > MAX_NAMED_FILES ? count(files.length, 'file') : list(files)}. They need the log level ${level}.`,
     untimed: (lines: number): string => `Ignored for lack of a time: ${count(lines, 'membership line')}.`,
     whichPool: 'These logs cover more than one gossip pool. Which one do you want to see?',
+    whichDateOrder: 'No line shows whether the day or the month comes first. Assumed:',
+    dateOrders: {
+      'day-first': 'Day first (12/03 is 12 March)',
+      'month-first': 'Month first (12/03 is 3 December)',
+    },
     whoWrote: (file: string): string => `Which host wrote ${file}?`,
     unmatched: (hosts: readonly string[]): string =>
       `${hosts.length > MAX_NAMED_FILES ? count(hosts.length, 'host') : list(hosts)} may be among the other members, under ${plural(hosts.length, 'another name', 'other names')}, and so be drawn twice.`,
@@ -54,6 +59,18 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
       fraction: 'Some times have only whole seconds, so the order within a second is uncertain.',
     },
     add: 'Add more logs …',
+    outages: {
+      heading: 'Outages',
+      count: (outages: number): string => (outages > 0 ? count(outages, 'outage') : 'No outages'),
+      summarised: 'Summarised by member, longest first. Open a row to list its outages.',
+      member: 'Member',
+      began: 'Began',
+      lasted: 'Lasted',
+      details: (worst: string, reporters: string, ended: string): string =>
+        `${worst}${reporters && `, said by ${reporters}`} · ${ended.replace(/^not/, 'end not')}`,
+      showMore: (hidden: number): string => `Show more (${count(hidden, 'outage')} left out)`,
+      showFewer: 'Show fewer',
+    },
     findings: 'Findings',
     hypotheses: 'These are hypotheses. Check each against its evidence.',
     noFindings: 'These logs show no known pattern of failure.',

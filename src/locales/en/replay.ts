@@ -41,6 +41,9 @@ const events = {
       ? `${observer} shuts down`
       : `${observer} learns that ${subject} shut down`,
   'cluster-down': ({ observer }) => `${observer} reports that the cluster is down`,
+  leaving: ({ observer, subject }) =>
+    observer === subject ? `${observer} is leaving` : `${observer} sees that ${other(subject)} is leaving`,
+  demoted: ({ observer }) => `${observer} loses its slots and becomes a replica`,
 } satisfies Record<string, (parts: EventParts) => string>
 
 const beliefs = {

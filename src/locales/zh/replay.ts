@@ -34,6 +34,9 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
     stopped: ({ observer, subject }) =>
       (subject ?? observer) === observer ? `${observer} 关闭` : `${observer} 得知 ${subject} 已关闭`,
     'cluster-down': ({ observer }) => `${observer} 报告集群不可用`,
+    leaving: ({ observer, subject }) =>
+      observer === subject ? `${observer} 正在离开` : `${observer} 得知${other(subject)}正在离开`,
+    demoted: ({ observer }) => `${observer} 失去槽位，成为副本`,
   },
   beliefs: {
     live: '存活',

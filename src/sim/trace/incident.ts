@@ -49,8 +49,27 @@ export const LOGGED_SIGNALS = [
   'stopped',
   /** The observer's Redis Cluster stopped serving: a master has failed, or the observer is in a minority. */
   'cluster-down',
+  /** `subject` has begun to leave on purpose. */
+  'leaving',
+  /** The observer, a Redis master, lost its slots and became a replica. */
+  'demoted',
 ] as const
 export type LoggedSignal = (typeof LOGGED_SIGNALS)[number]
+
+/** What a line can say besides its kind. */
+export const LOGGED_DETAILS = [
+  /** The accusation was that the subject is dead, not only suspect. */
+  'declared-dead',
+  /** It may only repeat an earlier change, as a new Consul leader does. */
+  'restated',
+  /** The packet came from the observer's own host. */
+  'loopback',
+  /** The observer lost the vote on a name that two processes claim. */
+  'outvoted',
+  /** The observer has the same process id as in its previous line. */
+  'same-process',
+] as const
+export type LoggedDetail = (typeof LOGGED_DETAILS)[number]
 
 export interface LogLine {
   readonly file: string
@@ -70,6 +89,9 @@ export interface LoggedEvent {
   /** Set on `accused`, and on a belief that the observer took from another member. */
   readonly accuser?: number
   readonly durationMs?: number
+  readonly detail?: LoggedDetail
+  /** Which of the subject's processes is meant, counted from 1, if it takes a new name at each start. */
+  readonly process?: number
   /** Left out of an anonymised incident. */
   readonly line?: LogLine
 }
@@ -80,6 +102,10 @@ export interface LoggedMember {
   readonly unnamed?: true
   /** `name` is a label of its lines, such as a container's, that no line mentions. It may be a member without a log. */
   readonly labelled?: true
+  /** It is `unnamed`, and stands for several hosts whose lines cannot be told apart. */
+  readonly merged?: true
+  /** Its log was read, but has no event. */
+  readonly quiet?: true
 }
 
 export interface Incident {

@@ -22,15 +22,15 @@ test('prints the summary, and each finding with its lines', async () => {
   expect(stdout).toContain('The logs suggest that agent_1 is 67f4af358a5f and agent_3 is 686724df7084.')
   expect(stdout).toContain('Lines:    8 used, 0 ignored')
   expect(stdout).toMatch(
-    /1\. agent_3 \(686724df7084\) accuses several members\n.* may .*\n +standard input:1: agent_3/,
+    /1\. agent_3 \(686724df7084\) accuses several members\n.* Possible causes: .*\n +standard input:1: agent_3/,
   )
 })
 
 test('a flap is not blamed on UDP in a system that uses none', async () => {
   const stdin = [0, 1, 2].map((minute) => `INFO  14:1${minute}:00,000 InetAddress /a is now DOWN`).join('\n')
-  expect((await cli('logs -', { stdin })).stdout).toContain(
-    '3 times. It may have been cut off in one or both directions',
-  )
+  const { stdout } = await cli('logs -', { stdin })
+  expect(stdout).toMatch(/a network cut.* recurs about every 1 min/)
+  expect(stdout).not.toContain('UDP')
 })
 
 test('applies --pool, --writer and --offset', async () => {
@@ -49,9 +49,9 @@ test('applies --pool, --writer and --offset', async () => {
 
 test('a file goes by its base name, with as many folders as tell it from the others', async () => {
   const path = pathOf('consul-old-restart')
-  expect((await cli(['logs', path])).stdout).toContain('\n   consul-old-restart.log sees it fail')
+  expect((await cli(['logs', path])).stdout).toContain('Accused by consul-old-restart.log.')
   const named = await cli(['logs', path, '--writer', 'consul-old-restart.log=alder'])
-  expect(named.stdout).toContain('\n   alder sees it fail')
+  expect(named.stdout).toContain('Accused by alder.')
 
   const folder = mkdtempSync(join(tmpdir(), 'logs-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -80,7 +80,7 @@ test('a saved incident is named as one, with or without its lines', async () => 
 
 test('a member that only logs Serf’s event is not called an accuser', async () => {
   const { stdout } = await cli(['logs', pathOf('consul-json-kubectl')])
-  expect(stdout).toContain('consul-server-2 is held to be down by several members')
+  expect(stdout).toMatch(/consul-server-2 .* dead +consul-server-0 and consul-server-1 /)
   expect(stdout).toContain('Accused by consul-server-0. consul-server-1 may only have heard of the failure')
 })
 

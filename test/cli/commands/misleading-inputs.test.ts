@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { findingsOf } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { scenarioFor } from '../../../src/interop/logs/scenario.ts'
 import { DEAD, SUSPECT } from '../../../src/sim/core/belief.ts'
@@ -38,17 +38,18 @@ test('logfmt is read through doubled quotes', async () => {
 })
 
 test('an accusation that only its refutation shows is listed', async () => {
-  expect(await textOf('mutual-suspicion')).toContain(
-    '  yew: suspect 2025-05-06T11:20:01.100Z\n  ash: accused by yew 2025-05-06T11:20:01.800Z\n',
+  expect(await textOf('mutual-suspicion')).toMatch(
+    /yew +11:20:01 .* suspect +ash .*\n +ash +11:20:01 .* suspect +yew /,
   )
+  expect((await reportOf('mutual-suspicion')).outages[1].start).toBe('2025-05-06T11:20:01.800Z')
 })
 
 test('a refuted suspicion is no crash, in the finding or in its simulation', async () => {
   const text = await textOf('refuted-called-crash')
-  expect(text).toContain('It refutes the accusation 2.4 s after it was first made')
+  expect(text).toMatch(/yew was suspected for 2.4 s at 11:20:01\n.* refuted the accusation/)
   expect(text).not.toMatch(/crash[^.]|no recovery/)
   const incident = await incidentOf('refuted-called-crash')
-  const scenario = scenarioFor(incident, findingsOf(incident)[0], LOCAL_REGISTRY)
+  const scenario = scenarioFor(incident, diagnose(incident).findings[0], LOCAL_REGISTRY)
   expect(scenario.actions).toMatchObject([{ kind: 'freeze', node: 1 }])
   const beliefs = []
   hear(play(scenario, 60), { about: 1, judge: (_tick, _observer, _subject, _from, to) => beliefs.push(to) })
@@ -75,13 +76,11 @@ test('a removed node ends as removed, and the writer is not blamed', async () =>
 
 test('announced shutdowns are no failures', async () => {
   expect((await reportOf('shutdown-as-flap')).findings).toMatchObject([{ kind: 'planned' }])
-  expect(await textOf('shutdown-as-flap')).toContain('10.71.0.8: shut down 2000-05-06T11:20:01.000Z\n')
+  expect(await textOf('shutdown-as-flap')).toMatch(/10.71.0.8 +11:20:01 .*\(planned\) +fir +left\n/)
 })
 
 test('the pool with accusations is opened', async () => {
-  expect(await textOf('wan-hidden')).toContain(
-    'gate-2.north: suspect 2025-05-06T11:20:01.100Z, dead 2025-05-06T11:20:31.100Z',
-  )
+  expect(await textOf('wan-hidden')).toMatch(/gate-2.north +11:20:01 +to the end +dead +gate-0 /)
 })
 
 test('a probe timeout that equals the interval gets a warning, and no such alternative', async () => {

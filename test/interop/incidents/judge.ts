@@ -1,6 +1,6 @@
 /** Checks findings against an incident's cause and against the raw lines, which it reads without the product's parser. */
 import type { Cause } from '../../../src/interop/logs/finding.ts'
-import { findingsOf } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
 import { ACCUSATION, type Excerpt, faultyHosts, type KnownIncident, SYMPTOM, timeOf } from './incidents.ts'
@@ -66,7 +66,7 @@ async function findingsIn(files, hostOf) {
   if (!read.ok) return []
   const { incident } = buildIncident(read.value)
   const hosts = (members) => members.map((member) => hostOf(incident.members[member].name))
-  return findingsOf(incident).map((one) => ({
+  return diagnose(incident).findings.map((one) => ({
     ...one,
     members: hosts(one.members),
     others: hosts(one.others),

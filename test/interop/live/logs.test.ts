@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { findingsOf } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
 import type { Incident } from '../../../src/sim/trace/incident.ts'
@@ -52,7 +52,7 @@ describe.each([
   })
 
   ifInstalled('name the paused member, which came back, and the killed one, which did not', () => {
-    const findings = findingsOf(incident).map(({ kind, members, durationMs }) => ({
+    const findings = diagnose(incident).findings.map(({ kind, members, durationMs }) => ({
       kind,
       names: members.map((member) => incident.members[member]?.name),
       isBack: durationMs !== undefined,
@@ -80,7 +80,7 @@ describe.each([
 
   ifInstalled('give no finding while it is healthy', async () => {
     const read = await readAll(recorded.healthy)
-    if (read.ok) expect(findingsOf(buildIncident(read.value).incident)).toEqual([])
+    if (read.ok) expect(diagnose(buildIncident(read.value).incident).findings).toEqual([])
     // Redis logs nothing about its members until one fails.
     else expect(read.error).toEqual({ code: 'no-events', system: 'redis' })
   })

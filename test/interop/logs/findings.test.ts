@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { findingsOf } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings.ts'
 import { anonymize, buildIncident, correctIncident } from '../../../src/interop/logs/incident.ts'
 import { scenarioFor } from '../../../src/interop/logs/scenario.ts'
 import { DEAD } from '../../../src/sim/core/belief.ts'
@@ -38,39 +38,41 @@ test.each([
     'akka-classic-wrapped',
     ['accuses-many akka.tcp://shop@birch:2552 / akka.tcp://shop@cedar:2552,akka.tcp://shop@elm:2552'],
   ],
-  [
-    'cassandra-pause',
-    ['paused a.log /', 'accused 192.0.2.52:7000 / a.log', 'accused 192.0.2.53:7000 / a.log'],
-  ],
+  ['cassandra-pause', ['accused 192.0.2.53:7000 / a.log', 'paused a.log /']],
   ['consul-compose-half-cut', ['accuses-many agent_3 (686724df7084) / agent_1 (67f4af358a5f),fb3d80f252c7']],
   ['consul-json-kubectl', ['accused-by-many consul-server-2 / consul-server-0,consul-server-1']],
   ['consul-old-restart', ['flapping birch / a.log']],
-  ['consul-udp-blocked', ['udp-blocked a.log / alder,birch,cedar', 'accused a.log / fir']],
-  [
-    'pekko-logback-starved',
-    [
-      'paused pekko://shop@192.0.2.63:17355 /',
-      'accused pekko://shop@192.0.2.63:17355 / pekko://shop@192.0.2.61:17355',
-    ],
-  ],
+  ['consul-udp-blocked', ['udp-blocked a.log / alder,birch,cedar']],
+  ['pekko-logback-starved', ['paused pekko://shop@192.0.2.63:17355 /']],
   [
     'redis-merged-by-hand',
     [`accused-by-many ${REDIS_ID} / EAST (bd6d1cbf7d5571425684780c1eb12deacbd8728a),WEST`],
   ],
-  ['serf-interface-down', ['cannot-send a.log /', 'accused alder / a.log']],
+  ['serf-interface-down', ['cannot-send a.log /']],
   ['serf-tcp-blocked', ['tcp-blocked birch / a.log']],
 ])('%s suggests %s', async (name, expected) => {
   expect(await findingsIn(sample(name))).toEqual(expected)
 })
 
+test.each([
+  ['cassandra-pause', 'paused', ['192.0.2.52:7000']],
+  ['consul-udp-blocked', 'udp-blocked', ['a.log']],
+  ['pekko-logback-starved', 'paused', ['pekko://shop@192.0.2.63:17355']],
+  ['serf-interface-down', 'cannot-send', ['alder']],
+])('in %s, the finding %s explains the outage of %s', async (name, kind, expected) => {
+  const { incident } = await incidentOf(sample(name))
+  const { outages } = diagnose(incident).findings.find((finding) => finding.kind === kind)
+  expect(outages.map(({ member }) => incident.members[member].name)).toEqual(expected)
+})
+
 describe('findings', () => {
   test('a split explains the accusations across it, but not a member that both sides lost', async () => {
     expect(await findingsIn(SPLIT)).toEqual(['split a,b / c,d,e', 'accused-by-many gone / a,b,c'])
-    expect(findingsOf((await incidentOf(SPLIT)).incident)[0].durationMs).toBe(40_000)
+    expect(diagnose((await incidentOf(SPLIT)).incident).findings[0].durationMs).toBe(40_000)
   })
 
   test('a flap has a period only if it is regular', async () => {
-    expect(findingsOf((await incidentOf(FLAP)).incident)).toMatchObject([
+    expect(diagnose((await incidentOf(FLAP)).incident).findings).toMatchObject([
       { kind: 'flapping', failures: 4, periodMs: 61_000 },
     ])
     const irregular = serf(
@@ -79,7 +81,7 @@ describe('findings', () => {
         [second + 5, 'a', joined('b')],
       ]),
     )
-    expect(findingsOf((await incidentOf(irregular)).incident)).toMatchObject([
+    expect(diagnose((await incidentOf(irregular)).incident).findings).toMatchObject([
       { kind: 'flapping', periodMs: undefined },
     ])
   })
@@ -258,7 +260,7 @@ describe('findings', () => {
     ["a Redis minority's log", ['cluster-down a: cut-off others'], [[0, 'a', 'Cluster state changed: fail']]],
   ])('and their causes for %s', async (_, expected, rows) => {
     const { incident } = await incidentOf(serf(...rows))
-    const found = findingsOf(incident).map(
+    const found = diagnose(incident).findings.map(
       ({ kind, members, causes }) => `${kind} ${incident.members[members[0]].name}: ${causes.join(' ')}`,
     )
     expect(found).toEqual(expected)
@@ -407,7 +409,7 @@ describe('a host is matched to its member', () => {
 test.each(sampleNames)('anonymised, %s has the same findings and none of its words', async (name) => {
   const { incident } = await incidentOf(sample(name))
   const anonymous = anonymize(incident)
-  expect(findingsOf(anonymous)).toEqual(findingsOf(incident))
+  expect(diagnose(anonymous).findings).toEqual(diagnose(incident).findings)
   for (const member of incident.members) expect(JSON.stringify(anonymous)).not.toContain(member.name)
   expect(JSON.stringify(anonymous)).not.toMatch(/"line"|\d+\.\d+\.\d+/)
 })
@@ -434,6 +436,7 @@ describe('a scenario has the system, size and fault of its finding', () => {
       'a pause',
       sample('cassandra-pause'),
       { protocol: 'phi', params: { form: 'cassandra' }, actions: [{ kind: 'freeze', forTicks: 2170 }] },
+      'paused',
     ],
     ['a crash', serf([0, 'a', failed('x')]), { actions: [{ kind: 'kill', node: 0 }] }],
     ['a suspicion alone', serf([0, 'a', suspect('x')]), { actions: [{ kind: 'freeze', forTicks: 80 }] }],
@@ -457,10 +460,11 @@ describe('a scenario has the system, size and fault of its finding', () => {
       { actions: [{ kind: 'loss', to: '2', percent: 100 }] },
     ],
     ['an outage', sample('valkey-logfmt'), { protocol: 'redis', nodes: 4, actions: [{ kind: 'freeze' }] }],
-    ['a conflict', sample('loki-logfmt'), { protocol: 'swim', actions: [{ kind: 'conflict' }] }],
-  ])('%s', async (_, text, expected) => {
+    ['a conflict', sample('loki-logfmt'), { protocol: 'swim', actions: [{ kind: 'conflict' }] }, 'conflict'],
+  ])('%s', async (_, text, expected, kind = undefined) => {
     const { incident } = await incidentOf(text)
-    expect(scenarioFor(incident, findingsOf(incident)[0], LOCAL_REGISTRY)).toMatchObject(expected)
+    const finding = diagnose(incident).findings.find((one) => one.kind === (kind ?? one.kind))
+    expect(scenarioFor(incident, finding, LOCAL_REGISTRY)).toMatchObject(expected)
   })
 
   test.each([
@@ -486,7 +490,7 @@ describe('a scenario has the system, size and fault of its finding', () => {
     ],
   ])('and a member that %s declares dead for a moment dies in it too', async (_, text) => {
     const { incident } = await incidentOf(text)
-    const [finding] = findingsOf(incident)
+    const [finding] = diagnose(incident).findings
     const scenario = scenarioFor(incident, finding, LOCAL_REGISTRY)
     const [{ at, forTicks, node }] = scenario.actions
     const trace = traceOf(
@@ -503,12 +507,12 @@ describe('a scenario has the system, size and fault of its finding', () => {
     const { incident } = await incidentOf(
       serf([0, 'a', 'memberlist: Decrypt packet failed: No installed keys could decrypt the message']),
     )
-    expect(scenarioFor(incident, findingsOf(incident)[0], LOCAL_REGISTRY)).toBeNull()
+    expect(scenarioFor(incident, diagnose(incident).findings[0], LOCAL_REGISTRY)).toBeNull()
   })
 })
 
 describe('a crash is not ruled out', () => {
-  const findingsFor = async (...rows) => findingsOf((await incidentOf(serf(...rows))).incident)
+  const findingsFor = async (...rows) => diagnose((await incidentOf(serf(...rows))).incident).findings
 
   test.each([
     [0.5, true],

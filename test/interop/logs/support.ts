@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { findingsOf } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings.ts'
 import { buildIncident, correctedEvents } from '../../../src/interop/logs/incident.ts'
 import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
 import { isLoggedBelief } from '../../../src/sim/trace/incident.ts'
@@ -34,7 +34,7 @@ export const beliefsIn = (logs) =>
 export async function findingsIn(texts, corrections?) {
   const { incident } = buildIncident(await logsOf(texts), corrections)
   const names = (list) => list.map((member) => incident.members[member].name).join(',')
-  return findingsOf(incident).map(({ kind, members, others }) =>
+  return diagnose(incident).findings.map(({ kind, members, others }) =>
     `${kind} ${names(members)} / ${names(others)}`.trim(),
   )
 }

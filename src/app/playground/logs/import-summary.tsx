@@ -4,6 +4,7 @@ import { describeInversion } from '../../../interop/logs/describe.ts'
 import type { Corrections, Host } from '../../../interop/logs/incident.ts'
 import type { Inversion } from '../../../interop/logs/inversions.ts'
 import { LOG_SYSTEMS } from '../../../interop/logs/systems.ts'
+import { DATE_ORDERS } from '../../../interop/logs/time.ts'
 import { unmatchedHosts } from '../../../interop/logs/unmatched.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { Run } from '../../../session/session.ts'
@@ -90,7 +91,7 @@ function UnusedFiles({ replay, imported }: PartProps) {
 
 /** Asks only what the logs do not say. An answer can be changed, so its question stays. */
 function Questions({ replay, imported, correct }: PartProps) {
-  const { logs } = useMessages()
+  const { logs, logFindings } = useMessages()
   const { summary, corrections } = imported
   const { writers = new Map<string, string>() } = corrections
   const unnamed = summary.hosts.filter(
@@ -110,9 +111,26 @@ function Questions({ replay, imported, correct }: PartProps) {
           />
         </label>
       )}
-      {unnamed.map((host) => (
-        <WriterQuestion key={host.id} host={host} replay={replay} imported={imported} correct={correct} />
-      ))}
+      {summary.assumedDateOrder && (
+        <label className="import-question">
+          {logs.whichDateOrder}
+          <Select
+            options={DATE_ORDERS}
+            value={summary.assumedDateOrder}
+            labelOf={(order) => logs.dateOrders[order]}
+            change={(dateOrder) => correct({ dateOrder })}
+          />
+        </label>
+      )}
+      {unnamed.map((host) =>
+        replay.incident.members[host.member]?.merged ? (
+          <p key={host.id} className="import-note">
+            {logFindings.merged(host.id)}
+          </p>
+        ) : (
+          <WriterQuestion key={host.id} host={host} replay={replay} imported={imported} correct={correct} />
+        ),
+      )}
     </>
   )
 }

@@ -1,8 +1,8 @@
-/** The summary of imported logs, and the findings with their evidence. */
+/** The summary of imported logs, their outages, and the findings with their evidence. */
 import './incident-panel.css'
 import { useMemo, useState } from 'react'
-import { describeFinding } from '../../../interop/logs/describe.ts'
-import { type Finding, findingsOf } from '../../../interop/logs/findings.ts'
+import { createDescriber, type Describer } from '../../../interop/logs/describe.ts'
+import { diagnose, type Finding } from '../../../interop/logs/findings.ts'
 import { scenarioFor } from '../../../interop/logs/scenario.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
@@ -15,31 +15,56 @@ import { openHypothesis, simulatedFinding } from '../../notices/simulated-findin
 import { LoggedEventItem } from '../replay/event-item.tsx'
 import { ImportSummary } from './import-summary.tsx'
 import { importOf } from './imported-logs.ts'
+import { OutageTable } from './outage-table.tsx'
 import { withoutRepeats } from './summarize.ts'
 
 export function IncidentPanel({ run }: RunProps) {
-  const { logs } = useMessages()
   const replay = useRun(run, (state) => state.replay)
-  const findings = useMemo(
-    () => (replay ? (importOf(replay.incident)?.findings ?? findingsOf(replay.incident)) : []),
-    [replay],
+  return replay && <Diagnosis run={run} replay={replay} />
+}
+
+/** How many findings are listed at a time. */
+const FINDINGS_PAGE = 10
+
+function Diagnosis({ run, replay }: RunProps & { readonly replay: Replay }) {
+  const t = useMessages()
+  const { logs } = t
+  const { incident, shortNames } = replay
+  const { outages, findings } = useMemo(() => importOf(incident) ?? diagnose(incident), [incident])
+  const describe = useMemo(
+    () => createDescriber(incident, t, (member) => shortNames[member] ?? ''),
+    [incident, t, shortNames],
   )
-  if (replay === null) return null
+  const advice = useMemo(() => describe.advice(findings), [describe, findings])
+  const [shown, setShown] = useState(FINDINGS_PAGE)
   return (
     <div className="incident-panel">
       <ImportSummary run={run} replay={replay} />
+      <OutageTable replay={replay} describe={describe} outages={outages} />
       <section aria-label={logs.findings}>
+        <h2>{logs.findings}</h2>
         <p className="hint">{findings.length > 0 ? logs.hypotheses : logs.noFindings}</p>
         <ol>
-          {findings.map((finding) => (
+          {findings.slice(0, shown).map((finding) => (
             <FindingCard
-              key={`${finding.kind} ${finding.members}`}
+              key={`${finding.kind} ${finding.members} ${finding.evidence[0]}`}
               run={run}
               replay={replay}
+              describe={describe}
               finding={finding}
             />
           ))}
         </ol>
+        {shown < findings.length && (
+          <button type="button" className="quiet" onClick={() => setShown(shown + FINDINGS_PAGE)}>
+            {logs.showMore(findings.length - shown)}
+          </button>
+        )}
+        {advice && (
+          <p className="hint finding-advice">
+            <WholeNames text={advice} />
+          </p>
+        )}
       </section>
     </div>
   )
@@ -48,19 +73,20 @@ export function IncidentPanel({ run }: RunProps) {
 interface CardProps {
   readonly run: Run
   readonly replay: Replay
+  readonly describe: Describer
   readonly finding: Finding
 }
 
 /** How many events of the evidence are listed at a time. */
 const PAGE = 20
 
-function FindingCard({ run, replay, finding }: CardProps) {
+function FindingCard({ run, replay, describe, finding }: CardProps) {
   const t = useMessages()
   const { incident, shortNames } = replay
   const { members } = finding
   const evidence = useMemo(() => withoutRepeats(incident, finding.evidence), [incident, finding])
   const [shown, setShown] = useState(0)
-  const { title, hypothesis } = describeFinding(finding, incident, t, (member) => shortNames[member] ?? '')
+  const { title, hypothesis } = useMemo(() => describe.finding(finding), [describe, finding])
   const scenario = useMemo(() => scenarioFor(incident, finding, run.registry), [incident, finding, run])
   const simulate = async (simulated: Scenario): Promise<void> => {
     if (!(await openHypothesis(run, simulated))) return

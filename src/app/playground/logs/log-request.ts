@@ -22,6 +22,8 @@ const HEAD_LENGTH = 16_384
 
 const LOG_LINE = /\d\d:\d\d:\d\d|memberlist: |serf: |InetAddress |Cluster Node \[|FAIL message /
 const JSON_LOG_LINE = /^\{.*"(@message|log|msg|message|MESSAGE)" ?:/m
+/** An array of records, or pretty-printed ones, whose text has a time. Grafana's is under `line`. */
+const JSON_RECORDS = /^\[?\s*\{[\s\S]*?"(line|@message|log|msg|message|MESSAGE)" ?: ?"/
 /** How JSON starts, with any comments, and the page's own exports. */
 const OWN_FORMAT =
   /^(\{|\[\s*([[{"\]]|\d+\s*,)|\/[/*][\s\S]*?(\n|\*\/)[ \t]*\{|<[a-z?!]|(sep=.\s+)?"?line"?[,;\t]|round,time_ms,|n\d+ [{"])/
@@ -57,8 +59,8 @@ export async function isLogFile(file: Blob): Promise<boolean> {
 function isOwnFormat(head: string): boolean {
   const text = head.trimStart().replace(/^```\w*\s*/, '')
   const isJsonLog =
-    text.startsWith('{') &&
-    JSON_LOG_LINE.test(text) &&
-    !/"(events|questions|scenario)"/.test(text.slice(0, 200))
+    ((text.startsWith('{') && JSON_LOG_LINE.test(text)) ||
+      (JSON_RECORDS.test(text) && LOG_LINE.test(text))) &&
+    !/"(events|members|questions|scenario)"/.test(text.slice(0, 200))
   return OWN_FORMAT.test(text) && !isJsonLog
 }

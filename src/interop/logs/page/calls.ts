@@ -1,26 +1,34 @@
 /** What the page and the worker that reads logs say to each other. */
 import type { Incident, LoggedEvent } from '../../../sim/trace/incident.ts'
 import type { LogRefusal } from '../errors.ts'
-import type { Finding } from '../findings.ts'
+import type { Diagnosis, Finding } from '../findings.ts'
 import type { Corrections, Summary } from '../incident.ts'
+import type { Outage } from '../outages.ts'
 import type { FileSummary } from '../read.ts'
 
-export interface Analysis {
+export interface Analysis extends Diagnosis {
   readonly incident: Incident
   readonly summary: Summary
-  readonly findings: readonly Finding[]
   readonly files: readonly FileSummary[]
 }
+
+/** A finding with the positions of its outages. */
+type SentFinding = Omit<Finding, 'outages'> & { readonly outages: readonly number[] }
+
+type Built = Omit<Analysis, keyof Diagnosis> & { readonly findings: readonly SentFinding[] }
 
 export type ReaderCalls = {
   read(files: readonly File[]): Promise<LogRefusal | 'read'>
   /** Takes a saved incident instead of logs. Each call adds a slice of its events. */
   keep(part: Incident): true
-  /** The incident's events are not in the result. They precede it, in slices. */
-  build(corrections: Corrections): Analysis
+  /** The events and the outages are not in the result. They precede it, in slices. */
+  build(corrections: Corrections): Promise<Built>
 }
 
 /** The page encodes or decodes each message in one task. */
 export const SLICE_EVENTS = 2000
 
-export type ReaderEvent = { readonly share: number } | { readonly slice: readonly LoggedEvent[] }
+export type ReaderEvent =
+  | { readonly share: number }
+  | { readonly slice: readonly LoggedEvent[] }
+  | { readonly outages: readonly Outage[] }

@@ -4,6 +4,7 @@ import { startWorker } from '../../../sim/engine/workers/start-worker.ts'
 import type { Incident, LoggedEvent } from '../../../sim/trace/incident.ts'
 import type { LogRefusal } from '../errors.ts'
 import type { Corrections } from '../incident.ts'
+import type { Outage } from '../outages.ts'
 import { type Analysis, type ReaderCalls, type ReaderEvent, SLICE_EVENTS } from './calls.ts'
 import readScript from './read.worker.ts?worker&url'
 
@@ -21,8 +22,13 @@ export interface LogReader {
 /** `onProgress` gets the share that has been read. */
 export function startLogReader(onProgress?: (share: number) => void): LogReader {
   const slices: (readonly LoggedEvent[])[] = []
+  const outageSlices: (readonly Outage[])[] = []
   const { call, dispose } = connectWorker<ReaderCalls, ReaderEvent>(startWorker(readScript, 'logs'), {
-    onEvent: (event) => ('slice' in event ? slices.push(event.slice) : onProgress?.(event.share)),
+    onEvent(event) {
+      if ('slice' in event) slices.push(event.slice)
+      else if ('outages' in event) outageSlices.push(event.outages)
+      else onProgress?.(event.share)
+    },
   })
   return {
     read: (files) => call('read', files),
@@ -33,7 +39,13 @@ export function startLogReader(onProgress?: (share: number) => void): LogReader 
     async build(corrections) {
       const built = await call('build', corrections)
       const events = ([] as LoggedEvent[]).concat(...slices.splice(0))
-      return built && { ...built, incident: { ...built.incident, events } }
+      const outages = outageSlices.splice(0).flat()
+      if (built === null) return null
+      const findings = built.findings.map((finding) => ({
+        ...finding,
+        outages: finding.outages.map((index) => outages[index] as Outage),
+      }))
+      return { ...built, incident: { ...built.incident, events }, outages, findings }
     },
     dispose,
   }

@@ -5,14 +5,15 @@
 import '../../../sim/engine/workers/sandbox.ts'
 import { emitEvent, serveCalls } from '../../../sim/engine/workers/rpc.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { findingsOf } from '../findings.ts'
+import { diagnose } from '../findings.ts'
 import { buildIncident, correctIncident } from '../incident.ts'
 import { type Logs, readLogs } from '../read.ts'
 import { type ReaderCalls, type ReaderEvent, SLICE_EVENTS } from './calls.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-let logs: Logs = { files: [], events: [] }
+let logs: Logs = { files: [], events: [], writers: [] }
+let source: readonly File[] = []
 let saved: Incident | undefined
 const emit = (event: ReaderEvent): void => emitEvent(self, event)
 
@@ -21,23 +22,37 @@ serveCalls<ReaderCalls>(self, {
     const result = await readLogs(files, (read, total) => emit({ share: read / total }))
     if (!result.ok) return result.error
     logs = result.value
+    source = files
     return 'read'
   },
   keep(part) {
     saved = { ...part, events: (saved?.events ?? []).concat(part.events) }
     return true
   },
-  build(corrections) {
+  async build(corrections) {
+    const { dateOrder } = corrections
+    // The order of the lines, and so their meaning, depends on their dates.
+    if (dateOrder && dateOrder !== (logs.assumedDateOrder ?? dateOrder)) {
+      const result = await readLogs(source, undefined, undefined, dateOrder)
+      if (result.ok) logs = result.value
+    }
     const { incident, summary } = saved
       ? correctIncident(saved, corrections)
       : buildIncident(logs, corrections)
     const { events } = incident
     for (let at = 0; at < events.length; at += SLICE_EVENTS)
       emit({ slice: events.slice(at, at + SLICE_EVENTS) })
+    const { outages, findings } = diagnose(incident)
+    for (let at = 0; at < outages.length; at += SLICE_EVENTS)
+      emit({ outages: outages.slice(at, at + SLICE_EVENTS) })
+    const positions = new Map(outages.map((outage, index) => [outage, index]))
     return {
       incident: { ...incident, events: [] },
       summary,
-      findings: findingsOf(incident),
+      findings: findings.map((finding) => ({
+        ...finding,
+        outages: finding.outages.map((outage) => positions.get(outage) as number),
+      })),
       files: logs.files,
     }
   },

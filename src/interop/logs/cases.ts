@@ -1,0 +1,200 @@
+/** Puts each unplanned outage in its context: who else accused the member then, and what its own log says. */
+import type { Incident } from '../../sim/trace/incident.ts'
+import {
+  type Accusation,
+  accusersIn,
+  accuses,
+  distinct,
+  EPISODE_GAP_MS,
+  firstBetween,
+  groupBy,
+  type Indexed,
+  indexFrom,
+  isStart,
+  memberOf,
+  TOGETHER_MS,
+} from './accusations.ts'
+import type { Finding } from './finding.ts'
+import { endOf } from './outage-table.ts'
+import type { Outage } from './outages.ts'
+import { LOG_SYSTEMS } from './systems.ts'
+
+/** Fewer accusers than this may be the ones that are cut off. */
+export const MIN_WITNESSES = 3
+/** The largest cluster that is simulated. It bounds the work when very many members fail at once. */
+const MAX_LOST_WITH = 256
+/** Only so many of a member's other outages, or of an outage's reporters, are compared. */
+const MAX_COMPARED = 8
+
+/** Apart from `outage` and `accusations`, it includes the member's outages just before and after. */
+export interface Case {
+  readonly outage: Outage
+  readonly timeMs: number
+  readonly accusations: readonly Accusation[]
+  /** The members whose own detectors raised an accusation. */
+  readonly witnesses: readonly number[]
+  readonly isConfirmed: boolean
+  /** More than one member held it to be down. */
+  readonly isShared: boolean
+  /** Its only accuser, unless the others agree and it stays away: then that one was simply the first to find out. */
+  readonly loneAccuser?: number
+  readonly outcome: NonNullable<Finding['outcome']>
+  /** The member has no later outage. */
+  readonly isLast: boolean
+}
+
+export interface Evidence {
+  readonly incident: Incident
+  readonly events: readonly Indexed[]
+  /** In order of time. */
+  readonly cases: readonly Case[]
+  /** The events of a member's own log. */
+  writtenBy(member: number): readonly Indexed[]
+  /** Whether its own log was supplied with its start, and so would show a restart. */
+  hasWholeLog(member: number): boolean
+  /** Whether its own log was supplied, or may be one of those whose writer is not known. */
+  mayHaveLog(member: number): boolean
+  /** A member's outages around a period, if several others saw them. */
+  sharedDuring(member: number, fromMs: number, toMs: number): Case[]
+  /** The outages of other members that the same observers saw at the same time. */
+  lostWith(one: Case): Case[]
+}
+
+export function evidenceOf(
+  incident: Incident,
+  events: readonly Indexed[],
+  outages: readonly Outage[],
+): Evidence {
+  const written = groupBy(events, ({ observer }) => observer)
+  const writtenBy = (member: number): readonly Indexed[] => written.get(member) ?? []
+  const byMember = new Map(
+    [...groupBy(outages, ({ member }) => member)].map(([member, own]) => [
+      member,
+      casesOf(own, incident, events, writtenBy),
+    ]),
+  )
+  const cases = [...byMember.values()].flat().sort((a, b) => a.timeMs - b.timeMs)
+  // A host is not a member that it accuses, unless its file has the lines of several hosts.
+  const unknownHosts = [...incident.members.entries()]
+    .filter(([, { unnamed, labelled }]) => unnamed || labelled)
+    .map(
+      ([host, { merged }]) =>
+        new Set(
+          merged
+            ? []
+            : writtenBy(host)
+                .filter(accuses)
+                .map(({ subject }) => subject),
+        ),
+    )
+  // In a merged file, only a few of a member's lines can be told to be its own.
+  const hasMerged = incident.members.some(({ merged }) => merged)
+  const started = new Set(events.filter((one) => isStart(one) && one.subject === one.observer).map(memberOf))
+  return {
+    incident,
+    events,
+    cases,
+    writtenBy,
+    hasWholeLog: (member) => !hasMerged && (started.has(member) || incident.members[member]?.quiet === true),
+    mayHaveLog: (member) =>
+      written.has(member) ||
+      incident.members[member]?.quiet === true ||
+      unknownHosts.some((accused) => !accused.has(member)),
+    sharedDuring(member, fromMs, toMs) {
+      const own = byMember.get(member) ?? []
+      const from = Math.max(0, indexFrom(own, fromMs - TOGETHER_MS) - 1)
+      return own
+        .slice(from, indexFrom(own, toMs + TOGETHER_MS + 1))
+        .filter(({ isShared, outage }) => isShared && endOf(outage) >= fromMs - TOGETHER_MS)
+    },
+    lostWith({ outage, timeMs }) {
+      const from = indexFrom(cases, timeMs - TOGETHER_MS)
+      const to = Math.min(from + MAX_LOST_WITH, indexFrom(cases, timeMs + TOGETHER_MS))
+      return cases.slice(from, to).filter((other) => isLostWith(outage, other.outage))
+    },
+  }
+}
+
+function isLostWith(one: Outage, other: Outage): boolean {
+  return (
+    one.member !== other.member &&
+    Math.min(endOf(one), endOf(other)) > Math.max(one.startMs, other.startMs) &&
+    one.reporters.slice(0, MAX_COMPARED).some((by) => other.reporters.includes(by))
+  )
+}
+
+/** `all` has the outages of one member. */
+function casesOf(
+  all: readonly Outage[],
+  { system }: Incident,
+  events: readonly Indexed[],
+  writtenBy: Evidence['writtenBy'],
+): Case[] {
+  const own = all
+    .filter(({ isPlanned }) => !isPlanned)
+    .map((outage) => {
+      const accusations = outage.evidence.map((event) => events[event] as Indexed).filter(accuses)
+      const firstHand = accusations.filter((one) => one.firstHand)
+      const witnesses = accusersIn(firstHand)
+      const probers = accusersIn(firstHand.filter(({ observer, subject }) => observer !== subject))
+      return {
+        outage,
+        accusations,
+        witnesses,
+        probers,
+        isConfirmed: accusations.some((one) => one.isConfirmed),
+      }
+    })
+  return own.map(({ outage, accusations }, index) => {
+    const { startMs, lastMs, ending } = outage
+    const near = own
+      .slice(Math.max(0, index - MAX_COMPARED), index + MAX_COMPARED + 1)
+      .filter(
+        (other) => Math.max(other.outage.startMs - lastMs, startMs - other.outage.lastMs) <= EPISODE_GAP_MS,
+      )
+    const witnesses = distinct(near.flatMap((one) => one.witnesses))
+    const reporters = new Set(near.flatMap((one) => one.outage.reporters))
+    const isConfirmed = near.some((one) => one.isConfirmed)
+    const isDeclared = near.some((one) => one.accusations.some(({ kind }) => kind === 'dead'))
+    const isLast = outage === all.at(-1)
+    const isBack = ending === 'refuted' || ending === 'came-back'
+
+    let outcome: Case['outcome'] = 'silent'
+    if (ending === 'restarted') outcome = 'restarted'
+    else if (isBack) outcome = ending === 'refuted' && !isDeclared ? 'refuted' : 'back'
+    else if (!isLast && outage.worst === 'dead') outcome = 'back'
+    else if (firstBetween(writtenBy(outage.member), startMs)) outcome = 'running'
+    // memberlist's accusers log nothing when a suspicion is refuted.
+    else if (LOG_SYSTEMS[system].family === 'memberlist' && !isDeclared) outcome = 'suspected'
+
+    // A refutation may name a member that only passed the accusation on, as its own log then shows.
+    const probers = new Set(near.flatMap((one) => one.probers))
+    const accusers =
+      probers.size > 0 ? witnesses.filter((by) => probers.has(by) || writtenBy(by).length === 0) : witnesses
+    const isLone =
+      accusers.length === 1 && !isConfirmed && ending !== 'restarted' && (isBack || reporters.size === 1)
+    return {
+      outage,
+      timeMs: startMs,
+      accusations,
+      witnesses,
+      isConfirmed,
+      isShared: reporters.size > 1 || isConfirmed,
+      loneAccuser: isLone ? accusers[0] : undefined,
+      outcome,
+      isLast,
+    }
+  })
+}
+
+export const membersOf = (cases: readonly Case[]): number[] =>
+  distinct(cases.map(({ outage }) => outage.member))
+
+/** The part of a finding that says which outages it explains. */
+export function explaining(
+  cases: readonly Case[],
+  more: readonly number[] = [],
+): Pick<Finding, 'outages' | 'evidence'> {
+  const outages = cases.map(({ outage }) => outage).sort((a, b) => a.startMs - b.startMs)
+  return { outages, evidence: distinct(outages.flatMap(({ evidence }) => evidence).concat(more)) }
+}

@@ -1,0 +1,43 @@
+/** Puts each record of a JSON array, or of pretty-printed JSON, on a line of its own, without holding the text. */
+
+/** Grafana's download, or what `jq` makes of JSON lines. */
+const RECORDS = /^\s*(?:```\w*\s*)?(?:\[\s*\{\s*|\{[ \t\r]*\n\s*)"/
+
+/** An escape, a quote, a brace or white space. A chunk may end within an escape. */
+const TOKEN = /\\[\s\S]?|["{}]|\s+/g
+
+/** Returns a function that rewrites the file chunk by chunk. `start` is its first chunk. */
+export function recordSplitterFor(start: string): (chunk: string) => string {
+  if (!RECORDS.test(start)) return (chunk) => chunk
+  let depth = 0
+  let isInString = false
+  let carried = ''
+  /** Those within a record follow it, so that a pretty-printed file's records keep their line numbers. */
+  let lineBreaks = 0
+  let isLineUsed = false
+
+  function rewrite(token: string): string {
+    if (token === '\\') carried = token
+    if (token === '"') isInString = !isInString
+    if (token[0] === '\\' || token === '"') return token === '\\' ? '' : token
+    // No string has a line break, so a lost quote spoils only its own record.
+    if (isInString && !token.includes('\n')) return token
+    isInString = false
+    if (token === '}') depth = Math.max(0, depth - 1)
+    if (token === '}' || (token === '{' && depth++ > 0)) return token
+    if (token !== '{') {
+      lineBreaks += token.split('\n').length - 1
+      return ''
+    }
+    const before = '\n'.repeat(Math.max(lineBreaks, Number(isLineUsed)))
+    lineBreaks = 0
+    isLineUsed = true
+    return before + token
+  }
+
+  return (chunk) => {
+    const text = carried + chunk
+    carried = ''
+    return text.replace(TOKEN, rewrite)
+  }
+}

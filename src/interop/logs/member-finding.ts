@@ -1,0 +1,145 @@
+/** Explains the outages of one member, by what it did meanwhile and afterwards. */
+import {
+  distinct,
+  EPISODE_GAP_MS,
+  evidenceIn,
+  firstBetween,
+  type Indexed,
+  indexFrom,
+  isAccusation,
+  largest,
+  PROBE_LAG_MS,
+  TOGETHER_MS,
+} from './accusations.ts'
+import { type Case, type Evidence, explaining, MIN_WITNESSES, membersOf } from './cases.ts'
+import type { Cause, Finding } from './finding.ts'
+import { endOf } from './outage-table.ts'
+import { lengthOf } from './outages.ts'
+import { LOG_SYSTEMS } from './systems.ts'
+
+/** Two failures further apart than this are a flap only if a third keeps the rhythm. */
+const MAX_FLAP_GAP_MS = 600_000
+/** Failures that are closer together than this are echoes of one. */
+const MIN_FLAP_GAP_MS = 10_000
+/** How far an interval may differ from the median, as a share of it, and still be regular. */
+const PERIOD_TOLERANCE = 0.25
+
+const isUnresolved = ({ outcome }: Case): boolean => ['silent', 'suspected', 'running'].includes(outcome)
+
+/** `mayBeCompany` is false for an outage that another member's fault explains. */
+export function memberFinding(
+  own: readonly Case[],
+  evidence: Evidence,
+  mayBeCompany: (one: Case) => boolean,
+): Finding {
+  const longest = largest(own, ({ outage }) => lengthOf(outage)) as Case
+  const last = own.at(-1) as Case
+  // That it may still be away matters more than what it has recovered from just before.
+  const isOpen = isUnresolved(last) && last.timeMs - endOf(longest.outage) <= EPISODE_GAP_MS
+  const main = isOpen && longest.outage.worst === 'suspect' ? last : longest
+  const { member, durationMs } = main.outage
+  const lostWith = membersOf(evidence.lostWith(main).filter(mayBeCompany))
+  const ownLog = ownLogDuring(main, evidence)
+  const causes = causesOf(main, ownLog, lostWith.length > 0, evidence)
+
+  const others = distinct(own.flatMap(({ outage }) => outage.reporters))
+  const witnesses = new Set(own.flatMap((one) => one.witnesses))
+  const { isFlapping, ...rhythm } = rhythmOf(own, evidence)
+  // A link fails over and over more often than a process does.
+  const isCutFirst =
+    isFlapping && !main.outage.isOngoing && ownLog.state !== 'silent' && causes.includes('cut-off')
+  return {
+    kind: isFlapping ? 'flapping' : own.some(({ isShared }) => isShared) ? 'accused-by-many' : 'accused',
+    members: [member],
+    others,
+    causes: isCutFirst ? ['cut-off', ...causes.filter((cause) => cause !== 'cut-off')] : causes,
+    logsNeeded: causes.length > 1 && !evidence.mayHaveLog(member) ? [member] : [],
+    lostWith: causes.includes('partition') ? lostWith : [],
+    hearsay: others.filter((other) => !witnesses.has(other)),
+    isConfirmed: own.some(({ isConfirmed }) => isConfirmed),
+    outcome: (isOpen ? last : main).outcome,
+    isRepeated: own.length > 1,
+    ownLog: ownLog.state,
+    mainOutage: main.outage,
+    durationMs,
+    ...rhythm,
+    ...explaining(own, evidenceIn(ownLog.lines)),
+  }
+}
+
+function rhythmOf(
+  own: readonly Case[],
+  { incident }: Evidence,
+): Pick<Finding, 'failures' | 'periodMs'> & { readonly isFlapping: boolean } {
+  // Akka's unreachable members recover, whereas its downed ones never do.
+  const isAkka = LOG_SYSTEMS[incident.system].family === 'akka'
+  const failures = own.filter(({ outage }) => isAkka || outage.worst === 'dead')
+  const gaps = failures.slice(1).map(({ timeMs }, index) => timeMs - (failures[index] as Case).timeMs)
+  const medianMs = gaps.toSorted((a, b) => a - b)[gaps.length >> 1]
+  if (medianMs === undefined || medianMs <= MIN_FLAP_GAP_MS) return { isFlapping: false }
+  const regular = gaps.filter((gap) => Math.abs(gap - medianMs) <= PERIOD_TOLERANCE * medianMs)
+  const isPeriodic = regular.length >= Math.max(2, 0.75 * gaps.length)
+  const hasRestarts = failures.some(({ outcome }) => outcome === 'restarted')
+  return {
+    isFlapping: !hasRestarts && (isPeriodic || medianMs <= MAX_FLAP_GAP_MS),
+    failures: failures.length,
+    periodMs: isPeriodic ? medianMs : undefined,
+  }
+}
+
+interface OwnLog {
+  readonly state: Finding['ownLog']
+  /** It covers the outage. */
+  readonly isSupplied: boolean
+  /** The lines that show it. */
+  readonly lines: readonly Indexed[]
+}
+
+/** A paused process writes nothing, whereas one that is cut off reports that it has lost the others. */
+function ownLogDuring({ outage, outcome }: Case, { incident, writtenBy, hasWholeLog }: Evidence): OwnLog {
+  const { member, startMs, durationMs } = outage
+  const written = incident.members[member]?.merged ? [] : writtenBy(member)
+  const between = (fromMs: number, toMs: number): readonly Indexed[] =>
+    written.slice(indexFrom(written, fromMs), indexFrom(written, toMs + 1))
+  const endMs = endOf(outage)
+  const during = between(startMs - PROBE_LAG_MS, endMs - PROBE_LAG_MS)
+  const loss = during.find(
+    ({ kind, subject }) => kind === 'cluster-down' || (isAccusation(kind) && subject !== member),
+  )
+  const demotions = between(startMs, endMs + TOGETHER_MS).filter(({ kind }) => kind === 'demoted')
+  // Other logs may have been cut or filtered.
+  const isSupplied = hasWholeLog(member) || between(startMs, endMs + TOGETHER_MS).length > 0
+  if (outcome === 'restarted' || outcome === 'refuted')
+    return { state: undefined, isSupplied, lines: demotions }
+  if (loss) return { state: 'lost-others', isSupplied, lines: [loss, ...demotions] }
+  const isSilent = isSupplied && during.length === 0 && (durationMs !== undefined || outage.isOngoing)
+  return { state: isSilent ? 'silent' : undefined, isSupplied, lines: demotions }
+}
+
+/** Everything that silences a member, except what a line rules out. */
+function causesOf(one: Case, ownLog: OwnLog, hasCompany: boolean, evidence: Evidence): Finding['causes'] {
+  const { outage, outcome, witnesses, isLast } = one
+  const { member, startMs, lastMs, reporters } = outage
+  if (outcome === 'restarted') return ['restart']
+  if (ownLog.state === 'silent' && ownLog.lines.some(({ detail }) => detail === 'same-process'))
+    return ['pause']
+
+  const network: Cause[] = [outcome === 'refuted' ? 'packet-loss' : 'cut-off']
+  if (hasCompany) network.unshift('partition')
+  const process: Cause[] = outcome === 'silent' ? ['crash', 'pause'] : ['pause']
+  if (outcome === 'suspected' && isLast) process.push('crash')
+  const causes = ownLog.state === 'lost-others' ? [...network, ...process] : [...process, ...network]
+  // A process in trouble may write a few more lines before it dies.
+  if (outcome === 'running' && !firstBetween(evidence.writtenBy(member), lastMs)) causes.push('crash')
+  // Only its own log shows a restart, and a refutation that names no accuser may be the new process's.
+  if (!isUnresolved(one) && (reporters.length === 0 || !ownLog.isSupplied)) causes.push('restart')
+
+  const trusted = witnesses.filter((witness) =>
+    evidence.sharedDuring(witness, startMs, startMs).every((own) => endOf(own.outage) < startMs),
+  )
+  // Redis's verdict takes a majority.
+  const isMajority = LOG_SYSTEMS[evidence.incident.system].family === 'redis' && one.isConfirmed
+  const isCertain = trusted.length >= MIN_WITNESSES || isMajority
+  if (!isCertain && !(hasCompany && one.isShared)) causes.push('others')
+  return causes as [Cause, ...Cause[]]
+}

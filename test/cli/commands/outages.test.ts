@@ -1,0 +1,299 @@
+/** What the `logs` command makes of outages, and of the tools' exports. The results are model-labelled. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { inProject } from '../../../scripts/project.mjs'
+import { isLogFile, isLogText } from '../../../src/app/playground/logs/log-request.ts'
+import { writeIncident } from '../../../src/formats/incident.ts'
+import { readFile } from '../../../src/formats/reader.ts'
+import { diagnose } from '../../../src/interop/logs/findings.ts'
+import { anonymize, buildIncident } from '../../../src/interop/logs/incident.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { beliefsIn, logsOf } from '../../interop/logs/support.ts'
+import { cli } from '../../support/cli.ts'
+
+const FOLDER = inProject('test/interop/logs/outages')
+const pathsOf = (name) =>
+  name.includes('.')
+    ? [join(FOLDER, name)]
+    : readdirSync(join(FOLDER, name)).map((file) => join(FOLDER, name, file))
+const contentOf = (name) => readFileSync(join(FOLDER, name), 'utf8')
+
+async function run(args, stdin?) {
+  const text = (await cli(['logs', ...args], { stdin })).stdout
+  const report = JSON.parse((await cli(['logs', ...args, '--json'], { stdin })).stdout)
+  const rows = report.outages.map(({ member, start, durationMs, worst, ending }) =>
+    [member, start.slice(11, 19), durationMs === null ? '?' : durationMs / 1000, worst, ending].join(' '),
+  )
+  return { text, rows, ...report }
+}
+const read = (name) => run(pathsOf(name))
+const paste = (lines, ...args) => run(['-', ...args], [lines].flat().join('\n'))
+
+/** A line of a host, so many seconds after 09:00. */
+const at = (second, host, message) =>
+  `${host} | ${new Date(Date.UTC(2025, 2, 4, 9, 0, second)).toISOString()} [INFO] ${message}`
+const suspect = (name) => `memberlist: Suspect ${name} has failed, no acks received`
+const failed = (name) => `serf: EventMemberFailed: ${name} 192.0.2.1`
+const joined = (name) => `serf: EventMemberJoin: ${name} 192.0.2.1`
+
+describe('the table', () => {
+  test('has both outages of a member, and precedes the finding, which leads with the longer', async () => {
+    const { text, outages, findings } = await read('two-outages.log')
+    expect(outages).toMatchObject([
+      { member: 'db2', start: '2025-03-04T02:10:00.000Z', end: '2025-03-04T02:10:12.000Z' },
+      { member: 'db2', start: '2025-03-04T09:30:00.000Z', end: '2025-03-04T10:45:12.000Z' },
+    ])
+    expect(text).toMatch(
+      /db2 +02:10:00 +12 s +dead +two-outages.log +came back\n +db2 +09:30:00 +1 h 15 min 12 s .*\n\n1\. db2 had 2/,
+    )
+    expect(findings).toMatchObject([
+      { outages: [0, 1], durationMs: 4_512_000, hypothesis: expect.stringMatching(/09:30:00.*02:10:00/) },
+    ])
+  })
+
+  test('has one row for many members at once, and they have one finding', async () => {
+    const rack = ['r1', 'r2', 'r3', 'r4']
+    const { text, findings } = await paste(
+      rack.flatMap((name, index) =>
+        ['a', 'b'].flatMap((host) => [at(index, host, failed(name)), at(300, host, joined(name))]),
+      ),
+    )
+    expect(text).toMatch(/\n {2}4 members +09:00:00 +≤ 5 min .*\n {4}r1 /)
+    expect(findings).toMatchObject([{ kind: 'lost-together', members: rack, outages: [0, 1, 2, 3] }])
+  })
+
+  test('is summarised by member when it is long, and says what it left out', async () => {
+    const { text, outages } = await paste(
+      Array.from({ length: 60 }, (_, index) => [
+        at(1000 * index, 'a', failed(`m${index % 2}`)),
+        at(1000 * index + 20 + index, 'a', joined(`m${index % 2}`)),
+      ]).flat(),
+    )
+    expect(outages).toHaveLength(60)
+    expect(text).toMatch(/60, summarised by member.*\n.*\n {2}m1, 30 times .*≤ 1 min 19 s/)
+    expect(text).toContain('Left out: 50 of them, the shortest of each row. --json lists all.')
+    expect(text.match(/logs nothing/g), 'the general advice').toHaveLength(1)
+  })
+
+  test.each([
+    [
+      'an observer that holds a member dead long after another saw it back',
+      [
+        at(0, 'a', failed('x')),
+        at(900, 'b', failed('x')),
+        at(920, 'b', joined('x')),
+        at(3600, 'a', joined('x')),
+      ],
+      ['x 09:00:00 3600 dead came-back', 'x 09:15:00 20 dead came-back'],
+    ],
+    [
+      'an observer that was restarted meanwhile',
+      [
+        ...['a', 'b'].map((host) => at(0, host, failed('x'))),
+        at(20, 'b', joined('x')),
+        at(3600, 'a', joined('a')),
+        at(3601, 'a', joined('x')),
+      ],
+      ['x 09:00:00 20 dead came-back'],
+    ],
+    [
+      'a refutation that comes too late',
+      [
+        at(0, 'a', suspect('x')),
+        at(3, 'x', 'memberlist: Refuting a suspect message (from: a)'),
+        at(4, 'a', failed('x')),
+        at(30, 'a', joined('x')),
+      ],
+      ['x 09:00:00 30 dead came-back'],
+    ],
+    [
+      'a log without its joins',
+      [0, 3600].flatMap((second) => [at(second, 'a', suspect('x')), at(second + 4, 'a', failed('x'))]),
+      ['x 09:00:00 ? dead unknown', 'x 10:00:00 ? dead unknown'],
+    ],
+    [
+      'a new leader that restates a failure, and its own join',
+      [
+        at(0, 'a', failed('x')),
+        at(900, 'a', "consul: member 'x' failed, marking health critical"),
+        at(1800, 'a', joined('x')),
+        at(1801, 'x', "consul: member 'x' joined, marking health alive"),
+      ],
+      ['x 09:00:00 1800 dead came-back'],
+    ],
+    [
+      'a failed member that is forced to leave',
+      [at(0, 'a', failed('x')), at(600, 'a', 'serf: EventMemberLeave (forced): x 192.0.2.1')],
+      ['x 09:00:00 600 dead left'],
+    ],
+  ])('is right for %s', async (_, lines, expected) => {
+    expect((await paste(lines)).rows).toEqual(expected)
+  })
+})
+
+describe('a finding says', () => {
+  test('that a dead message was refuted, and does not call the file a member', async () => {
+    const { text, outages, findings } = await read('refuted-death.log')
+    expect(outages.map(({ worst }) => worst)).toEqual(['dead', 'suspect', 'suspect', 'suspect', 'suspect'])
+    expect(findings).toMatchObject([{ members: ['the writer of refuted-death.log'] }])
+    expect(text).toContain('It refuted a message that it was dead at 17:37:51.')
+    expect(text).not.toMatch(/no line marks/i)
+  })
+
+  test('that a member restarted three times', async () => {
+    const { rows, findings, advice } = await read('crash-loop')
+    expect(rows).toEqual([0, 1, 2].map((minute) => `web2 09:0${minute}:02 15 dead restarted`))
+    expect(findings).toMatchObject([{ title: 'web2 restarted 3 times', causes: ['restart'], logsNeeded: [] }])
+    expect(advice).toBe('')
+  })
+
+  test('that a Redis master kept its process, was silent and lost its slots', async () => {
+    const { text, findings } = await read('redis-paused')
+    expect(findings).toMatchObject([
+      { members: ['cache1'], others: ['cache2'], causes: ['pause'], logsNeeded: [] },
+    ])
+    expect(text).toContain('It kept its process id, and was silent meanwhile. It lost its slots')
+    expect(text.replace(/^ {5}.*/gm, '')).not.toMatch(/a1a1|b2b2|restart|full log/)
+  })
+
+  test('nothing of a process id that has changed, and asks for no log that has no event', async () => {
+    const [cache1, cache2] = ['cache1', 'cache2'].map((host) => contentOf(`redis-paused/${host}.log`))
+    for (const own of [cache1.replace(/101(?=.*Configuration change)/, '102'), cache1.split('\n')[0]]) {
+      const { incident } = buildIncident(await logsOf({ 'cache1.log': own, 'cache2.log': cache2 }))
+      expect(incident.events.map(({ detail }) => detail)).not.toContain('same-process')
+      expect(diagnose(incident).findings).toMatchObject([{ logsNeeded: [] }])
+    }
+  })
+
+  test('that names with different suffixes are one pod', async () => {
+    const { rows, findings } = await read('pod-restarts.log')
+    expect(rows).toEqual([
+      'loki-compactor-0 02:10:00 ? dead restarted',
+      'loki-compactor-0 02:30:00 ? dead restarted',
+      'loki-compactor-0 02:50:00 ? dead unknown',
+    ])
+    expect(findings).toMatchObject([
+      { hypothesis: expect.stringContaining('one pod under 3 names, with a new suffix') },
+    ])
+  })
+
+  test('when a pod was back, if its own log has the start', async () => {
+    const start =
+      'ts=2025-03-04T02:11:00.07Z caller=memberlist_client.go:437 msg="Using memberlist cluster node name" name=loki-compactor-0-5e6f7a8b'
+    const { rows } = await paste(['querier-0:', contentOf('pod-restarts.log'), 'loki-compactor-0:', start])
+    expect(rows[0]).toBe('loki-compactor-0 02:10:00 60 dead restarted')
+  })
+
+  test.each(['status = Leaving', 'Exiting'])(
+    'that an Akka member was already leaving: %s',
+    async (status) => {
+      const { text, findings } = await paste(
+        contentOf('akka-leaving.log').replaceAll('status = Leaving', status),
+      )
+      expect(findings).toMatchObject([{ kind: 'planned', members: ['akka://shop@10.0.0.9:2551'] }])
+      expect(text).toContain('It was already leaving at 09:00:01.')
+    },
+  )
+
+  test('that only the newcomer quit in a name conflict', async () => {
+    const { rows, findings } = await read('name-conflict')
+    expect(rows).toEqual([])
+    expect(findings).toMatchObject([
+      { kind: 'conflict', hypothesis: expect.stringContaining('Only the newcomer quit') },
+    ])
+  })
+
+  test('that pings from loopback point to a wrong advertised address, and others do not', async () => {
+    expect((await read('own-address.log')).findings).toMatchObject([
+      {
+        causes: ['wrong-address', 'conflict'],
+        hypothesis: expect.stringContaining('advertised address may be wrong'),
+      },
+    ])
+    const { text } = await paste(contentOf('own-address.log').replace(/\[::1?\]/g, '192.0.2.7'))
+    expect(text).not.toContain('advertised')
+  })
+
+  test.each(readdirSync(FOLDER).filter((name) => !name.endsWith('.conf')))(
+    'the same of %s after it is saved without names',
+    async (name) => {
+      const texts = pathsOf(name).map((path) => [path, readFileSync(path, 'utf8')])
+      const { incident } = buildIncident(await logsOf(Object.fromEntries(texts)))
+      const saved = readFile(writeIncident(anonymize(incident)).value, ['incident'], {
+        registry: LOCAL_REGISTRY,
+      })
+      expect(diagnose(saved.value.incident)).toEqual(diagnose(incident))
+    },
+  )
+})
+
+describe('exports', () => {
+  const download = contentOf('grafana-download.json')
+  const records = JSON.parse(download)
+
+  test.each([
+    ['Grafana’s download', download],
+    ['the same, pretty-printed', JSON.stringify(records, null, 2)],
+    ['the same, with tabs and CRLF', JSON.stringify(records, null, '\t').replaceAll('\n', '\r\n')],
+    ['its records, through jq', records.map((one) => JSON.stringify(one, null, 2)).join('\n')],
+    ['the same with host labels', download.replaceAll('"pod"', '"host"')],
+    ['logcli', contentOf('logcli.txt')],
+    ['logcli with more labels', contentOf('logcli.txt').replaceAll('{pod', '{component="agent", instance')],
+  ])('%s gives its writers from the labels', async (_, text) => {
+    const { events, rows, outages } = await paste(text)
+    expect(events.map(({ observer }) => observer)).toEqual(['web1', 'web2', 'web1', 'web1', 'web1'])
+    expect([rows, outages[0].reporters]).toEqual([['web3 09:00:02 23 dead came-back'], ['web1', 'web2']])
+    expect([isLogText(text), await isLogFile(new File([text], 'a.json'))]).toEqual([true, true])
+  })
+
+  test('a download may be longer than the longest line, and have braces and escapes in its text', async () => {
+    const other = { ...records[0], line: '2025/03/04 09:00:30 [INFO] agent: {"a": "\\"} \\' }
+    const logs = await logsOf(JSON.stringify([...Array(9000).fill(other), ...records]))
+    expect([logs.files[0].lines, beliefsIn(logs).length]).toEqual([9006, 5])
+  })
+
+  test('one line decides the order of day and month for its file, even if it is not about members', async () => {
+    const { text, outages } = await read('day-first.log')
+    expect(outages).toMatchObject([{ start: '2025-03-12T23:59:48.000Z', durationMs: 23_000 }])
+    expect(text).not.toContain('--dates')
+    const other = await paste([
+      `12/03/2025 23:59:48 ${failed('x')}`,
+      '13/03/2025 00:00:00 [INFO] agent: Synced',
+    ])
+    expect([other.events[0].time, other.assumedDateOrder]).toEqual(['2025-03-12T23:59:48.000Z', undefined])
+  })
+
+  test('if no line decides, the assumed order is named and can be changed', async () => {
+    const lines = [`11/03/2025 23:59:48 ${failed('x')}`, `12/03/2025 00:00:11 ${joined('x')}`]
+    const assumed = await paste(lines)
+    expect(assumed.text).toContain('so day first was assumed. If that is wrong, add --dates month-first.')
+    expect(assumed.outages).toMatchObject([{ durationMs: 23_000 }])
+    expect((await paste(lines, '--dates=month-first')).outages[0].end).toBe('2025-12-03T00:00:11.000Z')
+  })
+
+  test.each([
+    ['192.0.2.2', false],
+    ['192.0.2.1', true],
+    ['127.0.0.1', true],
+  ])('a paste with the local addresses 192.0.2.1 and %s is one host’s log: %s', async (address, isOne) => {
+    const lines = [
+      'memberlist: Failed fallback ping: read tcp 192.0.2.1:5->192.0.2.8:7946: i/o timeout',
+      suspect('x'),
+      `memberlist: failed to receive: read tcp ${address}:7946->192.0.2.9:5: i/o timeout`,
+      suspect('y'),
+    ]
+    const { text, findings } = await paste(
+      lines.map((line, second) => `2025/03/04 09:00:0${second} [INFO] ${line}`),
+    )
+    expect(findings.some(({ kind }) => kind === 'accuses-many')).toBe(isOne)
+    expect(text.includes('is not one host’s log')).toBe(!isOne)
+  })
+})
+
+test('advice to shorten a timeout states its assumption in the same sentence', async () => {
+  const { stdout } = await cli(['advise', ...pathsOf('akka-tuned.conf'), '--nodes=5', '--jobs=1', '--json'])
+  expect(JSON.parse(stdout).sentence).toMatch(
+    /^If no process pauses for longer than 10\ss and loss stays at \d+% or less, set acceptable-heartbeat-pause = 15\s?s:/,
+  )
+})
