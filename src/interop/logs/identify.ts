@@ -1,5 +1,5 @@
 /** Works out which names stand for one member: a container's label is rarely the name that it gossips under. */
-import { groupBy, indexFrom } from './accusations.ts'
+import { groupBy, indexFrom, TOGETHER_MS } from './accusations.ts'
 import { hostIdOf, type LogEvent } from './attribute.ts'
 import type { NamedWriter } from './read.ts'
 import type { Family } from './systems.ts'
@@ -28,19 +28,22 @@ const RANDOM_SUFFIX = /-[0-9a-f]{8}$/
 
 /** For each name that is one of several of a pod: the pod, and which of its processes it is, from 1. */
 export function podProcesses(events: readonly LogEvent[]): Map<string, { pod: string; process: number }> {
-  const spans = new Map<string, { name: string; firstMs: number; aliveMs: number }>()
+  const spans = new Map<string, { name: string; firstMs: number; aliveMs: number; rankMs: number }>()
   for (const { observer, subject, accuser, kind, timeMs } of events)
     for (const name of [subject, accuser, observer]) {
       if (!name || !RANDOM_SUFFIX.test(name)) continue
-      const span = spans.get(name) ?? { name, firstMs: timeMs, aliveMs: -Infinity }
-      if (name === observer || (name === subject && kind === 'live')) span.aliveMs = timeMs
+      const span = spans.get(name) ?? { name, firstMs: timeMs, aliveMs: -Infinity, rankMs: timeMs }
+      if (name === observer || (name === subject && kind === 'live')) {
+        span.aliveMs = timeMs
+        // The old process is often first accused just after the new one has started.
+        span.rankMs = Math.max(span.rankMs, kind === 'started' ? timeMs + TOGETHER_MS : timeMs)
+      }
       spans.set(name, span)
     }
   const pods = groupBy([...spans.values()], ({ name }) => name.replace(RANDOM_SUFFIX, ''))
   return new Map(
     [...pods].flatMap(([pod, own]) => {
-      // Of two names that first appear together, the one that goes on writing is the newer.
-      own.sort((a, b) => Math.max(a.firstMs, a.aliveMs) - Math.max(b.firstMs, b.aliveMs))
+      own.sort((a, b) => a.rankMs - b.rankMs)
       // Processes that run side by side only share the start of their names.
       const isOnePod = own.every(({ firstMs }, index) => (own[index - 1]?.aliveMs ?? -Infinity) < firstMs)
       return own.length > 1 && isOnePod

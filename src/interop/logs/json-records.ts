@@ -1,7 +1,11 @@
 /** Puts each record of a JSON array, or of pretty-printed JSON, on a line of its own, without holding the text. */
 
 /** Grafana's download, or what `jq` makes of JSON lines. */
-const RECORDS = /^\s*(?:```\w*\s*)?(?:\[\s*\{\s*|\{[ \t\r]*\n\s*)"/
+const RECORDS = /^\s*(?:(?:```|\/\/|#).*\s+){0,5}(?:\[\s*\{\s*|\{[ \t\r]*\n\s*)"/
+
+/** What may follow a record. After anything else, the rest of the file is ordinary lines. */
+const NEXT_RECORD = /^[\s,[\]]*(?:\{\s*(?:"|$)|$)/
+const LOOKAHEAD = 200
 
 /** An escape, a quote, a brace or white space. A chunk may end within an escape. */
 const TOKEN = /\\[\s\S]?|["{}]|\s+/g
@@ -15,6 +19,7 @@ export function recordSplitterFor(start: string): (chunk: string) => string {
   /** Those within a record follow it, so that a pretty-printed file's records keep their line numbers. */
   let lineBreaks = 0
   let isLineUsed = false
+  let isOver = false
 
   function rewrite(token: string): string {
     if (token === '\\') carried = token
@@ -38,6 +43,17 @@ export function recordSplitterFor(start: string): (chunk: string) => string {
   return (chunk) => {
     const text = carried + chunk
     carried = ''
-    return text.replace(TOKEN, rewrite)
+    const endAt = (index: number): string => {
+      isOver = depth === 0 && isLineUsed && !NEXT_RECORD.test(text.slice(index, index + LOOKAHEAD))
+      return isOver ? '\n'.repeat(lineBreaks) : ''
+    }
+    if (isOver) return text
+    return (
+      endAt(0) +
+      text.replace(TOKEN, (token, index: number) => {
+        if (isOver) return token
+        return rewrite(token) + (token === '}' ? endAt(index + 1) : '')
+      })
+    )
   }
 }

@@ -198,10 +198,10 @@ function isEndedBy(draft: Draft, recovery: Indexed, rules: Rules): boolean {
   const { observer, timeMs } = recovery
   if (draft.retractions.size > 0) return draft.retractions.has(observer)
   if (draft.verdicts.size > 0 || draft.isPlanned) return true
-  // An observer that has just started lists the suspects along with all other members.
+  // An observer that has just started lists the suspects along with all other members, and so does a new leader.
   const isNewcomer =
     !isStart(recovery) && firstBetween(rules.startsOf(observer), timeMs - RESTART_LAG_MS, timeMs)
-  return !isNewcomer && quietMs(draft, recovery) <= EPISODE_GAP_MS
+  return !isNewcomer && recovery.detail !== 'restated' && quietMs(draft, recovery) <= EPISODE_GAP_MS
 }
 
 /** Observers that go on holding the member to be down, long after another saw it back, get an outage of their own. */

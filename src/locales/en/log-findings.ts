@@ -309,7 +309,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
       table: {
         member: (name: string, members: number, outages: number): string => {
           if (members > 1) return `${number(members)} members`
-          return outages > 1 ? `${name}, ${times(outages)}` : name
+          return outages > 1 ? `${name} ×${number(outages)}` : name
         },
         lasted({ startMs, lastMs, durationMs, ending, isOngoing }: Length, isLongest: boolean): string {
           if (durationMs !== undefined) return `${isLongest ? '≤\u00a0' : ''}${span(durationMs)}`

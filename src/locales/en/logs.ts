@@ -67,7 +67,7 @@ export const enLogs = ({ number, plural, longDuration, list }: Format) => {
       began: 'Began',
       lasted: 'Lasted',
       details: (worst: string, reporters: string, ended: string): string =>
-        `${worst}${reporters && `, said by ${reporters}`} · ${ended.replace(/^not/, 'end not')}`,
+        `${worst}${reporters && ` according to ${reporters}`} · ${ended.replace(/^not/, 'end not')}`,
       showMore: (hidden: number): string => `Show more (${count(hidden, 'outage')} left out)`,
       showFewer: 'Show fewer',
     },

@@ -220,7 +220,7 @@ export const zhLogFindings = (format: Format): Messages => {
       table: {
         member(name, members, outages) {
           if (members > 1) return `${number(members)} 个成员`
-          return outages > 1 ? `${name}，${number(outages)} 次` : name
+          return outages > 1 ? `${name} ×${number(outages)}` : name
         },
         lasted({ startMs, lastMs, durationMs, ending, isOngoing }, isLongest) {
           if (durationMs !== undefined) return `${isLongest ? '≤\u00a0' : ''}${spanOf(format, durationMs)}`

@@ -71,7 +71,7 @@ describe('the table', () => {
       ]).flat(),
     )
     expect(outages).toHaveLength(60)
-    expect(text).toMatch(/60, summarised by member.*\n.*\n {2}m1, 30 times .*≤ 1 min 19 s/)
+    expect(text).toMatch(/60, summarised by member.*\n.*\n {2}m1 ×30 .*≤ 1 min 19 s/)
     expect(text).toContain('Left out: 50 of them, the shortest of each row. --json lists all.')
     expect(text.match(/logs nothing/g), 'the general advice').toHaveLength(1)
   })
@@ -178,11 +178,13 @@ describe('a finding says', () => {
     ])
   })
 
-  test('when a pod was back, if its own log has the start', async () => {
-    const start =
-      'ts=2025-03-04T02:11:00.07Z caller=memberlist_client.go:437 msg="Using memberlist cluster node name" name=loki-compactor-0-5e6f7a8b'
+  test.each([
+    ['02:11:00', '60'],
+    ['02:09:58', '?'],
+  ])('how long a pod was away, if its own log has a start at %s', async (time, seconds) => {
+    const start = `ts=2025-03-04T${time}.07Z caller=memberlist_client.go:437 msg="Using memberlist cluster node name" name=loki-compactor-0-5e6f7a8b`
     const { rows } = await paste(['querier-0:', contentOf('pod-restarts.log'), 'loki-compactor-0:', start])
-    expect(rows[0]).toBe('loki-compactor-0 02:10:00 60 dead restarted')
+    expect(rows[0]).toBe(`loki-compactor-0 02:10:00 ${seconds} dead restarted`)
   })
 
   test.each(['status = Leaving', 'Exiting'])(
@@ -238,6 +240,7 @@ describe('exports', () => {
     ['the same, with tabs and CRLF', JSON.stringify(records, null, '\t').replaceAll('\n', '\r\n')],
     ['its records, through jq', records.map((one) => JSON.stringify(one, null, 2)).join('\n')],
     ['the same with host labels', download.replaceAll('"pod"', '"host"')],
+    ['the same below a comment', `// web3's outage\n${JSON.stringify(records, null, 2)}`],
     ['logcli', contentOf('logcli.txt')],
     ['logcli with more labels', contentOf('logcli.txt').replaceAll('{pod', '{component="agent", instance')],
   ])('%s gives its writers from the labels', async (_, text) => {
@@ -251,6 +254,11 @@ describe('exports', () => {
     const other = { ...records[0], line: '2025/03/04 09:00:30 [INFO] agent: {"a": "\\"} \\' }
     const logs = await logsOf(JSON.stringify([...Array(9000).fill(other), ...records]))
     expect([logs.files[0].lines, beliefsIn(logs).length]).toEqual([9006, 5])
+  })
+
+  test('a log that only begins with JSON keeps its lines and their numbers', async () => {
+    const { events } = await logsOf(`{\n  "datacenter": "dc1"\n}\n${contentOf('two-outages.log')}`)
+    expect(events[0].line).toMatchObject({ number: 4, text: contentOf('two-outages.log').split('\n')[0] })
   })
 
   test('one line decides the order of day and month for its file, even if it is not about members', async () => {
