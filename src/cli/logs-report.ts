@@ -1,6 +1,7 @@
 /** What the `logs` command prints, as text and as JSON. */
 import { createDescriber, type Describer, describeInversion } from '../interop/logs/describe.ts'
 import type { Diagnosis, Finding } from '../interop/logs/findings.ts'
+import { redisHostNames } from '../interop/logs/identify.ts'
 import { type Corrections, correctedEvents, type Summary } from '../interop/logs/incident.ts'
 import { longestFew, type Row, tableOf } from '../interop/logs/outage-table.ts'
 import type { Logs } from '../interop/logs/read.ts'
@@ -63,6 +64,10 @@ export function reportOf({ logs, corrections, incident, summary, outages, findin
         return { time: iso(timeMs), file: line?.file, line: line?.number }
       }),
     })),
+    hostNames:
+      LOG_SYSTEMS[incident.system].family === 'redis'
+        ? Object.fromEntries(redisHostNames(logs.writers))
+        : undefined,
     advice: describe.advice(findings),
     assumedDateOrder: summary.assumedDateOrder,
   }

@@ -149,7 +149,8 @@ describe('a finding says', () => {
   })
 
   test('that a Redis master kept its process, was silent and lost its slots', async () => {
-    const { text, findings } = await read('redis-paused')
+    const { text, findings, events, hostNames } = await read('redis-paused')
+    expect(hostNames[events[0].subject]).toBe('cache1')
     expect(findings).toMatchObject([
       { members: ['cache1'], others: ['cache2'], causes: ['pause'], logsNeeded: [] },
     ])

@@ -21,9 +21,12 @@ beforeAll(async () => {
 const summaryOf = ({ name, view, findings }) =>
   `${name}, ${view}: ${findings.map(({ kind, members, causes }) => `${kind} ${members} (${causes})`).join('; ')}`
 
-measured.each(['isContradicted', 'isAllClear', 'blamesHealthy'])('for no input %s', (fault) => {
-  expect(results.filter((result) => result[fault]).map(summaryOf)).toEqual([])
-})
+measured.each(['isContradicted', 'isAllClear', 'blamesHealthy', 'asksForSuppliedLog'])(
+  'for no input %s',
+  (fault) => {
+    expect(results.filter((result) => result[fault]).map(summaryOf)).toEqual([])
+  },
+)
 
 measured(
   'with complete logs, the first finding includes the true cause in at least 90% of 200 incidents',

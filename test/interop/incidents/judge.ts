@@ -51,6 +51,7 @@ export async function judge(known: KnownIncident, { logs, files }: Excerpt) {
     isContradicted: findings.some((finding) =>
       isContradicted(finding, lines, !('all.log' in files) || / \| /.test(files['all.log'])),
     ),
+    asksForSuppliedLog: findings.some(({ logsNeeded }) => logsNeeded.some((host) => `${host}.log` in files)),
     blamesHealthy: findings.some(
       ({ members, causes }) =>
         members.some((host) => host in known.logs) &&
@@ -70,6 +71,7 @@ async function findingsIn(files, hostOf) {
     ...one,
     members: hosts(one.members),
     others: hosts(one.others),
+    logsNeeded: hosts(one.logsNeeded ?? []),
   }))
 }
 
