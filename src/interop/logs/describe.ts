@@ -12,7 +12,7 @@ import { LOG_SYSTEMS } from './systems.ts'
 type Messages = ReturnType<typeof enLogFindings>
 
 /** The cells of a row in the table of outages. */
-export type RowText = Readonly<
+type RowText = Readonly<
   Record<'member' | 'began' | 'lasted' | 'worst' | 'reporters' | 'ended', string>
 >
 

@@ -17,7 +17,7 @@ import {
 } from './accusations.ts'
 import { LOG_SYSTEMS } from './systems.ts'
 
-export type Ending = 'refuted' | 'came-back' | 'restarted' | 'left' | 'removed' | 'unknown'
+type Ending = 'refuted' | 'came-back' | 'restarted' | 'left' | 'removed' | 'unknown'
 
 /** From the first line that accuses a member or has it leave, to the first that shows it back. */
 export interface Outage {
