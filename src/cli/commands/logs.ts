@@ -102,7 +102,7 @@ async function run(paths: readonly string[], options: Options, context: Context)
   const { incident, summary } = buildIncident(logs, corrections)
   if (options.pool !== undefined && options.pool !== incident.system)
     throw new CliError(`The logs have no pool ${options.pool}, only ${format.list(summary.pools)}.`)
-  const result = { logs, corrections, incident, summary, ...diagnose(incident) }
+  const result = { logs, corrections, incident, summary, ...diagnose(incident, summary) }
   context.stdout(`${options.json ? JSON.stringify(reportOf(result)) : printable(textOf(result))}\n`)
 }
 

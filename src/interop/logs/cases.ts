@@ -64,6 +64,7 @@ export function evidenceOf(
   incident: Incident,
   events: readonly Indexed[],
   outages: readonly Outage[],
+  hasAnonymousFile = false,
 ): Evidence {
   const written = groupBy(events, ({ observer }) => observer)
   const writtenBy = (member: number): readonly Indexed[] => written.get(member) ?? []
@@ -97,6 +98,7 @@ export function evidenceOf(
     writtenBy,
     hasWholeLog: (member) => !hasMerged && (started.has(member) || incident.members[member]?.quiet === true),
     mayHaveLog: (member) =>
+      hasAnonymousFile ||
       written.has(member) ||
       incident.members[member]?.quiet === true ||
       unknownHosts.some((accused) => !accused.has(member)),

@@ -3,6 +3,7 @@ import type { Incident } from '../../sim/trace/incident.ts'
 import { distinct, evidenceIn, groupBy, type Indexed, indexEvents } from './accusations.ts'
 import { type Case, evidenceOf } from './cases.ts'
 import { FINDING_KINDS, type Finding } from './finding.ts'
+import type { Summary } from './incident.ts'
 import { memberFinding } from './member-finding.ts'
 import { longestOf } from './outage-table.ts'
 import { lengthOf, type Outage, outagesOf } from './outages.ts'
@@ -18,10 +19,10 @@ export interface Diagnosis {
   readonly findings: readonly Finding[]
 }
 
-export function diagnose(incident: Incident): Diagnosis {
+export function diagnose(incident: Incident, summary?: Summary): Diagnosis {
   const events = indexEvents(incident)
   const outages = outagesOf(incident, events)
-  const evidence = evidenceOf(incident, events, outages)
+  const evidence = evidenceOf(incident, events, outages, summary?.hasAnonymousFile)
   // Shared causes take their outages first, and what remains is each member's own.
   const open = new Set(evidence.cases)
   const splits = splitFindings(open, evidence)

@@ -53,6 +53,8 @@ export interface Summary {
   readonly ignoredLines: number
   readonly inversions: readonly Inversion[]
   readonly assumedDateOrder?: DateOrder
+  /** A file has neither an event nor its writer's id, so it may be the log of any Redis node. */
+  readonly hasAnonymousFile?: boolean
 }
 
 /** The events with the corrections applied, in order of time. Without `pool`, those of all pools. */
@@ -191,6 +193,7 @@ export function buildIncident(
     ignoredLines: total('lines') - total('usedLines'),
     inversions: inversionsOf(incident),
     assumedDateOrder: logs.assumedDateOrder,
+    hasAnonymousFile: family === 'redis' && logs.files.some(({ usedLines }) => usedLines === 0),
   }
   return { incident, summary }
 }

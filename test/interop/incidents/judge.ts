@@ -65,9 +65,9 @@ export async function judge(known: KnownIncident, { logs, files }: Excerpt) {
 async function findingsIn(files, hostOf) {
   const read = await readLogs(Object.entries(files).map(([name, text]) => textFile(name, text)))
   if (!read.ok) return []
-  const { incident } = buildIncident(read.value)
+  const { incident, summary } = buildIncident(read.value)
   const hosts = (members) => members.map((member) => hostOf(incident.members[member].name))
-  return diagnose(incident).findings.map((one) => ({
+  return diagnose(incident, summary).findings.map((one) => ({
     ...one,
     members: hosts(one.members),
     others: hosts(one.others),

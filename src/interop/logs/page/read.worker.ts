@@ -42,7 +42,7 @@ serveCalls<ReaderCalls>(self, {
     const { events } = incident
     for (let at = 0; at < events.length; at += SLICE_EVENTS)
       emit({ slice: events.slice(at, at + SLICE_EVENTS) })
-    const { outages, findings } = diagnose(incident)
+    const { outages, findings } = diagnose(incident, summary)
     for (let at = 0; at < outages.length; at += SLICE_EVENTS)
       emit({ outages: outages.slice(at, at + SLICE_EVENTS) })
     const positions = new Map(outages.map((outage, index) => [outage, index]))
