@@ -58,8 +58,8 @@ describe.each([
       isBack: durationMs !== undefined,
     }))
     expect(findings).toEqual([
-      { kind: 'accused-by-many', names: [recorded.paused.member], isBack: true },
       { kind: 'accused-by-many', names: [recorded.killed.member], isBack: false },
+      { kind: 'accused-by-many', names: [recorded.paused.member], isBack: true },
     ])
   })
 

@@ -30,16 +30,10 @@ const NODE_TIMEOUT_MS = 1500
 
 interface Cluster<Member extends Talker> {
   readonly members: readonly Member[]
-  /** What the logs call a member. */
-  nameOf(member: Member): string
   holdsFailed(observer: Member, member: Member): boolean | Promise<boolean>
 }
 
-async function record<Member extends Talker>({
-  members,
-  nameOf,
-  holdsFailed,
-}: Cluster<Member>): Promise<Recorded> {
+async function record<Member extends Talker>({ members, holdsFailed }: Cluster<Member>): Promise<Recorded> {
   const [, toPause, , toKill] = members as [Member, Member, Member, Member]
   const logs = () =>
     members.map(({ name, lines }) => ({
@@ -58,7 +52,7 @@ async function record<Member extends Talker>({
   toPause.kill('SIGSTOP')
   await untilAllHold(toPause, true)
   await sleep(2)
-  const paused = { member: nameOf(toPause), fromMs: pausedMs, toMs: Date.now() }
+  const paused = { member: toPause.name, fromMs: pausedMs, toMs: Date.now() }
   toPause.kill('SIGCONT')
   await untilAllHold(toPause, false)
   await sleep(2)
@@ -72,7 +66,7 @@ async function record<Member extends Talker>({
     healthy,
     logs: logs(),
     paused,
-    killed: { member: nameOf(toKill), fromMs: killedMs, toMs: Date.now() },
+    killed: { member: toKill.name, fromMs: killedMs, toMs: Date.now() },
   }
 }
 
@@ -90,7 +84,6 @@ export async function recordSerf(): Promise<Recorded> {
     }, 45)
     return await record({
       members,
-      nameOf: ({ name }) => name,
       // Asking the agents instead would fill their logs with the connections.
       holdsFailed: (observer, { name }) =>
         observer.logLines(`EventMember\\w+: ${name} `).at(-1)?.text.includes('Failed') === true,
@@ -109,7 +102,6 @@ export async function recordRedis(): Promise<Recorded> {
       ids.set(server, /[0-9a-f]{40}/.exec(await server.ask('CLUSTER', 'MYID'))?.[0] ?? '')
     return await record({
       members,
-      nameOf: (server) => ids.get(server) ?? '',
       holdsFailed: async (observer, { port }) => (await observer.flagsOf(port)) === 'master,fail',
     })
   } finally {
