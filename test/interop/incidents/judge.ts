@@ -1,6 +1,6 @@
 /** Checks findings against an incident's cause and against the raw lines, which it reads without the product's parser. */
 import type { Cause } from '../../../src/interop/logs/finding.ts'
-import { findingsOf } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
 import { ACCUSATION, type Excerpt, faultyHosts, type KnownIncident, SYMPTOM, timeOf } from './incidents.ts'
@@ -51,6 +51,7 @@ export async function judge(known: KnownIncident, { logs, files }: Excerpt) {
     isContradicted: findings.some((finding) =>
       isContradicted(finding, lines, !('all.log' in files) || / \| /.test(files['all.log'])),
     ),
+    asksForSuppliedLog: findings.some(({ logsNeeded }) => logsNeeded.some((host) => `${host}.log` in files)),
     blamesHealthy: findings.some(
       ({ members, causes }) =>
         members.some((host) => host in known.logs) &&
@@ -64,12 +65,13 @@ export async function judge(known: KnownIncident, { logs, files }: Excerpt) {
 async function findingsIn(files, hostOf) {
   const read = await readLogs(Object.entries(files).map(([name, text]) => textFile(name, text)))
   if (!read.ok) return []
-  const { incident } = buildIncident(read.value)
+  const { incident, summary } = buildIncident(read.value)
   const hosts = (members) => members.map((member) => hostOf(incident.members[member].name))
-  return findingsOf(incident).map((one) => ({
+  return diagnose(incident, summary).findings.map((one) => ({
     ...one,
     members: hosts(one.members),
     others: hosts(one.others),
+    logsNeeded: hosts(one.logsNeeded ?? []),
   }))
 }
 
