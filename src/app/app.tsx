@@ -53,7 +53,7 @@ export function App({ run }: RunProps) {
   const page = useStore(route, (state) => state.page)
   const lesson = useStore(route, (state) => state.lesson)
   const navigations = useStore(route, (state) => state.navigations)
-  const { mode, step, phase } = useShellMode()
+  const { mode, step, phase, isPreparing } = useShellMode()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const replay = useRun(run, (state) => state.replay)
   const Page = page === 'playground' ? null : PAGE_COMPONENTS[page]
@@ -87,7 +87,14 @@ export function App({ run }: RunProps) {
   }, [run, openBreaking])
   return (
     <OpenMenuContext value={point}>
-      <div className="page" data-mode={mode} data-step={step} data-phase={phase} data-view={view}>
+      <div
+        className="page"
+        data-mode={mode}
+        data-step={step}
+        data-phase={phase}
+        data-view={view}
+        data-preparing={isPreparing || undefined}
+      >
         <button type="button" className="skip" onClick={() => (content.current ?? main.current)?.focus()}>
           {Page ? t.skipToContent : t.skip}
         </button>
@@ -107,6 +114,7 @@ export function App({ run }: RunProps) {
                 <Stage run={run} />
               </TasksContext>
             </PartitionDraftContext>
+            {isPreparing && <p className="stage-wait">{t.later.loading}</p>}
             {replay && <ReplayFoot run={run} replay={replay} />}
             {!replay && cut && (
               <PartitionBar

@@ -15,7 +15,11 @@ type Mode = Route['page'] | 'lesson' | 'exercise'
  */
 type Step = 'question' | 'stop' | 'practice' | 'form' | 'table'
 
-const current = createStore<{ readonly step?: Step; readonly phase?: QuestionPhase }>({})
+const current = createStore<{
+  readonly step?: Step
+  readonly phase?: QuestionPhase
+  readonly isPreparing?: boolean
+}>({})
 
 function modeOf({ page, lesson }: Route): Mode {
   if (lesson === null) return page
@@ -32,6 +36,15 @@ export function useShellStep(step: Step, phase?: QuestionPhase): void {
     current.set({ step, phase })
     return () => current.set({ step: undefined, phase: undefined })
   }, [step, phase])
+}
+
+/** Keeps the views covered while they would show something other than what a lesson's text describes. */
+export function useShellPreparing(isPreparing: boolean): void {
+  useLayoutEffect(() => {
+    if (!isPreparing) return
+    current.set({ isPreparing: true })
+    return () => current.set({ isPreparing: false })
+  }, [isPreparing])
 }
 
 /** Presenting and embedding combine with any mode. They go on the root, because presenting scales the rem. */

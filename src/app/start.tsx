@@ -9,6 +9,7 @@ import '../ui/field.css'
 import { createRoot } from 'react-dom/client'
 import { loadAllMessages } from '../locales/index.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
+import { isRunFragment } from '../session/share/link.ts'
 import { prefetchLazyComponents } from '../ui/lazy.tsx'
 import { paintAll } from '../ui/painters.ts'
 import { NARROW, REDUCED_MOTION } from '../ui/use-media.ts'
@@ -17,6 +18,7 @@ import { createApi } from './api/api.ts'
 import { repairPageUrl } from './browser/forwarded-url.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
 import { surviveTranslation } from './browser/translation.ts'
+import { OPENING_NODES, offerOpening } from './opening.ts'
 import { openPageLanguage } from './page-language.ts'
 import { openPreferences } from './preferences.ts'
 import { runFragment, startRouting } from './route.ts'
@@ -36,20 +38,24 @@ export interface Runtime extends Pick<RunOptions, 'registry' | 'startEngine'> {
  */
 export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
   repairPageUrl()
-  const { theme, viewState, budgetBytes, workers } = readUrlOptions(location.search)
+  const { theme, viewState, budgetBytes, workers, isEmbedded } = readUrlOptions(location.search)
   // Workers start after the first paint: it needs nothing from them, and a dozen starting threads would delay
   // it.
   const firstPaint = afterFirstPaint(root)
   startRouting()
   const snapshot = readTabSnapshot()
-  const run = openRun(snapshot?.fragment ?? runFragment(), {
+  const fragment = snapshot?.fragment ?? runFragment()
+  const isOpening = !isEmbedded && !isRunFragment(fragment)
+  const run = openRun(fragment, {
     ...cluster,
+    nodes: isOpening ? OPENING_NODES : undefined,
     viewState: { ...viewState, view: DEFAULT_VIEW.name },
     budgetBytes,
     device: { cores: navigator.hardwareConcurrency, isPhone: matchMedia(NARROW).matches, workers },
     isConfirmed: snapshot !== null,
     after: firstPaint,
   })
+  if (isOpening) offerOpening(run)
   syncRootMode(run)
   const preferences = openPreferences(theme)
   const pageLanguage = await openPageLanguage(preferences, run.viewState)

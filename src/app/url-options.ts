@@ -11,6 +11,7 @@ interface UrlOptions {
   readonly workers: number | undefined
   /** Overrides the user's stored theme. */
   readonly theme: Theme | undefined
+  readonly isEmbedded: boolean
   readonly viewState: Partial<ViewState>
 }
 
@@ -23,12 +24,14 @@ export function readUrlOptions(search: string): UrlOptions {
   const megabytes = Number(given.get('budget'))
   const workers = Number(given.get('workers'))
   const hide = readHiddenNames(given.get('hide')?.split(',') ?? []) ?? []
+  const isEmbedded = given.get('embed') === '1'
   return {
+    isEmbedded,
     budgetBytes: megabytes >= 1 && megabytes <= MAX_MEGABYTES ? megabytes * MEGABYTE : undefined,
     workers: Number.isInteger(workers) && workers >= 1 && workers <= MAX_WORKERS ? workers : undefined,
     theme: THEMES.find((theme) => theme === given.get('theme')),
     viewState: {
-      hide: given.get('embed') === '1' ? ['header', 'speed', 'more', ...hide] : hide,
+      hide: isEmbedded ? ['header', 'speed', 'more', ...hide] : hide,
       language: readLanguage(given.get('locale')?.slice(0, 2)) ?? null,
     },
   }

@@ -32,6 +32,8 @@ interface LessonViewState {
   readonly followed?: { readonly member: number; readonly stamp: number }
   /** The member that is highlighted in every table. */
   readonly focus?: number
+  /** The question is about that member alone. It keeps the focus, and a presented graph shows only its row. */
+  readonly oneRow?: boolean
 }
 
 /**

@@ -208,19 +208,24 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
 
 /**
  * Opens the run in a URL fragment, or the default scenario if the fragment is missing or invalid. A cluster
- * that needs much memory starts only when the user agrees, unless it `isConfirmed` already.
+ * that needs much memory starts only when the user agrees, unless it `isConfirmed` already. `nodes` resizes the
+ * default scenario.
  */
 export function openRun(
   fragment: string,
   {
     isConfirmed,
+    nodes,
     ...options
-  }: Omit<RunOptions, 'scenario' | 'shared' | 'error'> & { readonly isConfirmed?: boolean },
+  }: Omit<RunOptions, 'scenario' | 'shared' | 'error'> & {
+    readonly isConfirmed?: boolean
+    readonly nodes?: number | undefined
+  },
 ): Run {
   const { registry, device = DEFAULT_DEVICE } = options
   const read = isRunFragment(fragment) ? readFragment(fragment, withLargeClusters(registry, device)) : null
   if (!read?.ok)
-    return createRun({ ...options, scenario: defaultScenario(registry), error: read?.error ?? null })
+    return createRun({ ...options, scenario: defaultScenario(registry, nodes), error: read?.error ?? null })
   const shared = read.value
   const asks = !isConfirmed && megabytesToConfirm(shared.scenario, registry, device) !== null
   return createRun({ ...options, scenario: asks ? defaultScenario(registry) : shared.scenario, shared })
@@ -236,8 +241,8 @@ const DEFAULT_SCENARIO = {
   params: { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 },
 }
 
-function defaultScenario(registry: Registry): Scenario {
-  const read = readScenario(DEFAULT_SCENARIO, registry)
+export function defaultScenario(registry: Registry, nodes = 12): Scenario {
+  const read = readScenario({ ...DEFAULT_SCENARIO, nodes }, registry)
   if (!read.ok) throw new Error('the opening scenario is no scenario')
   return read.value
 }

@@ -7,6 +7,7 @@ import type { Run } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
 import { readInteger } from '../../sim/core/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
+import { claimForProgram } from '../opening.ts'
 import { pageUrl } from '../page-url.ts'
 import { playgroundStateOf, readFollowedStamp, readFrame } from './state.ts'
 import type { Playground } from './types.ts'
@@ -92,6 +93,9 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     pause: async () => replay.pause(),
   })
   const dispatch = async (name: keyof Playground, args: unknown[]): Promise<unknown> => {
+    // Every call waits for the same promise, so they keep their order.
+    const handover = claimForProgram(run)
+    if (handover) await handover
     const method = run.replay ? forIncident(run.replay)[name] : api[name]
     return method ? Reflect.apply(method, undefined, args) : unwrap(err('incident-open'))
   }

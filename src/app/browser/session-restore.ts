@@ -3,6 +3,7 @@
 import type { Run } from '../../session/session.ts'
 import { serializeRunFile } from '../../session/share/file.ts'
 import { openFile } from '../../session/share/saving.ts'
+import { isUnclaimed } from '../opening.ts'
 import { route, storeRunFragment } from '../route.ts'
 import { openPastedLinks } from './pasted-link.ts'
 import { clearTabSnapshot, type TabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
@@ -39,7 +40,7 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
     if (++attemptsToLeave > 1) isOpeningAnotherLink = false
   })
   addEventListener('pagehide', () => {
-    if (isOpeningAnotherLink) clearTabSnapshot()
+    if (isOpeningAnotherLink || isUnclaimed(run)) clearTabSnapshot()
     else if (isBack) saveSession(run, former)
     // Left again before the restore finished: keep the earlier snapshot, or else just the link.
     else if (snapshot !== null) writeTabSnapshot({ ...snapshot, address: location.hash })
@@ -49,7 +50,7 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
     if (!persisted) return
     // The page came from the back/forward cache, but its workers were stopped when it was left.
     const fragment = run.fragment()
-    if (fragment.ok && route.get().lesson === null) storeRunFragment(fragment.value)
+    if (fragment.ok && route.get().lesson === null && !isUnclaimed(run)) storeRunFragment(fragment.value)
     location.reload()
   })
   return {

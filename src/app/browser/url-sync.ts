@@ -2,6 +2,7 @@
 import type { Run } from '../../session/session.ts'
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
 import { waitForRestore } from '../lessons/student-run.ts'
+import { isUnclaimed } from '../opening.ts'
 import { isSessionEntry, route, runFragment, storeRunFragment, updateRoute } from '../route.ts'
 import type { SessionRestore } from './session-restore.ts'
 
@@ -13,7 +14,7 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestor
   let timer: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
     // The history entry keeps the run to return to after a lesson.
-    if (route.get().lesson !== null) return
+    if (route.get().lesson !== null || isUnclaimed(run)) return
     // Until the run is restored, only the URL knows its destination.
     if (!isRestored()) {
       schedule()

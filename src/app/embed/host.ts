@@ -6,6 +6,7 @@ import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Playground } from '../api/api.ts'
 import { lastCompleted } from '../lessons/progress.ts'
+import { claimForProgram } from '../opening.ts'
 import { embedHeightFor, requestEmbedHeight } from './height.ts'
 import { watchRun } from './watch-run.ts'
 
@@ -53,6 +54,8 @@ export function listenToHost(run: Run, api: Playground, fetchMessages: () => Pro
   addEventListener('message', ({ source, data, timeStamp }) => {
     const isHost = source !== null && source !== window && (source === parent || source === opener)
     if (!isHost || data !== 'PING') return
+    // A host may only listen, and never make a call.
+    void claimForProgram(run)
     // Reading the state copies the whole frame, so a page without a host never does.
     if (listeners.length === 0) watchRun(run, api, emit)
     const { port1, port2 } = new MessageChannel()

@@ -15,11 +15,11 @@ import { RoundButton } from '../../ui/round-button.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useRun } from '../../views/use-run.ts'
-import { resize } from '../playground/commands.ts'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { THEMES, usePreferences } from '../preferences.ts'
 import { navigate, PAGES, route } from '../route.ts'
 import { RouteLink } from '../route-link.tsx'
+import { SizePresets } from './size-presets.tsx'
 import '../../ui/menu.css'
 import './header.css'
 
@@ -39,10 +39,10 @@ export function Header({ run, openSettings, openHelp }: Props) {
   const replay = useRun(run, (state) => state.replay)
   const isPlayground = useStore(route, ({ page }) => page === 'playground')
   const isLesson = useStore(route, ({ lesson }) => lesson !== null)
-  // A phone's header is one row, which has room for the run's controls or for the links.
+  // A phone's header is one row, which has room for all the links, or for the name, the settings and one link.
   const hasLinks = !narrow || !isPlayground || isLesson
   return (
-    <header>
+    <header className={hasLinks ? undefined : 'named'}>
       <h1 translate="no">{t.title}</h1>
       {isPlayground && replay && <ReplayHeader run={run} replay={replay} />}
       {isPlayground && !replay && (
@@ -54,11 +54,17 @@ export function Header({ run, openSettings, openHelp }: Props) {
             </span>
             {hasLinks && <span className="seed">{` · ${t.header.seed(scenario.seed)}`}</span>}
           </button>
-          <SizePresets run={run} />
+          {!narrow && <SizePresets run={run} />}
         </>
       )}
       <span className="gap" />
-      {hasLinks && <Navigation />}
+      {hasLinks ? (
+        <Navigation />
+      ) : (
+        <RouteLink className="to-lessons" to={{ page: 'lessons' }}>
+          {t.pages.lessons}
+        </RouteLink>
+      )}
       <button
         type="button"
         className="share"
@@ -170,36 +176,6 @@ function PageMenu({ run, openHelp, children }: PageMenuProps) {
         </button>
       </div>
     </>
-  )
-}
-
-/** One size for each level of detail: tables, strips, rings and dots. A phone has less memory. */
-const SIZES = [5, 12, 64, 4096]
-const PHONE_SIZES = [5, 12, 64, 1024]
-
-/** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
-function SizePresets({ run }: { readonly run: Run }) {
-  const t = useOpeningMessages()
-  const nodes = useRun(run, (state) => state.scenario.nodes)
-  const sizes = useMedia(NARROW) ? PHONE_SIZES : SIZES
-  return (
-    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
-    <div className="sizes" role="group" aria-label={t.header.sizesLabel}>
-      <span aria-hidden="true">{t.header.sizes}</span>
-      {sizes.map((size) => (
-        <button
-          key={size}
-          type="button"
-          className="quiet"
-          translate="no"
-          aria-label={t.nodes(size)}
-          aria-pressed={size === nodes}
-          onClick={() => size !== nodes && void resize(run, size)}
-        >
-          {t.format.number(size)}
-        </button>
-      ))}
-    </div>
   )
 }
 

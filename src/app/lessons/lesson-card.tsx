@@ -1,7 +1,7 @@
 /**
  * The body of an open lesson: the progress bar, the current question or the closing exercise, and navigation.
  */
-import { type RefObject, useEffect, useRef, useState } from 'react'
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
 import type { Run } from '../../session/session.ts'
@@ -10,13 +10,14 @@ import { useStore } from '../../ui/use-store.ts'
 import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
 import { useViewState } from '../../views/use-run.ts'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
-import { useShellStep } from '../shell-mode.ts'
+import { useShellPreparing, useShellStep } from '../shell-mode.ts'
 import { formatAnswers } from './answers.ts'
 import type { StoredAnswers } from './course/answered.ts'
 import { bringIntoView } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { isPlaylist, phasesOf } from './lesson-state.ts'
 import { SelectedList, SelectedNodePanel } from './panel-parts.tsx'
+import { useRequestedPrint } from './print-question.ts'
 import { QuestionCard } from './question-card.tsx'
 import { StopCard } from './stop-card.tsx'
 
@@ -27,9 +28,11 @@ interface Props {
   readonly session: LessonSession
   readonly earlier: StoredAnswers
   finish(): void
+  /** What replaces the closing exercise once the lesson is finished. */
+  readonly ending: ReactNode
 }
 
-export function LessonCard({ run, lesson, texts, session, earlier, finish }: Props) {
+export function LessonCard({ run, lesson, texts, session, earlier, finish, ending }: Props) {
   const messages = useMessages()
   const { lessons, playlist } = messages
   const state = useStore(session)
@@ -39,6 +42,8 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
   const step = asked?.form.kind === 'none' ? 'stop' : 'question'
   // A caption has no answer to keep back.
   useShellStep(asked ? step : 'practice', asked && text?.question ? phase : undefined)
+  useShellPreparing(state.isPreparing)
+  useRequestedPrint(!state.isPreparing)
   const container = useRef<HTMLDivElement>(null)
   useEffect(() => listenToClicker(session), [session])
   const isPresented = useViewState(run, (viewState) => viewState.present)
@@ -46,7 +51,7 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
     if (isPresented) session.setInClass(true)
   }, [session, isPresented])
   const steps = lesson.questions.length
-  const [progress, ending] = isPlaylist(lesson)
+  const [progress, lastStep] = isPlaylist(lesson)
     ? [playlist.progress, playlist.end]
     : [lessons.progress, lessons.yourTurn]
   // The indicators would hint at the answer.
@@ -56,7 +61,7 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
   const takesAnswers = lesson.questions.some(({ form }) => form.kind !== 'none')
   return (
     <div className={`lesson-place ${asked ? 'asking' : 'your-turn'}`} data-led ref={container} tabIndex={-1}>
-      <ol className="lesson-steps" aria-label={question < steps ? progress(question + 1, steps) : ending}>
+      <ol className="lesson-steps" aria-label={question < steps ? progress(question + 1, steps) : lastStep}>
         {segments.map((_, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the steps of a lesson never change.
           <li key={i} className={stepClass(i, question)} />
@@ -83,9 +88,10 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
           state={state}
         />
       )}
-      {!(asked && text) && (
+      {!asked && ending}
+      {!asked && !ending && (
         <>
-          <h2>{ending}</h2>
+          <h2>{lastStep}</h2>
           <p>{texts.practice || lessons.tryAnything}</p>
           <div className="lesson-foot">
             <button type="button" className="prime" onClick={finish}>
@@ -100,23 +106,13 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish }: Pro
       {asked && <SelectedList run={run} />}
       {/* A link may open the answer before it is known. */}
       <PhaseFocus
-        key={`${question} ${phase} ${phase === 'reveal' && !state.outcomes[question]}`}
+        key={`${question} ${phase} ${phase === 'reveal' && !state.outcomes[question]} ${Boolean(ending)}`}
         card={container}
       />
       <div className="lesson-ends">
         {(question > 0 || (phase !== 'ask' && phasesOf(asked)[0] !== 'reveal')) && (
           <button type="button" className="quiet" onClick={session.back}>
             {`‹ ${lessons.back}`}
-          </button>
-        )}
-        {asked && asked.form.kind !== 'none' && (
-          <button
-            type="button"
-            className="quiet lesson-print"
-            title={lessons.printTitle}
-            onClick={() => window.print()}
-          >
-            {lessons.print}
           </button>
         )}
       </div>

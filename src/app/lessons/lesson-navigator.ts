@@ -51,6 +51,10 @@ export function createLessonNavigator(
     if (outcome) store.set({ outcomes: outcomes.with(at, outcome) })
   }
 
+  const markPrepared = (request: number): void => {
+    if (request === latestRequest) store.set({ isPreparing: false })
+  }
+
   /** Loads the current question's run, unless a newer navigation supersedes this one. */
   const loadRun = async (request: number): Promise<void> => {
     const { question: at, phase } = store.get()
@@ -62,6 +66,7 @@ export function createLessonNavigator(
     const name = nameOf(scenarios.findIndex((one) => isSameScenario(one, scenario)))
     // A stop that plays on from the previous one must not show the empty cluster of round 0 first.
     const continues = viewed === at - 1 && viewed >= 0 && (context.currentQuestion()?.askedTick ?? 0) > 0
+    if (!continues && !context.isRunLoaded()) store.set({ isPreparing: true })
     const opening = loading.then(
       () => request === latestRequest && openScenarioBranch(run, scenario, name, continues),
     )
@@ -113,6 +118,7 @@ export function createLessonNavigator(
         loading = Promise.allSettled([loading, showing])
         await showing
         if (request === latestRequest) isLoading = false
+        markPrepared(request)
         return
       }
       const { phase } = store.get()
@@ -121,6 +127,7 @@ export function createLessonNavigator(
       if (request !== latestRequest) return
       if (question === null) player.hold(null)
       else await (phase === 'ask' || phase === 'run' ? showStart : showEnd)(question, request)
+      markPrepared(request)
     },
     async skip() {
       if (context.currentQuestion()?.logs) {
@@ -135,6 +142,7 @@ export function createLessonNavigator(
       player.hold(store.get().outcomes[store.get().question]?.tick ?? null)
       // The hold stops the seek at the answer's tick, which comes before `lastRound`.
       await player.seek(question.lastRound * run.trace.ticksPerRound)
+      markPrepared(request)
     },
     cancel() {
       latestRequest++

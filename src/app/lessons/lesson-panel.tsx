@@ -17,6 +17,7 @@ import { useStore } from '../../ui/use-store.ts'
 import { useDocumentTitle } from '../content-page.tsx'
 import { ErrorNotice } from '../notices/error-notice.tsx'
 import { navigate, route } from '../route.ts'
+import { useShellPreparing } from '../shell-mode.ts'
 import { answersName, recordAnswer, type StoredAnswers, storedAnswers } from './course/answered.ts'
 import { titleOf } from './course/outline.ts'
 import { CUSTOM_LESSON, type LessonJson, readCustomLessonFragment } from './custom/custom-lesson.ts'
@@ -60,14 +61,13 @@ export function LessonPanel(props: LessonPanelProps) {
 }
 
 function NamedLesson({ run, name, learn }: LessonPanelProps) {
-  const { pages, lessons, lessonTitles, challengeMessages, taskMessages, exerciseTitles } = useMessages()
+  const { pages, lessonTitles, challengeMessages, taskMessages, exerciseTitles } = useMessages()
   const heading =
     lessonTitles[name] ??
     exerciseTitles[name.slice(EXERCISE_PREFIX.length)] ??
     challengeMessages[name.slice(CHALLENGE_PREFIX.length)] ??
     taskMessages[name.slice(TASK_PREFIX.length)]
   useDocumentTitle(heading?.title ?? pages.lessons)
-  const [isDone, setDone] = useState(false)
   const close = (): void => learn(null)
   if (name.startsWith(EXERCISE_PREFIX))
     return <ExercisePanel run={run} name={name.slice(EXERCISE_PREFIX.length)} learn={learn} />
@@ -75,37 +75,47 @@ function NamedLesson({ run, name, learn }: LessonPanelProps) {
     return <TaskPanel run={run} name={name.slice(TASK_PREFIX.length)} learn={learn} />
   if (name.startsWith(CHALLENGE_PREFIX))
     return <ChallengePanel run={run} name={name.slice(CHALLENGE_PREFIX.length)} close={close} />
-  if (!isDone) {
-    const finish = (): void => {
-      markCompleted(name)
-      setDone(true)
-    }
-    return <ActiveLesson run={run} name={name} close={close} finish={finish} />
-  }
+  return <ActiveLesson run={run} name={name} learn={learn} />
+}
+
+/** The end of a lesson: what it taught, and what comes next. The lesson's last picture stays beside it. */
+function LessonEnding({
+  learnt,
+  learn,
+}: Pick<LessonPanelProps, 'learn'> & { readonly learnt: string | undefined }) {
+  const { lessons } = useMessages()
   return (
-    <section className="lesson" aria-label={lessons.done}>
-      <LessonHeader title={lessonTitles[name]?.title ?? ''} leave={lessons.leave} close={close} />
+    <>
       <h2 className="lesson-done">{`✓ ${lessons.finished}`}</h2>
+      {learnt && (
+        <div className="lesson-why">
+          <h3>{lessons.learnt}</h3>
+          <p>{learnt}</p>
+        </div>
+      )}
       <NextSteps learn={learn} />
-      <button type="button" onClick={close}>
+      <button type="button" onClick={() => learn(null)}>
         {lessons.toYourRun}
       </button>
-    </section>
+    </>
   )
 }
 
-interface ActiveLessonProps extends Omit<LessonPanelProps, 'learn'> {
-  close(): void
-  finish(): void
-}
-
 /** Loads a lesson and runs its session while mounted. */
-function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
+function ActiveLesson({ run, name, learn }: LessonPanelProps) {
   const messages = useMessages()
   const { lessons, later: sentences, language } = messages
   const [open, setOpen] = useState<OpenLesson | null>(null)
   const [failed, setFailed] = useState(false)
   const [dismissed, setDismissed] = useState(0)
+  const [isDone, setDone] = useState(false)
+  useShellPreparing(open === null && !failed)
+  const close = (): void => learn(null)
+  const finish = (): void => {
+    markCompleted(name)
+    setDone(true)
+  }
+  const texts = open && ('en' in open.texts ? open.texts[language] : open.texts)
   const written = open?.written
   const warning = open?.warnings?.[dismissed]
   const title = messages.lessonTitles[name]?.title ?? open?.title ?? ''
@@ -147,14 +157,19 @@ function ActiveLesson({ run, name, close, finish }: ActiveLessonProps) {
       <LessonHeader title={titleOf(name, messages) || title} leave={lessons.leave} close={close} />
       {failed && <p role="alert">{sentences.failed}</p>}
       {warning && <ErrorNotice error={warning} dismiss={() => setDismissed(dismissed + 1)} />}
-      {open && (
+      {open && texts && (
         <LessonCard
           run={run}
           lesson={open.lesson}
-          texts={'en' in open.texts ? open.texts[language] : open.texts}
+          texts={texts}
           session={open.session}
           earlier={open.earlier}
           finish={written && isPlaylist(open.lesson) ? close : finish}
+          ending={
+            isDone && (
+              <LessonEnding learnt={texts.notes?.aim ?? messages.lessonTitles[name]?.goal} learn={learn} />
+            )
+          }
         />
       )}
       {written && (

@@ -126,6 +126,17 @@ function followRun(context: LessonContext, nav: LessonNavigator): () => void {
     if (lastTick !== tick) run.player.hold(tick)
     if (phase === 'run' && cursorTick >= tick && !nav.isRewinding()) arrive()
   }
-  const unsubscribers = [run.store.watch(follow), run.player.store.watch(follow)]
+  // Selecting a node, to read its table or to give it as the answer, would otherwise take the focus.
+  const keepFocus = (): void => {
+    const { focus, oneRow } = run.viewState.get()
+    const asked = context.currentQuestion()?.viewState.focus
+    if (oneRow && focus === null && asked !== undefined && context.isRunLoaded())
+      run.viewState.set({ focus: asked })
+  }
+  const unsubscribers = [
+    run.store.watch(follow),
+    run.player.store.watch(follow),
+    run.viewState.watch(keepFocus),
+  ]
   return () => unsubscribers.forEach((unsubscribe) => void unsubscribe())
 }

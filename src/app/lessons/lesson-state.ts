@@ -35,6 +35,8 @@ export interface LessonState {
   readonly outcomes: readonly (QuestionOutcome | null)[]
   /** Whether the page shows a run other than the lesson's. */
   readonly isAway: boolean
+  /** Whether the page has yet to reach the picture that the text is about. */
+  readonly isPreparing: boolean
   /** Classroom mode: the lesson advances without a guess. */
   readonly inClass: boolean
 }
@@ -67,6 +69,7 @@ export function createLessonContext(
     guesses: questions.map(() => null),
     outcomes: questions.map(() => null),
     isAway: false,
+    isPreparing: true,
     inClass: false,
   })
   return {

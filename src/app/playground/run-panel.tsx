@@ -11,6 +11,7 @@ import { ClusterSummary } from '../../views/panel/cluster-summary.tsx'
 import { MemberEntries } from '../../views/panel/member-entries.tsx'
 import { SampleStatus } from '../../views/panel/sample-summary.tsx'
 import { useChanges, useRun, useViewState } from '../../views/use-run.ts'
+import { SizePresets } from '../header/size-presets.tsx'
 import { PLAYLIST, route } from '../route.ts'
 import { Guide } from './guide/guide.tsx'
 import { Intro, LessonOffer } from './guide/intro.tsx'
@@ -37,16 +38,14 @@ export function RunPanel({ run, guided, endGuide }: Props) {
   const isEditing = useStore(route, ({ at }) => at === PLAYLIST)
   const isNarrow = useMedia(NARROW)
   const isGuided = guided && canGuide && !isEditing
-  const isSmall = useRun(run, ({ scenario }) => scenario.nodes <= 5)
-  // A phone's sheet starts low. It shows what there is to do, and then the explanation or the member list,
-  // which takes over when the guide has ended or has led to five nodes.
-  const listsFirst = isNarrow && (!isGuided || isSmall)
+  // The guide explains the protocol piece by piece, and a phone's low sheet has room only for what there is to do.
+  const isIntroFirst = !isNarrow && !isGuided
   const intro = !isEditing && <Intro run={run} />
   const status = isLargeCluster && <SampleStatus run={run} />
   return (
     <div className="run-panel">
       {isEditing && <PlaylistEditor run={run} />}
-      {!isNarrow && intro}
+      {isIntroFirst && intro}
       {isGuided && <Guide run={run} close={endGuide} />}
       {hasScript && <ScriptPanel run={run} />}
       {selected !== null && (
@@ -54,11 +53,11 @@ export function RunPanel({ run, guided, endGuide }: Props) {
           {status}
         </NodePanel>
       )}
-      {isNarrow && !listsFirst && intro}
+      {isNarrow && <SizePresets run={run} />}
       {selected === null && status}
       <DefaultList run={run} />
       {isNarrow && <Legend run={run} />}
-      {listsFirst && intro}
+      {!isIntroFirst && intro}
       <ClusterSummary run={run} />
       {isNew && !guided && !isEditing && <LessonOffer />}
       <EventLogSection run={run} />
@@ -70,8 +69,8 @@ export function RunPanel({ run, guided, endGuide }: Props) {
 }
 
 /**
- * Shows a member list when no node that has one is selected: that of the first node other than the focus member, whose
- * own entry would say nothing. A large cluster records a whole list only for the selected node.
+ * Shows a member list when no node that has one is selected: the focus member's or, while that is down, a survivor's.
+ * A large cluster records a whole list only for the selected node.
  */
 function DefaultList({ run }: RunProps) {
   useChanges(run)
@@ -79,10 +78,9 @@ function DefaultList({ run }: RunProps) {
   const { up } = run.frame
   if (run.samples || (selected !== null && up[selected] === 1)) return null
   const focus = focusMember(run)
-  const other = up.findIndex((isUp, node) => isUp === 1 && node !== focus)
   return (
     <section className="node-list">
-      <NodeList run={run} node={other < 0 ? focus : other} />
+      <NodeList run={run} node={up[focus] === 1 ? focus : Math.max(0, up.indexOf(1))} />
     </section>
   )
 }

@@ -24,6 +24,7 @@ export const lesson: Lesson = {
   questions: [
     {
       ...central([{ at: KILLED_TICK, kind: 'kill', node: DEAD }]),
+      viewState: { view: 'graph', focus: DEAD, oneRow: true },
       askedTick: KILLED_TICK + 1,
       lastRound: 60,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 10_000, step: 100 },

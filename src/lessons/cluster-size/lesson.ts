@@ -42,7 +42,7 @@ export const lesson: Lesson = {
   questions: [
     {
       scenario: scenario(32, [{ at: KILLED_TICK, kind: 'kill', node: DEAD }]),
-      viewState: { view: 'graph' },
+      viewState: { view: 'graph', focus: DEAD, oneRow: true },
       roundsPerSecond: 2,
       askedTick: KILLED_TICK + 1,
       lastRound: 50,

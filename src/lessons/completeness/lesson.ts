@@ -62,6 +62,7 @@ export const lesson: Lesson = {
     {
       ...ring([{ at: FAULT_TICK, kind: 'one-way', from: 2, to: 3, forTicks: 80 }]),
       ...afterFault,
+      viewState: { view: 'graph', focus: 2, oneRow: true },
       form: { kind: 'choice', choices: 3 },
       answer({ trace }, tick) {
         const { undetected, firstMistake } = detectorPropertiesOf(

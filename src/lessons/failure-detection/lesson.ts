@@ -19,7 +19,7 @@ const CUT_END_TICK = 600
 
 const cluster = (actions: readonly object[]): LessonSetup => ({
   scenario: { nodes: 6, seed: 7, actions },
-  viewState: { view: 'graph' },
+  viewState: { view: 'graph', focus: DEAD, oneRow: true },
   roundsPerSecond: 4,
 })
 
@@ -81,7 +81,6 @@ export const lesson: Lesson = {
         { at: KILLED_TICK, kind: 'cut', from: DEAD, to: CUT_OFF },
         { at: KILLED_TICK, kind: 'cut', from: CUT_OFF, to: DEAD },
       ]),
-      viewState: { view: 'graph', focus: DEAD },
       askedTick: KILLED_TICK + 1,
       lastRound: CUT_END_TICK / 10,
       form: { kind: 'choice', choices: 3 },
@@ -98,7 +97,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([who]) => who === NOBODY_MARKS_IT },
     },
   ],
-  practice: cluster([]),
+  practice: { ...cluster([]), viewState: { view: 'graph' } },
 }
 
 export const texts: LessonTranslations = { en, zh }

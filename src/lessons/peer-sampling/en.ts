@@ -94,7 +94,7 @@ export const en: LessonText = {
       },
       {
         answer: 'The halves merge once the network works',
-        reply: 'Ask who still has an address in the other half. These nodes use the seeds only to join.',
+        reply: 'Ask who still has an address in the other half. These nodes use the seed nodes only to join.',
       },
     ],
     pointAt: [

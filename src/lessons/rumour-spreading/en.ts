@@ -15,7 +15,7 @@ export const en: LessonText = {
       scene: 'Now there are 64 nodes, eight times as many.',
       question: 'How many nodes know the rumour after each round? Draw the curve.',
       happened: 'All {nodes} knew it after {rounds}.',
-      why: 'Reaching eight times as many nodes takes just three more doublings, and only about twice as many rounds. The last few nodes take a little longer, since random messages rarely reach them. On average, n nodes need about log₂ n + ln n rounds: 10 for 64 nodes. The time grows logarithmically with cluster size.',
+      why: 'Eight times as many nodes take just three more doublings, and only about twice as many rounds. The last few nodes take a little longer, since random messages rarely reach them. On average, n nodes need about log₂ n + ln n + 1 rounds: 11 for 64 nodes. The time grows logarithmically with cluster size.',
       source: 'Pittel 1987',
     },
   ],

@@ -45,7 +45,7 @@ const death = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim
     },
     actions: [{ at: KILLED_TICK, kind: 'kill', node: DEAD }],
   },
-  viewState: { view: 'graph' },
+  viewState: { view: 'graph', focus: DEAD, oneRow: true },
   roundsPerSecond: 8,
   askedTick: KILLED_TICK + 1,
   lastRound: MINUTE_LATER_TICK / TICKS_PER_ROUND,
@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([what]) => what === FORGOTTEN },
     },
   ],
-  practice: death({ tCleanupMs: 16_000, withhold: false }),
+  practice: { ...death({ tCleanupMs: 16_000, withhold: false }), viewState: { view: 'graph', focus: DEAD } },
 }
 
 export const texts: LessonTranslations = { en, zh }

@@ -92,7 +92,7 @@ export const enCompare = {
       bytes: 'Bytes per node and second',
       spread: 'Time until all had the followed timestamp',
     },
-    oneSeed: 'This is the result of one seed.',
+    oneSeed: 'This is the result of one random seed.',
     measure: 'Measure over many runs',
     withoutThis: 'Compare without this',
     withThis: 'Compare with this changed',

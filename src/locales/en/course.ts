@@ -21,7 +21,7 @@ const lecture: PlanText = {
     },
     spread: {
       title: 'Gossip is fast',
-      does: 'Have students sketch the curve for 64 nodes on paper first. Write down log₂ n + ln n, and evaluate it for a million nodes: about 34 rounds.',
+      does: 'Have students sketch the curve for 64 nodes on paper first. Write down log₂ n + ln n + 1, and evaluate it for a million nodes: about 35 rounds.',
     },
     pull: {
       title: 'Push and pull',

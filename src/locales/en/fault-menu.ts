@@ -35,6 +35,7 @@ export const enFaultMenu = ({ plural, number }: Format) => {
       whenOpen: (from: string): string => `from ${from} on`,
       keys: 'Left and right move it by one round; with Shift they move its end, with Alt its start. Up and down select another. Delete removes it, Enter shows more.',
       count: (count: number): string => `${number(count)} scheduled`,
+      alike: (name: string, count: number): string => `${name}: ${number(count)} nodes`,
       many: (count: number, when: string): string => `${number(count)} scheduled in ${when}: show all`,
       fewer: 'Show fewer lanes',
     },
@@ -79,7 +80,7 @@ export const enFaultMenu = ({ plural, number }: Format) => {
     },
     storm: {
       name: 'Fault storm',
-      brief: 'Many random faults from one seed.',
+      brief: 'Many faults, drawn from one random seed.',
       does: (duration: string): string => `Random faults for the next ${duration}.`,
       expect: 'When it is over, watch whether the cluster recovers by itself.',
       intensity: 'Intensity',

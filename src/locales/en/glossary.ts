@@ -24,8 +24,8 @@ export const enGlossary: ByName<GlossaryEntry> = {
   },
   fanout: { word: 'fanout', finds: 'fanout', means: 'How many others a node gossips to in each round.' },
   seed: {
-    word: 'seed',
-    finds: 'seed(?! nodes?)',
+    word: 'random seed',
+    finds: '(?:random )?seed(?! nodes?)',
     means: 'The number that decides every random choice: the same seed gives the same run.',
   },
   branch: {

@@ -64,9 +64,10 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
       unsent: 'not sent',
     },
     narration: {
-      phases: { pick: 'Pick', send: 'Send', merge: 'Merge', reply: 'Reply' },
+      phases: { pick: 'Choosing:', send: 'Sending:', merge: 'Merging:', reply: 'Replying:' },
+      starting: (nodes: number): string => `Starting ${count(nodes, 'node', 'nodes')} …`,
       start: 'No message has been sent yet.',
-      picking: (nodes: number): string => `${count(nodes, 'node chooses', 'nodes choose')} whom to contact.`,
+      picking: (nodes: number): string => `${count(nodes, 'node picks', 'nodes pick')} whom to contact.`,
       sending: (messages: number): string => `${count(messages, 'message is', 'messages are')} in flight.`,
       replying: (replies: number): string => `${count(replies, 'reply is', 'replies are')} on the way back.`,
       merging: (messages: number, updated: number): string =>
@@ -88,6 +89,16 @@ export const enGraph = ({ number, plural, seconds }: Format) => {
         `${nodeName(node)} is at ${stamp}. The others hold ${lowest === highest ? lowest : `${lowest} to ${highest}`}.`,
       outdone: (node: number, stamp: string, holders: number, others: number): string =>
         `${number(holders)} of ${count(others, 'other node', 'other nodes')} ${plural(holders, 'holds', 'hold')} a higher value than ${nodeName(node)}’s own ${stamp}.`,
+      partitioned: (sides: readonly number[]): string =>
+        `The network is split: ${sides.map(number).join(' + ')} nodes.`,
+      /** `alive` of the `entries` for members of another side say so. */
+      across: (alive: number, entries: number): string => {
+        if (alive === 0) return 'No node lists a member of another side as alive.'
+        if (alive === entries) return 'No node has detected that yet.'
+        return `${number(alive)} of ${number(entries)} entries for another side still say alive.`
+      },
+      apart: (groups: readonly number[]): string =>
+        `The network is whole, but the cluster is split: ${groups.map(number).join(' + ')} nodes.`,
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
       left: (node: number, believers: number, others: number): string =>
         `${nodeName(node)} has left, and is listed as alive by ${number(believers)} of ${count(others, 'node', 'nodes')}.`,

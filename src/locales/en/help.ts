@@ -51,19 +51,33 @@ export const enHelp = {
 export interface GuideFacts {
   readonly node: number
   readonly timeout: string
-  /** Whether to point to the preset for five nodes. */
-  readonly offersFive: boolean
 }
 
 export const enGuide = {
-  step: (_facts: GuideFacts): string => 'Press Next round.',
-  spread: ({ offersFive }: GuideFacts): string =>
-    `The nodes are hearing of each other. Keep going${offersFive ? ', or choose 5 nodes at the top' : ''}.`,
-  choose: (_facts: GuideFacts): string => 'All nodes know each other. Now select one.',
-  kill: ({ node }: GuideFacts): string => `Kill ${nodeName(node)}. Nobody will be told.`,
-  rewound: ({ node }: GuideFacts): string => `${nodeName(node)} has not been killed yet. Keep going.`,
-  wait: ({ node, timeout }: GuideFacts): string =>
-    `${nodeName(node)}’s timestamp has stopped. Keep going until it is over ${timeout} old.`,
-  noticed: ({ node, timeout, offersFive }: GuideFacts): string =>
-    `No new timestamp for ${timeout}, so all marked ${nodeName(node)} stale.${offersFive ? ' Now try 5 nodes, at the top.' : ''}`,
+  /** What the picture shows at each step. */
+  explains: {
+    start: (_facts: GuideFacts): string =>
+      'These nodes are servers, and no one is in charge. How do they find out that one of them has died? Each keeps a list of the members, and passes it on.',
+    merge: (_facts: GuideFacts): string =>
+      'A message carries a copy of the sender’s list: when each member was last known alive. The receiver keeps the newer timestamps.',
+    spread: (_facts: GuideFacts): string =>
+      'Every round, each node writes the time in its own row, and swaps lists with a random node. That is gossip.',
+    choose: (_facts: GuideFacts): string =>
+      'Now every list has all the members, and their timestamps keep being renewed. What if a node dies?',
+    kill: (_facts: GuideFacts): string => 'The others will not be told.',
+    rewound: ({ node }: GuideFacts): string => `${nodeName(node)} has not been killed yet.`,
+    wait: ({ node, timeout }: GuideFacts): string =>
+      `${nodeName(node)} writes no more timestamps. The others wait until its last one is ${timeout} old: watch its time left in their lists.`,
+    noticed: ({ node, timeout }: GuideFacts): string =>
+      `No new timestamp for ${timeout}, so each node marked ${nodeName(node)} stale by itself: presumed dead. Stale members are later removed.`,
+  },
+  /** What to click, by control. */
+  asks: {
+    message: (_facts: GuideFacts): string => 'Press Next message.',
+    round: (_facts: GuideFacts): string => 'Press Next round.',
+    node: ({ node }: GuideFacts): string => `Select ${nodeName(node)}.`,
+    kill: ({ node }: GuideFacts): string => `Kill ${nodeName(node)}.`,
+    play: (_facts: GuideFacts): string => 'Press Play.',
+    larger: (_facts: GuideFacts): string => 'Now try 12 nodes, or a lesson.',
+  },
 }

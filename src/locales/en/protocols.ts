@@ -105,7 +105,7 @@ export const enProtocols: ByName<ProtocolText> = {
     models: [
       [
         'memberlist',
-        'Version 0.6. Encryption, compression and application messages are left out. A new node retries its seeds until it has met them all.',
+        'Version 0.6. Encryption, compression and application messages are left out. A new node retries its seed nodes until it has met them all.',
       ],
       [
         'Serf',

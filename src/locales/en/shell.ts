@@ -30,7 +30,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
     header: {
       summary: (count: number, protocol: string, gossipMode: readonly string[]): string =>
         `${nodes(count)} · ${[protocol, ...gossipMode].join(', ')}`,
-      seed: (seed: number): string => `seed ${seed}`,
+      seed: (seed: number): string => `random seed ${seed}`,
       change: 'Change settings',
       pages: 'Pages',
       share: 'Share',
@@ -78,6 +78,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       positionOf: (round: number, ms: number): string => `round ${number(round)}, ${seconds(ms)}`,
       starting: (count: number): string => `starting ${nodes(count)} …`,
       ended: (node: number, how: string): string => `${nodeName(node)} ${how}`,
+      endedMany: (count: number, how: string): string => `${nodes(count)} ${how}`,
       froze: (node: number): string => `${nodeName(node)} paused`,
       goesOn: (node: number): string => `${nodeName(node)} resumed`,
       restarted: (node: number): string => `${nodeName(node)} restarted`,

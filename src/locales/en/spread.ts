@@ -181,6 +181,8 @@ export const enSpread = ({ number, plural }: Format) => {
       wider: 'Zoom out',
       withCursor: 'Follow the cursor',
       allLanes: 'Show all lanes',
+      allMessages: 'All messages',
+      path: (following: string): string => `${following}: its path is purple.`,
       asTable: 'As a table',
       legend: {
         update: 'solid: carries updates',

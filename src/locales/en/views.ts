@@ -82,7 +82,7 @@ export const enViews = ({ number, percent, plural }: Format) => ({
       waiting: 'Waiting',
       split: 'Partitioned',
       healing: 'False positives',
-      overlooked: 'Detecting',
+      overlooked: 'Undetected failure',
       meeting: 'Joining',
     },
     converged: 'All beliefs are correct.',

@@ -14,7 +14,7 @@ const lecture: PlanText = {
     },
     spread: {
       title: 'Gossip 很快',
-      does: '先让学生在纸上画出 64 个节点的曲线。写出 log₂ n + ln n，代入一百万个节点：约 34 轮。',
+      does: '先让学生在纸上画出 64 个节点的曲线。写出 log₂ n + ln n + 1，代入一百万个节点：约 35 轮。',
     },
     pull: {
       title: '推与拉',

@@ -12,8 +12,8 @@ export const zhGlossary: ByName<GlossaryEntry> = {
   },
   fanout: { word: 'fanout', finds: 'fanout|扇出', means: '每个节点每轮向多少个其他节点传播。' },
   seed: {
-    word: '种子',
-    finds: '种子(?!节点)',
+    word: '随机种子',
+    finds: '(?:随机)?种子(?!节点)',
     means: '运行中一切随机选择都由这个数决定：种子相同，运行就相同。',
   },
   branch: {

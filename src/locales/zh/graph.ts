@@ -45,7 +45,8 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
       unsent: '未发送',
     },
     narration: {
-      phases: { pick: '选择', send: '发送', merge: '合并', reply: '应答' },
+      phases: { pick: '选择：', send: '发送：', merge: '合并：', reply: '应答：' },
+      starting: (nodes) => `正在启动 ${number(nodes)} 个节点…`,
       start: '尚未发送任何消息。',
       picking: (nodes) => `${number(nodes)} 个节点选择通信对象。`,
       sending: (messages) => `${number(messages)} 条消息正在传输。`,
@@ -65,6 +66,13 @@ export const zhGraph = ({ number, seconds }: Format): ReturnType<typeof enGraph>
         `${nodeName(node)} 当前为${stamp}，其他节点持有 ${lowest === highest ? lowest : `${lowest} 至 ${highest}`}。`,
       outdone: (node, stamp, holders, others) =>
         `其余 ${number(others)} 个节点中，${number(holders)} 个持有的值高于 ${nodeName(node)} 自己的${stamp}。`,
+      partitioned: (sides) => `网络已分区：${sides.map(number).join(' + ')} 个节点。`,
+      across: (alive, entries) => {
+        if (alive === 0) return '已没有节点认为另一侧的成员存活。'
+        if (alive === entries) return '还没有节点检测到。'
+        return `关于另一侧的 ${number(entries)} 个条目中，${number(alive)} 个仍为存活。`
+      },
+      apart: (groups) => `网络是连通的，但集群已分裂：${groups.map(number).join(' + ')} 个节点。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
       left: (node, believers, others) =>
         `${nodeName(node)} 已离开；${number(others)} 个节点中，${number(believers)} 个认为它存活。`,

@@ -50,12 +50,26 @@ export const zhHelp: typeof enHelp = {
 }
 
 export const zhGuide: typeof enGuide = {
-  step: () => '点击“下一轮”。',
-  spread: ({ offersFive }) => `节点正在互相发现。请继续${offersFive ? '，或在顶部选 5 个节点' : ''}。`,
-  choose: () => '所有节点都已互相认识。现在选一个节点。',
-  kill: ({ node }) => `终止 ${nodeName(node)}。其他节点不会收到通知。`,
-  rewound: ({ node }) => `此时 ${nodeName(node)} 尚未被终止。请继续。`,
-  wait: ({ node, timeout }) => `${nodeName(node)} 的时间戳不再更新。请继续，直到它距今超过 ${timeout}。`,
-  noticed: ({ node, timeout, offersFive }) =>
-    `${timeout}没有新的时间戳，所有节点都将 ${nodeName(node)} 标记为过期。${offersFive ? '再到顶部试试 5 个节点。' : ''}`,
+  explains: {
+    start: () =>
+      '这些节点是服务器，没有谁负责指挥。其中一个宕机了，其他节点怎样发现？每个节点都有一份成员列表，并把它传给别的节点。',
+    merge: () =>
+      '消息携带发送方列表的副本。每个成员有一个时间戳，即最后一次确知它存活的时间。接收方保留较新的那个。',
+    spread: () => '每一轮，各节点把当前时间写入自己那一行，再与一个随机节点交换列表。这就是 gossip。',
+    choose: () => '现在每份列表都有全部成员，时间戳也在不断更新。如果有节点宕机呢？',
+    kill: () => '其他节点不会收到通知。',
+    rewound: ({ node }) => `此时 ${nodeName(node)} 尚未被终止。`,
+    wait: ({ node, timeout }) =>
+      `${nodeName(node)} 不再写入时间戳。其他节点会等到它最后的时间戳距今 ${timeout}：注意各列表中它的剩余时间。`,
+    noticed: ({ node, timeout }) =>
+      `${timeout}没有新的时间戳，各节点便自行将 ${nodeName(node)} 标记为过期，即推定它已宕机。过期的成员随后会被移除。`,
+  },
+  asks: {
+    message: () => '点击“下一条消息”。',
+    round: () => '点击“下一轮”。',
+    node: ({ node }) => `选中 ${nodeName(node)}。`,
+    kill: ({ node }) => `终止 ${nodeName(node)}。`,
+    play: () => '点击“播放”。',
+    larger: () => '再试试 12 个节点，或学一节课。',
+  },
 }

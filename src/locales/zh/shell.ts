@@ -73,6 +73,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     positionOf: (round, ms) => `第 ${number(round)} 轮，${seconds(ms)}`,
     starting: (count) => `正在启动 ${number(count)} 个节点……`,
     ended: (node, how) => `${nodeName(node)} ${how}`,
+    endedMany: (count, how) => `${number(count)} 个节点${how}`,
     froze: (node) => `${nodeName(node)} 暂停`,
     goesOn: (node) => `${nodeName(node)} 恢复运行`,
     restarted: (node) => `${nodeName(node)} 重启`,

@@ -145,6 +145,8 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       wider: '缩小',
       withCursor: '跟随光标',
       allLanes: '显示全部泳道',
+      allMessages: '全部消息',
+      path: (following) => `${following}：紫色是它的传播路径。`,
       asTable: '以表格显示',
       legend: {
         update: '实心：带有更新',

@@ -64,7 +64,7 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
       waiting: '等待中',
       split: '网络分区',
       healing: '有误报',
-      overlooked: '检测中',
+      overlooked: '有故障未被发现',
       meeting: '加入中',
     },
     converged: '所有判断均正确。',

@@ -28,6 +28,8 @@ export interface History {
   following(width: number): TickRange
   /** Returns the same object for as long as it is unchanged. */
   window(range: TickRange): HistoryWindow
+  /** Whether the windows pick out one update by themselves, unless all messages were asked for. */
+  picksUpdate?(): boolean
   axis(range: TickRange, width: number, textScale: number): TimeAxis
   /** Set if every message and timer is recorded. */
   readonly steps?: Steps
@@ -57,6 +59,8 @@ export interface HistoryWindow {
   readonly steps: readonly LocatedStep[]
   /** Set while an update is followed: whether a message brought it to its receiver. */
   readonly informs?: ((arrow: Arrow) => boolean) | undefined
+  /** Names the update, if the window picked it. */
+  readonly picked?: string
   /** Set in a comparison: whether the other run did not send a message. */
   readonly isUnmatched?: ((arrow: Arrow) => boolean) | undefined
 }

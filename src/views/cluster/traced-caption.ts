@@ -1,13 +1,15 @@
 /**
- * The caption below the graph: it describes a merge, the phase of a stepped round, or the focus member's
- * status.
+ * The caption below the graph: it describes a merge, the phase of a stepped round, a partition, or the focus
+ * member's status.
  */
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT, LIVE } from '../../sim/core/belief.ts'
-import { isRunning } from '../../sim/trace/frame.ts'
+import { ABSENT, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import { detectionCountsOf } from '../../sim/trace/queries/detection.ts'
+import { believedSidesOf, NO_SIDE, sideSizes } from '../../sim/trace/queries/sides.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { Merge } from '../lists/member-lists.ts'
 import { mergeOf } from '../lists/merge.ts'
@@ -15,6 +17,7 @@ import { readMemberLists } from '../lists/rows.ts'
 import { messagesInFlight } from '../messages-in-flight.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeStamp, hasMeaningfulAge } from '../presenters/stamps.ts'
+import { actualSides } from '../sides.ts'
 import type { Phase } from './cluster.ts'
 import { focusMember } from './focus.ts'
 import { describeTrouble } from './simulated.ts'
@@ -29,7 +32,7 @@ export function graphCaption(run: Run, t: OpeningMessages): GraphCaption {
   if (merge) return { phase: null, text: mergeInWords(merge, t) }
   const { lastMove, cursorTick } = run.player.store.get()
   const phase = lastMove === 'slow-round' && run.shownTick < cursorTick ? phaseOf(run, t) : null
-  return phase ?? { phase: null, text: focusInWords(run, t) }
+  return phase ?? { phase: null, text: statusInWords(run, t) }
 }
 
 function mergeInWords(merge: Merge, { narration }: OpeningMessages): string {
@@ -97,16 +100,48 @@ function phaseOf(run: Run, { narration }: OpeningMessages): GraphCaption | null 
     : { phase: 'send', text: narration.sending(flights.length) }
 }
 
+/** A partition comes first. The focus member follows if it has failed, since the sides do not explain that. */
+function statusInWords(run: Run, t: OpeningMessages): string {
+  const { frame, protocol } = run
+  const { narration } = t
+  const { status, scenario } = run.store.get()
+  if (status === 'starting') return narration.starting(scenario.nodes)
+  if (frame.tick === 0) return narration.start
+  const sides = actualSides(run)
+  const sizes = sideSizes(sides)
+  if (sizes.length < 2) return focusInWords(run, t)
+  const isAboutSides = detectsFailures(protocol) && isRunning(frame, focusMember(run))
+  return `${narration.partitioned(sizes)} ${isAboutSides ? acrossInWords(frame, sides, t) : focusInWords(run, t)}`
+}
+
+function acrossInWords(frame: Frame, sides: Int32Array, { narration }: OpeningMessages): string {
+  let [alive, entries] = [0, 0]
+  for (let observer = 0; observer < frame.nodes; observer++) {
+    if (!isRunning(frame, observer)) continue
+    for (let member = 0; member < frame.nodes; member++) {
+      const belief = frame.beliefs[observer * frame.nodes + member]
+      if (sides[member] === sides[observer] || sides[member] === NO_SIDE || belief === UNKNOWN) continue
+      entries++
+      if (belief === LIVE) alive++
+    }
+  }
+  return narration.across(alive, entries)
+}
+
 function focusInWords(run: Run, t: OpeningMessages): string {
   const { frame, protocol } = run
   const { narration } = t
-  if (frame.tick === 0) return narration.start
   const { describeStatus } = presenterFor(protocol)
   if (describeStatus) return describeStatus({ run, frame, t })
   const lists = readMemberLists(run, t)
   const focus = focusMember(run)
   const others = [...frame.up.keys()].filter((node) => node !== focus && isRunning(frame, node))
   const counts = detectionCountsOf(frame, focus)
+  if (counts.detected > 0 && isRunning(frame, focus)) {
+    // A single node that the others have given up is a false positive, not a side.
+    const groups = sideSizes(believedSidesOf(frame))
+    if (groups.filter((size) => size > 1).length > 1) return narration.apart(groups)
+  }
   const waitsMs = others.flatMap((node) =>
     frame.beliefs[node * frame.nodes + focus] === LIVE ? (lists.row(node, focus).leftMs ?? []) : [],
   )

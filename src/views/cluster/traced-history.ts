@@ -2,6 +2,9 @@
 import type { Messages } from '../../locales/index.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
+import type { Followed } from '../../session/view-state.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import { frameAt } from '../../sim/trace/derived.ts'
 import { causalConeOf } from '../../sim/trace/queries/causality.ts'
 import { infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
 import { adjacentStep, type StepId, stepNear, stepOf } from '../../sim/trace/queries/lanes.ts'
@@ -10,7 +13,11 @@ import { runTimeBase } from '../actual-state.ts'
 import type { ComparedRun } from '../compared-run.ts'
 import { createPartitionCheck } from '../events/partition-check.ts'
 import { furthestTickShown } from '../events/seen-events.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { describeStamp } from '../presenters/stamps.ts'
 import { axisTicks } from '../timeline/time-scale.ts'
+import { capabilitiesOf } from './capabilities.ts'
+import { focusMember } from './focus.ts'
 import type { History, HistoryWindow, Steps, TickRange } from './history.ts'
 import { describeStep, stepTime } from './step-text.ts'
 import { laneMarks, markLegend } from './traced-marks.ts'
@@ -21,17 +28,42 @@ const MAX_ROUNDS = 64
 /** An axis label holds a round and its seconds. */
 const LABEL_SPACING_PX = 140
 
-/** In a comparison, the range follows the cursor of the `primary` run. */
-export function tracedHistory(run: Run, t: Messages, primary: Run, compared: ComparedRun | null): History {
+/**
+ * In a comparison, the range follows the cursor of the `primary` run. All messages at once are a thicket, so the path of
+ * one update stands out, unless it `showsAll`.
+ */
+export function tracedHistory(
+  run: Run,
+  t: Messages,
+  primary: Run,
+  compared: ComparedRun | null,
+  showsAll = true,
+): History {
+  const picksUpdate = (): boolean =>
+    !compared && !run.viewState.get().followed && capabilitiesOf(run).hasStamps
   const readWindow = memoizeLast((range: TickRange): HistoryWindow => {
     const { trace, events, schedule } = run
     const { followed } = run.viewState.get()
     const plain = traceWindow(trace, events, range, schedule.flightRounds)
     const marks = laneMarks(plain, createPartitionCheck(run))
     const window = { ...plain, marks, isUnmatched: compared?.lacks }
-    if (!followed) return window
-    const endTick = trace.rounds * trace.ticksPerRound
-    return withFollowed(window, infectionIntervalsOf(trace, followed.member, followed.stamp, endTick))
+    const update = followed ?? (picksUpdate() && !showsAll ? firstUpdateIn(run, range) : null)
+    if (!update) return window
+    const intervals = infectionIntervalsOf(
+      trace,
+      update.member,
+      update.stamp,
+      trace.rounds * trace.ticksPerRound,
+    )
+    if (followed) return withFollowed(window, intervals)
+    // A SWIM node, for one, may have nothing new to say for a whole run.
+    const toTick = range.fromTick + range.spanTicks
+    const first = intervals.find(
+      ({ infection }) => infection.node === update.member && infection.tick < toTick,
+    )
+    if (!first) return window
+    const picked = t.followed.heading(update.member, describeStamp(run.protocol, first.infection.stamp, t))
+    return { ...withFollowed(window, intervals), picked }
   })
   // Both sides of a comparison take their range from the primary run, so that they show the same time.
   const ownTicks = (primaryTicks: number): number => (primaryTicks * tickMs(primary)) / tickMs(run)
@@ -53,8 +85,12 @@ export function tracedHistory(run: Run, t: Messages, primary: Run, compared: Com
     },
     window(range) {
       const traces = [traceKey(run), compared && traceKey(compared.run)]
-      return readWindow([range, traces, run.events.length, run.viewState.get().followed], range)
+      return readWindow(
+        [range, traces, run.events.length, run.viewState.get().followed, focusMember(run)],
+        range,
+      )
     },
+    picksUpdate,
     axis({ fromTick, spanTicks }, width, textScale) {
       const { ticksPerRound, roundMs } = runTimeBase(run)
       const [first, span] = [fromTick / ticksPerRound, spanTicks / ticksPerRound]
@@ -66,6 +102,20 @@ export function tracedHistory(run: Run, t: Messages, primary: Run, compared: Com
     },
     steps: stepsOf(run, t),
   }
+}
+
+/** The first update in a range of the focus member or, if that is not running, of the first node that is. */
+function firstUpdateIn(run: Run, { fromTick }: TickRange): Followed | null {
+  const { trace, protocol } = run
+  const { follows } = presenterFor(protocol)
+  if (follows) return follows
+  const round = Math.max(0, Math.floor(fromTick / trace.ticksPerRound))
+  if (round >= trace.rounds || trace.missing({ from: round, to: round + 1 }) !== null) return null
+  const { nodes, stamps, up, frozen } = frameAt(trace, round * trace.ticksPerRound)
+  const member = [focusMember(run), ...up.keys()].find((node) => up[node] === 1 && frozen[node] !== 1)
+  if (member === undefined) return null
+  const own = stamps[member * nodes + member] as number
+  return { member, stamp: own === ABSENT ? 0 : own + 1 }
 }
 
 function stepsOf(run: Run, t: Messages): Steps {

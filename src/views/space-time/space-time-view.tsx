@@ -23,11 +23,19 @@ import './space-time.css'
 
 export function SpaceTimeView({ run }: RunProps) {
   const cluster = useCluster(run)
-  const history = useHistory(run)
-  return cluster && <SpaceTime cluster={cluster} history={history} />
+  const [showsAll, showAll] = useState(false)
+  const history = useHistory(run, showsAll)
+  return cluster && <SpaceTime cluster={cluster} history={history} showsAll={showsAll} showAll={showAll} />
 }
 
-function SpaceTime({ cluster, history }: { readonly cluster: Cluster; readonly history: History }) {
+interface Props {
+  readonly cluster: Cluster
+  readonly history: History
+  readonly showsAll: boolean
+  showAll(isOn: boolean): void
+}
+
+function SpaceTime({ cluster, history, showsAll, showAll }: Props) {
   const { spaceTime } = useMessages()
   const { steps } = history
   const stage = useRef<HTMLDivElement>(null)
@@ -64,6 +72,14 @@ function SpaceTime({ cluster, history }: { readonly cluster: Cluster; readonly h
     <section className="space-time">
       <div className="space-time-tools">
         <ViewportTools viewport={viewport} commands={commands} />
+        {history.picksUpdate?.() && (
+          <Switch
+            name={spaceTime.allMessages}
+            icon="message"
+            isOn={showsAll}
+            press={() => showAll(!showsAll)}
+          />
+        )}
         {steps && (
           <Switch name={spaceTime.asTable} icon="grid" isOn={asTable} press={() => setAsTable(!asTable)} />
         )}
@@ -87,7 +103,11 @@ function SpaceTime({ cluster, history }: { readonly cluster: Cluster; readonly h
         {steps && spaceTime.keys}
       </p>
       <div className="space-time-caption" aria-live="polite">
-        {details ? <StepCaption {...details} /> : <p className="note">{history.lead}</p>}
+        {details ? (
+          <StepCaption {...details} picked={history.window(details.range).picked} />
+        ) : (
+          <p className="note">{history.lead}</p>
+        )}
       </div>
     </section>
   )
@@ -114,7 +134,7 @@ function ViewportTools({ viewport, commands }: { readonly viewport: Viewport; re
 
 interface SwitchProps {
   readonly name: string
-  readonly icon: 'target' | 'rows' | 'grid'
+  readonly icon: 'target' | 'rows' | 'grid' | 'message'
   readonly isOn: boolean
   press(): void
 }

@@ -1,6 +1,7 @@
 /** The diagram's steps as text: the caption of the selected step, and the table alternative. */
 import { stepKey } from '../../sim/trace/queries/causality.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { History, Steps, TickRange } from '../cluster/history.ts'
@@ -14,12 +15,25 @@ interface Props {
 }
 
 /** Describes the selected step, or shows the legend if none is selected. */
-export function StepCaption({ steps, range, commands: { selected, select, goToSelected } }: Props) {
+export function StepCaption({
+  steps,
+  range,
+  commands,
+  picked,
+}: Props & { readonly picked: string | undefined }) {
+  const { selected, select, goToSelected } = commands
   const { spaceTime } = useMessages()
   if (!selected)
     return (
       // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
       <ul className="space-time-signs" tabIndex={0}>
+        {picked && (
+          <li>
+            <b>
+              <Names>{spaceTime.path(picked)}</Names>
+            </b>
+          </li>
+        )}
         {steps.legend().map(([symbol, meaning]) => (
           <li key={meaning}>
             <b aria-hidden="true">{symbol}</b> {meaning}

@@ -34,7 +34,11 @@ export interface PlacedGroup {
   readonly row: number
   readonly x: number
   readonly width: number
+  /** The width available to a label after the button. */
+  readonly labelWidth: number
 }
+
+type Group = Omit<PlacedGroup, 'labelWidth'>
 
 interface LaneLayout {
   readonly bars: readonly PlacedBar[]
@@ -59,8 +63,15 @@ export function layoutLanes(items: readonly LaneItem[], constraints: LaneConstra
   if (whole.left.length === 0) return withLabelWidths(whole.rows, [], constraints.width)
   // Reserve the last row for the overflow.
   const part = fill(boxes, constraints.rows - 1, constraints.width)
-  const [singles, groups] = groupOverlapping(part.left, constraints.rows - 1)
-  return withLabelWidths([...part.rows, singles], groups, constraints.width)
+  // Actions of one instant stay together, or the one that fits would seem to stand for them all.
+  const instants = new Set(part.left.flatMap(({ from, isPoint }) => (isPoint ? from : [])))
+  const placed = part.rows.map((row) => row.filter(({ from, isPoint }) => !(isPoint && instants.has(from))))
+  const fitting = new Set(placed.flat())
+  const [singles, groups] = groupOverlapping(
+    boxes.filter((box) => !fitting.has(box)),
+    constraints.rows - 1,
+  )
+  return withLabelWidths([...placed, singles], groups, constraints.width)
 }
 
 /** Returns an item's extent, widened to the minimum and kept within the timeline. */
@@ -107,7 +118,7 @@ function fillRows(boxes: readonly Box[], count: number, endOf: (box: Box) => num
 }
 
 /** Merges overlapping boxes into groups. */
-function groupOverlapping(boxes: readonly Box[], row: number): readonly [Box[], PlacedGroup[]] {
+function groupOverlapping(boxes: readonly Box[], row: number): readonly [Box[], Group[]] {
   const clusters: Box[][] = []
   let end = Number.NEGATIVE_INFINITY
   for (const box of boxes) {
@@ -127,17 +138,27 @@ function groupOverlapping(boxes: readonly Box[], row: number): readonly [Box[], 
 }
 
 /** Lets each label extend to the next item in its row. */
-function withLabelWidths(rows: readonly Box[][], groups: readonly PlacedGroup[], width: number): LaneLayout {
-  const bars = rows.flatMap((boxes, row) => {
+function withLabelWidths(rows: readonly Box[][], groups: readonly Group[], width: number): LaneLayout {
+  const nextIn = (row: number, after: number): number => {
     const starts = [
-      ...boxes.map(({ from }) => from),
+      ...(rows[row] ?? []).map(({ from }) => from),
       ...groups.filter((group) => group.row === row).map(({ x }) => x),
     ]
-    return boxes.map(({ key, from, to, isPoint }) => {
-      const next = Math.min(width, ...starts.filter((start) => start > from).map((start) => start - GAP_PX))
-      return { key, row, x: from, width: to - from, labelWidth: Math.max(0, next - (isPoint ? to : from)) }
-    })
-  })
+    return Math.min(width, ...starts.filter((start) => start > after).map((start) => start - GAP_PX))
+  }
+  const bars = rows.flatMap((boxes, row) =>
+    boxes.map(({ key, from, to, isPoint }) => {
+      const labelWidth = Math.max(0, nextIn(row, from) - (isPoint ? to : from))
+      return { key, row, x: from, width: to - from, labelWidth }
+    }),
+  )
   const last = Math.max(-1, ...bars.map(({ row }) => row), ...groups.map(({ row }) => row))
-  return { bars, groups, rows: last + 1 }
+  return {
+    bars,
+    groups: groups.map((group) => ({
+      ...group,
+      labelWidth: Math.max(0, nextIn(group.row, group.x) - group.x - group.width),
+    })),
+    rows: last + 1,
+  }
 }

@@ -122,11 +122,18 @@ interface GroupProps {
 
 /** A button that stands for several overlapping actions. */
 function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
-  const { acting, time } = useMessages()
+  const { acting, time, faultMessages } = useMessages()
   const { ticksPerRound, roundMs } = timeBase
   const from = Math.min(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
   const until = Math.max(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
-  const label = acting.lanes.count(activeFaults.length)
+  const kinds = new Set(activeFaults.map(({ fault }) => fault.kind))
+  const nodes = new Set(activeFaults.map(({ action }) => action.node))
+  const [kind = ''] = kinds
+  const isAlike = kinds.size === 1 && from === until && nodes.size === activeFaults.length
+  const label = isAlike
+    ? acting.lanes.alike(faultMessages[kind]?.name ?? kind, nodes.size)
+    : acting.lanes.count(activeFaults.length)
+  const fitsInside = labelWidth(label) < group.width
   const name = acting.lanes.many(activeFaults.length, time.range(from, until, roundMs))
   return (
     <button
@@ -141,7 +148,8 @@ function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
       title={name}
       onClick={open}
     >
-      {labelWidth(label) < group.width ? <span className="label">{label}</span> : <Icon name="list" />}
+      {fitsInside ? <span className="label">{label}</span> : <Icon name="list" />}
+      {!fitsInside && labelWidth(label) < group.labelWidth && <span className="label after">{label}</span>}
     </button>
   )
 }

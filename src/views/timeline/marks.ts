@@ -27,11 +27,22 @@ const FALSE_POSITIVE_RANK = 4
 
 /** Returns a mark per log line. Retracted false positives get none. */
 export function timelineMarks(events: readonly ClusterEvent[], t: Messages): TimelineMark[] {
+  const ended = new Map<string, number>()
+  for (const item of events)
+    if (item.kind === 'down') ended.set(endKey(item), (ended.get(endKey(item)) ?? 0) + 1)
   return groupEvents(events).flatMap(([first, ...more], i) => {
-    const content = more.length === 0 ? eventMark(first, t) : falsePositivesMark([first, ...more], t)
+    // Nodes that end together get one mark, at the first of them.
+    const together = first.kind === 'down' ? (ended.get(endKey(first)) ?? 0) : 1
+    if (first.kind === 'down') ended.delete(endKey(first))
+    if (together === 0) return []
+    const content =
+      more.length === 0 ? eventMark(first, t, together) : falsePositivesMark([first, ...more], t)
     return content === null ? [] : [{ ...content, key: `${i} ${first.kind}`, tick: first.tick }]
   })
 }
+
+const endKey = ({ tick, reason }: { readonly tick: number; readonly reason: number }): string =>
+  `${tick} ${reason}`
 
 /** Nobody believes the node alive, but all or some may only suspect it, which is no detection yet. */
 export function isSuspicion(item: LogEvent): boolean {
@@ -48,11 +59,12 @@ function falsePositivesMark(items: readonly LogEvent[], { transport }: Messages)
   return { look: 'stale', icon: 'alarm', text, rank: FALSE_POSITIVE_RANK }
 }
 
-function eventMark(item: LogEvent, t: Messages): MarkContent | null {
+function eventMark(item: LogEvent, t: Messages, together: number): MarkContent | null {
   const { ends, happened, transport, views } = t
   switch (item.kind) {
     case 'down': {
-      const text = transport.ended(item.node, ends[exitReasonKey(item.reason)])
+      const how = ends[exitReasonKey(item.reason)]
+      const text = together > 1 ? transport.endedMany(together, how) : transport.ended(item.node, how)
       return { look: item.reason === LEFT ? 'plain' : 'alarm', icon: 'cross', text, rank: 0 }
     }
     case 'up':

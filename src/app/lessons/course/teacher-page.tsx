@@ -7,6 +7,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../../content-page.tsx'
 import { PLAYLIST, updateRoute } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
+import { printQuestion } from '../print-question.ts'
 import { titleOf } from './outline.ts'
 import { Contents, courseRoute, PrintButton, place, useScrollToPlace } from './page-parts.tsx'
 
@@ -102,7 +103,15 @@ function LessonNotes({ name, text: { questions, notes } }: NotesProps) {
             {questions.map(({ scene, question }, i) => (
               <li key={scene}>
                 <RouteLink to={{ lesson: name, at: `${i + 1}-ask` }}>{`${i + 1}. ${question}`}</RouteLink>
-                {notes.pointAt[i]}
+                {notes.pointAt[i]}{' '}
+                <button
+                  type="button"
+                  className="quiet print-question"
+                  title={messages.lessons.printTitle}
+                  onClick={() => printQuestion({ lesson: name, at: `${i + 1}-ask` })}
+                >
+                  {messages.lessons.print}
+                </button>
               </li>
             ))}
           </ol>

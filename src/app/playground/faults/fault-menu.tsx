@@ -6,6 +6,7 @@ import type { Action } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
+import { focusMember } from '../../../views/cluster/focus.ts'
 import { faultIcon } from '../../../views/fault-icon.ts'
 import { messagesInFlight } from '../../../views/messages-in-flight.ts'
 import { MessageContent } from '../../../views/panel/message-content.tsx'
@@ -46,7 +47,7 @@ type Page =
 const DRAWABLE_FAULT = 'partition'
 
 /** The last target picked in this menu, until the page closes. */
-let lastTarget: InjectionTarget = { kind: 'cluster' }
+let lastTarget: InjectionTarget | null = null
 
 /** Lists the faults for a target and shows the selected fault's form. */
 export function FaultMenu({ run, pointed, cut, close }: Props) {
@@ -147,15 +148,18 @@ function isStream(run: Run, target: InjectionTarget): boolean {
   return messagesInFlight(run).some((one) => one.isStream && one.from === from && one.seq === seq)
 }
 
-/** Returns the initial target: the selected node, else the last target if it still exists. */
+/** Returns the initial target: the selected node, else the last target if it still exists, else a node to kill. */
 function initialTarget(run: Run): InjectionTarget {
   const { selected } = run.viewState.get()
   const { scenario } = run.store.get()
   if (selected !== null) return { kind: 'node', node: selected }
-  if (lastTarget.kind === 'node' && lastTarget.node < scenario.nodes) return lastTarget
-  if (lastTarget.kind === 'link' && Math.max(lastTarget.from, lastTarget.to) < scenario.nodes)
+  if (lastTarget?.kind === 'cluster') return lastTarget
+  if (lastTarget?.kind === 'node' && lastTarget.node < scenario.nodes) return lastTarget
+  if (lastTarget?.kind === 'link' && Math.max(lastTarget.from, lastTarget.to) < scenario.nodes)
     return lastTarget
-  return { kind: 'cluster' }
+  const { up } = run.frame
+  const focus = focusMember(run)
+  return { kind: 'node', node: up[focus] === 1 ? focus : Math.max(0, up.indexOf(1)) }
 }
 
 /** The elements worth focusing first. */

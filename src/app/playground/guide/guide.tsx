@@ -1,17 +1,32 @@
-/** The first-visit guide, which suggests the next thing to click. */
+/** The first-visit guide, which says what the picture shows and what to click next. */
 import './guide.css'
-import { useEffect } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
+import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useChanges, usePlayer } from '../../../views/use-run.ts'
-import { guideStepOf } from './next-step.ts'
+import { OPENING_NODES } from '../../opening.ts'
+import { LessonOffer } from './intro.tsx'
+import { type GuideStep, guideStepOf } from './next-step.ts'
 
 interface Props {
   readonly run: Run
   close(): void
 }
+
+/** The control that each step asks for. */
+const CONTROLS = {
+  start: 'message',
+  merge: 'round',
+  spread: 'round',
+  choose: 'node',
+  kill: 'kill',
+  rewound: 'play',
+  wait: 'play',
+  noticed: 'larger',
+} as const satisfies Record<GuideStep, string>
 
 /** Shows a new user the next step, and sets a data attribute so that CSS highlights its control. */
 export function Guide({ run, close }: Props) {
@@ -19,10 +34,12 @@ export function Guide({ run, close }: Props) {
   const { guide, dismiss, format } = useMessages()
   const playing = usePlayer(run, (state) => state.playing)
   const now = guideStepOf(run)
-  const step = now?.step
-  // If the run is paused, highlight Next round again.
-  const waits = step === 'spread' || step === 'rewound' || step === 'wait'
-  const next = waits && !playing ? 'step' : step
+  const { nodes, params, actions } = run.store.get().scenario
+  const { hide } = run.viewState.get()
+  const offersLarger = nodes <= OPENING_NODES && !hide.includes('header') && !hide.includes('settings')
+  const control = now && CONTROLS[now.step]
+  const isMoot = control === 'larger' ? !offersLarger : playing && (control === 'round' || control === 'play')
+  const next = isMoot ? null : control
   useEffect(() => {
     const { dataset } = document.documentElement
     dataset.next = next ?? ''
@@ -30,20 +47,33 @@ export function Guide({ run, close }: Props) {
       delete dataset.next
     }
   }, [next])
-  const isOver = now === null
+  const box = useRef<HTMLDivElement>(null)
+  const step = now?.step
+  // A phone's sheet is low, and may have been scrolled to reach a button.
+  useEffect(() => {
+    if (step) box.current?.closest('.panel')?.scrollTo({ top: 0 })
+  }, [step])
+  // The run that follows the last step gets no second tour.
+  const [hasEnded, setEnded] = useState(false)
+  if (step === 'noticed' && !hasEnded) setEnded(true)
+  const isOver = now === null || (hasEnded && actions.length === 0)
   useEffect(() => {
     if (isOver) close()
   }, [isOver, close])
-  if (now === null) return null
-  const { nodes, params } = run.store.get().scenario
-  const hasPresets = !run.viewState.get().hide.some((part) => part === 'header' || part === 'settings')
-  const timeout = format.duration(Number(params.tFailMs))
+  if (now === null || isOver) return null
+  const facts = { node: now.node, timeout: format.duration(Number(params.tFailMs)) }
   return (
-    <div className="guide">
-      <p role="status">
-        <Names>{guide[now.step]({ node: now.node, timeout, offersFive: hasPresets && nodes > 5 })}</Names>
-      </p>
-      {now.step !== 'step' && <RoundButton icon="close" label={dismiss} onClick={close} />}
-    </div>
+    <>
+      <div className="guide" ref={box}>
+        <p role="status">
+          <Names>{guide.explains[now.step](facts)}</Names>{' '}
+          <strong>
+            {next && <Names>{guide.asks[next](facts)}</Names>} {next === 'message' && <Icon name="message" />}
+          </strong>
+        </p>
+        {now.step !== 'start' && <RoundButton icon="close" label={dismiss} onClick={close} />}
+      </div>
+      {now.step === 'noticed' && !hide.includes('header') && <LessonOffer />}
+    </>
   )
 }

@@ -1,0 +1,36 @@
+/** The buttons for the usual cluster sizes. They are in the header, or on a phone in the panel. */
+import type { RunProps } from '../../session/session.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { useRun } from '../../views/use-run.ts'
+import { resize } from '../playground/commands.ts'
+
+/** One size for each level of detail: tables, strips, rings and dots. A phone has less memory. */
+const SIZES = [5, 12, 64, 4096]
+const PHONE_SIZES = [5, 12, 64, 1024]
+
+/** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
+export function SizePresets({ run }: RunProps) {
+  const t = useOpeningMessages()
+  const nodes = useRun(run, (state) => state.scenario.nodes)
+  const sizes = useMedia(NARROW) ? PHONE_SIZES : SIZES
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+    <div className="sizes" role="group" aria-label={t.header.sizesLabel}>
+      <span aria-hidden="true">{t.header.sizes}</span>
+      {sizes.map((size) => (
+        <button
+          key={size}
+          type="button"
+          className="quiet"
+          translate="no"
+          aria-label={t.nodes(size)}
+          aria-pressed={size === nodes}
+          onClick={() => size !== nodes && void resize(run, size)}
+        >
+          {t.format.number(size)}
+        </button>
+      ))}
+    </div>
+  )
+}
