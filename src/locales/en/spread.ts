@@ -185,8 +185,9 @@ export const enSpread = ({ number, plural }: Format) => {
       path: (following: string): string => `${following}: its path is purple.`,
       asTable: 'As a table',
       legend: {
-        update: 'solid: carries updates',
-        old: 'hollow: nothing new',
+        call: 'call',
+        reply: 'reply',
+        old: 'faint: nothing new',
         lost: 'lost',
         up: 'started',
         frozen: 'paused',
