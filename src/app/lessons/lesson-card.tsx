@@ -8,6 +8,7 @@ import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
+import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { useViewState } from '../../views/use-run.ts'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
 import { useShellPreparing, useShellStep } from '../shell-mode.ts'
@@ -99,9 +100,10 @@ export function LessonCard({ run, lesson, texts, session, earlier, finish, endin
             </button>
             {takesAnswers && <CopyButton text={formatAnswers(lesson, texts, state, messages, earlier)} />}
           </div>
-          <SelectedNodePanel run={run} />
         </>
       )}
+      {!isPresented && <MergeTable run={run} />}
+      {!asked && !ending && <SelectedNodePanel run={run} />}
       {showsProperties && <DetectorProperties run={run} />}
       {asked && <SelectedList run={run} />}
       {/* A link may open the answer before it is known. */}

@@ -8,7 +8,7 @@ import { detectorPropertiesOf } from '../../sim/trace/queries/detector-propertie
 import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
 import type { Lesson, LessonSetup, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
-import { countSuspecting, durationBetween, endAtTick } from '../trace-queries.ts'
+import { countSuspecting, durationBetween, endAtTick, tickAfterEvent } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -18,6 +18,7 @@ const FAULT_TICK = 100
 const LAST_TICK = 300
 const TWO = [2, 3]
 const THREE = [2, 3, 4]
+const ABOUT_N2 = { view: 'graph', focus: 2, oneRow: true } as const
 
 const ring = (actions: readonly object[], repair = false): LessonSetup => ({
   scenario: { protocol: 'ring', nodes: NODES, seed: 7, params: { watchers: 2, repair }, actions },
@@ -42,6 +43,7 @@ export const lesson: Lesson = {
     {
       ...ring(crashes(TWO)),
       ...afterFault,
+      viewState: ABOUT_N2,
       form: { kind: 'choice', choices: 3 },
       answer: (played, tick) => [TWO.filter((node) => countSuspecting(played, node, tick) > 0).length],
       claim: { minPercent: 100, holds: ([detected]) => detected === 2 },
@@ -62,7 +64,9 @@ export const lesson: Lesson = {
     {
       ...ring([{ at: FAULT_TICK, kind: 'one-way', from: 2, to: 3, forTicks: 80 }]),
       ...afterFault,
-      viewState: { view: 'graph', focus: 2, oneRow: true },
+      viewState: ABOUT_N2,
+      // The mistake is corrected later, so the run stops while it is in the picture.
+      end: (played) => tickAfterEvent(played, 'false-alarm', 2) ?? afterFault.end(played),
       form: { kind: 'choice', choices: 3 },
       answer({ trace }, tick) {
         const { undetected, firstMistake } = detectorPropertiesOf(

@@ -93,7 +93,7 @@ export const enViews = ({ number, percent, plural }: Format) => ({
       `${number(sizes.length)} sides suspect each other: ${sizes.map(number).join(' + ')} nodes.`,
     healing: 'Some running nodes are not believed alive.',
     overlooked: 'Not every node knows yet who is down or paused.',
-    meeting: 'Some nodes do not know each other yet.',
+    meeting: 'Some member lists are still incomplete.',
     /** Used when exactly one pair has not met. */
     unmet: (observer: number, member: number): string =>
       `${nodeName(observer)} does not know ${nodeName(member)} yet.`,

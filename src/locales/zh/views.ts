@@ -73,7 +73,7 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
     split: (sizes) => `${number(sizes.length)} 方互相怀疑：${sizes.map(number).join(' + ')} 个节点。`,
     healing: '部分运行中的节点被误报为故障。',
     overlooked: '部分节点尚未检测到已停止或暂停的成员。',
-    meeting: '部分节点尚未发现彼此。',
+    meeting: '部分成员列表还不完整。',
     unmet: (observer, member) => `${nodeName(observer)} 尚未发现 ${nodeName(member)}。`,
     heard: (have, up) => `${number(have)} / ${number(up)} 个节点已收到谣言。该协议不做故障检测。`,
     nobody: '没有运行中的节点。',

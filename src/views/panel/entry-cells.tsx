@@ -1,7 +1,7 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
 import { type ReactNode, useState } from 'react'
 import type { Run } from '../../session/session.ts'
-import { LIVE, STALE } from '../../sim/core/belief.ts'
+import { LIVE, STALE, UNKNOWN } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { beliefName } from '../beliefs.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
@@ -74,10 +74,12 @@ export function EntryCells(props: CellsProps) {
 }
 
 function StateCell({ row, isSelf, isFocus, remark }: CellsProps) {
-  const { format } = useMessages()
+  const { beliefs, format } = useMessages()
   const { belief, state, left, leftMs } = row
   const hasBar = belief === LIVE && left !== null
   const hasRunOut = belief === STALE
+  // As on the graph, the dash already says that a member is not listed.
+  const isUnlisted = belief === UNKNOWN && state === beliefs.unknown
   return (
     <td className={`belief ${isSelf ? 'self' : beliefName(belief)}`}>
       {hasBar || hasRunOut ? (
@@ -93,9 +95,9 @@ function StateCell({ row, isSelf, isFocus, remark }: CellsProps) {
           )}
         </span>
       ) : (
-        <>
+        <span className={isUnlisted ? 'unseen' : undefined}>
           {!isSelf && <BeliefMark belief={beliefName(belief)} />} {state}
-        </>
+        </span>
       )}
       {remark && ` · ${remark}`}
     </td>

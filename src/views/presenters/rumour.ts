@@ -3,7 +3,7 @@
 import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/belief.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { informedIn } from '../../sim/trace/queries/metrics.ts'
-import { NOT_LISTED } from '../lists/member-lists.ts'
+import { idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
 import { stateGauge } from './gauges.ts'
 import { noteOf } from './notes.ts'
 import type { Presenter } from './presenter.ts'
@@ -44,11 +44,13 @@ export const rumour: Partial<Presenter> = {
   gauge(source, entries) {
     const { lists } = entries
     const { shades } = source.t.picture
+    const hasStopped = (node: number): boolean => lists.row(node, ORIGIN).belief === REMOVED
+    const showsStopped = lists.hasNotes && idsUpTo(lists.frame.nodes).some(hasStopped)
     return {
       ...stateGauge(source, entries),
       shade: (node) => SHADES[lists.row(node, ORIGIN).belief] ?? 0,
       text: (node) => lists.row(node, ORIGIN).state,
-      shadeKey: lists.hasNotes ? shades.rumour : shades.informed,
+      shadeKey: showsStopped ? shades.rumour : shades.informed,
     }
   },
 }

@@ -6,7 +6,7 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { useChanges, usePlayer } from '../../../views/use-run.ts'
+import { useChanges } from '../../../views/use-run.ts'
 import { OPENING_NODES } from '../../opening.ts'
 import { LessonOffer } from './intro.tsx'
 import { type GuideStep, guideStepOf } from './next-step.ts'
@@ -32,13 +32,16 @@ const CONTROLS = {
 export function Guide({ run, close }: Props) {
   useChanges(run)
   const { guide, dismiss, format } = useMessages()
-  const playing = usePlayer(run, (state) => state.playing)
+  const { playing, lastMove, cursorTick } = run.player.store.get()
+  // A stepped round takes some seconds, and a second press would skip it.
+  const isMoving = playing || (lastMove === 'slow-round' && run.shownTick < cursorTick)
   const now = guideStepOf(run)
   const { nodes, params, actions } = run.store.get().scenario
   const { hide } = run.viewState.get()
   const offersLarger = nodes <= OPENING_NODES && !hide.includes('header') && !hide.includes('settings')
   const control = now && CONTROLS[now.step]
-  const isMoot = control === 'larger' ? !offersLarger : playing && (control === 'round' || control === 'play')
+  const isMoot =
+    control === 'larger' ? !offersLarger : isMoving && (control === 'round' || control === 'play')
   const next = isMoot ? null : control
   useEffect(() => {
     const { dataset } = document.documentElement
