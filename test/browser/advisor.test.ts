@@ -46,7 +46,7 @@ test('a pasted Consul block leads to a copied recommendation and a comparison', 
 
   await advice.getByRole('link', { name: 'side by side' }).click()
   await expect.poll(async () => (await call(page, 'state')).nodes.length).toBe(5)
-  await expect(page.getByTitle('Change settings')).toContainText('5 nodes · Consul LAN, SWIM · seed')
+  await expect(page.getByTitle('Change settings')).toContainText('5 nodes · Consul LAN, SWIM · random seed')
   await expect
     .poll(async () => (await call(page, 'twin'))?.scenario)
     .toMatchObject({

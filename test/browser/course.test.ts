@@ -25,8 +25,8 @@ test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', a
   await page.setViewportSize({ width: 390, height: 720 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('/?lesson=clock')
-  await expect(page.getByText('Select a node to read its table below.')).toBeVisible()
-  await expect(page.locator('.graph-node'), 'the lesson’s run is loading').not.toHaveCount(12)
+  await expect(page.getByText('Select a node to read its whole table below.')).toBeVisible()
+  await expect(page.locator('.page'), 'the lesson’s run is loading').not.toHaveAttribute('data-preparing')
   // The selection is cleared once that run has started.
   await expect(async () => {
     await page.locator('.graph-node[data-node="1"]').click()

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { inProject } from '../../scripts/project.mjs'
 import type { GossipPlaygroundElement } from '../../src/element/index.ts'
 import { simulate } from '../../src/index.ts'
+import { TWELVE_NODE_DIGEST } from '../support/opening.ts'
 import { expect, type Page, test } from './fixture.ts'
 
 let html = ''
@@ -42,6 +43,13 @@ test('the documented example runs its scenario and is controlled through its met
   expect(events).toEqual(['news', 'state'])
   await expect(page.locator('gossip-playground')).toHaveCSS('height', '820px')
   await expect(onElement(page, (element) => element.step(1.5))).rejects.toThrow('whole number')
+})
+
+test('an element without a scenario has the twelve-node run', async ({ page, baseURL }) => {
+  await openPost(page, `<script src="${baseURL}element.js"></script><gossip-playground></gossip-playground>`)
+  await expect(page.frameLocator('iframe').locator('.graph-node')).toHaveCount(12)
+  const digest = await onElement(page, (element) => element.step(10).then(() => element.digest()))
+  expect(digest).toBe(TWELVE_NODE_DIGEST)
 })
 
 test('attributes can change, and two elements are independent', async ({ page, baseURL }) => {

@@ -108,7 +108,7 @@ test('the opening screen has one prompt, at most 27 controls, and a legend of at
   page,
 }) => {
   await openPage(page, '/')
-  await expect(page.locator('.guide')).toHaveText('Press Next round.')
+  await expect(page.locator('.guide')).toHaveText(/no one is in charge.* Press Next message\.\s*$/)
   await page.waitForLoadState('networkidle')
   const controls = page
     .locator('button:not(.graph-node), a[href], select, input, summary, dfn')

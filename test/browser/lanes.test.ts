@@ -273,3 +273,23 @@ test.describe('on a phone', () => {
     await expect(partition(page)).toHaveCount(0)
   })
 })
+
+test('kills at one instant are labelled together, and two lanes leave the round labels in sight', async ({
+  page,
+}) => {
+  const kills = Array.from({ length: 16 }, (_, node) => ({ at: 20, kind: 'kill', node }))
+  await openPage(page)
+  await call(page, 'load', {
+    nodes: 32,
+    actions: [...kills, { at: 10, kind: 'partition', members: '0-5', forTicks: 40 }],
+  })
+  await call(page, 'step', 6)
+  await expect(page.locator('.lane-group')).toHaveText('Kill: 16 nodes')
+  await expect(page.locator('.marks')).toContainText('16 nodes killed')
+  const edges = (selector: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((one): DOMRect => one.getBoundingClientRect().toJSON())
+  expect((await edges('.axis span')).bottom).toBeLessThanOrEqual((await edges('.lanes')).top + 1)
+})

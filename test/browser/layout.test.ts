@@ -10,7 +10,7 @@ async function graphShare(page: Page): Promise<number> {
   return graph && window ? (graph.width * graph.height) / (window.width * window.height) : 0
 }
 
-const FIXED = ['#view-graph', '#tab-matrix', '.break-button', '.next-round', '.sizes', '.timeline-place']
+const FIXED = ['#view-graph', '#tab-matrix', '.break-button', '.next-round', '.timeline-place']
 
 for (const [width, height, share] of [
   [1440, 900, 0.58],
@@ -23,27 +23,32 @@ for (const [width, height, share] of [
     await page.setViewportSize({ width, height })
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await openPage(page, '/')
-    await expect(page.locator('.guide')).toContainText('Press Next round')
+    await expect(page.locator('.guide')).toContainText('Press Next message')
     expect(await graphShare(page)).toBeGreaterThanOrEqual(share)
-    const boxes = () => Promise.all(FIXED.map((selector) => boxOf(page, selector)))
+    // A phone has the sizes in its sheet, below the prompt.
+    const fixed = width > 390 ? [...FIXED, '.sizes'] : FIXED
+    const boxes = () => Promise.all(fixed.map((selector) => boxOf(page, selector)))
     const first = await boxes()
     const expectStill = async (prompt: string): Promise<void> => {
       await expect(page.locator('.guide')).toContainText(prompt)
       expect(await boxes()).toEqual(first)
     }
+    await page.getByRole('button', { name: 'Next message' }).click()
+    await expectStill('Press Next round')
     await call(page, 'step', 8)
-    await expectStill('select one')
+    await expectStill('Select n4')
     await page.locator('[data-node="4"]').click()
     await expectStill('Kill n4')
     await page.getByRole('button', { name: 'Kill n4', exact: true }).click()
-    await expectStill('timestamp has stopped')
-    await expect(page.locator('html'), 'Next round is highlighted').toHaveAttribute('data-next', 'step')
+    await expectStill('writes no more timestamps')
+    await expect(page.locator('html'), 'Play is highlighted').toHaveAttribute('data-next', 'play')
     if (width > 390) await expect(page.locator('.run-on')).toBeInViewport({ ratio: 1 })
     await call(page, 'step', 10)
-    await expectStill('all marked n4 stale')
-    await page.getByRole('button', { name: '5 nodes', exact: true }).click()
+    await expectStill('each node marked n4 stale')
+    await page.getByRole('button', { name: '12 nodes', exact: true }).click()
     await expect(page.locator('.toast')).toBeVisible()
-    await expectStill('Press Next round')
+    await expect(page.locator('.guide')).toHaveCount(0)
+    expect(await boxes()).toEqual(first)
     await showPage(page, 'lessons')
     await expect(page.locator('.toast')).toHaveCount(0)
   })
@@ -83,7 +88,7 @@ test('the legend has at most five entries, and the rest behind a button', async 
   expect(await entries.count()).toBeGreaterThan(shown)
 })
 
-test('a phone shows the whole explanation, then a member list, and covers neither', async ({ page }) => {
+test('a phone shows the whole prompt, then a member list, and covers neither', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   const edgesOf = (selector: string) =>
     page
@@ -91,10 +96,12 @@ test('a phone shows the whole explanation, then a member list, and covers neithe
       .first()
       .evaluate((element): DOMRect => element.getBoundingClientRect().toJSON())
   await openPage(page, '/')
-  await expect(page.locator('.guide')).toContainText('Press Next round')
-  await expect(page.locator('.intro p')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('.guide')).toContainText('Press Next message')
+  await expect(page.locator('.guide')).toBeInViewport({ ratio: 1 })
+  await page.getByRole('button', { name: 'Next message' }).click()
+  await page.locator('.guide').getByRole('button').click()
   await call(page, 'step', 8)
-  await page.getByRole('button', { name: '5 nodes', exact: true }).click()
+  await page.getByRole('button', { name: '12 nodes', exact: true }).click()
   expect((await edgesOf('.toast')).top).toBeGreaterThanOrEqual((await edgesOf('aside')).bottom)
   await expect(page.locator('.member-list tbody tr').first()).toBeInViewport({ ratio: 1 })
   await call(page, 'act', { kind: 'kill', node: 3 })

@@ -198,8 +198,13 @@ test.describe('a lesson', () => {
         if (number === 0) expect(await violations(page), 'during the explanation').toEqual([])
         await go(PRIME)
       }
+      await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
+      const summary = await page.locator('.chip').textContent()
       await reach(page, PRIME, 'Enter')
       await expect(page.locator('.lesson-done')).toBeVisible()
+      await expect(page.locator('.lesson-why')).toContainText(texts.zh.notes?.aim ?? 'no aim')
+      await expect(page.getByRole('button', { name: '下一课' })).toBeVisible()
+      await expect(page.locator('.chip'), 'the lesson’s last picture stays').toHaveText(summary ?? '')
     })
 })
 
@@ -213,6 +218,41 @@ test('the skip button disappears with its run instead of becoming the button tha
   const button = await skip
   await skipRun(page)
   expect(await button.evaluate((element) => element?.isConnected)).toBe(false)
+})
+
+test('a lesson shows no picture until it has the one that its text describes', async ({ page }) => {
+  let letIn = (): void => undefined
+  const isLetIn = new Promise<void>((resolve) => {
+    letIn = resolve
+  })
+  await page.route('**/*.worker-*.js', (route) => isLetIn.then(() => route.continue()))
+  await page.goto('/?lesson=rumour')
+  await expect(page.locator('.lesson h2')).toBeVisible()
+  await expect(page.locator('.stage')).toHaveCSS('opacity', '0')
+  letIn()
+  await expect(page.locator('.stage')).toHaveCSS('opacity', '1')
+  await expect(page.locator('.graph-text').getByText('infected')).toHaveCount(1)
+})
+
+test('a step by message in a lesson shows the whole merge in the panel', async ({ page }) => {
+  await openPage(page, '/?lesson=patience&at=3-ask')
+  await expect(page.locator('.your-turn')).toBeVisible()
+  await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
+  await page.getByRole('button', { name: 'Next message' }).click()
+  await expect(page.locator('.lesson .merge-table')).toBeInViewport()
+})
+
+test('a question is printed from the notes for lecturers', async ({ page }) => {
+  await page.addInitScript(() => {
+    window.print = () => {
+      document.body.dataset.printed = `${document.querySelectorAll('.graph-node').length} nodes`
+    }
+  })
+  await page.goto('/?page=lessons&at=teach')
+  const print = page.getByRole('button', { name: 'Print a worksheet' })
+  await print.nth(1).click()
+  await expect(page.locator('body')).toHaveAttribute('data-printed', '64 nodes')
+  await expect(print).toHaveCount(0)
 })
 
 const FORMS = [

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { TWELVE_NODE_DIGEST } from '../support/opening.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
@@ -12,28 +13,100 @@ const highlighted = (page: Page) =>
     return { x: x + width / 2, y: y + height / 2 }
   })
 
-test('clicking only the highlighted elements kills a node and shows its detection', async ({ page }) => {
+/** Clicks the control that the prompt names, where its ring is. */
+async function followPrompt(page: Page, prompt: string): Promise<void> {
+  await expect(page.locator('.guide strong')).toHaveText(prompt, { timeout: 60_000 })
+  await expect(page.locator('.guide')).toBeInViewport({ ratio: 1 })
+  await waitForLayout(page)
+  const place = await highlighted(page)
+  if (place === null) throw new Error(`nothing is highlighted for "${prompt}"`)
+  await page.mouse.click(place.x, place.y)
+}
+
+for (const viewport of [
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+])
+  test(`at ${viewport.width} pixels, six clicks lead from five tables to a detected failure`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    await openPage(page, '/')
+    const guide = page.locator('.guide')
+    await expect(guide).toContainText('no one is in charge. How do they find out that one of them has died?')
+    await expect(page.locator('.graph-node')).toHaveCount(5)
+    await expect(page.locator('.graph')).toHaveAttribute('data-level', 'table')
+    await expect(page.locator('.member-list')).toHaveAccessibleName(/^what n0 /)
+    await expect(page.getByText('unknown', { exact: true }).and(page.locator(':not(.unseen)'))).toHaveCount(0)
+    await expect(page.getByRole('heading', { name: 'Gossip Playground' })).toBeInViewport({ ratio: 1 })
+    await expect(page.getByRole('link', { name: 'Lessons' })).toBeInViewport({ ratio: 1 })
+    await followPrompt(page, 'Press Next message.')
+    await expect(guide).toContainText(/carries a copy of the sender’s list.* keeps the newer timestamps/)
+    for (const round of [1, 2]) {
+      await followPrompt(page, 'Press Next round.')
+      await expect(page.locator('.position b')).toHaveText(`round ${round}`)
+    }
+    for (const prompt of ['Select n4.', 'Kill n4.', 'Press Play.']) await followPrompt(page, prompt)
+    await expect(
+      page.locator('.member-entries .time-left').first(),
+      'the waiting time is shown',
+    ).toBeVisible()
+    await expect(guide).toContainText('so each node marked n4 stale', { timeout: 60_000 })
+    await call(page, 'pause')
+    await call(page, 'seek', 110)
+    expect(await beliefsOf(page, 4)).toEqual(Array(4).fill('stale'))
+    await expect(page.locator('.first-lesson')).toBeVisible()
+    await followPrompt(page, 'Now try 12 nodes, or a lesson.')
+    await expect(page.locator('.graph-node')).toHaveCount(12)
+    await expect(guide).toHaveCount(0)
+  })
+
+test.describe('a program gets the twelve-node run', () => {
+  const digestAfterTenRounds = async (page: Page): Promise<string> => {
+    await call(page, 'step', 10)
+    return call(page, 'digest')
+  }
+
+  test('in an embedded page, before any call', async ({ page }) => {
+    await openPage(page, '/?embed=1')
+    await expect(page.locator('.graph-node')).toHaveCount(12)
+    await page.getByRole('tab', { name: 'Matrix' }).click()
+    expect(await digestAfterTenRounds(page)).toBe(TWELVE_NODE_DIGEST)
+  })
+
+  test('if it calls before anyone has touched the page, even after a reload', async ({ page }) => {
+    await openPage(page, '/')
+    await page.waitForLoadState('networkidle')
+    await page.reload()
+    await expect(page.locator('.graph-node')).toHaveCount(5)
+    const digest = await page.evaluate(async () => {
+      // Calls that are not awaited keep their order.
+      void window.playground.step(10)
+      return window.playground.digest()
+    })
+    expect(digest).toBe(TWELVE_NODE_DIGEST)
+    await expect(page.locator('.toast, .branches-button')).toHaveCount(0)
+  })
+
+  test('but does not take the run from a person', async ({ page }) => {
+    await openPage(page, '/')
+    await page.getByRole('tab', { name: 'Matrix' }).click()
+    expect((await call(page, 'state')).nodes).toHaveLength(5)
+  })
+})
+
+test('Break something opens on Kill while no node is selected', async ({ page }) => {
+  await openPage(page)
+  await page.getByRole('button', { name: 'Break something' }).click()
+  await expect(page.getByRole('dialog').locator('.fault').first()).toHaveText(/^Kill/)
+})
+
+test('at 400% zoom the nodes are in sight without scrolling', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 256 })
   await openPage(page, '/')
-  const killed = async (): Promise<number> =>
-    (await call(page, 'state')).nodes.findIndex(({ truth }) => truth === 'down')
-  let node = -1
-  await expect(async () => {
-    const place = (await killed()) < 0 ? await highlighted(page) : null
-    if (place) await page.mouse.click(place.x, place.y)
-    node = await killed()
-    expect(node, 'a node is dead').toBeGreaterThanOrEqual(0)
-  }).toPass({ intervals: [400], timeout: 60_000 })
-  await expect(page.locator('.member-entries .time-left').first(), 'the waiting time is shown').toBeVisible()
-  await expect(async () => {
-    const place = await highlighted(page)
-    // Read after the place, so that the last hint's preset is not clicked yet.
-    if (place && (await page.getByText('Keep going').isVisible())) await page.mouse.click(place.x, place.y)
-    expect(new Set(await beliefsOf(page, node))).toEqual(new Set(['stale']))
-  }).toPass({ intervals: [400], timeout: 60_000 })
-  await expect(page.getByText(`so all marked n${node} stale`)).toBeVisible()
-  const preset = await highlighted(page)
-  await page.mouse.click(preset?.x ?? 0, preset?.y ?? 0)
-  await expect(page.locator('.graph-node'), 'the last hint is the preset for five nodes').toHaveCount(5)
+  await expect(page.locator('[data-node="0"]')).toBeInViewport({ ratio: 1 })
+  await page.locator('[data-node="0"]').click({ trial: true })
+  expect(await page.evaluate(() => scrollY)).toBe(0)
 })
 
 test('opening a link shows no onboarding hint', async ({ page }) => {
@@ -47,7 +120,7 @@ test('the panel always has a full member list, with the focus member marked', as
   await openPage(page)
   await call(page, 'step', 16)
   const list = page.getByRole('table', { name: /^what n\d+ believes/ })
-  await expect(list).toHaveAccessibleName(/^what n1 /)
+  await expect(list).toHaveAccessibleName(/^what n0 /)
   await expect(list).toBeInViewport({ ratio: 1 })
   await expect(list.locator('tbody tr')).toHaveCount(12)
   await expect(list.locator('.focus th')).toHaveText('n0')

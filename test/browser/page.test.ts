@@ -174,7 +174,7 @@ test('changing a setting creates a new run, and the previous run can be restored
   await page.getByRole('radio', { name: 'pull', exact: true }).check()
   await page.getByRole('button', { name: 'Start new run' }).click()
   await expect(page.getByRole('dialog')).toHaveCount(0)
-  await expect(page.getByTitle('Change settings')).toHaveText('5 nodes · timestamps, pull · seed 7')
+  await expect(page.getByTitle('Change settings')).toHaveText('5 nodes · timestamps, pull · random seed 7')
   await expect(page.locator('.graph-node')).toHaveCount(5)
   await expect.poll(() => page.workers().length).toBe(6)
   await page.getByRole('button', { name: 'Restore the previous run' }).click()

@@ -57,6 +57,44 @@ test.describe('in a lecture hall', () => {
     expect(await legend.evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0)
   })
 
+  test('each node shows the row that a question is about, and the text makes way for the run', async ({
+    page,
+  }) => {
+    await openPage(page, '/?lesson=noticing')
+    await expect(page.locator('.graph-node')).toHaveCount(6)
+    await page.keyboard.press('p')
+    const values = page.locator('.graph-text text').filter({ hasText: /^(t=)?\d+\.\d\d$/ })
+    const sizes = () =>
+      values.evaluateAll((texts: SVGTextElement[]) =>
+        texts.map(
+          (text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0),
+        ),
+      )
+    const expectLarge = () =>
+      expect(async () => {
+        expect(await sizes()).toHaveLength(5)
+        expect(Math.min(...(await sizes()))).toBeGreaterThanOrEqual(24)
+      }).toPass({ timeout: 20_000 })
+    await expectLarge()
+    await page.keyboard.press('PageDown')
+    await expect(page.locator('.page')).toHaveAttribute('data-phase', 'stopped', { timeout: 60_000 })
+    await expect(page.locator('.lesson h2')).toBeInViewport({ ratio: 1 })
+    expect((await page.locator('aside').boundingBox())?.height).toBeLessThan(1080 / 8)
+    expect((await page.locator('.graph').boundingBox())?.width).toBeGreaterThan(1800)
+    await expectLarge()
+  })
+
+  test('the chart of the last explanation in 1.1 is clear of Continue', async ({ page }) => {
+    await openPage(page, '/?lesson=rumour&at=2-why')
+    await expect(page.locator('.lesson-why')).toBeVisible({ timeout: 60_000 })
+    await page.keyboard.press('p')
+    await expect(page.locator('header')).toBeHidden()
+    const edges = (selector: string) =>
+      page.locator(selector).evaluate((one): DOMRect => one.getBoundingClientRect().toJSON())
+    await expect(page.locator('.lesson-happened')).toBeInViewport({ ratio: 1 })
+    expect((await edges('.drawing')).bottom).toBeLessThanOrEqual((await edges('.lesson-foot')).top)
+  })
+
   test('beside a question the legend fits its row, on 16:9, 16:10 and 4:3', async ({ page }) => {
     await openPage(page, '/?lesson=clock&at=1-reveal')
     await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })

@@ -21,9 +21,9 @@ async function textsAfterKill(page: Page, between: (page: Page) => Promise<void>
   await openPage(page, '/')
   await expect(page.locator('.member-list')).toBeVisible()
   for (const [step, prompt] of [
-    [() => call(page, 'step', 8), /select one/i],
+    [() => call(page, 'step', 8), /select n4/i],
     [() => call(page, 'select', 4), /kill n4/i],
-    [() => call(page, 'act', { kind: 'kill', node: 4 }).then(() => call(page, 'step', 2)), /has stopped/i],
+    [() => call(page, 'act', { kind: 'kill', node: 4 }).then(() => call(page, 'step', 2)), /writes no more/i],
     [() => call(page, 'step', 10), /marked n4 stale/i],
   ] as const) {
     await between(page)
@@ -43,7 +43,7 @@ test('a translated page goes on to say what an untranslated one says', async ({ 
   const plain = await textsAfterKill(await context.newPage(), async () => undefined)
   expect(await textsAfterKill(page, translate)).toEqual(plain)
   await translate(page)
-  await expect(page.locator('.guide')).toContainText('ALL MARKED n4 STALE')
+  await expect(page.locator('.guide')).toContainText('EACH NODE MARKED n4 STALE')
   await expect(page.locator('.member-list tbody th').first()).toHaveText('n0')
   const named = page.locator('.node-panel, .node-list, .event-log, footer, [aria-live]')
   expect((await named.allTextContents()).join(' ').match(/.{0,20}N\d+/g)).toBeNull()

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { lesson } from '../../src/lessons/completeness/lesson.ts'
+import type { Question } from '../../src/lessons/lesson.ts'
+import { countSuspecting } from '../../src/lessons/trace-queries.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
 import { detectorPropertiesOf } from '../../src/sim/trace/queries/detector-properties.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
@@ -21,4 +23,11 @@ test.each(lesson.questions)('question %$ is asked with the ring in sight and its
     frameAt(trace, askedTick),
   )
   expect([undetected !== null, firstMistake]).toEqual([hasCrashes, null])
+})
+
+test('the question about accuracy ends with the false positive in the picture', () => {
+  const question = lesson.questions[2] as Question
+  const scenario = scenarioOf(question.scenario)
+  const played = { scenario, trace: traceOf(scenario, play(scenario, question.lastRound)) }
+  expect(countSuspecting(played, 2, question.end(played) ?? 0)).toBe(1)
 })

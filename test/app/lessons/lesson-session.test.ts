@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { readCustomLesson } from '../../../src/app/lessons/custom/custom-lesson.ts'
 import { startLesson } from '../../../src/app/lessons/lesson-session.ts'
+import { lesson as noticing } from '../../../src/lessons/failure-detection/lesson.ts'
 import { lesson as rumour } from '../../../src/lessons/rumour-spreading/lesson.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { focusMember } from '../../../src/views/cluster/focus.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 
 const names = { branchName: (question: number) => `lesson ${question}`, studentBranchName: 'home' }
@@ -69,6 +71,17 @@ describe('a lesson', () => {
     expect(run.player.store.get().cursorTick).toBe(50)
     await run.player.step(1)
     expect(run.player.store.get().cursorTick, 'and then lets everybody go on').toBe(60)
+  })
+
+  test('keeps the focus on the member that it asks about when the answer marks another', async () => {
+    const { run } = openSmallRun()
+    const session = startLesson(run, { ...noticing, questions: noticing.questions.slice(1) }, names)
+    for (const _ of ['run', 'reveal']) {
+      await settled(run)
+      session.next()
+    }
+    await expect.poll(() => run.viewState.get().selected).toBe(3)
+    expect(focusMember(run)).toBe(5)
   })
 
   test('skips straight to the answer', async () => {

@@ -217,3 +217,27 @@ test('the caption announces no timeout that is due in no time', () => {
   }
   expect(en.narration.failed(failure)).toBe('n3 is down, but 4 nodes still list it as alive.')
 })
+
+test('during a partition the caption is about the split', async () => {
+  const run = await opening()
+  await run.act({ at: 80, kind: 'partition', members: '0-3', forTicks: 200 })
+  const captionAt = async (tick: number): Promise<string> => {
+    await drawAt(run, tick)
+    return graphCaption(run, en).text
+  }
+  expect(await captionAt(90)).toBe('The network is split: 4 + 8 nodes. No node has detected that yet.')
+  expect(await captionAt(150)).toMatch(/ nodes\. \d+ of 64 entries for another side still say alive\.$/)
+  expect(await captionAt(250)).toMatch(/ nodes\. No node lists a member of another side as alive\.$/)
+  expect(await captionAt(400)).not.toContain('split')
+})
+
+test('the key speaks of nodes that have stopped spreading a rumour only once one has', async () => {
+  const run = await opening()
+  await run.load({ protocol: 'rumour', nodes: 8, params: { k: 1 } })
+  const keyAt = async (tick: number): Promise<string> => {
+    await drawAt(run, tick)
+    return (await drawGraph(run)).input.cluster.gauge.shadeKey
+  }
+  expect(await keyAt(5)).toBe(en.picture.shades.informed)
+  expect(await keyAt(200)).toBe(en.picture.shades.rumour)
+})

@@ -52,6 +52,13 @@ describe('lanes', () => {
     )
   })
 
+  test('keep the actions of one instant in one group', () => {
+    const kills = Array.from({ length: 16 }, (_, key) => ({ key, x: 100, width: 0, label: 50 }))
+    const { bars, groups } = layoutLanes(kills, { width: 600, rows: 2, minWidth: 20 })
+    expect(bars).toEqual([])
+    expect(groups.map(({ keys }) => keys.length)).toEqual([16])
+  })
+
   test('number zero when nothing is scheduled, and one for one fault', () => {
     const room = { width: 600, rows: 3, minWidth: 20 }
     expect(layoutLanes([], room).rows).toBe(0)
