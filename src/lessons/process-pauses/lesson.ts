@@ -27,7 +27,7 @@ export const lesson: Lesson = {
         seed: 7,
         actions: [{ at: PAUSE_TICK, kind: 'freeze', node: PAUSED, forTicks: RESUME_TICK - PAUSE_TICK }],
       },
-      viewState: { view: 'graph' },
+      viewState: { view: 'graph', focus: PAUSED, oneRow: true },
       roundsPerSecond: 1,
       askedTick: RESUME_TICK - 15,
       lastRound: 62,

@@ -14,8 +14,9 @@ export const enPicture = ({ number }: Format) => ({
   },
   /** With a unit instead, a timestamp is taken for an age. */
   timestamp: (value: string): string => `t=${value}`,
-  /** A node's label, in two lines. */
-  thinks: (member: string, state: string): readonly string[] => [`thinks ${member}`, `is ${state}`],
+  /** A node's label, in two lines. A long line is set smaller, so a state with a number has its line to itself. */
+  thinks: (member: string, state: string): readonly string[] =>
+    state.includes('#') ? [`thinks ${member} is`, state] : [`thinks ${member}`, `is ${state}`],
   timeout: (duration: string): string => `timeout ${duration}`,
   threshold: (value: string): string => `threshold φ ${value}`,
   incarnation: (state: string, incarnation: string): string => `${state} #${incarnation}`,

@@ -1,6 +1,6 @@
 /** SWIM: an entry has a state and an incarnation, and counts down only while it is suspect. */
 
-import { LIVE, SUSPECT } from '../../sim/core/belief.ts'
+import { ABSENT, LIVE, SUSPECT } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { stateGauge } from './gauges.ts'
@@ -49,7 +49,10 @@ export const swim: Partial<Presenter> = {
     return {
       ...gauge,
       shade: (node) => (belief(node) === LIVE && stamp(node) === newest() ? 1 : gauge.shade(node)),
-      text: (node) => picture.incarnation(gauge.text(node), lists.stampText(stamp(node))),
+      text: (node) =>
+        stamp(node) === ABSENT
+          ? gauge.text(node)
+          : picture.incarnation(gauge.text(node), lists.stampText(stamp(node))),
       shadeKey: picture.shades.incarnation(focus),
     }
   },
