@@ -80,8 +80,8 @@ test.describe('a program gets the twelve-node run', () => {
     await page.reload()
     await expect(page.locator('.graph-node')).toHaveCount(5)
     const digest = await page.evaluate(async () => {
-      // Calls that are not awaited keep their order.
-      void window.playground.step(10)
+      // Neither call may reach the five nodes.
+      await Promise.all([window.playground.step(10), window.playground.select(11)])
       return window.playground.digest()
     })
     expect(digest).toBe(TWELVE_NODE_DIGEST)

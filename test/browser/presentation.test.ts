@@ -63,7 +63,7 @@ test.describe('in a lecture hall', () => {
     await openPage(page, '/?lesson=noticing')
     await expect(page.locator('.graph-node')).toHaveCount(6)
     await page.keyboard.press('p')
-    const values = page.locator('.graph-text text').filter({ hasText: /^(t=)?\d+\.\d\d$/ })
+    const values = page.locator('.graph-text .list text').filter({ hasText: /^(t=)?\d+\.\d\d$/ })
     const sizes = () =>
       values.evaluateAll((texts: SVGTextElement[]) =>
         texts.map(
@@ -92,7 +92,7 @@ test.describe('in a lecture hall', () => {
     const edges = (selector: string) =>
       page.locator(selector).evaluate((one): DOMRect => one.getBoundingClientRect().toJSON())
     await expect(page.locator('.lesson-happened')).toBeInViewport({ ratio: 1 })
-    expect((await edges('.drawing')).bottom).toBeLessThanOrEqual((await edges('.lesson-foot')).top)
+    expect((await edges('.curve-guess')).bottom).toBeLessThanOrEqual((await edges('.lesson-foot')).top)
   })
 
   test('beside a question the legend fits its row, on 16:9, 16:10 and 4:3', async ({ page }) => {

@@ -64,6 +64,7 @@ export function readLoggedCluster({ replay }: Pick<Run, 'replay'>, t: OpeningMes
     wiring: { shape: 'mesh', pairs: () => null, knowsAddress: () => false },
     gauge: {
       ...bands,
+      name: t.picture.arrange.belief,
       centre: focus,
       shade: () => 0,
       text: name,

@@ -229,3 +229,7 @@ describe('words', () => {
     expect(wallClock(Date.UTC(2000, 3, 8, 14, 10, 1))).toMatchObject({ date: '04-08', exact: '14:10:01.000' })
   })
 })
+
+test('logs have no ages, so their second arrangement is by belief', () => {
+  expect(draw(replayAt(0)).cluster.gauge.name).toBe('belief')
+})
