@@ -285,7 +285,6 @@ test('kills at one instant are labelled together, and two lanes leave the round 
   })
   await call(page, 'step', 6)
   await expect(page.locator('.lane-group')).toHaveText('Kill: 16 nodes')
-  await expect(page.locator('.marks')).toContainText('16 nodes killed')
   const edges = (selector: string) =>
     page
       .locator(selector)

@@ -119,7 +119,8 @@ function expectedLabel({ focus, detectsFailures }, node, now) {
   if (!detectsFailures) return [brief]
   if (belief === UNKNOWN) return []
   if (belief === LIVE && !brief.startsWith('alive')) return [`n${focus}:`, brief]
-  return node === focus ? [] : [`thinks n${focus}`, `is ${brief}`]
+  if (node === focus) return []
+  return brief.includes('#') ? [`thinks n${focus} is`, brief] : [`thinks n${focus}`, `is ${brief}`]
 }
 
 function checkStrip(picture, node, now, before) {

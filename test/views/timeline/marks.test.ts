@@ -1,12 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { clusterEventsOf } from '../../../src/sim/trace/queries/event-log.ts'
 import {
   layoutMarks,
   type MarkConstraints,
   type PlacedMark,
   type TimelineMark,
+  timelineMarks,
 } from '../../../src/views/timeline/marks.ts'
 import { CASES } from '../../support/cases.ts'
+import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
 const room: MarkConstraints = {
   width: 600,
@@ -26,6 +30,13 @@ function labels(marks: readonly TimelineMark[]): readonly string[] {
 describe('marks on the timeline', () => {
   test('appear with their labels', () => {
     expect(labels([mark(100, 'n3 killed'), mark(400, 'n7 killed')])).toEqual(['n3 killed', 'n7 killed'])
+  })
+
+  test('count the nodes that are killed together', () => {
+    const actions = [20, 20, 20, 30].map((at, node) => ({ at, kind: 'kill', node }))
+    const scenario = scenarioOf({ nodes: 6, actions })
+    const kills = clusterEventsOf(traceOf(scenario, play(scenario, 4))).filter(({ kind }) => kind === 'down')
+    expect(timelineMarks(kills, enLazy).map(({ text }) => text)).toEqual(['3 nodes killed', 'n3 killed'])
   })
 
   test('are all placed before any gets a label', () => {
