@@ -80,7 +80,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       ended: (node: number, how: string): string => `${nodeName(node)} ${how}`,
       endedMany: (count: number, how: string): string => `${nodes(count)} ${how}`,
       froze: (node: number): string => `${nodeName(node)} paused`,
-      goesOn: (node: number): string => `${nodeName(node)} resumed`,
+      resumed: (node: number): string => `${nodeName(node)} resumed`,
       restarted: (node: number): string => `${nodeName(node)} restarted`,
       firstNoticed: (node: number, observer: number): string =>
         `${nodeName(observer)} detects ${nodeName(node)}`,
