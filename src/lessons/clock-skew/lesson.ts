@@ -14,6 +14,8 @@ const WRONG = 3
 const SKEW_TICK = 200
 const END_TICK = 400
 const KILLED_TICK = 240
+/** The round's messages have arrived by then. In flight, their cards would crowd the tables. */
+const ASK_AFTER_TICKS = 9
 
 const NOBODY = 0
 const IT_MARKS_ALL = 1
@@ -29,7 +31,7 @@ export const lesson: Lesson = {
       },
       viewState: { view: 'graph', focus: WRONG, oneRow: true },
       roundsPerSecond: 4,
-      askedTick: SKEW_TICK + 1,
+      askedTick: SKEW_TICK + ASK_AFTER_TICKS,
       lastRound: END_TICK / 10,
       form: { kind: 'choice', choices: 3 },
       end: ({ trace }) => (trace.rounds * trace.ticksPerRound >= END_TICK ? END_TICK : null),
@@ -55,7 +57,7 @@ export const lesson: Lesson = {
       },
       viewState: { view: 'graph', focus: WRONG, oneRow: true },
       roundsPerSecond: 16,
-      askedTick: KILLED_TICK + 1,
+      askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: 320,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 120_000, step: 1000 },
       end: (played) => tickAfterEvent(played, 'all-noticed', WRONG),

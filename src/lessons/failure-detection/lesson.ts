@@ -12,6 +12,8 @@ import { zh } from './zh.ts'
 
 const DEAD = 5
 const KILLED_TICK = 200
+/** The round's messages have arrived by then. In flight, their cards would crowd the tables. */
+const ASK_AFTER_TICKS = 9
 const BEHIND = 1
 const AHEAD = 3
 const CUT_OFF = 0
@@ -47,7 +49,7 @@ export const lesson: Lesson = {
   questions: [
     {
       ...cluster([KILL]),
-      askedTick: KILLED_TICK + 1,
+      askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: 60,
       form: { kind: 'choice', choices: 3 },
       end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
@@ -63,7 +65,7 @@ export const lesson: Lesson = {
         { at: 100, kind: 'offset', node: AHEAD, aheadMs: 1000 },
         KILL,
       ]),
-      askedTick: KILLED_TICK + 1,
+      askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: 60,
       form: { kind: 'nodes', except: [DEAD] },
       end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
@@ -81,7 +83,7 @@ export const lesson: Lesson = {
         { at: KILLED_TICK, kind: 'cut', from: DEAD, to: CUT_OFF },
         { at: KILLED_TICK, kind: 'cut', from: CUT_OFF, to: DEAD },
       ]),
-      askedTick: KILLED_TICK + 1,
+      askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: CUT_END_TICK / 10,
       form: { kind: 'choice', choices: 3 },
       end: endAtTick(CUT_END_TICK),
