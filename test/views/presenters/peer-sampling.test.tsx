@@ -130,7 +130,9 @@ test('parts that have forgotten each other stand apart, and the caption says so'
   }
   const xs = input.places.map(({ x }) => x)
   expect(Math.max(...xs.slice(0, 16))).toBeLessThan(Math.min(...xs.slice(16)))
-  expect(input.cluster.caption()).toBe('The network is split: 16 + 16 nodes. The overlay has split into 2 parts.')
+  expect(input.cluster.caption()).toBe(
+    'The network is split: 16 + 16 nodes. The overlay has split into 2 parts.',
+  )
 })
 
 test('the caption, the dashed arrows and the panel count the same links to dead nodes, until none is left', async () => {
