@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node increases its own heartbeat counter every round, and the tables hold the highest counter seen. A counter that has not grown for 8 seconds times out. In this example, its row is then removed at once. n5 has just been killed: watch its counter and its time left.',
+        'Each node increases its own heartbeat counter every round, and the tables hold the highest counter seen. A counter that has not grown for 8 seconds times out. In this example, its row is then removed at once. n5 has just been killed: watch its counter.',
       question: 'A minute later, does any table still show n5 as alive?',
       choices: [
         {
