@@ -54,7 +54,7 @@ export function App({ run }: RunProps) {
   const page = useStore(route, (state) => state.page)
   const lesson = useStore(route, (state) => state.lesson)
   const navigations = useStore(route, (state) => state.navigations)
-  const { mode, step, phase } = useShellMode()
+  const { mode, step, phase, isPreparing } = useShellMode()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const { replay, simulation } = useShown(run)
   const Page = page === 'playground' ? null : PAGE_COMPONENTS[page]
@@ -88,7 +88,14 @@ export function App({ run }: RunProps) {
   }, [run, openBreaking])
   return (
     <OpenMenuContext value={point}>
-      <div className="page" data-mode={mode} data-step={step} data-phase={phase} data-view={view}>
+      <div
+        className="page"
+        data-mode={mode}
+        data-step={step}
+        data-phase={phase}
+        data-view={view}
+        data-preparing={isPreparing || undefined}
+      >
         <button type="button" className="skip" onClick={() => (content.current ?? main.current)?.focus()}>
           {Page ? t.skipToContent : t.skip}
         </button>
@@ -108,6 +115,7 @@ export function App({ run }: RunProps) {
                 <Stage run={run} />
               </TasksContext>
             </PartitionDraftContext>
+            {isPreparing && <p className="stage-wait">{t.later.loading}</p>}
             {replay && <ReplayFoot run={run} replay={replay} />}
             {simulation && cut && (
               <PartitionBar

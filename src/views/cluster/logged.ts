@@ -62,6 +62,7 @@ export function readLoggedCluster(replay: Replay, t: OpeningMessages): Cluster {
     wiring: { shape: 'mesh', pairs: () => null, knowsAddress: () => false },
     gauge: {
       ...bands,
+      name: t.picture.arrange.belief,
       centre: focus,
       shade: () => 0,
       text: name,
