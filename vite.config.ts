@@ -8,7 +8,7 @@ import { securityHeaders } from './scripts/vite/security-headers.ts'
 import { workers } from './scripts/vite/worker-options.ts'
 
 const isPlayground = (id: string): boolean =>
-  /src\/(views|ui|session|app\/(?!lessons|experiments))/.test(id) && !id.includes('views/code/editor/')
+  /src\/(model|views|ui|session|app\/(?!lessons|experiments))/.test(id) && !id.includes('views/code/editor/')
 
 /**
  * One chunk for the first paint and one for each page. A module goes to the first chunk that needs it. The code

@@ -11,6 +11,8 @@ import { inProject } from '../scripts/project.mjs'
 /** The simulator without its engine and its interpreter. */
 const MODEL = ['sim/core', 'sim/protocols', 'sim/faults', 'sim/trace']
 
+const READ_BY_MODEL = ['sim/core', 'sim/trace', 'session', 'ui/draw', 'ui', 'locales']
+
 /** The folders, packages and package scopes that each folder may import, besides itself. */
 const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'sim/core': [],
@@ -66,7 +68,14 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'ui/draw': ['locales', 'react', 'react-dom'],
   ui: ['locales', 'react'],
   'ui/chart': ['ui/draw', 'ui', 'locales', 'react', 'd3'],
+  // The read model, with the presenters. It chooses between its adapters, which do not know of each other.
+  model: [...READ_BY_MODEL, 'model/traced', 'model/sampled', 'model/logged', 'ui/chart', 'react', 'd3'],
+  'model/traced': [...READ_BY_MODEL, 'model'],
+  'model/sampled': [...READ_BY_MODEL, 'model'],
+  'model/logged': [...READ_BY_MODEL, 'model'],
+  // No view sees an adapter.
   views: [
+    'model',
     'sim/core',
     'sim/trace',
     'session',
@@ -94,6 +103,10 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'ui/chart',
     'ui/draw',
     'ui',
+    'model',
+    // The panels of an incident, and the captions of an animation.
+    'model/logged',
+    'model/traced',
     'views',
     'locales',
     'sim/script',

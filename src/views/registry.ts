@@ -2,12 +2,12 @@
 
 import { type ComponentType, createElement } from 'react'
 import type { OpeningMessages } from '../locales/index.ts'
+import { type Capabilities, capabilitiesOf, useCapabilities } from '../model/capabilities.ts'
+import { useViewState } from '../model/use-run.ts'
 import type { RunProps, Session, SessionProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
 import { lazy } from '../ui/lazy.tsx'
-import { type Capabilities, capabilitiesOf, useCapabilities } from './cluster/capabilities.ts'
 import { GraphView } from './graph/graph-view.tsx'
-import { useViewState } from './use-run.ts'
 
 /** Which symbols the legend explains, unless there are none or the view explains its own. */
 type LegendKind = 'all' | 'beliefs'

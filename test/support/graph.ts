@@ -1,6 +1,6 @@
 /** Renders the graph without a page. */
 import { en } from '../../src/locales/en.ts'
-import { readTracedCluster } from '../../src/views/cluster/traced.ts'
+import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { NO_ZOOM } from '../../src/views/graph/layout/projection.ts'
 import { graphScene } from '../../src/views/graph/scene.ts'
 import { sceneInputOf } from '../../src/views/graph/scene-input.ts'

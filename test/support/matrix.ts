@@ -1,8 +1,8 @@
 import { enLazy } from '../../src/locales/en-lazy.ts'
+import { type Cluster, isDown } from '../../src/model/cluster.ts'
+import { type Pairs, readPairs } from '../../src/model/pairs.ts'
+import { readCluster } from '../../src/model/read.ts'
 import type { Run } from '../../src/session/session.ts'
-import { type Cluster, isDown } from '../../src/views/cluster/cluster.ts'
-import { type Pairs, readPairs } from '../../src/views/cluster/pairs.ts'
-import { readCluster } from '../../src/views/cluster/read.ts'
 import { type MatrixSort, sortAxes } from '../../src/views/matrix/axes.ts'
 
 /** Reads a run as the matrix view does. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
+import { capabilitiesOf } from '../../src/model/capabilities.ts'
 import { antiEntropy } from '../../src/sim/protocols/anti-entropy.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
-import { capabilitiesOf } from '../../src/views/cluster/capabilities.ts'
 import { legendOf, VIEW_NAMES, whyUnsupported } from '../../src/views/registry.ts'
 
 test('a comparison has the legend of the view that both runs show', () => {

@@ -1,5 +1,7 @@
 /** Converts the run's state at the cursor to the scripting API's types. */
 
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
+import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../../sim/core/belief.ts'
@@ -11,8 +13,6 @@ import { isRecord } from '../../sim/core/scenario.ts'
 import { type Truth, truthAfter } from '../../sim/core/truth.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
 import { type PlainFrame, toPlainFrame } from '../../sim/trace/plain-frame.ts'
-import { runTimeBase } from '../../views/actual-state.ts'
-import { nextUpdateOf } from '../../views/follow/followed.ts'
 import type { FrameSlice, PlaygroundState } from './types.ts'
 
 /** Returns the cursor position and each node's actual state. */

@@ -1,9 +1,9 @@
 /** Implements `playground.twin`, which sets the comparison run and returns its state. */
 
 import { readScenarioFile } from '../../formats/reader.ts'
+import { capabilitiesOf } from '../../model/capabilities.ts'
 import type { Run } from '../../session/session.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import { capabilitiesOf } from '../../views/cluster/capabilities.ts'
 import { compareWithScenario } from '../../views/compare/commands.ts'
 import { type ComparisonState, comparisonManagerOf } from '../../views/compare/comparison-manager.ts'
 import { areInSync, currentDivergence } from '../../views/compare/divergence.ts'

@@ -10,7 +10,7 @@ import { LOSS } from '../../sim/core/steady-loss.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { formatSettingValue, settingLabel, unitOf } from '../../views/compare/describe-change.ts'
-import { isTickDuration } from '../../views/rounds-input.ts'
+import { isTickDuration } from '../../views/fields/rounds-input.ts'
 
 function parameterOf(name: string): Parameter | undefined {
   return [LOSS, ...DECLARATIONS.flatMap(parametersOf)].find((parameter) => parameter.name === name)

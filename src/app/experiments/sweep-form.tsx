@@ -4,7 +4,7 @@ import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan
 import type { NumberSpec } from '../../sim/core/number-text.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { NumberListField } from '../../views/number-field.tsx'
+import { NumberListField } from '../../views/fields/number-field.tsx'
 import { axisLabel } from './axis-labels.ts'
 import { formState } from './form-state.ts'
 import {

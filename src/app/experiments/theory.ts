@@ -3,11 +3,11 @@
 import type { BlockResult } from '../../experiments/sweep/block.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { type Row, sweepRows } from '../../experiments/sweep/table.ts'
+import { isEpidemic } from '../../model/presenters/registry.ts'
+import { type TheoryMismatch, theoryForScenario } from '../../model/simulated/spread-theory.ts'
 import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { declarationNamed } from '../../sim/protocols/registry.ts'
-import { isEpidemic } from '../../views/presenters/registry.ts'
-import { type TheoryMismatch, theoryForScenario } from '../../views/spread/applicability.ts'
 
 /** The theory that gives the value, which also decides how to read it. */
 type TheoryName = 'spread' | 'mistake' | 'firstDetection' | 'lists' | 'baseline'

@@ -1,8 +1,9 @@
 /** The buttons for the usual cluster sizes. They are in the header, or on a phone in the panel. */
+
+import { useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { useRun } from '../../views/use-run.ts'
 import { resize } from '../playground/commands.ts'
 
 /** One size for each level of detail: tables, strips, rings and dots. A phone has less memory. */

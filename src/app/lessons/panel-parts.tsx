@@ -1,10 +1,10 @@
 /** Parts that the lesson, challenge and task panels share. */
 
+import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { useChanges, useRun, useViewState } from '../../views/use-run.ts'
 import { NodeList, NodePanel } from '../playground/node/node-panel.tsx'
 
 export interface LessonPanelProps {

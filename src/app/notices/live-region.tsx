@@ -1,12 +1,12 @@
 /** The ARIA live region that announces the run's events. */
 
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useCluster } from '../../model/read.ts'
+import { useEventFeed } from '../../model/simulated/event-feed.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { useCluster } from '../../views/cluster/read.ts'
-import { useEventFeed } from '../../views/events/event-feed.ts'
 
 /** Speech takes time, so events within this interval are announced together. */
 const PAUSE_MS = 2500

@@ -1,6 +1,7 @@
 /** The notices above the views: errors, worker crashes and custom scripts. */
 
 import { useState } from 'react'
+import { useRun, useViewState } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import { unpackDiagnostic } from '../../sim/core/diagnostic.ts'
@@ -8,7 +9,6 @@ import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useStore } from '../../ui/use-store.ts'
-import { useRun, useViewState } from '../../views/use-run.ts'
 import './notices.css'
 
 const ErrorNotice = lazy(async () => (await import('./error-notice.tsx')).ErrorNotice)

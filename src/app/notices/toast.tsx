@@ -1,10 +1,10 @@
 /** The toasts that offer to restore the previous run or to load a new version. */
 import { useEffect, useState } from 'react'
+import { useRun, useViewState } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useStore } from '../../ui/use-store.ts'
-import { useRun, useViewState } from '../../views/use-run.ts'
 import { newVersion } from '../browser/offline.ts'
 import { navigate, route } from '../route.ts'
 import { returnToLogs, simulatedFinding } from './simulated-finding.ts'

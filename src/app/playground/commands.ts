@@ -1,13 +1,13 @@
 /** The commands that buttons and keyboard shortcuts share. The scripting API acts on the same run. */
 
+import { capabilitiesOf } from '../../model/capabilities.ts'
+import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import { sameScenario } from '../../session/equality.ts'
 import { scaleUp } from '../../session/samples/scale-up.ts'
 import type { Run, Session } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
 import { tableOf } from '../../sim/core/holding.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { capabilitiesOf } from '../../views/cluster/capabilities.ts'
-import { nextUpdateOf } from '../../views/follow/followed.ts'
 import {
   DEFAULT_VIEW,
   secondaryViewOf,

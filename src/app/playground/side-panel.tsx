@@ -1,12 +1,12 @@
 /** The side panel, which shows a lesson, the selected node or the cluster. */
 import './side-panel.css'
 import { type ReactElement, useCallback, useEffect, useState } from 'react'
+import { useShown } from '../../model/use-run.ts'
 import type { Session } from '../../session/session.ts'
 import { isRunFragment } from '../../session/share/link.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
-import { useShown } from '../../views/use-run.ts'
 import { runFragment } from '../route.ts'
 
 const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayPanel)

@@ -1,6 +1,7 @@
 /** The code view: shows the protocol's script, to step through or to edit. */
 import { useState } from 'react'
 import { parameterLabel, protocolName } from '../../locales/label.ts'
+import { useRun } from '../../model/use-run.ts'
 import { readDraft } from '../../session/drafts.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
@@ -8,7 +9,6 @@ import { listingRequirements, scriptOf } from '../../sim/script/listings/registr
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { formatSettingValue } from '../compare/describe-change.ts'
-import { useRun } from '../use-run.ts'
 import { ScriptDebugger } from './debugger/debugger.tsx'
 import './code.css'
 

@@ -1,7 +1,7 @@
 /** The code view's button for the coding exercises. */
 import { useContext } from 'react'
 import { useMessages } from '../../ui/messages.ts'
-import { TasksContext } from '../tasks-context.ts'
+import { TasksContext } from '../requests/tasks-context.ts'
 
 /** The button that opens the coding exercises, in both the debugger and the editor. */
 export function TasksButton() {

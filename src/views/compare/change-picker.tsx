@@ -1,6 +1,7 @@
 /** Lets the user choose how the comparison run differs: one-click suggestions, or a form for any setting. */
 
 import { useId, useMemo, useState } from 'react'
+import { useRun } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import {
   type NumberParameter,
@@ -12,9 +13,8 @@ import {
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Select } from '../../ui/select.tsx'
-import { NumberField } from '../number-field.tsx'
-import { isTickDuration, nearestTick, roundsSpec } from '../rounds-input.ts'
-import { useRun } from '../use-run.ts'
+import { NumberField } from '../fields/number-field.tsx'
+import { isTickDuration, nearestTick, roundsSpec } from '../fields/rounds-input.ts'
 import { compareWith } from './commands.ts'
 import {
   describeDifference,

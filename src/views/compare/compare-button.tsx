@@ -1,12 +1,12 @@
 /** The button that switches compare mode on and off. */
 import './compare-button.css'
+import { useCapabilities } from '../../model/capabilities.ts'
+import { useViewState } from '../../model/use-run.ts'
 import type { Session } from '../../session/session.ts'
 import { COMPARE, setComparing } from '../../session/view-state.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
-import { useCapabilities } from '../cluster/capabilities.ts'
 import { whyUnsupported } from '../registry.ts'
-import { useViewState } from '../use-run.ts'
 
 /** Whether the page shows a comparison, which needs the full trace. */
 export function useComparing(run: Session): boolean {

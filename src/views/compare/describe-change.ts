@@ -2,14 +2,14 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { type Difference, PRESET } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameter.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
-import { runTimeBase } from '../actual-state.ts'
-import { isTickDuration } from '../rounds-input.ts'
+import { isTickDuration } from '../fields/rounds-input.ts'
 
 /** Further differences are only counted. */
 const MAX_NAMED = 2

@@ -2,6 +2,9 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
+import { countDifferingBeliefs } from '../../model/simulated/belief-diff.ts'
+import { beliefName } from '../../model/simulated/beliefs.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
 import { BELIEFS } from '../../sim/core/belief.ts'
@@ -12,9 +15,6 @@ import {
 } from '../../sim/trace/queries/divergence.ts'
 import { withTies } from '../../sim/trace/queries/event-log.ts'
 import { sharedDeliveries } from '../../sim/trace/queries/shared-messages.ts'
-import { runTimeBase } from '../actual-state.ts'
-import { countDifferingBeliefs } from '../belief-diff.ts'
-import { beliefName } from '../beliefs.ts'
 
 /** The maximum number of nodes to list by name. */
 const MAX_NAMED = 4

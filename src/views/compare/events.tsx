@@ -1,16 +1,17 @@
 /** The events of one run in a comparison. */
+
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
+import { furthestTickShown } from '../../model/simulated/seen-events.ts'
+import { timelineSpan } from '../../model/time-scale.ts'
+import { simulatedTrack } from '../../model/track.ts'
+import { useChanges } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { runTimeBase } from '../actual-state.ts'
-import { simulatedTrack } from '../cluster/track.ts'
 import { EventLog } from '../events/event-log.tsx'
-import { furthestTickShown } from '../events/seen-events.ts'
-import { useSharedRounds } from '../linked-views.ts'
-import { timelineSpan } from '../timeline/time-scale.ts'
 import { TimelineAxis } from '../timeline/timeline.tsx'
 import { TimelineMarks } from '../timeline/timeline-marks.tsx'
-import { useChanges } from '../use-run.ts'
+import { useSharedRounds } from './linked-views.ts'
 
 /** Shows one side's events, on a timeline and as a list. */
 export function ComparedEvents({ run }: RunProps) {

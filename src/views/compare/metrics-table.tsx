@@ -1,5 +1,9 @@
 /** The table of the metrics of both runs in a comparison. */
 import type { Messages } from '../../locales/index.ts'
+import { presenterFor } from '../../model/presenters/registry.ts'
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
+import { roundsToReach, spreadCurve } from '../../model/simulated/spread-curve.ts'
+import { useChanges } from '../../model/use-run.ts'
 import { type Comparison, msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -8,11 +12,7 @@ import { countUp } from '../../sim/trace/frame.ts'
 import { summarizeRun } from '../../sim/trace/queries/summary.ts'
 import { type Column, DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { runTimeBase } from '../actual-state.ts'
-import { experimentRequest } from '../experiment-request.ts'
-import { presenterFor } from '../presenters/registry.ts'
-import { roundsToReach, spreadCurve } from '../spread/curve.ts'
-import { useChanges } from '../use-run.ts'
+import { experimentRequest } from '../requests/experiment-request.ts'
 import { areInSync } from './divergence.ts'
 
 interface Props {

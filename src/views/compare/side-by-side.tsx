@@ -1,18 +1,18 @@
 /** Lays out the two runs of a comparison and links their views. */
 
 import { type CSSProperties, useMemo, useState } from 'react'
+import { useCapabilities } from '../../model/capabilities.ts'
+import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
+import { countDifferingBeliefs } from '../../model/simulated/belief-diff.ts'
+import { useChanges } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
-import { countDifferingBeliefs } from '../belief-diff.ts'
-import { useCapabilities } from '../cluster/capabilities.ts'
-import { type ComparedRun, ComparedRunContext } from '../compared-run.ts'
-import { OpenMenuContext, useOpenMenu } from '../context-menu.ts'
-import { createLinkedViews, type LinkedView, LinkedViewContext } from '../linked-views.ts'
 import { type View, whyUnsupported } from '../registry.ts'
-import { useChanges } from '../use-run.ts'
+import { OpenMenuContext, useOpenMenu } from '../requests/context-menu.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
+import { createLinkedViews, type LinkedView, LinkedViewContext } from './linked-views.ts'
 
 interface Props {
   readonly run: Run

@@ -1,5 +1,6 @@
 /** The one-click comparisons that apply to a scenario. */
 
+import { presenterFor } from '../../model/presenters/registry.ts'
 import { comparisonScenario, type Difference, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { sameScenario } from '../../session/equality.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
@@ -7,7 +8,6 @@ import { type Parameter, type ParameterValue, valueIn } from '../../sim/core/par
 import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
-import { presenterFor } from '../presenters/registry.ts'
 
 interface Suggestion {
   /** Selects the question that the comparison answers. */

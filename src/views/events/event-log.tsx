@@ -1,11 +1,11 @@
 /** The event log: a filterable list of what happened. Each line links to its moment. */
 import './event-log.css'
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { EventFilter, EventList, Events } from '../../model/events.ts'
+import { useEvents } from '../../model/read-events.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import type { EventFilter, EventList, Events } from '../cluster/events.ts'
-import { useEvents } from '../cluster/read-events.ts'
 import { eventRows } from './event-row.tsx'
 
 /** The event log under its heading. Renders nothing until the cursor has passed an event. */

@@ -2,10 +2,10 @@
 import './event-log.css'
 import { range } from 'd3'
 import { useState } from 'react'
+import type { EventLine, EventList, EventSign } from '../../model/events.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import type { EventLine, EventList, EventSign } from '../cluster/events.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 
 /** An expanded line lists at most this many events, since they are all alike. */

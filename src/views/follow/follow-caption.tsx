@@ -1,12 +1,12 @@
 /** The banner shown while an update is followed. */
 import './caption.css'
+import { useCapabilities } from '../../model/capabilities.ts'
+import { readFollowedUpdate } from '../../model/followed-update.ts'
+import { useChanges } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useStore } from '../../ui/use-store.ts'
-import { useCapabilities } from '../cluster/capabilities.ts'
-import { readFollowedUpdate } from '../cluster/followed-update.ts'
-import { useChanges } from '../use-run.ts'
 
 /** The banner that names the followed update and says how far it has spread. */
 export function FollowCaption({ run }: RunProps) {

@@ -1,14 +1,14 @@
 /** The band at the foot of the graph: the choice of arrangement, the caption with the picture's key, and the zoom. */
 
 import type { MouseEvent } from 'react'
+import type { Cluster } from '../../model/cluster.ts'
+import { useViewState } from '../../model/use-run.ts'
 import type { Session } from '../../session/session.ts'
 import { ARRANGEMENTS } from '../../session/view-state.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useStore } from '../../ui/use-store.ts'
-import type { Cluster } from '../cluster/cluster.ts'
-import { useViewState } from '../use-run.ts'
 import { pictureKey } from './picture-key.ts'
 import type { GraphZoom } from './use-zoom.ts'
 import { ZOOM_STEP } from './zoom-requests.ts'

@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useState } from 'react'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
 import { usePainter } from '../../ui/painters.ts'
-import { ViewTooltip } from '../tooltip.tsx'
+import { ViewTooltip } from '../canvas/tooltip.tsx'
 import { OUTLINE_REACH } from './layout/list-placement.ts'
 import type { GraphRenderer } from './renderer.ts'
 import { radiusOf } from './scene-input.ts'

@@ -13,13 +13,13 @@ import {
   useRef,
   useState,
 } from 'react'
+import { ComparedRunContext } from '../../model/compared-run.ts'
+import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
-import { useCluster } from '../cluster/read.ts'
-import { ComparedRunContext } from '../compared-run.ts'
-import { usePartitionDraft } from '../partition-draft.ts'
+import { usePartitionDraft } from '../requests/partition-draft.ts'
 import { nodeInDirection } from './arrow-navigation.ts'
 import { GraphFoot } from './graph-foot.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'

@@ -1,7 +1,8 @@
 /** Decides which levels of detail a cluster's lists have, and how large each is. */
+
+import type { Cluster } from '../../model/cluster.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'
-import type { Cluster } from '../cluster/cluster.ts'
 import type { FitOptions, ListSizes } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'

@@ -1,9 +1,9 @@
 /** Builds the graph's scene for a run that is not on screen, at a size of the caller's choice. */
 import type { Messages } from '../../locales/index.ts'
+import { readCluster } from '../../model/read.ts'
 import type { Run } from '../../session/session.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
-import { readCluster } from '../cluster/read.ts'
 import { NO_ZOOM } from './layout/projection.ts'
 import { publishMarks } from './marks.ts'
 import { wholePicture } from './scene.ts'

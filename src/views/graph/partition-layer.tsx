@@ -3,7 +3,7 @@
 import { polygonContains } from 'd3'
 import { type PointerEvent, type RefObject, useState } from 'react'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
-import { type PartitionDraft, toggleSide } from '../partition-draft.ts'
+import { type PartitionDraft, toggleSide } from '../requests/partition-draft.ts'
 import type { GraphRenderer } from './renderer.ts'
 import './partition-layer.css'
 

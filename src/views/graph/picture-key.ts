@@ -1,7 +1,7 @@
 /** Says in a sentence or two how to read the graph. */
 import type { OpeningMessages } from '../../locales/index.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
-import type { Cluster } from '../cluster/cluster.ts'
 import { layoutFor } from './stage.ts'
 import { styleOf } from './styles.ts'
 

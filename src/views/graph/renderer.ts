@@ -3,6 +3,8 @@
  * repainted when they move or their lists change. React makes the elements.
  */
 
+import type { Cluster } from '../../model/cluster.ts'
+import { readCluster } from '../../model/read.ts'
 import { areSame } from '../../session/equality.ts'
 import type { Session } from '../../session/session.ts'
 import { clearCanvas, paintScene } from '../../ui/draw/canvas.ts'
@@ -12,9 +14,7 @@ import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { patchGroups } from '../../ui/draw/svg-layer.ts'
 import { requestPaint } from '../../ui/painters.ts'
-import type { Cluster } from '../cluster/cluster.ts'
-import { readCluster } from '../cluster/read.ts'
-import type { MenuTarget } from '../context-menu.ts'
+import type { MenuTarget } from '../requests/context-menu.ts'
 import { type Pointer, targetAt } from './hit-test.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { NO_ZOOM, type Viewport, type Zoom } from './layout/projection.ts'

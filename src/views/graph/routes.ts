@@ -1,9 +1,9 @@
 /** The ways between nodes on the screen. A way that would graze a third node bends round it, or it would look like that node's. */
 import { greatest, min } from 'd3'
+import { LOST_AT } from '../../model/cluster.ts'
 import { type Curve, curveThrough, headingOn, pointOn, sliceOf } from '../../ui/draw/curve.ts'
 import { between, clamp, distance, moved, type Point } from '../../ui/draw/geometry.ts'
 import type { Ink, Triangles } from '../../ui/draw/shape.ts'
-import { LOST_AT } from '../cluster/cluster.ts'
 import { MAX_IN_RING } from './layout/links.ts'
 import { RING_REACH } from './layout/list-placement.ts'
 import { placeOf, radiusOf, type SceneInput } from './scene-input.ts'

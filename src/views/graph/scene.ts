@@ -1,9 +1,10 @@
 /** Stacks the graph's layers into a scene. Shapes go on a canvas and text on the page; together they make an export. */
+
+import { NO_CHANGES } from '../../model/lists/changes.ts'
 import { type Box, overlaps } from '../../ui/draw/geometry.ts'
 import { boxOfLabel } from '../../ui/draw/pen.ts'
 import { filledRect, type Label, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Group } from '../../ui/draw/svg-layer.ts'
-import { NO_CHANGES } from '../lists/changes.ts'
 import { accusationShapes } from './layers/accusations.ts'
 import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/cards.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'

@@ -3,10 +3,10 @@
  * towards there. It uses no DOM.
  */
 
+import type { Cluster } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import type { Arrangement, ViewState } from '../../session/view-state.ts'
 import { between, distance, type Point } from '../../ui/draw/geometry.ts'
-import type { Cluster } from '../cluster/cluster.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
 import { fitLayout } from './layout/fit.ts'

@@ -1,10 +1,10 @@
 /** The ways in which the graph can show links. A protocol's presenter names one in its wiring. */
 import type { OpeningMessages } from '../../locales/index.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Wiring } from '../../model/presenters/presenter.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
-import type { Cluster } from '../cluster/cluster.ts'
 import type { LegendItems } from '../legend/item.ts'
 import { hopsSymbol, LEGEND_SYMBOLS } from '../legend/symbols.ts'
-import type { Wiring } from '../presenters/presenter.ts'
 import { highlightShapes, mutualLinks, mutualShapes } from './layers/links.ts'
 import { drawnShare, overlayLinks, overlayShapes } from './layers/overlay.ts'
 import { createLinkLayout } from './layout/by-links.ts'

@@ -2,7 +2,7 @@
  * Times the animations that follow an event in real time: a link snaps, and a message that was stepped to is merged.
  * They only ever lead up to the picture at the cursor, so nothing waits for them.
  */
-import type { Cluster } from '../cluster/cluster.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import { isGivenUp, type Link } from './layout/links.ts'
 
 /** Each animation's progress, from 0 to 1. */

@@ -1,7 +1,7 @@
 /** Finds the straight walls that part the sides of a partition on the screen. */
 import { extent, group, max, mean, min } from 'd3'
+import type { Cluster } from '../../model/cluster.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
-import type { Cluster } from '../cluster/cluster.ts'
 import type { Geometry } from './layout/fit.ts'
 import type { LayoutName } from './layout/layout.ts'
 

@@ -2,20 +2,20 @@
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
+import { capabilitiesOf } from '../../model/capabilities.ts'
+import { readMemberLists } from '../../model/lists/rows.ts'
+import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
+import { presenterFor } from '../../model/presenters/registry.ts'
+import { beliefName, beliefsShown } from '../../model/simulated/beliefs.ts'
 import type { Run } from '../../session/session.ts'
 import { UNKNOWN } from '../../sim/core/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
-import { beliefName, beliefsShown } from '../beliefs.ts'
-import { capabilitiesOf } from '../cluster/capabilities.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
 import { marksOf } from '../graph/marks.ts'
 import { styleOf } from '../graph/styles.ts'
-import { readMemberLists } from '../lists/rows.ts'
-import { presenterFor } from '../presenters/registry.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import type { LegendItem, LegendItems } from './item.ts'
 import { arrowSymbol, beliefSymbol, drawn, LEGEND_SYMBOLS, STATE_SYMBOLS } from './symbols.ts'
-import { MUTED_DOWN, mutedMessage } from './visibility.ts'
 
 export function legendItems(run: Run, t: OpeningMessages): LegendItem[] {
   const signs = legendOf(supportedViews(run))

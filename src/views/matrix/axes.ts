@@ -1,8 +1,9 @@
 /** The order of the matrix's rows and columns. */
+
+import type { Entries, Pairs } from '../../model/pairs.ts'
 import type { Pair } from '../../session/view-state.ts'
 import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
-import type { Entries, Pairs } from '../cluster/pairs.ts'
 import type { CellPosition } from './geometry.ts'
 
 export const SORTS = ['id', 'age', 'side'] as const

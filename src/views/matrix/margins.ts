@@ -1,9 +1,9 @@
 /** Draws the margins of the matrix or its lens: node names, and symbols for their actual state. */
 
+import { type Cluster, isDown, markedMember } from '../../model/cluster.ts'
+import type { Pairs } from '../../model/pairs.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
 import { filledRect, type Label, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
-import { type Cluster, isDown, markedMember } from '../cluster/cluster.ts'
-import type { Pairs } from '../cluster/pairs.ts'
 import { disc } from '../graph/layers/body.ts'
 import { addLeftSymbol, addPauseSymbol } from '../graph/node-symbols.ts'
 import type { Axes } from './axes.ts'

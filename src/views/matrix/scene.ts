@@ -3,11 +3,11 @@
  * margins show the actual state.
  */
 
+import { type Cluster, isDown, markedMember } from '../../model/cluster.ts'
+import type { Pairs } from '../../model/pairs.ts'
 import { LIVE } from '../../sim/core/belief.ts'
 import { type Box, centreOf } from '../../ui/draw/geometry.ts'
 import { filledRect, line, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
-import { type Cluster, isDown, markedMember } from '../cluster/cluster.ts'
-import type { Pairs } from '../cluster/pairs.ts'
 import { disc } from '../graph/layers/body.ts'
 import { addLeftSymbol } from '../graph/node-symbols.ts'
 import { type Axes, pairAt, positionOf } from './axes.ts'

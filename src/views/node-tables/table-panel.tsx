@@ -1,13 +1,13 @@
 /** A node's table in its panel, with a form to write or delete a key where the protocol takes writes. */
 import './table-panel.css'
 import { type FormEvent, useId, useState } from 'react'
+import { presenterFor } from '../../model/presenters/registry.ts'
+import type { NodeProps } from '../../model/use-run.ts'
 import { KEYS, MAX_VALUE } from '../../sim/core/node-table.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Select } from '../../ui/select.tsx'
-import { NumberField } from '../number-field.tsx'
-import { presenterFor } from '../presenters/registry.ts'
-import type { NodeProps } from '../use-run.ts'
+import { NumberField } from '../fields/number-field.tsx'
 
 export function TablePanel({ run, node, level }: NodeProps & { readonly level: number }) {
   const t = useMessages()

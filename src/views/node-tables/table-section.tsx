@@ -1,14 +1,15 @@
 /** The Spread view's chart for a protocol with node tables. */
+
+import { presenterFor } from '../../model/presenters/registry.ts'
+import type { RoundSample } from '../../model/presenters/tables/presenter.ts'
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import type { Run } from '../../session/session.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { type Column, DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { runTimeBase } from '../actual-state.ts'
-import { useSharedExtent, useSharedRounds } from '../linked-views.ts'
-import { presenterFor } from '../presenters/registry.ts'
+import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { useRoundAxis } from '../spread/round-axis.ts'
-import type { RoundSample } from './presenter.ts'
 
 interface Props {
   readonly run: Run

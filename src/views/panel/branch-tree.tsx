@@ -2,12 +2,12 @@
 import './branch-tree.css'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
+import { usePlayer, useRun } from '../../model/use-run.ts'
 import type { Branch } from '../../session/branches.ts'
 import type { RunProps } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { compareWithScenario } from '../compare/commands.ts'
-import { usePlayer, useRun } from '../use-run.ts'
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
 function branchName(branch: Branch, t: Messages): string {

@@ -1,6 +1,13 @@
 /** The side panel's cluster summary: how well the nodes' beliefs match the actual state. */
 
 import type { Messages } from '../../locales/index.ts'
+import { useCapabilities } from '../../model/capabilities.ts'
+import { Figure, OldestFigure } from '../../model/presenters/figure.tsx'
+import { presenterFor } from '../../model/presenters/registry.ts'
+import { hasMeaningfulAge, isTimestamp, stampAges } from '../../model/presenters/stamps.ts'
+import { clockSkewMs, slowdownOf } from '../../model/simulated/actual-state.ts'
+import { actualSides } from '../../model/simulated/sides.ts'
+import { useChanges } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { selectPair } from '../../session/view-state.ts'
 import { LEFT } from '../../sim/core/event.ts'
@@ -20,13 +27,6 @@ import { Icon, type IconName } from '../../ui/icon.tsx'
 import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { clockSkewMs, slowdownOf } from '../actual-state.ts'
-import { useCapabilities } from '../cluster/capabilities.ts'
-import { presenterFor } from '../presenters/registry.ts'
-import { hasMeaningfulAge, isTimestamp, stampAges } from '../presenters/stamps.ts'
-import { actualSides } from '../sides.ts'
-import { useChanges } from '../use-run.ts'
-import { Figure, OldestFigure } from './figure.tsx'
 import { SampleSummary } from './sample-summary.tsx'
 
 const DetectorProperties = lazy(async () => (await import('./detector-properties.tsx')).DetectorProperties)

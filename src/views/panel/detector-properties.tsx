@@ -1,14 +1,14 @@
 /** Live indicators of completeness and accuracy. They appear with the first crash or false positive. */
 import './detector-properties.css'
 import { useId } from 'react'
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
+import { useChanges } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { detectorPropertiesOf } from '../../sim/trace/queries/detector-properties.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { runTimeBase } from '../actual-state.ts'
-import { useChanges } from '../use-run.ts'
 
 export function DetectorProperties({ run }: RunProps) {
   useChanges(run)

@@ -1,12 +1,12 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
 import { type ReactNode, useState } from 'react'
+import type { Headings, MemberListRow } from '../../model/lists/member-lists.ts'
+import { beliefName } from '../../model/simulated/beliefs.ts'
+import { useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { LIVE, STALE, UNKNOWN } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { beliefName } from '../beliefs.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
-import type { Headings, MemberListRow } from '../lists/member-lists.ts'
-import { useViewState } from '../use-run.ts'
 
 /** Longer tables are cut short. One that nobody asked for would push the cluster's status out of sight. */
 const MAX_ROWS = { selected: 256, unasked: 24 }

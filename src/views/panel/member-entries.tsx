@@ -2,6 +2,8 @@
 import '../../ui/table.css'
 import './member-list.css'
 import { nodeName } from '../../locales/node-name.ts'
+import { capabilitiesOf } from '../../model/capabilities.ts'
+import { memberListsOf } from '../../model/read-lists.ts'
 import type { Run } from '../../session/session.ts'
 import { LIVE } from '../../sim/core/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -10,8 +12,6 @@ import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { capabilitiesOf } from '../cluster/capabilities.ts'
-import { memberListsOf } from '../cluster/lists.ts'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 
 interface Props {

@@ -2,11 +2,11 @@
 import '../../ui/table.css'
 import './message-content.css'
 import { nodeName } from '../../locales/node-name.ts'
+import { NOT_LISTED } from '../../model/lists/member-lists.ts'
+import { useCluster } from '../../model/read.ts'
 import type { RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { useCluster } from '../cluster/read.ts'
-import { NOT_LISTED } from '../lists/member-lists.ts'
 
 export function MergeTable({ run }: RunProps) {
   const t = useMessages()

@@ -1,12 +1,12 @@
 /** The banner shown while the views display one observer's beliefs. */
 import '../follow/caption.css'
+import { capabilitiesOf } from '../../model/capabilities.ts'
+import { useChanges } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { isFalsePositive } from '../../sim/trace/queries/detection.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { capabilitiesOf } from '../cluster/capabilities.ts'
-import { useChanges } from '../use-run.ts'
 
 interface Props {
   readonly run: Run

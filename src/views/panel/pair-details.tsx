@@ -2,6 +2,8 @@
 import './panel-head.css'
 import './pair-details.css'
 import { nodeName } from '../../locales/node-name.ts'
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
+import { describeCell } from '../../model/simulated/beliefs.ts'
 import type { Run } from '../../session/session.ts'
 import { type Pair, selectPair } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
@@ -9,8 +11,6 @@ import { clockAt } from '../../sim/core/clock.ts'
 import { type Hop, pathIn } from '../../sim/trace/queries/gossip-path.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { runTimeBase } from '../actual-state.ts'
-import { describeCell } from '../beliefs.ts'
 
 interface Props {
   readonly run: Run

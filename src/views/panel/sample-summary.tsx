@@ -1,13 +1,13 @@
 /** The side panel's cluster summary for a large cluster, whose samples cover one member. */
 import { type FormEvent, useId, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
+import { Figure } from '../../model/presenters/figure.tsx'
+import { hasMeaningfulAge, stampName } from '../../model/presenters/stamps.ts'
+import { useCluster } from '../../model/read.ts'
+import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useCluster } from '../cluster/read.ts'
-import { nextUpdateOf } from '../follow/followed.ts'
-import { NumberField } from '../number-field.tsx'
-import { hasMeaningfulAge, stampName } from '../presenters/stamps.ts'
-import { Figure } from './figure.tsx'
+import { NumberField } from '../fields/number-field.tsx'
 
 export function SampleSummary({ run }: { readonly run: Run }) {
   const counts = useCluster(run)?.overview?.counts

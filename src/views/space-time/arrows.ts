@@ -1,6 +1,7 @@
 /** Draws messages as arrows between lanes, batched by style because there can be thousands. */
+
+import type { Arrow } from '../../model/history.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
-import type { Arrow } from '../cluster/history.ts'
 import type { DiagramLayout } from './layout.ts'
 
 export type ArrowStyle = 'faint' | 'plain' | 'lit' | 'follow' | 'past' | 'future'

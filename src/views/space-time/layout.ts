@@ -1,7 +1,8 @@
 /** The space–time diagram's scales, from nodes and ticks to pixels. */
+
+import type { TickRange } from '../../model/history.ts'
 import { clamp, type Size } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'
-import type { TickRange } from '../cluster/history.ts'
 
 export interface LaneOptions {
   /** The nodes from top to bottom. */

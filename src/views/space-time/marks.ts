@@ -1,7 +1,8 @@
 /** Draws the marks on the lanes as lettered boxes. */
+
+import type { EventMark } from '../../model/history.ts'
 import type { Box } from '../../ui/draw/geometry.ts'
 import { filledRect, type Ink, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
-import type { EventMark } from '../cluster/history.ts'
 import type { DiagramLayout } from './layout.ts'
 
 /** Thinner lanes have no room for a letter. */

@@ -3,12 +3,12 @@
  * the lower one need not be rebuilt as time passes.
  */
 
+import type { Arrow, HistoryWindow, TimeAxis } from '../../model/history.ts'
 import { type CausalCone, stepKey } from '../../sim/trace/queries/causality.ts'
 import type { StepId } from '../../sim/trace/queries/lanes.ts'
 import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { filledRect, type Label, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
-import type { Arrow, HistoryWindow, TimeAxis } from '../cluster/history.ts'
 import { disc } from '../graph/layers/body.ts'
 import { type ArrowStyle, arrowShapes } from './arrows.ts'
 import { type DiagramLayout, NAME_GAP_PX, NAME_PX } from './layout.ts'

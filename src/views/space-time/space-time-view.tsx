@@ -2,18 +2,20 @@
  * The space–time view: a lane per node, and time running to the right. Where steps are recorded, messages are arrows,
  * and the selected step has its causal past and future. Otherwise a lane shows what the others believed.
  */
-import { useId, useRef, useState } from 'react'
+
+import { useContext, useId, useRef, useState } from 'react'
+import { type Cluster, markedMember } from '../../model/cluster.ts'
+import type { History } from '../../model/history.ts'
+import { useCluster } from '../../model/read.ts'
+import { useHistory } from '../../model/use-history.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { useSurface } from '../../ui/draw/use-surface.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { usePainter } from '../../ui/painters.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { type Cluster, markedMember } from '../cluster/cluster.ts'
-import type { History } from '../cluster/history.ts'
-import { useCluster } from '../cluster/read.ts'
-import { useHistory } from '../cluster/use-history.ts'
-import { usePictureSource } from '../use-picture-source.ts'
+import { usePictureSource } from '../canvas/use-picture-source.ts'
+import { LinkedViewContext } from '../compare/linked-views.ts'
 import { createDiagramRenderer } from './renderer.ts'
 import { StepCaption, StepTable } from './step-details.tsx'
 import { type Commands, useCommands } from './use-commands.ts'
@@ -24,7 +26,8 @@ import './space-time.css'
 export function SpaceTimeView({ run }: SessionProps) {
   const cluster = useCluster(run)
   const [showsAll, showAll] = useState(false)
-  const history = useHistory(run, showsAll)
+  const isSecond = useContext(LinkedViewContext)?.side === 'there'
+  const history = useHistory(run, isSecond, showsAll)
   return cluster && <SpaceTime cluster={cluster} history={history} showsAll={showsAll} showAll={showAll} />
 }
 

@@ -1,8 +1,9 @@
 /** Draws the lanes themselves: a stroke for each span of time in a state, and a triangle for each signal. */
+
+import type { Lane, SpanState } from '../../model/history.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene } from '../../ui/draw/shape.ts'
-import type { Lane, SpanState } from '../cluster/history.ts'
 import type { DiagramLayout } from './layout.ts'
 
 type Stroke = readonly [ink: Ink, width: number, dash?: readonly number[], opacity?: number]

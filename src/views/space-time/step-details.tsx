@@ -1,10 +1,11 @@
 /** The diagram's steps as text: the caption of the selected step, and the table alternative. */
+
+import type { Cluster } from '../../model/cluster.ts'
+import type { History, Steps, TickRange } from '../../model/history.ts'
 import { stepKey } from '../../sim/trace/queries/causality.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { RoundButton } from '../../ui/round-button.tsx'
-import type { Cluster } from '../cluster/cluster.ts'
-import type { History, Steps, TickRange } from '../cluster/history.ts'
 import type { Commands } from './use-commands.ts'
 import '../../ui/table.css'
 

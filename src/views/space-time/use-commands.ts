@@ -1,9 +1,9 @@
 /** The space–time diagram's selected step, and what its keys, clicks and buttons do. */
 import { type KeyboardEvent, useState } from 'react'
+import type { Cluster } from '../../model/cluster.ts'
+import type { History, Steps } from '../../model/history.ts'
 import type { LocatedStep, StepId } from '../../sim/trace/queries/lanes.ts'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
-import type { Cluster } from '../cluster/cluster.ts'
-import type { History, Steps } from '../cluster/history.ts'
 import type { Viewport } from './use-viewport.ts'
 
 export interface Commands {

@@ -1,12 +1,12 @@
 /** The part of the history that is in view, and the commands that pan and zoom it. */
 import { useEffect } from 'react'
+import { type Cluster, markedMember } from '../../model/cluster.ts'
+import type { History, TickRange } from '../../model/history.ts'
 import type { Store } from '../../session/store.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { type Cluster, markedMember } from '../cluster/cluster.ts'
-import type { History, TickRange } from '../cluster/history.ts'
-import { useViewOptions, type ViewOptions } from '../linked-views.ts'
+import { useViewOptions, type ViewOptions } from '../compare/linked-views.ts'
 import { type DiagramLayout, diagramLayout, laneLayout } from './layout.ts'
 
 /** Its methods read the latest range, because the cursor and gestures move it between renders. */

@@ -1,11 +1,11 @@
 /** The chart of a stamp's dissemination, with the theoretical band. */
 import type { Messages } from '../../locales/index.ts'
+import { roundsToReach, type SpreadCurve } from '../../model/simulated/spread-curve.ts'
 import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { Series } from '../../ui/chart/series.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { useSharedExtent, useSharedRounds } from '../linked-views.ts'
-import { roundsToReach, type SpreadCurve } from './curve.ts'
+import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { useRoundAxis } from './round-axis.ts'
 
 interface Props {

@@ -1,7 +1,8 @@
 /** The spread view's chart of the beliefs about the focus member, for a recording that has no others. */
+
+import type { Overview } from '../../model/cluster.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import type { Overview } from '../cluster/cluster.ts'
 import { useRoundAxis } from './round-axis.ts'
 
 interface Props {

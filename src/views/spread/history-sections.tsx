@@ -6,7 +6,7 @@ import type { Axis } from '../../ui/chart/layout.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { useSharedExtent, useSharedRounds } from '../linked-views.ts'
+import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { useOtherRoundMs, useRoundAxis } from './round-axis.ts'
 
 interface Props {

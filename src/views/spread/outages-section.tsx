@@ -8,7 +8,7 @@ import type { Outage } from '../../sim/trace/queries/outages.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { Series } from '../../ui/chart/series.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { useSharedRounds } from '../linked-views.ts'
+import { useSharedRounds } from '../compare/linked-views.ts'
 import { useRoundAxis } from './round-axis.ts'
 
 interface Props {

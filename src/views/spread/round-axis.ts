@@ -1,8 +1,8 @@
 /** The time axis of the spread charts: rounds, or seconds when two compared runs have different periods. */
 import { useContext } from 'react'
+import { ComparedRunContext } from '../../model/compared-run.ts'
 import type { Axis } from '../../ui/chart/layout.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { ComparedRunContext } from '../compared-run.ts'
 
 /** Returns the period of the other run in a comparison, or `roundMs` outside one. */
 export function useOtherRoundMs(roundMs: number): number {

@@ -3,15 +3,15 @@
  */
 
 import type { Messages } from '../../locales/index.ts'
+import { type Cluster, countBeliefs } from '../../model/cluster.ts'
+import type { MemberLists, StampAge } from '../../model/lists/member-lists.ts'
+import { useCluster } from '../../model/read.ts'
+import { beliefName } from '../../model/simulated/beliefs.ts'
 import type { RunProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { beliefName } from '../beliefs.ts'
-import { type Cluster, countBeliefs } from '../cluster/cluster.ts'
-import { useCluster } from '../cluster/read.ts'
-import { elementCentre, useOpenMenu } from '../context-menu.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
-import type { MemberLists, StampAge } from '../lists/member-lists.ts'
+import { elementCentre, useOpenMenu } from '../requests/context-menu.ts'
 import '../../ui/table.css'
 import './table-view.css'
 

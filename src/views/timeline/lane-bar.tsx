@@ -1,13 +1,13 @@
 /** A scheduled action's bar on the timeline's lanes. */
 import type { KeyboardEvent, MouseEvent } from 'react'
 import { actionLabel } from '../../locales/label.ts'
+import { faultIcon } from '../../model/simulated/fault-icon.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../sim/core/clock.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { elementCentre } from '../context-menu.ts'
-import { faultIcon } from '../fault-icon.ts'
+import { elementCentre } from '../requests/context-menu.ts'
 import type { PlacedBar } from './lane-layout.ts'
 import {
   describeScheduledAction,

@@ -1,8 +1,8 @@
 /** The timeline's slider, which moves the cursor. */
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
+import type { TrackProps } from '../../model/track.ts'
 import type { Controls } from '../../session/player/controls.ts'
 import { addPainter, requestPaint } from '../../ui/painters.ts'
-import type { TrackProps } from '../cluster/track.ts'
 import './timeline.css'
 
 interface Props extends TrackProps {

@@ -1,5 +1,8 @@
 /** The event marks above the timeline, and the goal line of a challenge. */
 import { memo, useMemo } from 'react'
+import type { Events, StrokeKind } from '../../model/events.ts'
+import { useEvents } from '../../model/read-events.ts'
+import type { TrackProps } from '../../model/track.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
@@ -7,10 +10,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { NARROW, NO_LANES, useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import type { Events, StrokeKind } from '../cluster/events.ts'
-import { useEvents } from '../cluster/read-events.ts'
-import type { TrackProps } from '../cluster/track.ts'
-import { extraMarks, layoutMarks } from './marks.ts'
+import { extraMarks, layoutMarks } from './mark-layout.ts'
 import './timeline-marks.css'
 
 /** Half a mark's width. On a phone, half a touch target's. */

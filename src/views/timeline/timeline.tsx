@@ -1,9 +1,9 @@
 /** The timeline: the scrubber, the axis, event marks and the lanes of scheduled actions. */
 import './timeline.css'
+import { type TrackProps, useTrack } from '../../model/track.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { useWidth } from '../../ui/use-width.ts'
-import { type TrackProps, useTrack } from '../cluster/track.ts'
 import { Scrubber } from './scrubber.tsx'
 
 const TimelineMarks = lazy(async () => (await import('./timeline-marks.tsx')).TimelineMarks)

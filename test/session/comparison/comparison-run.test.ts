@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { mergeOf } from '../../../src/model/lists/merge.ts'
 import { withComparisonCommands } from '../../../src/session/comparison/commands.ts'
 import {
   comparisonOf,
@@ -16,7 +17,6 @@ import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
-import { mergeOf } from '../../../src/views/lists/merge.ts'
 import { CASES } from '../../support/cases.ts'
 import { drawScenario } from '../../support/numbered-scenarios.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'

@@ -1,12 +1,12 @@
 /** Extracts the text of single beliefs from the member list, the matrix and the legend. */
 
 import type { Messages } from '../../../src/locales/index.ts'
+import { runTimeBase } from '../../../src/model/simulated/actual-state.ts'
+import { describeCell } from '../../../src/model/simulated/beliefs.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { BELIEFS } from '../../../src/sim/core/belief.ts'
 import { clockAt } from '../../../src/sim/core/clock.ts'
-import { runTimeBase } from '../../../src/views/actual-state.ts'
-import { describeCell } from '../../../src/views/beliefs.ts'
-import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
 import { publishMarks } from '../../../src/views/graph/marks.ts'
 import { Legend } from '../../../src/views/legend/legend.tsx'
 import { beliefOfStyle, EMPTY_CELL, SELF_CELL } from '../../../src/views/matrix/cell-style.ts'

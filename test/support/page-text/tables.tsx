@@ -1,7 +1,8 @@
 /** The page's statements about node tables, and the same derived from the witness. */
+
+import { presenterFor } from '../../../src/model/presenters/registry.ts'
+import { TableSummary } from '../../../src/model/presenters/tables/summary.tsx'
 import { tableOf } from '../../../src/sim/core/holding.ts'
-import { TableSummary } from '../../../src/views/node-tables/table-summary.tsx'
-import { presenterFor } from '../../../src/views/presenters/registry.ts'
 import { TableView } from '../../../src/views/table/table-view.tsx'
 import type { Witness } from '../witness.ts'
 import { plain, type TextCheck, textsOf } from './render.tsx'

@@ -1,14 +1,14 @@
 /** The graph of a large cluster, which is always arranged by age. */
 import { describe, expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { LIMIT } from '../../../src/model/presenters/presenter.ts'
+import { callsToShow, readSampledCluster } from '../../../src/model/sampled/cluster.ts'
 import { createViewState } from '../../../src/session/view-state.ts'
 import { ABSENT, LIVE } from '../../../src/sim/core/belief.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
-import { callsToShow, readSampledCluster } from '../../../src/views/cluster/sampled.ts'
 import { targetAt } from '../../../src/views/graph/hit-test.ts'
 import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
-import { LIMIT } from '../../../src/views/presenters/presenter.ts'
 import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
 import { sampleOf, sampleRounds } from '../../support/samples.ts'
 

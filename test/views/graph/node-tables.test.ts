@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
-import { capabilitiesOf } from '../../../src/views/cluster/capabilities.ts'
-import { readTracedCluster } from '../../../src/views/cluster/traced.ts'
-import { graphCaption } from '../../../src/views/cluster/traced-caption.ts'
+import { capabilitiesOf } from '../../../src/model/capabilities.ts'
+import { graphCaption } from '../../../src/model/traced/caption.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
 import { isUnsupported, viewsFor, whyUnsupported } from '../../../src/views/registry.ts'
 import { areasByLevel, drawGraph, labelsAt, textsOf } from '../../support/graph.ts'

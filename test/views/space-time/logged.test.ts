@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { loggedHistory } from '../../../src/model/logged/history.ts'
+import { wallClock } from '../../../src/model/logged/text.ts'
 import { createReplay } from '../../../src/session/incident/replay.ts'
-import { loggedHistory } from '../../../src/views/cluster/logged-history.ts'
-import { wallClock } from '../../../src/views/cluster/logged-text.ts'
 import { anyIncident } from '../../support/incidents.ts'
 
 test("a logged member's spans cover the time axis without a hole", () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { createPartitionCheck } from '../../../src/model/simulated/partition-check.ts'
+import { laneMarks } from '../../../src/model/traced/marks.ts'
+import { traceWindow } from '../../../src/model/traced/window.ts'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { clusterEventsOf } from '../../../src/sim/trace/queries/event-log.ts'
-import { laneMarks } from '../../../src/views/cluster/traced-marks.ts'
-import { traceWindow } from '../../../src/views/cluster/traced-window.ts'
-import { createPartitionCheck } from '../../../src/views/events/partition-check.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
 test('suspecting a node across a partition is not a false positive', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadAllMessages } from '../../../src/locales/index.ts'
-import { tracedHistory } from '../../../src/views/cluster/traced-history.ts'
+import { tracedHistory } from '../../../src/model/traced/history.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 

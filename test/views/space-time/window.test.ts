@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { traceWindow } from '../../../src/model/traced/window.ts'
 import { scenarioDeclaration } from '../../../src/sim/core/custom-protocol.ts'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { originalSeq } from '../../../src/sim/trace/reader.ts'
-import { traceWindow } from '../../../src/views/cluster/traced-window.ts'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { some } from '../../support/some.ts'
 

@@ -1,8 +1,8 @@
 /** The user's own playlist, and the commands that the editor, the menu and the keyboard share. */
 
 import type { LessonJson } from '../../../formats/lesson.ts'
+import { capabilitiesOf } from '../../../model/capabilities.ts'
 import type { Run } from '../../../session/session.ts'
-import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { navigate, PLAYLIST, route, updateRoute } from '../../route.ts'
 import { CUSTOM_LESSON, customLessonFragment } from './custom-lesson.ts'
 import { createPlaylistStore, PLAYLIST_KEY, type PlaylistStore } from './playlist-store.ts'

@@ -3,9 +3,9 @@ import './guess.css'
 import { useEffect } from 'react'
 import type { NodesForm } from '../../../lessons/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
+import { useRun, useViewState } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { useRun, useViewState } from '../../../views/use-run.ts'
 import { type GuessProps, LiveCount } from './guess-parts.tsx'
 
 /**

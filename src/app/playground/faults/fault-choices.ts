@@ -12,7 +12,7 @@ import type { Action } from '../../../sim/core/scenario.ts'
 import { type Truth, truthAfter } from '../../../sim/core/truth.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { truthOf } from '../../../sim/trace/frame.ts'
-import type { MenuTarget } from '../../../views/context-menu.ts'
+import type { MenuTarget } from '../../../views/requests/context-menu.ts'
 
 /** What a fault can be injected into. A scheduled action is edited instead. */
 export type InjectionTarget = Exclude<MenuTarget, { readonly kind: 'action' }>

@@ -1,17 +1,17 @@
 /** The fault dialog's pages: the faults for a target, one fault's form, and the scheduled actions. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { faultIcon } from '../../../model/simulated/fault-icon.ts'
+import { focusMember } from '../../../model/simulated/focus.ts'
+import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
+import { useRun, useSchedule } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { focusMember } from '../../../views/cluster/focus.ts'
-import { faultIcon } from '../../../views/fault-icon.ts'
-import { messagesInFlight } from '../../../views/messages-in-flight.ts'
 import { MessageContent } from '../../../views/panel/message-content.tsx'
 import { describeScheduledAction } from '../../../views/timeline/scheduled-action.ts'
-import { useRun, useSchedule } from '../../../views/use-run.ts'
 import { ActionEditor } from './action-editor.tsx'
 import {
   appliesToStream,

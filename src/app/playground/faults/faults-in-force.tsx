@@ -2,12 +2,12 @@
 import '../../../ui/menu.css'
 import './faults-in-force.css'
 import { type MouseEvent, useId } from 'react'
+import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { labelWidth } from '../../../ui/draw/text-width.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { useWidth } from '../../../ui/use-width.ts'
-import { useChanges } from '../../../views/use-run.ts'
 import { type FaultInForce, faultsInForce } from './in-force.ts'
 
 /** A chip's padding and gaps. */

@@ -1,12 +1,12 @@
 /** Lists the faults in force at the cursor, each with the way to end it and no other. */
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel, lookUpLabel } from '../../../locales/label.ts'
+import { exitReasonKey, runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
 import type { ActiveFault } from '../../../sim/core/active-fault.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { NETWORK_CATEGORIES } from '../../../sim/faults/network.ts'
 import { hasNotJoined } from '../../../sim/trace/queries/detection.ts'
-import { exitReasonKey, runTimeBase } from '../../../views/actual-state.ts'
 
 export interface FaultInForce {
   readonly key: string

@@ -2,10 +2,10 @@
 import './partition-bar.css'
 import { useLayoutEffect } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
+import { useRun } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { formatMembers } from '../../../sim/core/member-set.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { useRun } from '../../../views/use-run.ts'
 
 interface Props {
   readonly run: Run

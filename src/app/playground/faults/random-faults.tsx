@@ -4,6 +4,7 @@
  */
 
 import { type FormEvent, useId, useState } from 'react'
+import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
 import { randomFaults } from '../../../sim/core/random-faults.ts'
 import type { Result } from '../../../sim/core/result.ts'
@@ -12,7 +13,6 @@ import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Choices } from '../../../ui/choices.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { runTimeBase } from '../../../views/actual-state.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
 import { parseDraftValue, SEED, validateDraftValue } from '../settings/settings-draft.ts'
 import '../../../ui/form.css'

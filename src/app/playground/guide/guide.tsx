@@ -1,12 +1,12 @@
 /** The first-visit guide, which says what the picture shows and what to click next. */
 import './guide.css'
 import { useEffect, useRef, useState } from 'react'
+import { useChanges } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { useChanges } from '../../../views/use-run.ts'
 import { OPENING_NODES } from '../../opening.ts'
 import { LessonOffer } from './intro.tsx'
 import { type GuideStep, guideStepOf } from './next-step.ts'

@@ -1,5 +1,6 @@
 /** The side panel's account of the run's protocol, and its pointer to the lessons. */
 import './intro.css'
+import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { satisfiesParameters } from '../../../sim/core/parameter.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
@@ -7,7 +8,6 @@ import { suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
 import { SWIM_PARAMETERS } from '../../../sim/protocols/swim/settings.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { useRun } from '../../../views/use-run.ts'
 import { completedLessons } from '../../lessons/progress.ts'
 import { openLesson } from '../../route.ts'
 

@@ -1,10 +1,10 @@
 /** Works out from the run's state which step the first-visit guide suggests. */
 
+import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { sameScenario } from '../../../session/equality.ts'
 import { defaultScenario, type Run } from '../../../session/session.ts'
 import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detection.ts'
-import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
-import { isSteppingMessages } from '../../../views/lists/merge.ts'
 
 /** The guide's steps, from the first message to a failure that every node has detected. */
 export type GuideStep = 'start' | 'merge' | 'spread' | 'choose' | 'kill' | 'rewound' | 'wait' | 'noticed'

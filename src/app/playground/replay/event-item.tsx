@@ -1,5 +1,5 @@
+import { loggedLine } from '../../../model/logged/events.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { loggedLine } from '../../../views/cluster/logged-events.ts'
 import { EventRow } from '../../../views/events/event-row.tsx'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 

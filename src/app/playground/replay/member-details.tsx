@@ -1,13 +1,13 @@
 /** The selected member of an incident: its full name, and what each log last said about it. */
 import '../../../views/panel/panel-head.css'
 import './member-details.css'
+import { drawnBelief, eventTime, fullName } from '../../../model/logged/text.ts'
+import { beliefName } from '../../../model/simulated/beliefs.ts'
+import { useChanges } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { beliefName } from '../../../views/beliefs.ts'
-import { drawnBelief, eventTime, fullName } from '../../../views/cluster/logged-text.ts'
 import { BeliefMark } from '../../../views/legend/belief-mark.tsx'
-import { useChanges } from '../../../views/use-run.ts'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 
 const MAX_OBSERVERS = 8

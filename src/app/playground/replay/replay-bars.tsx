@@ -1,11 +1,11 @@
 /** What an open incident shows in the header and below the views. */
 import './replay.css'
+import { signOf } from '../../../model/logged/events.ts'
+import { describeEvent } from '../../../model/logged/text.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
-import { signOf } from '../../../views/cluster/logged-events.ts'
-import { describeEvent } from '../../../views/cluster/logged-text.ts'
 import { EventMark, LogLineText } from '../../../views/events/event-row.tsx'
 import { route } from '../../route.ts'
 import { ReplayLegend } from './replay-legend.tsx'

@@ -1,14 +1,14 @@
 /** The legend of an incident, whose signs differ from those of a simulated run. */
 
 import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Accusation, ActualState } from '../../../model/cluster.ts'
+import { reportOf } from '../../../model/logged/cluster.ts'
+import { useCluster } from '../../../model/read.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import { useOpeningMessages } from '../../../ui/messages.ts'
-import type { Accusation, ActualState } from '../../../views/cluster/cluster.ts'
-import { reportOf } from '../../../views/cluster/logged.ts'
-import { useCluster } from '../../../views/cluster/read.ts'
 import { accusationArrow } from '../../../views/graph/layers/accusations.ts'
 import { addIdleBody } from '../../../views/graph/layers/body.ts'
 import type { LegendItem } from '../../../views/legend/item.ts'

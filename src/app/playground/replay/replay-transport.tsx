@@ -1,7 +1,8 @@
 /** The playback controls of an incident, which steps by events and shows wall-clock time. */
+
+import { loggedClock } from '../../../model/logged/text.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { loggedClock } from '../../../views/cluster/logged-text.ts'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { TransportBar } from '../transport/transport.tsx'
 import { type ReplayProps, useReplay } from './use-replay.ts'

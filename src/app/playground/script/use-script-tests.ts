@@ -5,11 +5,11 @@ import {
   type ScriptCheckResult,
   startScriptCheck,
 } from '../../../experiments/page/script-check.ts'
+import { useRun } from '../../../model/use-run.ts'
 import { readDraft, settleDraft } from '../../../session/drafts.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
-import { useRun } from '../../../views/use-run.ts'
 
 interface ScriptTests {
   /** The current script's results; null before it is tested. */

@@ -2,6 +2,8 @@
 
 import { type FormEvent, useState } from 'react'
 import { actionLabel } from '../../../locales/label.ts'
+import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { useRun } from '../../../model/use-run.ts'
 import { sameScenario } from '../../../session/equality.ts'
 import { scaleUp } from '../../../session/samples/scale-up.ts'
 import type { Run } from '../../../session/session.ts'
@@ -9,9 +11,7 @@ import type { InputError } from '../../../sim/core/result.ts'
 import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { compareWithScenario } from '../../../views/compare/commands.ts'
-import { useRun } from '../../../views/use-run.ts'
 import { type LargeClusterDraft, LargeClusterFields } from './large-cluster-fields.tsx'
 import {
   adaptActions,

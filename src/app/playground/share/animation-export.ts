@@ -3,11 +3,11 @@
  * it is and no frame is dropped on a slow machine. The page draws the frames, and a worker encodes them.
  */
 import type { Messages } from '../../../locales/index.ts'
+import { graphCaption } from '../../../model/traced/caption.ts'
 import { startEncoder } from '../../../session/exports/animation/encoder.ts'
 import { openSecondRun } from '../../../session/second-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { readPalette } from '../../../ui/draw/palette.ts'
-import { graphCaption } from '../../../views/cluster/traced-caption.ts'
 import { createOffscreenGraph } from '../../../views/graph/offscreen.ts'
 import {
   ANIMATION_FORMATS,

@@ -1,6 +1,7 @@
 /** Exports the current view as a standalone picture, with the round, the caption and the legend below it. */
 
 import type { Messages } from '../../../locales/index.ts'
+import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import { showControls } from '../../../sim/core/control-characters.ts'
@@ -10,7 +11,6 @@ import type { PaintedScene, PictureSource } from '../../../ui/draw/picture-sourc
 import type { Scene, Shape } from '../../../ui/draw/shape.ts'
 import { sceneSvg } from '../../../ui/draw/svg.ts'
 import { pixelRatio } from '../../../ui/draw/use-canvas-host.ts'
-import { runTimeBase } from '../../../views/actual-state.ts'
 import { legendItems } from '../../../views/legend/items.ts'
 import { SYMBOL_SIZE } from '../../../views/legend/symbols.ts'
 

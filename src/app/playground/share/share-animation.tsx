@@ -1,14 +1,14 @@
 /** The share dialog's form for exporting a range of rounds as a GIF or an MP4. */
 
 import { useEffect, useId, useState } from 'react'
+import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { SPEEDS } from '../../../session/player/player-state.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import { FURTHEST_TICK } from '../../../session/share/link.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
-import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
-import { NumberField } from '../../../views/number-field.tsx'
-import { roundsSpec } from '../../../views/rounds-input.ts'
+import { NumberField } from '../../../views/fields/number-field.tsx'
+import { roundsSpec } from '../../../views/fields/rounds-input.ts'
 import {
   ANIMATION_FORMATS,
   type AnimationFormat,

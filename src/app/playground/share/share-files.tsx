@@ -1,6 +1,7 @@
 /** The share dialog's file and export buttons. */
 
 import { lookUpLabel } from '../../../locales/label.ts'
+import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { EXPORTS } from '../../../session/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../../session/exports/shiviz.ts'
 import type { Run } from '../../../session/session.ts'
@@ -8,7 +9,6 @@ import { saveFile } from '../../../session/share/saving.ts'
 import { tableOf } from '../../../sim/core/holding.ts'
 import { currentPictureSource } from '../../../ui/draw/picture-source.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { capabilitiesOf } from '../../../views/cluster/capabilities.ts'
 import { download, runFileName } from './download.ts'
 import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'

@@ -1,10 +1,10 @@
 /** The buttons that change the run. They appear at the free end of their row, so that no other control moves. */
 
+import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
-import { useRun } from '../../../views/use-run.ts'
 import './run-tools.css'
 
 const FaultsInForce = lazy(async () => (await import('../faults/faults-in-force.tsx')).FaultsInForce)

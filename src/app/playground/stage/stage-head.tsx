@@ -2,6 +2,8 @@
 import './stage-head.css'
 import '../../../views/follow/caption.css'
 import { useState } from 'react'
+import { useCapabilities } from '../../../model/capabilities.ts'
+import { useShown, useViewState } from '../../../model/use-run.ts'
 import type { Session } from '../../../session/session.ts'
 import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -10,7 +12,6 @@ import { useOpeningMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { NARROW, useMedia, WIDE } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
-import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
 import {
   isUnsupported,
@@ -20,7 +21,6 @@ import {
   useSupportedViews,
   whyUnsupported,
 } from '../../../views/registry.ts'
-import { useShown, useViewState } from '../../../views/use-run.ts'
 import { route } from '../../route.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, RunTools } from './run-tools.tsx'

@@ -1,13 +1,14 @@
 /** The area that holds the views. */
 import './stage.css'
 import { useCallback, useMemo, useRef, useState } from 'react'
+import { useCapabilities } from '../../../model/capabilities.ts'
+import { useRun } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { COMPARE, showView } from '../../../session/view-state.ts'
 import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia, WIDE } from '../../../ui/use-media.ts'
-import { useCapabilities } from '../../../views/cluster/capabilities.ts'
 import { useComparing } from '../../../views/compare/compare-button.tsx'
 import {
   COMPARE_NEEDS,
@@ -19,7 +20,6 @@ import {
   viewByName,
   viewsFor,
 } from '../../../views/registry.ts'
-import { useRun } from '../../../views/use-run.ts'
 import { useSwipePages } from './use-swipe-pages.ts'
 
 const Compare = lazy(async () => (await import('../../../views/compare/compare-view.tsx')).CompareView)

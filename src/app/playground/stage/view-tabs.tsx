@@ -3,9 +3,9 @@ import '../../../ui/menu.css'
 import './view-tabs.css'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { flushSync } from 'react-dom'
+import type { Capabilities } from '../../../model/capabilities.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
-import type { Capabilities } from '../../../views/cluster/capabilities.ts'
 import { COMPARED_VIEWS, isUnsupported, VIEWS, whyUnsupported } from '../../../views/registry.ts'
 
 interface Props {

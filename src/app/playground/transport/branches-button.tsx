@@ -1,11 +1,11 @@
 /** The button that opens the tree of a session's branches. */
 import { useState } from 'react'
+import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { BranchTree } from '../../../views/panel/branch-tree.tsx'
-import { useRun } from '../../../views/use-run.ts'
 
 /** Opens the branch tree. The count means nothing to a newcomer, so it is only in the button's name. */
 export function BranchesButton({ run }: RunProps) {

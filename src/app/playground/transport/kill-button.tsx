@@ -1,8 +1,9 @@
 /** The playback controls' Kill button, for a presentation, which has no panel. */
+
+import { focusMember } from '../../../model/simulated/focus.ts'
+import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { focusMember } from '../../../views/cluster/focus.ts'
-import { useChanges } from '../../../views/use-run.ts'
 import { killOrRestart } from '../commands.ts'
 
 /** Kills or restarts the focus member. */

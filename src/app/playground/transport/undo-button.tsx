@@ -2,13 +2,13 @@
 
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
+import { runTimeBase } from '../../../model/simulated/actual-state.ts'
+import { useRun } from '../../../model/use-run.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { runTimeBase } from '../../../views/actual-state.ts'
-import { useRun } from '../../../views/use-run.ts'
 
 /** Redo appears after an undo. Undo then stays in its place, even if there is nothing more to undo. */
 export function UndoButtons({ run }: RunProps) {

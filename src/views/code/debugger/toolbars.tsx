@@ -1,11 +1,11 @@
 /** The debugger's toolbars, which step between handler calls and between lines. */
 import type { ReactNode } from 'react'
+import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { runTimeBase } from '../../actual-state.ts'
 import { describeCall } from './format-value.ts'
 import type { CallNavigation } from './use-call.ts'
 import type { Stepper } from './use-stepper.ts'

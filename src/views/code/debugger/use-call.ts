@@ -2,6 +2,7 @@
  * Hooks that find the handler call at the cursor, move between calls, and replay a call to record its steps.
  */
 import { useEffect, useRef, useState } from 'react'
+import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import { type CallStepper, startCallStepper } from '../../../session/call-stepper.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
@@ -13,7 +14,6 @@ import {
   lastCall,
   nextCall,
 } from '../../../sim/trace/queries/handler-calls.ts'
-import { usePlayer, useRun, useViewState } from '../../use-run.ts'
 
 export interface CallNavigation {
   /** The last call completed at the cursor, on the selected node if there is one. Null during playback. */

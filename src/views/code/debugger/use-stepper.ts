@@ -1,9 +1,9 @@
 /** The debugger's stepping commands and their keys. */
 import { type KeyboardEvent, useRef, useState } from 'react'
+import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import type { CallStep } from '../../../sim/trace/queries/handler-calls.ts'
-import { usePlayer, useRun, useViewState } from '../../use-run.ts'
 import { findChangingStep } from './step-effects.ts'
 import type { CallNavigation, CallReplayState } from './use-call.ts'
 

@@ -12,7 +12,7 @@ import type { Declaration } from '../../../sim/core/protocol.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
-import { NumberField } from '../../number-field.tsx'
+import { NumberField } from '../../fields/number-field.tsx'
 
 interface Props {
   readonly draft: DeclarationDraft

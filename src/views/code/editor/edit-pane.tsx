@@ -3,6 +3,7 @@
  * script.
  */
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { useRun } from '../../../model/use-run.ts'
 import { readDraft, saveDraft, saveOwnCode, settleDraft } from '../../../session/drafts.ts'
 import type { Run } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
@@ -10,7 +11,6 @@ import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
 import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
 import { compile } from '../../../sim/script/program.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { useRun } from '../../use-run.ts'
 import { InlineCode } from '../inline-code.tsx'
 import { TasksButton } from '../tasks-button.tsx'
 import { LineGlossary, ReferenceList } from '../token-help.tsx'

@@ -1,13 +1,13 @@
 /** The form that runs the edited script. */
 import { useId, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
+import { useViewState } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { parametersOf } from '../../../sim/core/cluster-parameters.ts'
 import { type Code, type CustomDeclaration, customDeclarationOf } from '../../../sim/core/custom-protocol.ts'
 import { type Params, readValue } from '../../../sim/core/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { useViewState } from '../../use-run.ts'
 
 /** Returns the scenario's parameter values that are still valid under the new declaration. */
 function settingsFor(declares: CustomDeclaration, scenario: Scenario, registry: Registry): Params {

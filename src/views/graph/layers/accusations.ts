@@ -1,7 +1,8 @@
 /** Draws who accuses whom, which is what logs have instead of messages. */
+
+import { type Accusation, perMoment } from '../../../model/cluster.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
-import { type Accusation, perMoment } from '../../cluster/cluster.ts'
 import { OUTLINE_REACH } from '../layout/list-placement.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 

@@ -1,8 +1,9 @@
 /** Draws a node's body. One that is not running shows why; one that is running is shaded by the gauge. */
+
+import type { ActualState } from '../../../model/cluster.ts'
 import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Circle, Ink, Label, Shape } from '../../../ui/draw/shape.ts'
-import type { ActualState } from '../../cluster/cluster.ts'
 import { addJoinSymbol, addLeftSymbol, addPauseSymbol } from '../node-symbols.ts'
 
 export function disc(

@@ -1,5 +1,6 @@
 /** Shows what messages carry on cards: beside those that stand still, and flying from table to table in a slow round. */
 import { extent } from 'd3'
+import type { ShownMessage } from '../../../model/cluster.ts'
 import {
   type Box,
   boxAround,
@@ -13,7 +14,6 @@ import {
 import { createPen } from '../../../ui/draw/pen.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
-import type { ShownMessage } from '../../cluster/cluster.ts'
 import { distanceToBox, listBox, OUTLINE_REACH } from '../layout/list-placement.ts'
 import { eased, flightPoint, routeBetween, shareFlown } from '../routes.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'

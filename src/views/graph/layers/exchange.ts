@@ -3,6 +3,8 @@
  * merged there. Where it comes to rest, it covers neither node and none of their numbers.
  */
 import { cross, least, sum } from 'd3'
+import { LOST_AT } from '../../../model/cluster.ts'
+import type { Merge } from '../../../model/lists/member-lists.ts'
 import { pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import {
   type Box,
@@ -20,8 +22,6 @@ import {
 import { createPen, type Pen } from '../../../ui/draw/pen.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
-import { LOST_AT } from '../../cluster/cluster.ts'
-import type { Merge } from '../../lists/member-lists.ts'
 import { OUTLINE_REACH } from '../layout/list-placement.ts'
 import { eased, flightPoint, routeBetween, shareFlown } from '../routes.ts'
 import { placeOf, radiusOf, type SceneInput } from '../scene-input.ts'

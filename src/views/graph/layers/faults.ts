@@ -1,10 +1,10 @@
 /** Draws the facts about the network: cut links, and the walls of a partition. They never look like beliefs. */
 import { range } from 'd3'
+import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { coordinatesOf, headingOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { distance, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen } from '../../../ui/draw/pen.ts'
 import { line, type Shape } from '../../../ui/draw/shape.ts'
-import type { NodePair } from '../../presenters/presenter.ts'
 import { dialAngle, dialOrder } from '../layout/by-age.ts'
 import { MAX_FULLY_LINKED, MAX_LINKED } from '../layout/links.ts'
 import { project } from '../layout/projection.ts'

@@ -3,11 +3,11 @@
  * of a link is the entry of the node at that end. Where an update went, they are purple.
  */
 import { mean } from 'd3'
+import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { secondSubnet } from '../../../sim/core/topology.ts'
 import { type Curve, coordinatesOf, curveThrough, sliceOf } from '../../../ui/draw/curve.ts'
 import { between, clamp, distance } from '../../../ui/draw/geometry.ts'
 import type { Curves, Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
-import type { NodePair } from '../../presenters/presenter.ts'
 import { type Grip, isGivenUp, type Link, linkBetween, MAX_FULLY_LINKED } from '../layout/links.ts'
 import { arrowheads, routeBetween, wayBetween } from '../routes.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'

@@ -1,4 +1,6 @@
 /** Draws what stands beside a node: its member list at the level of detail that has room, and its badges. */
+
+import type { Badge } from '../../../model/cluster.ts'
 import { LIVE, UNKNOWN } from '../../../sim/core/belief.ts'
 import { isFalsePositive } from '../../../sim/trace/queries/detection.ts'
 import {
@@ -12,7 +14,6 @@ import {
 } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
-import type { Badge } from '../../cluster/cluster.ts'
 import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
 import { distanceToBox, listBox } from '../layout/list-placement.ts'

@@ -1,8 +1,9 @@
 /** Draws the round's calls as thin arrows from their callers, and the messages in flight as darts on them. */
+
+import type { Call, ShownMessage } from '../../../model/cluster.ts'
 import { type Curve, coordinatesOf, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
-import type { Call, ShownMessage } from '../../cluster/cluster.ts'
 import { arrowShapes, PLAIN_ARROW } from '../arrows.ts'
 import { arrowheads, routeBetween, shareFlown } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'

@@ -2,10 +2,11 @@
  * Draws the nodes. A body is the node's actual state and its shade, and the ring is what the others believe. In an
  * observer's view both show that observer's belief.
  */
+
+import { type Cluster, perMoment } from '../../../model/cluster.ts'
 import { type Box, boxAround, clampBox, contains, overlaps, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Dots, Shape } from '../../../ui/draw/shape.ts'
-import { type Cluster, perMoment } from '../../cluster/cluster.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_LINKED } from '../layout/links.ts'
 import { OUTLINE_REACH, RING_REACH } from '../layout/list-placement.ts'

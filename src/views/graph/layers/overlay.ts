@@ -1,7 +1,8 @@
 /** Draws an overlay's links as arrows, from a node to the members of its partial view. */
+
+import type { Cluster } from '../../../model/cluster.ts'
 import { clamp, distance } from '../../../ui/draw/geometry.ts'
 import type { Shape, Strokes } from '../../../ui/draw/shape.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
 import type { Link } from '../layout/links.ts'
 import { placeOf, type SceneInput } from '../scene-input.ts'
 

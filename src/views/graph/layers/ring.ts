@@ -1,8 +1,9 @@
 /** Draws the ring around a node, which is what the others believe about it. While all trust the node, it has none. */
+
+import { type Cluster, perMoment } from '../../../model/cluster.ts'
 import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
-import { type Cluster, perMoment } from '../../cluster/cluster.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { disc } from './body.ts'

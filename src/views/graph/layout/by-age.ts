@@ -3,9 +3,9 @@
  * protocol's gauge. Each node keeps its direction, so all movement is news or the lack of it.
  */
 import { forceCollide, forceRadial, scaleLinear } from 'd3'
+import { type Cluster, perMoment } from '../../../model/cluster.ts'
+import { LIMIT, OUTERMOST } from '../../../model/presenters/presenter.ts'
 import { clamp, type Point } from '../../../ui/draw/geometry.ts'
-import { type Cluster, perMoment } from '../../cluster/cluster.ts'
-import { LIMIT, OUTERMOST } from '../../presenters/presenter.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
 import { MAX_LINKED } from './links.ts'
 import { polar } from './seats.ts'

@@ -3,8 +3,8 @@
  * The links are springs that are at rest there, so a node that is dragged pulls on those that hold it.
  */
 import { forceLink, forceX, forceY, mean } from 'd3'
+import type { Cluster } from '../../../model/cluster.ts'
 import { distance, moved, type Point } from '../../../ui/draw/geometry.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
 import { type Drift, driftOf } from './drift.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
 import { isGivenUp, type Link, linksOf, MAX_LINKED } from './links.ts'

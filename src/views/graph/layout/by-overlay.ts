@@ -3,8 +3,8 @@
  * other, so the picture takes whatever shape the partial views have.
  */
 import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY, packSiblings } from 'd3'
+import type { Cluster } from '../../../model/cluster.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
 import { type Body, createForces, type Layout } from './layout.ts'
 import { FIRM, type Link, MAX_FULLY_LINKED } from './links.ts'
 import { homesOf } from './seats.ts'

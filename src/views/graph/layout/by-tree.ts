@@ -3,8 +3,8 @@
  * Nodes that have not heard yet wait on a circle around it.
  */
 import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY } from 'd3'
+import type { Cluster } from '../../../model/cluster.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
 import { FIRM, type Link } from './links.ts'
 import { polar, ringAngle } from './seats.ts'

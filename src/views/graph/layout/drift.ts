@@ -3,8 +3,8 @@
  * once all have. Sides that no link joins move apart. Neither ages nor faults count, and neither does history.
  */
 import { forceCollide, forceSimulation, mean, pairs, sort, sum } from 'd3'
+import type { Cluster } from '../../../model/cluster.ts'
 import { distance, moved, type Point } from '../../../ui/draw/geometry.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
 import { type Grip, isGivenUp, type Link, MAX_FULLY_LINKED, verdictOf } from './links.ts'
 import { exitOf, isDisc, radiusAround } from './seats.ts'
 

@@ -1,7 +1,7 @@
 /** What the graph's layouts have in common. A layout knows no pixels: `fit.ts` scales it to the stage. */
 import { forceSimulation, type Simulation, type SimulationNodeDatum } from 'd3'
+import type { Cluster } from '../../../model/cluster.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
 import type { Drift } from './drift.ts'
 import type { Link } from './links.ts'
 

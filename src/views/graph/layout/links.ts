@@ -1,8 +1,8 @@
 /** Turns member list entries into links. */
 import { cross } from 'd3'
+import type { Cluster } from '../../../model/cluster.ts'
+import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
-import type { NodePair } from '../../presenters/presenter.ts'
 
 /** How a node holds on to a member. */
 export type Grip = 'firm' | 'overdue' | 'suspect' | 'broken' | 'removed'

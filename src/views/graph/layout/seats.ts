@@ -3,10 +3,10 @@
  * Lengths are in units of the distance between two neighbours, for a wide stage.
  */
 import { max, mean } from 'd3'
+import type { Cluster } from '../../../model/cluster.ts'
+import type { Wiring } from '../../../model/presenters/presenter.ts'
 import { gridColumns, secondSubnet } from '../../../sim/core/topology.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
-import type { Wiring } from '../../presenters/presenter.ts'
 import { MAX_FULLY_LINKED, MAX_IN_RING } from './links.ts'
 
 const TURN = 2 * Math.PI

@@ -1,10 +1,10 @@
 /** Draws a message as a card: a copy of the entries that it carries, under a dark heading that no table has. */
 
 import { nodeName } from '../../../locales/node-name.ts'
+import type { MessageRow } from '../../../model/lists/member-lists.ts'
 import type { Point, Size } from '../../../ui/draw/geometry.ts'
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
-import type { MessageRow } from '../../lists/member-lists.ts'
 import { lineY, type Metrics } from './table.ts'
 
 /** What became of an entry. In flight it is `plain`, or `new` if it is newer than what its receiver holds. */

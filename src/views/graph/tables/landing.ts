@@ -2,9 +2,10 @@
  * Draws a message's copy next to its receiver's list, and applies the protocol's rule row by row: an entry that
  * loses is struck out, and one that wins steps across. Lengths are at scale 1.
  */
+
+import type { MemberLists, Merge, MessageRow } from '../../../model/lists/member-lists.ts'
 import { type Box, between, type Point, type Size } from '../../../ui/draw/geometry.ts'
 import type { Pen } from '../../../ui/draw/pen.ts'
-import type { MemberLists, Merge, MessageRow } from '../../lists/member-lists.ts'
 import { eased } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawEnvelope, type Fate, messageCard, shortKind } from './card.ts'

@@ -1,9 +1,10 @@
 /** Draws a member list as a strip: a draining bar for each member, and the focus member's entry as text. */
+
+import type { MemberLists, TableParts } from '../../../model/lists/member-lists.ts'
 import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/belief.ts'
 import type { Point, Size } from '../../../ui/draw/geometry.ts'
 import type { Pen } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
-import type { MemberLists, TableParts } from '../../lists/member-lists.ts'
 import type { TableInput } from './table.ts'
 
 const MIN_WIDTH = 116

@@ -1,12 +1,12 @@
 /** Draws a member list as a table. Lengths are at scale 1, from the top left corner of the table's card. */
 
 import { nodeName } from '../../../locales/node-name.ts'
+import type { MemberListRow, MemberLists, RowChanges } from '../../../model/lists/member-lists.ts'
+import type { Muted } from '../../../model/muted.ts'
 import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Size } from '../../../ui/draw/geometry.ts'
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
-import type { Muted } from '../../legend/visibility.ts'
-import type { MemberListRow, MemberLists, RowChanges } from '../../lists/member-lists.ts'
 
 /** The measures that a table shares with a card beside it. */
 export interface Metrics {

@@ -1,0 +1,176 @@
+/** What the matrix needs beyond a cluster's beliefs, from each kind of recording. It loads with the matrix. */
+import type { Messages } from '../locales/index.ts'
+import { nodeName } from '../locales/node-name.ts'
+import type { RoundSamples } from '../session/samples/round-samples.ts'
+import type { Run, Session } from '../session/session.ts'
+import { type Pair, selectPair } from '../session/view-state.ts'
+import { ABSENT, LIVE } from '../sim/core/belief.ts'
+import {
+  type BeliefBlocks,
+  BLOCK_KINDS,
+  type BlockPosition,
+  blockSide,
+  OBSERVER_DOWN,
+} from '../sim/core/round-sample.ts'
+import type { Cluster } from './cluster.ts'
+import { mutedOf } from './muted.ts'
+import { describeBeliefCounts } from './read-lists.ts'
+import { beliefDiffers } from './simulated/belief-diff.ts'
+import { describeBelief } from './simulated/beliefs.ts'
+import { sidesShown } from './simulated/sides.ts'
+
+export interface Pairs {
+  /** The nodes that have a row, and those that have a column. A block goes by its first node. */
+  readonly observers: readonly number[]
+  readonly members: readonly number[]
+  /** Says how to read the matrix. */
+  readonly lead: string
+  /** The beliefs that the legend hides. */
+  readonly hidden: ReadonlySet<number>
+  describe(pair: Pair): string
+  isSelected(pair: Pair): boolean
+  /** Selects a pair, or deselects the selected one. */
+  toggle(pair: Pair): void
+  readonly entries?: Entries
+  readonly blocks?: Blocks
+}
+
+/** What is known where every entry of every member list is recorded. */
+export interface Entries {
+  readonly selected: Pair | null
+  /** The node as which the cluster is viewed. */
+  readonly observer: number | null
+  readonly hasAges: boolean
+  /** The age of an entry's stamp as a share of the timeout; null if it has no stamp. */
+  age(observer: number, member: number): number | null
+  /** By node: its side of a partition, actual or believed. */
+  sides(): Int32Array
+  /** The entries that hold the followed update. */
+  informed(): readonly Pair[]
+  /** Set in a comparison: whether the other run has another belief. */
+  readonly differs: ((pair: Pair) => boolean) | null
+  describeBriefly(pair: Pair): string
+}
+
+/** Stands in for the pairs of a cluster that has too many. */
+export interface Blocks {
+  readonly nodes: number
+  /** The number of nodes along each side of a block. */
+  readonly side: number
+  /** The block with the focus member's column. */
+  readonly initial: BlockPosition
+  /** A sample of every block, and the selected one pair by pair. It is taken while a block is selected. */
+  readonly sample: BeliefBlocks | undefined
+  select(block: BlockPosition | null): void
+}
+
+/** `other` is the other run of a comparison. */
+export function readPairs(run: Session, cluster: Cluster | null, t: Messages, other?: Run): Pairs | null {
+  const { simulation } = run
+  if (simulation === null) return cluster && loggedPairs(cluster, t)
+  if (simulation.samples) return sampledPairs(simulation, simulation.samples, t)
+  return cluster && tracedPairs(simulation, cluster, t, other)
+}
+
+/** For protocols without a timeout, a stamp counts as old after this many rounds. */
+const OLD_ROUNDS = 20
+
+function tracedPairs(run: Run, cluster: Cluster, t: Messages, other?: Run): Pairs {
+  const { order, lists } = cluster
+  const { pair: selected, observer, followed, muted } = run.viewState.get()
+  const { tFailMs, roundMs } = run.schedule.scenario.params
+  const oldMs = typeof tFailMs === 'number' ? Math.max(1, tFailMs) : OLD_ROUNDS * roundMs
+  const stampOf = (observer: number, member: number): number => lists?.stamp(observer, member) ?? ABSENT
+  const isSelected = (pair: Pair): boolean =>
+    pair.observer === selected?.observer && pair.subject === selected.subject
+  return {
+    observers: order,
+    members: order,
+    lead: lists?.ageMs ? t.matrix.leadAges : t.matrix.lead,
+    hidden: mutedOf(muted, []).beliefs,
+    describe: cluster.describePair,
+    isSelected,
+    toggle: (pair) => selectPair(run.viewState, isSelected(pair) ? null : pair),
+    entries: {
+      selected,
+      observer,
+      hasAges: Boolean(lists?.ageMs),
+      age(observer, member) {
+        if (stampOf(observer, member) === ABSENT) return null
+        return (lists?.ageMs?.(observer, member) ?? 0) / oldMs
+      },
+      sides: () => sidesShown(run),
+      informed() {
+        if (!followed) return []
+        const holders = order.filter((node) => stampOf(node, followed.member) >= followed.stamp)
+        return holders.map((node) => ({ observer: node, subject: followed.member }))
+      },
+      differs: other ? (pair) => beliefDiffers(run.frame, other.frame, pair.observer, pair.subject) : null,
+      describeBriefly: (pair) => describeBelief(run, pair, t),
+    },
+  }
+}
+
+/** Only the members that wrote a log have a row. A pair selects its member, whose events the panel lists. */
+function loggedPairs({ order, observes, selected, select, describePair }: Cluster, t: Messages): Pairs {
+  const observers = order.filter(observes)
+  return {
+    observers,
+    members: order,
+    lead: t.replay.matrix.lead(order.length - observers.length),
+    hidden: new Set(),
+    describe: describePair,
+    isSelected: ({ subject }) => subject === selected,
+    toggle: ({ subject }) => select(subject === selected ? null : subject),
+  }
+}
+
+function sampledPairs(run: Run, samples: RoundSamples, t: Messages): Pairs {
+  const { nodes } = run.schedule.scenario
+  const side = blockSide(nodes)
+  const starts = Array.from({ length: Math.ceil(nodes / side) }, (_, block) => block * side)
+  const sample = samples.current?.blocks
+  const lead = sample ? describeBlocks(sample, nodes, t) : t.largeCluster.blocks.sampling
+  const initial = { row: 0, column: Math.min(Math.floor(samples.member / side), starts.length - 1) }
+  return {
+    observers: starts,
+    members: starts,
+    lead,
+    hidden: mutedOf(run.viewState.get().muted, []).beliefs,
+    describe: () => lead,
+    // A block is selected by moving to it, and one always is.
+    isSelected: () => true,
+    toggle: () => undefined,
+    blocks: { nodes, side, initial, sample, select: samples.selectBlock },
+  }
+}
+
+/** Names the first and the last node of a block. */
+export function blockRange(block: number, side: number, nodes: number): readonly [string, string] {
+  return [nodeName(block * side), nodeName(Math.min(nodes, (block + 1) * side) - 1)]
+}
+
+function describeBlocks(
+  { side, place, pairs, asked, counts }: BeliefBlocks,
+  nodes: number,
+  t: Messages,
+): string {
+  const { all, selected, sampled } = t.largeCluster.blocks
+  const share = liveShare(counts)
+  const percent = t.format.percent(share === 1 ? 1 : Math.min(0.99, share))
+  const observers = blockRange(place.row, side, nodes).join('–')
+  const members = blockRange(place.column, side, nodes).join('–')
+  const block = selected(observers, members, describeBeliefCounts(pairs, t))
+  return `${all(percent)} ${block} ${sampled(side, asked)}`
+}
+
+/** Returns the share of sampled pairs in which the member is believed alive. */
+export function liveShare(counts: Uint8Array): number {
+  let [live, all] = [0, 0]
+  counts.forEach((count, at) => {
+    if (at % BLOCK_KINDS === OBSERVER_DOWN) return
+    all += count
+    if (at % BLOCK_KINDS === LIVE) live += count
+  })
+  return all === 0 ? 0 : live / all
+}

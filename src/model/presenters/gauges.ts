@@ -1,0 +1,114 @@
+/** The gauges that several protocols share. */
+import { nodeName } from '../../locales/node-name.ts'
+import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { type DialCircle, type FocusEntries, type Gauge, LIMIT, OUTERMOST, type Source } from './presenter.ts'
+import type { TablePresenter } from './tables/presenter.ts'
+
+/** An entry whose age equals the timeout is still live, so it stays just inside the circle. */
+const LAST_LIVE = 0.95 * LIMIT
+const GIVEN_UP = 1.12 * LIMIT
+
+function distanceOutside(belief: number): number | null {
+  if (belief === UNKNOWN) return null
+  return belief === REMOVED ? OUTERMOST : GIVEN_UP
+}
+
+interface Countdown extends Pick<Gauge, 'name' | 'shadeKey' | 'distanceKey'> {
+  readonly limitLabel: string
+  readonly halfLabel: string
+  /** How many different readings lie between the centre and the limit. */
+  readonly steps: number
+}
+
+/** For an entry that counts down to a timeout: the less is left, the paler and the further out. */
+export function countdownGauge({ focus, lists, belief }: FocusEntries, countdown: Countdown): Gauge {
+  const used = (node: number): number => 1 - (lists.left(node, focus) ?? 1)
+  return {
+    ...countdown,
+    centre: focus,
+    // Most entries are young, so the square root spends most of the shades on them.
+    shade: (node) => (belief(node) === LIVE ? 1 - 0.94 * Math.sqrt(used(node)) : 0),
+    text: (node) => lists.row(node, focus).brief,
+    distance: (node) => (belief(node) === LIVE ? LAST_LIVE * used(node) : distanceOutside(belief(node))),
+    step: LAST_LIVE / countdown.steps,
+    circles: [
+      { distance: LAST_LIVE / 2, label: countdown.halfLabel },
+      { distance: LIMIT, label: countdown.limitLabel, isTimeout: true },
+    ],
+    zones: [],
+  }
+}
+
+const ALIVE_BAND = 0.34
+const SUSPECT_BAND = { from: 0.68, to: LAST_LIVE }
+
+interface States {
+  /** The beliefs that can occur, from most to least optimistic. */
+  readonly beliefs: readonly number[]
+  belief(node: number): number
+  left(node: number): number | null
+  word(belief: number): string
+}
+
+/** A band for each state. A suspect drifts outwards as its timer runs. */
+export function bandsOf({
+  beliefs,
+  belief,
+  left,
+  word,
+}: States): Pick<Gauge, 'distance' | 'step' | 'circles' | 'zones'> {
+  const givenUp = beliefs.find((each) => each !== LIVE && each !== SUSPECT)
+  const circles: DialCircle[] = [{ distance: LIMIT, isTimeout: true }]
+  const zones = [{ distance: ALIVE_BAND, label: word(LIVE) }]
+  if (beliefs.includes(SUSPECT)) {
+    circles.push({ distance: 0.5 })
+    zones.push({ distance: 0.76, label: word(SUSPECT) })
+  }
+  if (givenUp !== undefined) zones.push({ distance: GIVEN_UP, label: word(givenUp) })
+  return {
+    distance(node) {
+      if (belief(node) === LIVE) return ALIVE_BAND
+      if (belief(node) !== SUSPECT) return distanceOutside(belief(node))
+      const { from, to } = SUSPECT_BAND
+      return to - (to - from) * (left(node) ?? 1)
+    },
+    step: 0.14,
+    circles,
+    zones,
+  }
+}
+
+/** For an entry that has a state but no age. */
+export function stateGauge({ run, t }: Source, entries: FocusEntries): Gauge {
+  const { focus, lists, belief } = entries
+  const left = (node: number): number | null => lists.left(node, focus)
+  const word = (held: number): string => t.picture.thinks(nodeName(focus), lists.stateText(held)).join(' ')
+  return {
+    ...bandsOf({ beliefs: run.protocol.beliefs, belief, left, word }),
+    name: t.picture.arrange.belief,
+    centre: focus,
+    shade: (node) => (belief(node) === LIVE ? 0.45 : 0),
+    text: (node) => lists.stateText(belief(node)),
+    shadeKey: t.picture.shades.state(focus),
+    distanceKey: t.picture.distances.state(focus),
+  }
+}
+
+const SETTLED = 0.42
+
+/** For a node table: the nearer a node is to the protocol's goal, the darker and the further in. */
+export function progressGauge({ t }: Source, table: TablePresenter): Gauge {
+  const [near, far] = [SETTLED + 0.12, OUTERMOST]
+  return {
+    name: t.picture.arrange.progress,
+    centre: null,
+    shade: table.progress,
+    text: table.brief,
+    distance: (node) => (table.isSettled(node) ? SETTLED - 0.14 : far - (far - near) * table.progress(node)),
+    step: 0.1,
+    circles: [{ distance: SETTLED }],
+    zones: [],
+    shadeKey: table.shading,
+    distanceKey: t.picture.distances.progress(table.settled),
+  }
+}

@@ -1,0 +1,60 @@
+/** The presenters: one for each thing that a node can hold, and what single protocols add to it. */
+
+import { createElement } from 'react'
+import type { Holding } from '../../sim/core/holding.ts'
+import type { Declaration } from '../../sim/core/protocol.ts'
+import { lazy } from '../../ui/lazy.tsx'
+import { allToAll, central, ring } from './baselines.ts'
+import { DEFAULT_PRESENTER } from './defaults.ts'
+import { progressGauge } from './gauges.ts'
+import { partialView } from './partial-view/presenter.ts'
+import { phi } from './phi.ts'
+import type { Presenter } from './presenter.ts'
+import { redis } from './redis.ts'
+import { rumour } from './rumour.ts'
+import { swim } from './swim.ts'
+import { presentKeys } from './tables/keys.ts'
+import { presentShares } from './tables/shares.ts'
+
+const TableSummary = lazy(async () => (await import('./tables/summary.tsx')).TableSummary)
+
+function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
+  return {
+    table,
+    Summary: ({ run }) => createElement(TableSummary, { run, present: table }),
+    gauge: (source) => progressGauge(source, table(source)),
+    describeStatus: (source) => table(source).status(),
+    retell(merge, t) {
+      const { flight, kind, before, changed } = merge
+      const names = changed.flatMap((row) => before.table?.rowNames[row] ?? [])
+      return { ...merge, caption: t.tables.received(flight.from, flight.to, kind, names) }
+    },
+  }
+}
+
+const TABLES = { keys: ofTable(presentKeys), shares: ofTable(presentShares) }
+
+function ofHolding(holds: Holding): Partial<Presenter> {
+  if (holds.kind === 'table') return TABLES[holds.name]
+  return holds.kind === 'partial-view' ? partialView : {}
+}
+
+const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
+  timestamps: { isEpidemic: true, hasGoOriginal: true },
+  heartbeats: { isEpidemic: true },
+  swim,
+  phi,
+  redis,
+  rumour,
+  'all-to-all': allToAll,
+  ring,
+  central,
+}
+
+export function presenterFor({ name, holds }: Pick<Declaration, 'name' | 'holds'>): Presenter {
+  return { ...DEFAULT_PRESENTER, ...ofHolding(holds), ...PRESENTERS[name] }
+}
+
+export function isEpidemic(protocol: string): boolean {
+  return PRESENTERS[protocol]?.isEpidemic === true
+}

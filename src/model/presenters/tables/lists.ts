@@ -1,0 +1,50 @@
+/** Puts node tables where the views have member lists. */
+import { ABSENT, UNKNOWN } from '../../../sim/core/belief.ts'
+import { MAX_CELLS } from '../../../sim/core/node-table.ts'
+import type { MemberLists } from '../../lists/member-lists.ts'
+import { describeNodeState } from '../../simulated/actual-state.ts'
+import type { TablePresenter, TableSource } from './presenter.ts'
+
+export function tableLists({ run, frame, t }: TableSource, presenter: TablePresenter): MemberLists {
+  const { rowNames } = presenter
+  return {
+    frame,
+    headings: { value: '', detail: null, state: '' },
+    members: [...rowNames.keys()],
+    capacity: null,
+    title: t.tables.of,
+    isNew: () => false,
+    drains: false,
+    hasNotes: false,
+    belief: () => UNKNOWN,
+    left: () => null,
+    stamp: () => ABSENT,
+    ageMs: null,
+    rule: null,
+    remark: () => '',
+    covers: () => false,
+    wholeList: () => null,
+    inWords(node, row) {
+      const { value, detail } = presenter.row(node, row)
+      return detail ? `${value} @${detail}` : value
+    },
+    stampText: String,
+    stateText: () => '',
+    row(node, member) {
+      const { value, detail } = presenter.row(node, member)
+      return { member, belief: UNKNOWN, value, detail, state: '', left: null, leftMs: null, brief: value }
+    },
+    table: {
+      ...presenter,
+      messageRows(receiver, entries) {
+        const cells = Array.from({ length: MAX_CELLS }, () => ABSENT)
+        for (const { member, stamp } of entries) cells[member] = stamp
+        return presenter.messageRows(receiver, cells)
+      },
+      describeNode(node) {
+        const rows = rowNames.map((name, row) => [name, presenter.row(node, row).inWords] as const)
+        return t.tables.node(node, describeNodeState(run, node, t), frame.up[node] === 1 ? rows : [])
+      },
+    },
+  }
+}

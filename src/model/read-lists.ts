@@ -1,0 +1,116 @@
+/** The member lists of a simulated run. A round sample holds everyone's entry for one member, and one whole list. */
+
+import type { OpeningMessages } from '../locales/index.ts'
+import { nodeName } from '../locales/node-name.ts'
+import type { Run } from '../session/session.ts'
+import { ABSENT, LIVE, UNKNOWN } from '../sim/core/belief.ts'
+import type { RoundSample } from '../sim/core/round-sample.ts'
+import type { MemberLists } from './lists/member-lists.ts'
+import { readMemberLists } from './lists/rows.ts'
+import { presenterFor } from './presenters/registry.ts'
+import { isTimestamp } from './presenters/stamps.ts'
+import { contactsOf, countByBelief } from './sampled/counts.ts'
+import { beliefName } from './simulated/beliefs.ts'
+
+/** Returns the member lists at the cursor, from whichever recording the run has. */
+export function memberListsOf(run: Run, t: OpeningMessages): MemberLists {
+  const lists = readMemberLists(run, t)
+  if (!run.samples) return lists
+  const sample = run.samples.current
+  if (!sample) return { ...lists, covers: () => false, wholeList: () => null }
+  const { protocol, schedule } = run
+  const { tFailMs, ticksPerRound } = schedule.scenario.params
+  // Other stamps age from when they arrived, which a sample does not record.
+  const failMs = isTimestamp(protocol) && typeof tFailMs === 'number' ? tFailMs : null
+  const leftMsOf = (observer: number, member: number): number | null => {
+    if (failMs === null || observer === member || beliefIn(sample, observer, member) !== LIVE) return null
+    const nowMs = schedule.clockOf(observer).at(sample.round * ticksPerRound)
+    return Math.max(0, failMs - (nowMs - stampIn(sample, observer, member)))
+  }
+  const left = (observer: number, member: number): number | null => {
+    const leftMs = leftMsOf(observer, member)
+    return leftMs === null || failMs === null ? null : Math.min(1, leftMs / failMs)
+  }
+  const { sampledCells } = presenterFor(protocol)
+  const state = failMs === null ? t.lists.state : t.lists.timeLeft
+  return {
+    ...lists,
+    belief: (observer, member) => beliefIn(sample, observer, member),
+    left,
+    hasNotes: false,
+    ageMs: null,
+    stamp: (observer, member) => stampIn(sample, observer, member),
+    covers: (member) => member === sample.member,
+    wholeList(observer) {
+      const { list, close } = sample
+      if (list === null || close !== observer) return null
+      return {
+        members: failedFirst(lists.members, list),
+        ...(lists.members.length > 1 && { summary: describeBeliefCounts(list, t) }),
+        contacts: describeContacts(sample, observer, t),
+      }
+    },
+    drains: failMs !== null,
+    headings: { value: t.lists.stamps[protocol.stamp], detail: null, state },
+    row(observer, member) {
+      const stamp = stampIn(sample, observer, member)
+      const value = lists.stampText(stamp)
+      const belief = beliefIn(sample, observer, member)
+      return {
+        member,
+        belief,
+        value,
+        detail: '',
+        brief: belief === LIVE ? value : lists.stateText(belief),
+        state: observer === member ? t.beliefs.self : lists.stateText(belief),
+        left: left(observer, member),
+        leftMs: leftMsOf(observer, member),
+        ...sampledCells?.(stamp, t),
+      }
+    },
+  }
+}
+
+function beliefIn(sample: RoundSample, observer: number, member: number): number {
+  return (member === sample.member ? sample.beliefs[observer] : sample.list?.[member]) ?? UNKNOWN
+}
+
+/** The pair must be in the sample: its member, or else its selected node as the observer. */
+function stampIn(sample: RoundSample, observer: number, member: number): number {
+  const { stamps, has, listStamps } = sample
+  return (member === sample.member ? stamps[has[observer] as number] : listStamps?.[member]) ?? ABSENT
+}
+
+/** Puts the entries that are not alive first, because among thousands they would never be found. */
+function failedFirst(members: readonly number[], list: Uint8Array): readonly number[] {
+  return [false, true].flatMap((isLive) => members.filter((member) => (list[member] === LIVE) === isLive))
+}
+
+/** Sums up entries by belief, as in "4,094 alive and 2 stale". */
+export function describeBeliefCounts(beliefs: Uint8Array, t: OpeningMessages): string {
+  const { number, list } = t.format
+  return list(
+    countByBelief(beliefs).flatMap((count, belief) =>
+      count > 0 ? `${number(count)} ${t.beliefs[beliefName(belief)]}` : [],
+    ),
+  )
+}
+
+/** A seed node can have thousands of contacts. */
+const MAX_CONTACTS = 8
+
+/** Names the nodes that the graph joins to the selected one. */
+function describeContacts(
+  sample: RoundSample,
+  node: number,
+  { largeCluster, lists, format }: OpeningMessages,
+): string {
+  const contacts = contactsOf(sample, node)
+  const kinds = (['sentTo', 'lostTo', 'receivedFrom'] as const).filter((kind) => contacts[kind].length > 0)
+  const sentences = kinds.map((kind) => {
+    const names = contacts[kind].slice(0, MAX_CONTACTS).map(nodeName)
+    const rest = contacts[kind].length - names.length
+    return largeCluster.contacts[kind](format.list(rest > 0 ? [...names, lists.more(rest)] : names))
+  })
+  return sentences.join(' ')
+}

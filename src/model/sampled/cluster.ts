@@ -1,0 +1,222 @@
+/** Adapts a large cluster's round samples to the read model. They hold only the beliefs about the focus member. */
+
+import type { OpeningMessages } from '../../locales/index.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { RoundSamples } from '../../session/samples/round-samples.ts'
+import { timeoutRoundsOf } from '../../session/samples/scale-up.ts'
+import type { Run } from '../../session/session.ts'
+import type { Followed } from '../../session/view-state.ts'
+import { ABSENT, UNKNOWN } from '../../sim/core/belief.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { RoundSample } from '../../sim/core/round-sample.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { SAMPLED } from '../capabilities.ts'
+import {
+  type Cluster,
+  type FocusHistory,
+  LOST_AT,
+  type Overview,
+  type ShownMessage,
+  type Spread,
+} from '../cluster.ts'
+import { NO_CHANGES } from '../lists/changes.ts'
+import type { MemberLists } from '../lists/member-lists.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { describeStamp } from '../presenters/stamps.ts'
+import { memberListsOf } from '../read-lists.ts'
+import { describeNodeState } from '../simulated/actual-state.ts'
+import { beliefName } from '../simulated/beliefs.ts'
+import { describeTrouble, followingGauge, simulatedParts } from '../simulated/cluster.ts'
+import { countHolders, newestStamp, sampleCounts, stampIndexIn } from './counts.ts'
+import { countUpIn, followedIn, followedStamp } from './spread.ts'
+import { describeStatus, detectionIn, partitionStatus } from './status.ts'
+
+export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null {
+  const { samples, frame, protocol } = run
+  const sample = samples?.current
+  if (!samples || !sample || sample.up.length !== frame.nodes) return null
+  const focus = sample.member
+  const lists = memberListsOf(run, t)
+  const followed = followedIn(run)
+  const stamp = followedStamp(samples, followed)
+  const spread = followed && stamp !== null ? spreadIn(samples, followed, stamp) : null
+  const belief = (node: number): number => sample.beliefs[node] as number
+  const gauge = presenterFor(protocol).gauge(
+    { run, frame, t },
+    {
+      focus,
+      lists,
+      belief,
+      stamp: (node) => lists.stamp(node, focus),
+      newest: () => newestStamp(sample),
+    },
+  )
+  const parts = simulatedParts(run, t)
+  return {
+    ...SAMPLED,
+    ...parts,
+    moment: [sample, run.schedule, parts.network.sides, stamp, spread && samples.version],
+    focus,
+    belief: (observer, member) => (member === focus ? belief(observer) : UNKNOWN),
+    left: lists.left,
+    gauge: spread ? followingGauge(run, t, gauge, spread) : gauge,
+    lists: null,
+    changes: () => NO_CHANGES,
+    spread,
+    messages() {
+      const progress = parts.position - sample.round
+      const next = progress > 0 && progress < 1 ? samples.at(sample.round + 1) : null
+      if (next === null) return []
+      return callsToShow(sample, next, parts.selected ?? focus, stamp).map((call) =>
+        messageAt(call, sample.round * run.trace.ticksPerRound, progress),
+      )
+    },
+    calls: () => [],
+    merge: null,
+    overview: {
+      counts: countsIn(sample),
+      history: (rounds) => focusHistory(run.schedule, samples, sample, rounds),
+      status: () => describeStatus({ samples, schedule: run.schedule, protocol, frame }, sample, t),
+    },
+    describe: (node) => describeNode(run, sample, lists, node, t),
+    describePair: ({ observer, subject }) =>
+      t.views.believes[beliefName(lists.row(observer, subject).belief)](observer, subject),
+    caption: () => describeFocus(run, sample, t),
+  }
+}
+
+/** Describes the sample on screen, also while the next round's messages are in flight. */
+function describeFocus({ frame, protocol }: Run, sample: RoundSample, t: OpeningMessages): string {
+  if (!detectsFailures(protocol))
+    return t.narration.informed(countHolders(sample, newestStamp(sample)), countUpIn(sample))
+  const counts = sampleCounts(sample)
+  const { node, believers, observers } = counts
+  return describeTrouble(counts, frame, null, t) ?? t.narration.listed(node, believers, observers)
+}
+
+function countsIn(sample: RoundSample): Overview['counts'] {
+  return { round: sample.round, ...sampleCounts(sample) }
+}
+
+function focusHistory(
+  schedule: FaultSchedule,
+  samples: RoundSamples,
+  now: RoundSample,
+  span: number,
+): FocusHistory {
+  const first = Math.max(0, now.round - span)
+  const rounds = samples.history(first).map(countsIn)
+  const marks: FocusHistory['marks'][number][] = []
+  const failure = detectionIn(samples, now)
+  const timeout = timeoutRoundsOf(schedule.scenario)
+  if (failure) marks.push({ name: 'failure', round: failure.round })
+  if (failure && timeout !== null) marks.push({ name: 'timeout', round: failure.round + timeout })
+  const status = partitionStatus(schedule, now)
+  if (status && status.kind !== 'cut')
+    marks.push({ name: 'healed', round: status.partition.until / schedule.timeBase.ticksPerRound })
+  return { first, rounds, marks: marks.filter(({ round }) => round >= first && round <= now.round + span) }
+}
+
+const spreads = new WeakMap<RoundSample, { readonly key: string; readonly rounds: Int16Array }>()
+const NOT_YET = -1
+
+/** Finds the first sample in which each node has the stamp. Samples do not record who told it. */
+function spreadIn(samples: RoundSamples, { member, round = 0 }: Followed, stamp: number): Spread {
+  const history = samples.history(round)
+  const key = `${stamp} ${history[0]?.round}`
+  const now = samples.current as RoundSample
+  if (spreads.get(now)?.key !== key) {
+    const rounds = new Int16Array(now.up.length).fill(NOT_YET)
+    for (const sample of history) {
+      const first = stampIndexIn(sample, stamp)
+      sample.has.forEach((index, node) => {
+        if (index < first) rounds[node] = NOT_YET
+        else if (rounds[node] === NOT_YET) rounds[node] = sample.round - round
+      })
+    }
+    spreads.set(now, { key, rounds })
+  }
+  const rounds = spreads.get(now)?.rounds as Int16Array
+  return {
+    origin: member,
+    round: (node) => (rounds[node] === NOT_YET ? null : (rounds[node] as number)),
+    tellings: null,
+    hops: () => null,
+  }
+}
+
+interface Call {
+  readonly from: number
+  readonly to: number
+  readonly isLost: boolean
+  readonly isNews: boolean
+}
+
+/** More messages than this cannot be told apart, and a seed node can have thousands of its own. */
+const MAX_CARRIERS = 80
+const MAX_OWN = 24
+
+const calls = new WeakMap<RoundSample, { readonly key: string; readonly shown: readonly Call[] }>()
+
+/**
+ * Selects the messages to animate on the way from one sample to the next: one node's own, and those whose
+ * sender had the followed stamp and whose receiver did not, even if another message arrived first.
+ */
+export function callsToShow(before: RoundSample, next: RoundSample, node: number, stamp: number | null) {
+  const key = `${node} ${stamp}`
+  const known = calls.get(next)
+  if (known?.key === key) return known.shown
+  const first = stamp === null ? before.stamps.length : stampIndexIn(before, stamp)
+  const hasUpdate = (holder: number): boolean => (before.has[holder] as number) >= first
+  const carriers: Call[] = []
+  const own: Call[] = []
+  next.lost.forEach((lost, message) => {
+    const from = next.calls[2 * message] as number
+    const to = next.calls[2 * message + 1] as number
+    const isNews = hasUpdate(from) && !hasUpdate(to)
+    if (isNews) carriers.push({ from, to, isLost: lost === 1, isNews })
+    else if (from === node || to === node) own.push({ from, to, isLost: lost === 1, isNews })
+  })
+  const shown = [...thinOut(carriers, MAX_CARRIERS), ...thinOut(own, MAX_OWN)]
+  calls.set(next, { key, shown })
+  return shown
+}
+
+function thinOut<Item>(items: readonly Item[], max: number): readonly Item[] {
+  const every = Math.ceil(items.length / max)
+  return items.filter((_, index) => index % every === 0)
+}
+
+/** A sample has neither times nor kinds, so all messages look alike and take the whole round. */
+function messageAt({ from, to, isLost, isNews }: Call, sentTick: number, progress: number): ShownMessage {
+  const hasDied = isLost && progress > LOST_AT
+  return {
+    from,
+    to,
+    isNews,
+    seq: null,
+    kind: null,
+    sentTick,
+    progress: hasDied ? LOST_AT : progress,
+    loss: hasDied ? 1 : null,
+    isStream: false,
+    rows: () => null,
+  }
+}
+
+/** Describes a node's actual state and its entry for the focus member. */
+function describeNode(
+  run: Run,
+  sample: RoundSample,
+  lists: MemberLists,
+  node: number,
+  t: OpeningMessages,
+): string {
+  const state = `${nodeName(node)}: ${describeNodeState(run, node, t)}`
+  if (sample.up[node] !== 1) return state
+  if (presenterFor(run.protocol).follows) return `${state} · ${lists.row(node, sample.member).state}`
+  if (node === sample.member) return state
+  const stamp = lists.stamp(node, sample.member)
+  const belief = t.views.believes[beliefName(sample.beliefs[node] as number)](node, sample.member)
+  return [state, belief, ...(stamp === ABSENT ? [] : [describeStamp(run.protocol, stamp, t)])].join(' · ')
+}

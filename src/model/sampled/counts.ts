@@ -1,0 +1,69 @@
+/** Counts the beliefs, stamps and messages in a large cluster's round sample. */
+
+import { ABSENT, BELIEFS } from '../../sim/core/belief.ts'
+import type { RoundSample } from '../../sim/core/round-sample.ts'
+import { type DetectionCounts, detectionFromCounts } from '../../sim/trace/queries/detection.ts'
+
+/** Charts count every sample on each redraw. */
+const detections = new WeakMap<RoundSample, DetectionCounts>()
+const holders = new WeakMap<RoundSample, { readonly stamp: number; readonly count: number }>()
+
+/** Counts what the other nodes that are up believe about the sample's member. */
+export function sampleCounts(sample: RoundSample): DetectionCounts {
+  const known = detections.get(sample)
+  if (known) return known
+  const { member, up, beliefs } = sample
+  const byBelief = countByBelief(beliefs.filter((_, node) => up[node] === 1 && node !== member))
+  const counts = detectionFromCounts(byBelief, member, up[member] === 1 ? 'up' : 'down')
+  detections.set(sample, counts)
+  return counts
+}
+
+/** Returns how often each belief occurs, by index into BELIEFS. */
+export function countByBelief(beliefs: Uint8Array): readonly number[] {
+  const counts = BELIEFS.map(() => 0)
+  for (const belief of beliefs) if (belief < counts.length) counts[belief] = (counts[belief] as number) + 1
+  return counts
+}
+
+/** Counts the nodes that hold a stamp of the sample's member, or a newer one. */
+export function countHolders(sample: RoundSample, stamp: number): number {
+  const known = holders.get(sample)
+  if (known?.stamp === stamp) return known.count
+  const first = stampIndexIn(sample, stamp)
+  const count = sample.has.filter((index) => index >= first).length
+  holders.set(sample, { stamp, count })
+  return count
+}
+
+/** Returns the index of the sample's first stamp that is at least as new as `stamp`. ABSENT matches none. */
+export function stampIndexIn({ stamps }: RoundSample, stamp: number): number {
+  const index = stamp === ABSENT ? -1 : stamps.findIndex((each) => each >= stamp)
+  return index < 0 ? stamps.length : index
+}
+
+/** Returns the newest stamp that any node holds for the member. */
+export function newestStamp({ stamps }: RoundSample): number {
+  return stamps.at(-1) ?? ABSENT
+}
+
+export interface Contacts {
+  readonly sentTo: readonly number[]
+  /** Those of them that no message reached. */
+  readonly lostTo: readonly number[]
+  readonly receivedFrom: readonly number[]
+}
+
+/** Returns the nodes that a node exchanged messages with in the sample's round. */
+export function contactsOf({ calls, lost }: Pick<RoundSample, 'calls' | 'lost'>, node: number): Contacts {
+  const [sentTo, reached, receivedFrom] = [new Set<number>(), new Set<number>(), new Set<number>()]
+  lost.forEach((isLost, message) => {
+    const from = calls[2 * message] as number
+    const to = calls[2 * message + 1] as number
+    if (from === node) sentTo.add(to)
+    if (from === node && !isLost) reached.add(to)
+    if (to === node && !isLost) receivedFrom.add(from)
+  })
+  const lostTo = [...sentTo].filter((other) => !reached.has(other))
+  return { sentTo: [...sentTo], lostTo, receivedFrom: [...receivedFrom] }
+}

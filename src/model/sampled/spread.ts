@@ -1,0 +1,97 @@
+import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/round-samples.ts'
+import type { Run } from '../../session/session.ts'
+import type { Followed } from '../../session/view-state.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import type { RoundSample } from '../../sim/core/round-sample.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import {
+  gossipModeMismatch,
+  gossipModeOf,
+  isDisturbed,
+  type TheoryApplicability,
+} from '../simulated/spread-theory.ts'
+import { countHolders, newestStamp, sampleCounts } from './counts.ts'
+
+type History = Pick<RoundSamples, 'current' | 'history'>
+
+/** A rumour is always followed, because it is all that its protocol has. */
+export function followedIn({ protocol, viewState }: Pick<Run, 'protocol' | 'viewState'>): Followed | null {
+  return presenterFor(protocol).follows ?? viewState.get().followed
+}
+
+/** Returns the followed stamp; null if it does not exist yet, or the samples are about another member. */
+export function followedStamp(samples: History, followed: Followed | null): number | null {
+  if (followed === null || samples.current?.member !== followed.member) return null
+  if (followed.round === undefined) return followed.stamp
+  const history = samples.history(followed.round)
+  const [before] = history
+  if (before?.round !== followed.round) return null
+  const first = history.find((sample) => newestStamp(sample) > newestStamp(before))
+  return first ? newestStamp(first) : null
+}
+
+interface SampledSpread {
+  /** The last sample before any message carried the stamp. */
+  readonly start: RoundSample
+  /** How many nodes have it, by rounds since `start`. */
+  readonly counts: readonly number[]
+  /** The round after `start` in which all nodes that were up had it, or null. */
+  readonly full: number | null
+}
+
+/** Returns the spread up to the cursor; null if it has not begun, or its first rounds are not stored. */
+export function sampledSpread(samples: History, followed: Followed): SampledSpread | null {
+  const stamp = followedStamp(samples, followed) ?? ABSENT
+  const history = samples.history(followed.round ?? 0)
+  const first = history.findIndex((sample) => countHolders(sample, stamp) > 0)
+  const since = history.slice(Math.max(0, first - 1))
+  const [start] = since
+  if (!start || first < 0 || (first === 0 && start.round > 0)) return null
+  // A stamp is made in one round, and may be sent in the same one.
+  const counts = since.map((sample, round) => (round === 0 ? 1 : countHolders(sample, stamp)))
+  const full = since.findIndex((sample, round) => counts[round] === countUpIn(sample))
+  return { start, counts, full: full < 0 ? null : full }
+}
+
+/**
+ * Returns the epidemic model for the rounds after the sample `start`. While the model is being computed, there
+ * is neither a model nor a reason.
+ */
+export function theoryForSamples(
+  { scenario, activeFaults, timeBase }: FaultSchedule,
+  samples: Pick<RoundSamples, 'theory'>,
+  start: RoundSample,
+  rounds: number,
+): TheoryApplicability {
+  const madeTick = start.round * timeBase.ticksPerRound
+  const tick = madeTick + rounds * timeBase.ticksPerRound
+  const isFaulty = start.up.includes(0) || isDisturbed({ activeFaults, events: [], madeTick, tick })
+  const mismatch = gossipModeMismatch(scenario) ?? (isFaulty ? 'disturbed' : null)
+  if (mismatch !== null) return { theory: null, lack: mismatch }
+  if (start.live <= CONVERGED_FRACTION) return { theory: null, lack: 'notConverged' }
+  return { theory: samples.theory(gossipModeOf(scenario, scenario.nodes)), lack: null }
+}
+
+export function countUpIn(sample: RoundSample): number {
+  return sampleCounts(sample).observers + (sample.up[sample.member] as number)
+}
+
+/**
+ * Whether a rumour will reach no further node: none has been spreading it for as long as a message can be in
+ * flight. Counting messages would not do, because in pull mode the requests never stop.
+ */
+export function hasDiedOut(
+  samples: Pick<RoundSamples, 'at'>,
+  { round }: RoundSample,
+  { activeFaults, flightRounds, timeBase }: FaultSchedule,
+): boolean {
+  const first = round - flightRounds
+  for (let each = first; each <= round; each++) if (samples.at(each)?.spreaders !== 0) return false
+  // A paused or slow node may have the rumour in its inbox, and a node that starts may bring it back.
+  const quietTick = first * timeBase.ticksPerRound
+  return activeFaults.every(({ fault, from, until }) => {
+    if (fault.kind === 'freeze' || fault.category === 'slowdown') return until < quietTick
+    return fault.category !== 'process' || from < quietTick
+  })
+}

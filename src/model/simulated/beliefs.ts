@@ -1,0 +1,62 @@
+/** Lists, names and describes the belief states that the views show. */
+
+import type { OpeningMessages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import type { Pair } from '../../session/view-state.ts'
+import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../../sim/core/belief.ts'
+import type { Declaration } from '../../sim/core/protocol.ts'
+import { describeStamp, stampAges } from '../presenters/stamps.ts'
+import { describeActualState, runTimeBase } from './actual-state.ts'
+
+const shown = new WeakMap<object, readonly number[]>()
+
+/** Returns the protocol's belief states, healthiest first, followed by UNKNOWN if it has any. */
+export function beliefsShown(protocol: Pick<Declaration, 'beliefs'>): readonly number[] {
+  const cached = shown.get(protocol)
+  if (cached) return cached
+  const beliefs = protocol.beliefs.length > 0 ? [...protocol.beliefs, UNKNOWN] : []
+  // Return the same array each time, so that memoised rows do not re-render.
+  shown.set(protocol, beliefs)
+  return beliefs
+}
+
+export function beliefName(belief: number): Belief {
+  return BELIEFS[belief] ?? 'unknown'
+}
+
+/** Describes briefly what an observer believes about a member. */
+export function describeBelief(
+  { frame }: Run,
+  { observer, subject }: Pair,
+  { views }: OpeningMessages,
+): string {
+  if (frame.up[observer] !== 1) return views.cell.ended(observer)
+  if (observer === subject) return views.cell.self(observer, null)
+  return views.believes[beliefName(frame.beliefs[observer * frame.nodes + subject] as number)](
+    observer,
+    subject,
+  )
+}
+
+/** Describes in one sentence an observer's belief about a member, its evidence, and the actual state. */
+export function describeCell(run: Run, { observer, subject }: Pair, t: OpeningMessages): string {
+  const { frame, protocol } = run
+  const { cell, believes } = t.views
+  if (frame.up[observer] !== 1) return cell.ended(observer)
+  const timeBase = runTimeBase(run)
+  const pair = observer * frame.nodes + subject
+  const stamp = frame.stamps[pair] as number
+  if (observer === subject)
+    return cell.self(observer, stamp === ABSENT ? null : describeStamp(protocol, stamp, t))
+  const belief = believes[beliefName(frame.beliefs[pair] as number)](observer, subject)
+  const ageMs = stampAges(run)(pair)
+  const evidence =
+    stamp === ABSENT
+      ? null
+      : cell.by(describeStamp(protocol, stamp, t), t.format.seconds(ageMs), protocol.stamp)
+  return cell.sentence(
+    belief,
+    evidence,
+    cell.truth(subject, describeActualState(frame, subject, timeBase, t)),
+  )
+}

@@ -1,0 +1,142 @@
+/** What a full trace and round samples have in common: the nodes' actual states, and the faults in force. */
+
+import type { OpeningMessages } from '../../locales/index.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { LEFT, NOT_YET } from '../../sim/core/event.ts'
+import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
+import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { type Frame, isRunning } from '../../sim/trace/frame.ts'
+import type { DetectionCounts } from '../../sim/trace/queries/detection.ts'
+import { createCuts, cutSides } from '../../sim/trace/queries/partitions.ts'
+import {
+  type ActualState,
+  type Badge,
+  type Cluster,
+  type Network,
+  type Spread,
+  WHOLE_NETWORK,
+} from '../cluster.ts'
+import { idsUpTo } from '../lists/member-lists.ts'
+import { type DialCircle, type Gauge, LIMIT } from '../presenters/presenter.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { describeActualState, describeNodeState, nodeBadges, runTimeBase } from './actual-state.ts'
+import { beliefsShown } from './beliefs.ts'
+
+export function simulatedParts(run: Run, t: OpeningMessages) {
+  const { frame, protocol, viewState } = run
+  const presenter = presenterFor(protocol)
+  return {
+    size: frame.nodes,
+    recording: run.trace,
+    position: run.shownTick / run.trace.ticksPerRound,
+    motion: motionOf(run),
+    label: t.graph.label,
+    order: idsUpTo(frame.nodes),
+    selected: viewState.get().selected,
+    select: (selected: number | null) => viewState.set({ selected }),
+    name: nodeName,
+    state: (node: number) => actualState(frame, node),
+    observes: (node: number) => isRunning(frame, node),
+    beliefs: beliefsShown(protocol),
+    detectsFailures: detectsFailures(protocol),
+    wiring: presenter.wiring({ run, frame: presenter.frameOf(run), t }),
+    network: networkAt(run.schedule, Math.floor(frame.tick)),
+    messageKinds: protocol.messageKinds,
+    kindsInUse: kindsInUse(protocol, run.schedule.scenario.params),
+    muted: viewState.get().muted,
+    accusations: () => [],
+    note: (node: number) => describeActualState(frame, node, runTimeBase(run), t),
+    describeState: (node: number) => describeNodeState(run, node, t),
+    badges(node: number): Badge[] {
+      const { clock, slow } = nodeBadges(run, node, t)
+      const badges: Badge[] = []
+      if (clock) badges.push({ icon: 'clock', text: clock })
+      if (slow) badges.push({ icon: 'slow', text: slow })
+      return badges
+    },
+  }
+}
+
+function motionOf({ player, shownTick }: Run): Cluster['motion'] {
+  const { playing, cursorTick } = player.store.get()
+  if (playing) return 'playing'
+  return cursorTick === shownTick ? 'still' : 'stepping'
+}
+
+function actualState({ up, frozen, reason }: Frame, node: number): ActualState {
+  if (up[node] === 1) return frozen[node] === 1 ? 'paused' : 'running'
+  if (reason[node] === NOT_YET) return 'absent'
+  return reason[node] === LEFT ? 'left' : 'killed'
+}
+
+const networks = new WeakMap<FaultSchedule, { readonly tick: number; readonly network: Network }>()
+
+function networkAt(schedule: FaultSchedule, tick: number): Network {
+  const known = networks.get(schedule)
+  if (known?.tick === tick) return known.network
+  const cuts = createCuts(schedule)
+  let network = WHOLE_NETWORK
+  if (cuts.any(tick)) {
+    // A node that is down keeps its side, so that a kill leaves no hole in a border.
+    const sides = cutSides(schedule, tick, new Uint8Array(schedule.scenario.nodes).fill(1))
+    network = {
+      sides: sides.includes(1) ? sides : null,
+      cutLinks: cuts.linksAt(tick).map(({ low, high }) => [low, high]),
+      isCut: (from, to) => cuts.isCut(from, to, tick),
+    }
+  }
+  networks.set(schedule, { tick, network })
+  return network
+}
+
+/**
+ * Says that a member is down, paused or wrongly suspected, and who has detected it; null if all is well. `nextMs` is
+ * the time until the next node's timeout, if that is known.
+ */
+export function describeTrouble(
+  { node, truth, believers, detected, suspicious, observers }: DetectionCounts,
+  { reason, frozen }: Frame,
+  nextMs: number | null,
+  { narration }: OpeningMessages,
+): string | null {
+  const isDown = truth === 'down'
+  if (isDown && reason[node] === NOT_YET) return narration.notJoined(node)
+  if (isDown && reason[node] === LEFT) return narration.left(node, believers, observers)
+  const isFrozen = !isDown && frozen[node] === 1
+  if (isDown || isFrozen)
+    return narration.failed({ node, isFrozen, believers, noticed: detected, suspicious, observers, nextMs })
+  return detected > 0 ? narration.falsePositive(node, detected, observers) : null
+}
+
+/** The dial has room for at least this many rounds, and grows in these steps. */
+const DIAL_ROUNDS = 4
+
+/** While an update is followed, the distance is the round in which it arrived. */
+export function followingGauge(run: Run, t: OpeningMessages, gauge: Gauge, spread: Spread): Gauge {
+  let latest = 0
+  for (let node = 0; node < run.frame.nodes; node++) latest = Math.max(latest, spread.round(node) ?? 0)
+  const rounds = DIAL_ROUNDS * Math.max(1, Math.ceil(latest / DIAL_ROUNDS))
+  const circles = [0.5, 1].map(
+    (share): DialCircle => ({ distance: share * LIMIT, label: t.picture.round(share * rounds) }),
+  )
+  const shading = {
+    shade: (node: number) => (spread.round(node) === null ? 0 : 1),
+    shadeKey: t.picture.shades.followed(spread.origin),
+  }
+  return {
+    ...gauge,
+    // A protocol that spreads nothing else knows more about its own update.
+    ...(!presenterFor(run.protocol).follows && shading),
+    name: t.picture.arrange.round,
+    centre: spread.origin,
+    distance(node) {
+      const round = spread.round(node)
+      return round === null ? null : (LIMIT * round) / rounds
+    },
+    step: LIMIT / rounds,
+    circles,
+    zones: [],
+    distanceKey: t.picture.distances.spread,
+  }
+}

@@ -1,0 +1,81 @@
+/** Categorises events, picks their icons, and filters them for the event log. */
+
+import type { Messages } from '../../locales/index.ts'
+import { type EventGroup, groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
+import { faultAffects } from '../../sim/trace/queries/fault-events.ts'
+import type { IconName } from '../../ui/icon.tsx'
+import type { EventFilter } from '../events.ts'
+import { isSuspicion } from '../timeline-marks.ts'
+import { faultIcon } from './fault-icon.ts'
+
+type EventCategory = keyof Messages['eventLog']['kinds']
+
+const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, IconName>> = {
+  down: 'cross',
+  up: 'reset',
+  'first-noticed': 'eye',
+  'all-noticed': 'check',
+  declared: 'cross',
+  'all-declared': 'check',
+  'false-alarm': 'alarm',
+  recovered: 'check',
+  froze: 'pause',
+  resumed: 'play',
+  agreed: 'check',
+  'fault-over': 'check',
+}
+
+export function eventIcon(item: LogEvent): IconName {
+  if (item.kind === 'fault-begun') return faultIcon(item.activeFault.fault)
+  if ('wrongly' in item && item.wrongly) return 'alarm'
+  return isSuspicion(item) ? 'eye' : ICONS[item.kind]
+}
+
+export function eventCategory(item: LogEvent): EventCategory {
+  switch (item.kind) {
+    case 'down':
+    case 'up':
+    case 'froze':
+    case 'resumed':
+      return 'deaths'
+    case 'first-noticed':
+    case 'all-noticed':
+    case 'all-declared':
+      return 'noticed'
+    case 'declared':
+      return item.wrongly ? 'alarms' : 'noticed'
+    case 'false-alarm':
+    case 'recovered':
+      return 'alarms'
+    case 'agreed':
+      return 'agreed'
+    case 'fault-begun':
+    case 'fault-over':
+      return 'faults'
+  }
+}
+
+/** Whether an event passes the filter. Cluster-wide events match every node. */
+export function matchesFilter(item: LogEvent, { categories, node }: EventFilter): boolean {
+  if (!categories.has(eventCategory(item))) return false
+  if (node === null || item.kind === 'agreed') return true
+  if ('activeFault' in item) return faultAffects(item.activeFault, node)
+  if ('tied' in item && item.tied?.includes(node)) return true
+  return item.node === node || ('observer' in item && item.observer === node)
+}
+
+/** Returns the matching lines, and how many lie before `tick`. The later events are not grouped. */
+export function filterLines(
+  events: readonly LogEvent[],
+  tick: number,
+  filter: EventFilter,
+  toLines: (items: readonly LogEvent[]) => readonly EventGroup[] = groupEvents,
+): { readonly lines: readonly EventGroup[]; readonly reached: number } {
+  const matches = (item: LogEvent): boolean => matchesFilter(item, filter)
+  const past = toLines(events.filter((item) => item.tick < tick)).flatMap((line): EventGroup[] => {
+    const [first, ...more] = line.filter(matches)
+    return first === undefined ? [] : [[first, ...more]]
+  })
+  const ahead = events.filter((item) => item.tick >= tick && matches(item))
+  return { lines: [...past, ...ahead.map((item): EventGroup => [item])], reached: past.length }
+}

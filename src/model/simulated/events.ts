@@ -1,0 +1,60 @@
+/** Adapts the events of a full trace, or of round samples. */
+import type { Messages } from '../../locales/index.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { clockAt, roundOf } from '../../sim/core/clock.ts'
+import type { Action } from '../../sim/core/fault.ts'
+import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
+import type { EventGroup, LogEvent } from '../../sim/trace/queries/event-groups.ts'
+import type { EventLine, Events } from '../events.ts'
+import { timelineMarks } from '../timeline-marks.ts'
+import { runTimeBase } from './actual-state.ts'
+import type { EventFeed } from './event-feed.ts'
+import { eventCategory, eventIcon, filterLines } from './event-filter.ts'
+
+export function simulatedEvents(run: Run, feed: EventFeed, t: Messages): Events {
+  const { events, items } = feed
+  const { eventLog, transport, format } = t
+  const timeBase = runTimeBase(run)
+  const lineOf = (group: EventGroup): EventLine => {
+    const [item] = group
+    const parts = { length: group.length, line: (index: number) => lineOf([group[index] as LogEvent]) }
+    return {
+      key: 'activeFault' in item ? `${item.kind} ${item.index}` : Object.values(item).join(' '),
+      kind: item.kind,
+      sign: { icon: eventIcon(item) },
+      text: feed.describe(group),
+      time: transport.round(roundOf(item.tick, timeBase)),
+      seconds: format.roughly(clockAt(item.tick, timeBase)),
+      ...(group.length > 1 && { parts }),
+      go: () => void run.player.seek(item.tick + 1),
+    }
+  }
+  return {
+    isComplete: false,
+    categories: eventLog.kinds,
+    members: new Map(filterableNodes(run, items).map((node) => [node, nodeName(node)])),
+    words: { member: eventLog.node, allMembers: eventLog.everyNode, none: eventLog.noneSuch },
+    isEmpty: () => items[0] === undefined || items[0].tick >= run.frame.tick,
+    list(filter) {
+      const { lines, reached } = filterLines(items, run.frame.tick, filter, feed.lines)
+      return { length: lines.length, reached, line: (index) => lineOf(lines[index] as EventGroup) }
+    },
+    marks: (withScheduled) =>
+      timelineMarks(withScheduled ? events : unscheduled(events, run.schedule.scenario.actions), t),
+  }
+}
+
+/** A list of thousands would be useless, so a large cluster offers the nodes that have events. */
+function filterableNodes({ samples, schedule }: Run, items: readonly LogEvent[]): readonly number[] {
+  if (samples === null) return Array.from({ length: schedule.scenario.nodes }, (_, node) => node)
+  return [...new Set(items.flatMap((item) => ('node' in item ? item.node : [])))].sort((a, b) => a - b)
+}
+
+function unscheduled(events: readonly ClusterEvent[], actions: readonly Action[]): readonly ClusterEvent[] {
+  const scheduled = new Set(actions.map(({ at, node }) => `${at} ${node}`))
+  return events.filter(
+    (item) =>
+      !('node' in item && eventCategory(item) === 'deaths' && scheduled.has(`${item.tick} ${item.node}`)),
+  )
+}

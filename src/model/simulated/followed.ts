@@ -1,0 +1,41 @@
+/** Computes the spread of the followed update, for the views to highlight. */
+
+import type { Run } from '../../session/session.ts'
+import type { Followed } from '../../session/view-state.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
+import { type Infection, spreadOf } from '../../sim/trace/queries/infection.ts'
+import { messageKey } from '../../sim/trace/reader.ts'
+import { capabilitiesOf } from '../capabilities.ts'
+
+export interface FollowedSpread {
+  /** How each node got the stamp, or null if it does not have it. */
+  readonly infections: readonly (Infection | null)[]
+  /** The messages that infect a node, by `messageKey`. */
+  readonly bringers: ReadonlySet<number>
+}
+
+/** Returns who has the followed update at the cursor, and the settled messages that will still deliver it. */
+export function followedSpread(run: Run, { member, stamp }: Followed): FollowedSpread {
+  const { trace, frame } = run
+  const { infections } = spreadOf(trace, member, stamp, frame.tick)
+  const ahead = Math.floor(frame.tick / trace.ticksPerRound) + 1 + run.schedule.flightRounds
+  const upcoming = spreadOf(trace, member, stamp, Math.min(ahead, trace.rounds) * trace.ticksPerRound)
+  const bringers = new Set<number>()
+  for (const infection of [...infections, ...upcoming.infections])
+    if (infection && infection.from >= 0) bringers.add(messageKey(frame.nodes, infection.from, infection.seq))
+  return { infections, bringers }
+}
+
+/** Returns the update that a member creates next after a frame, or null while it is down. */
+export function nextUpdateOf(run: Run, frame: Frame, member: number): Followed | null {
+  if (capabilitiesOf(run).hasTrace) return nextStampOf(frame, member)
+  const round = Math.floor(frame.tick / run.trace.ticksPerRound)
+  return frame.up[member] === 1 ? { member, stamp: 0, next: true, round } : null
+}
+
+/** Returns the next stamp that a member will create, or null while it is down. */
+function nextStampOf(frame: Frame, member: number): Followed | null {
+  const own = frame.stamps[member * frame.nodes + member] as number
+  return own === ABSENT ? null : { member, stamp: own + 1, next: true }
+}

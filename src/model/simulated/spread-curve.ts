@@ -1,0 +1,88 @@
+/** The dissemination curve (how many nodes had the followed stamp in each round) and its description. */
+
+import type { Messages } from '../../locales/index.ts'
+import type { Followed } from '../../session/view-state.ts'
+import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
+import {
+  type Infection,
+  type InfectionInterval,
+  infectionIntervalsOf,
+  spreadOf,
+} from '../../sim/trace/queries/infection.ts'
+import type { Trace } from '../../sim/trace/trace.ts'
+import { oneDecimal } from '../../ui/round-off.ts'
+import { describeReach } from './describe-spread.ts'
+import type { TheoryApplicability } from './spread-theory.ts'
+
+export interface SpreadCurve {
+  /** The infection at the origin. */
+  readonly first: Infection
+  /** The count at the start of each round, up to the cursor. */
+  readonly counts: readonly number[]
+  /** The count at the cursor, and the rounds elapsed. */
+  readonly now: { readonly rounds: number; readonly count: number }
+  readonly infections: readonly (Infection | null)[]
+}
+
+/**
+ * Returns the curve up to a tick. Null if the stamp does not exist yet or its origin is no longer in the
+ * trace.
+ */
+export function spreadCurve(trace: Trace, { member, stamp }: Followed, tick: number): SpreadCurve | null {
+  const { first, infections } = spreadOf(trace, member, stamp, tick)
+  if (first === null) return null
+  const intervals = infectionIntervalsOf(trace, member, stamp, tick)
+  const rounds = (tick - first.tick) / trace.ticksPerRound
+  const counts = Array.from({ length: Math.floor(rounds) + 1 }, (_, round) =>
+    round === 0 ? 1 : countAt(intervals, first.tick + round * trace.ticksPerRound),
+  )
+  const count = infections.filter((infection) => infection !== null).length
+  return { first, counts, now: { rounds, count }, infections }
+}
+
+/** Counts the nodes that have the stamp just before a tick. */
+function countAt(intervals: readonly InfectionInterval[], tick: number): number {
+  let count = 0
+  for (const { infection, untilTick } of intervals) if (infection.tick < tick && untilTick >= tick) count++
+  return count
+}
+
+/** Returns the first round in which at least `nodes` nodes had the stamp, or null. */
+export function roundsToReach({ counts }: Pick<SpreadCurve, 'counts'>, nodes: number): number | null {
+  const round = counts.findIndex((count) => count >= nodes)
+  return round < 0 ? null : round
+}
+
+/** Compares the curve with the theory. Without a theory, says how many running nodes have the stamp. */
+export function describeCurve(
+  curve: SpreadCurve,
+  up: number,
+  tick: number,
+  ticksPerRound: number,
+  { theory }: TheoryApplicability,
+  t: Messages,
+): string {
+  return theory ? describeAgainstTheory(curve, theory, t) : describeReach(curve, up, tick, ticksPerRound, t)
+}
+
+export function describeAgainstTheory(
+  curve: Pick<SpreadCurve, 'counts'>,
+  theory: SpreadTheory,
+  { spread, format }: Messages,
+): string {
+  const full = roundsToReach(curve, theory.nodes)
+  const round = curve.counts.length - 1
+  const percent = format.percent(theory.band.coverage)
+  const { from, to } = theory.band
+  if (full !== null) return spread.took(theory.nodes, full, oneDecimal(theory.mean), from, to, percent)
+  const expected = oneDecimal(theory.expected[round] ?? theory.nodes)
+  const low = theory.low[round] ?? theory.nodes
+  const high = theory.high[round] ?? theory.nodes
+  return spread.soFar(curve.counts[round] as number, theory.nodes, round, expected, low, high)
+}
+
+/** Describes the model behind the expected curve, or why none applies. */
+export function describeApplicability({ theory, lack }: TheoryApplicability, { spread }: Messages): string {
+  if (theory) return spread.source(theory.nodes, spread.gossipModes[theory.exchange], theory.fanout)
+  return lack === null ? '' : spread.lacks[lack]
+}

@@ -1,0 +1,106 @@
+/** Turns a run's events into ranked timeline marks. */
+
+import type { Messages } from '../locales/index.ts'
+import { DEAD, STALE, SUSPECT } from '../sim/core/belief.ts'
+import { LEFT } from '../sim/core/event.ts'
+import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
+import { groupEvents, type LogEvent } from '../sim/trace/queries/event-groups.ts'
+import type { IconName } from '../ui/icon.tsx'
+import { exitReasonKey } from './simulated/actual-state.ts'
+import { beliefName } from './simulated/beliefs.ts'
+
+export interface TimelineMark {
+  readonly key: string
+  readonly tick: number
+  readonly look: 'alarm' | 'stale' | 'ok' | 'plain'
+  readonly icon: IconName
+  readonly text: string
+  /** Extra text for the tooltip. */
+  readonly more?: readonly string[]
+  /** Marks with a lower rank are placed first. */
+  readonly rank: number
+}
+
+/** Marks of this rank or higher are thinned to one per slot. */
+export const FALSE_POSITIVE_RANK = 4
+
+/** Returns a mark per log line. Retracted false positives get none. */
+export function timelineMarks(events: readonly ClusterEvent[], t: Messages): TimelineMark[] {
+  const ended = new Map<string, number>()
+  for (const item of events)
+    if (item.kind === 'down') ended.set(endKey(item), (ended.get(endKey(item)) ?? 0) + 1)
+  return groupEvents(events).flatMap(([first, ...more], i) => {
+    // Nodes that end together get one mark, at the first of them.
+    const together = first.kind === 'down' ? (ended.get(endKey(first)) ?? 0) : 1
+    if (first.kind === 'down') ended.delete(endKey(first))
+    if (together === 0) return []
+    const content =
+      more.length === 0 ? eventMark(first, t, together) : falsePositivesMark([first, ...more], t)
+    return content === null ? [] : [{ ...content, key: `${i} ${first.kind}`, tick: first.tick }]
+  })
+}
+
+const endKey = ({ tick, reason }: { readonly tick: number; readonly reason: number }): string =>
+  `${tick} ${reason}`
+
+/** Nobody believes the node alive, but all or some may only suspect it, which is no detection yet. */
+export function isSuspicion(item: LogEvent): boolean {
+  return item.kind === 'all-noticed' && (item.to === SUSPECT || item.to === null)
+}
+
+type MarkContent = Omit<TimelineMark, 'key' | 'tick'>
+
+function falsePositivesMark(items: readonly LogEvent[], { transport }: Messages): MarkContent | null {
+  const nodes = new Set(items.flatMap((item) => (item.kind === 'false-alarm' ? [item.node] : [])))
+  const [node] = nodes
+  if (node === undefined) return null
+  const text = nodes.size === 1 ? transport.falseAlarm(node) : transport.falseAlarms(nodes.size)
+  return { look: 'stale', icon: 'alarm', text, rank: FALSE_POSITIVE_RANK }
+}
+
+function eventMark(item: LogEvent, t: Messages, together: number): MarkContent | null {
+  const { ends, happened, transport, views } = t
+  switch (item.kind) {
+    case 'down': {
+      const how = ends[exitReasonKey(item.reason)]
+      const text = together > 1 ? transport.endedMany(together, how) : transport.ended(item.node, how)
+      return { look: item.reason === LEFT ? 'plain' : 'alarm', icon: 'cross', text, rank: 0 }
+    }
+    case 'up':
+      if (item.isFirst) return { look: 'plain', icon: 'plus', text: happened.firstStart(item.node), rank: 1 }
+      return { look: 'plain', icon: 'reset', text: transport.restarted(item.node), rank: 1 }
+    case 'froze':
+      return { look: 'plain', icon: 'pause', text: transport.froze(item.node), rank: 1 }
+    case 'resumed':
+      return { look: 'plain', icon: 'play', text: transport.resumed(item.node), rank: 1 }
+    case 'all-noticed':
+    case 'all-declared': {
+      // The removal of a member that all had already marked stale needs no mark.
+      if (item.kind === 'all-declared' && item.to !== DEAD) return null
+      const text = transport.allNoticed(item.node, item.to === null ? null : beliefName(item.to))
+      const rank = item.to === SUSPECT ? 3 : 2
+      if (item.wrongly) return { look: 'stale', icon: 'alarm', text, rank }
+      if (isSuspicion(item)) return { look: 'stale', icon: 'eye', text, rank }
+      return { look: 'ok', icon: 'check', text, rank }
+    }
+    case 'first-noticed':
+    case 'declared': {
+      if (item.kind === 'declared' && (item.to !== DEAD || item.wrongly)) return null
+      if (item.tied) {
+        const text = happened.tieMark(item.tied.length, item.node, beliefName(item.to))
+        return { look: 'stale', icon: 'eye', text, rank: 3 }
+      }
+      const text =
+        item.to === STALE
+          ? transport.firstNoticed(item.node, item.observer)
+          : views.believes[beliefName(item.to)](item.observer, item.node)
+      return { look: 'stale', icon: 'eye', text, rank: 3 }
+    }
+    case 'false-alarm':
+      return falsePositivesMark([item], t)
+    case 'agreed':
+      return { look: 'ok', icon: 'check', text: transport.agreed, rank: 3 }
+    default:
+      return null
+  }
+}

@@ -1,0 +1,162 @@
+/**
+ * The caption below the graph: it describes a merge, the phase of a stepped round, a partition, or the focus
+ * member's status.
+ */
+
+import type { OpeningMessages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { ABSENT, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { tableOf } from '../../sim/core/holding.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { type Frame, isRunning } from '../../sim/trace/frame.ts'
+import { detectionCountsOf } from '../../sim/trace/queries/detection.ts'
+import { believedSidesOf, NO_SIDE, sideSizes } from '../../sim/trace/queries/sides.ts'
+import { readEvents } from '../../sim/trace/reader.ts'
+import type { Phase } from '../cluster.ts'
+import type { Merge } from '../lists/member-lists.ts'
+import { mergeOf } from '../lists/merge.ts'
+import { readMemberLists } from '../lists/rows.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { describeStamp, hasMeaningfulAge } from '../presenters/stamps.ts'
+import { describeTrouble } from '../simulated/cluster.ts'
+import { focusMember } from '../simulated/focus.ts'
+import { messagesInFlight } from '../simulated/messages-in-flight.ts'
+import { actualSides } from '../simulated/sides.ts'
+
+export interface GraphCaption {
+  readonly phase: Phase | null
+  readonly text: string
+}
+
+export function graphCaption(run: Run, t: OpeningMessages): GraphCaption {
+  const merge = mergeOf(run, t)
+  if (merge) return { phase: null, text: mergeInWords(merge, t) }
+  const { lastMove, cursorTick } = run.player.store.get()
+  const phase = lastMove === 'slow-round' && run.shownTick < cursorTick ? phaseOf(run, t) : null
+  return phase ?? { phase: null, text: statusInWords(run, t) }
+}
+
+function mergeInWords(merge: Merge, { narration }: OpeningMessages): string {
+  const { flight, kind, isLost, rows, merged, changes, changed } = merge
+  const { from, to } = flight
+  if (isLost) return narration.lost(from, to, merged.frame.up[to] !== 1)
+  if (merge.caption) return merge.caption
+  if (merged.drains && rows !== null && rows.length > 0) {
+    // A receiver may ignore a newer entry: one in a pull request, or one that is too old or too far ahead.
+    const newer = rows.filter(({ isNew }) => isNew).map(({ member }) => member)
+    const ignored = newer.filter((member) => !changed.includes(member)).length
+    if (ignored > 0) return narration.ignored(from, to, kind, newer.length, ignored)
+    if (newer.length === changed.length) return narration.merged(from, to, changed.length)
+  }
+  const [member] = changed
+  const old = member === undefined ? null : changes(to, member)
+  if (changed.length !== 1 || old === null) return narration.received(from, to, kind, changed.length)
+  const row = merged.row(to, old.member)
+  const isState = old.state !== row.state
+  return narration.updated(
+    from,
+    to,
+    kind,
+    old.member,
+    isState ? old.state : old.value,
+    isState ? row.state : row.value,
+  )
+}
+
+/** What the tick that is being drawn is about; null if nothing happens in it. */
+function phaseOf(run: Run, { narration }: OpeningMessages): GraphCaption | null {
+  const { trace, shownTick, protocol } = run
+  const now = Math.floor(shownTick)
+  const senders = new Set<number>()
+  const updated = new Set<string>()
+  let deliveries = 0
+  let isDelivery = false
+  const update = (tick: number, observer: number, member: number): void => {
+    if (tick === now && isDelivery) updated.add(`${observer} ${member}`)
+  }
+  const actAlone = (): void => {
+    isDelivery = false
+  }
+  readEvents(trace.wordsOf(Math.floor(now / trace.ticksPerRound)), {
+    tick: (tick) => tick <= now,
+    up: actAlone,
+    wake: actAlone,
+    deliver(tick) {
+      isDelivery = true
+      if (tick === now) deliveries++
+    },
+    send(tick, from) {
+      if (tick === now && !isDelivery) senders.add(from)
+    },
+    learn: update,
+    judge: update,
+    cell: (tick, node, cell) => update(tick, node, cell % (tableOf(protocol)?.rows ?? 1)),
+  })
+  if (deliveries > 0) return { phase: 'merge', text: narration.merging(deliveries, updated.size) }
+  if (senders.size > 0) return { phase: 'pick', text: narration.picking(senders.size) }
+  const flights = messagesInFlight(run)
+  if (flights.length === 0) return null
+  return flights.every(({ kind }) => protocol.messageKinds[kind]?.shape === 'answer')
+    ? { phase: 'reply', text: narration.replying(flights.length) }
+    : { phase: 'send', text: narration.sending(flights.length) }
+}
+
+/** A partition comes first. The focus member follows if it has failed, since the sides do not explain that. */
+function statusInWords(run: Run, t: OpeningMessages): string {
+  const { frame, protocol } = run
+  const { narration } = t
+  const { status, scenario } = run.store.get()
+  if (status === 'starting') return narration.starting(scenario.nodes)
+  if (frame.tick === 0) return narration.start
+  const sides = actualSides(run)
+  const sizes = sideSizes(sides)
+  if (sizes.length < 2) return focusInWords(run, t)
+  const isAboutSides = detectsFailures(protocol) && isRunning(frame, focusMember(run))
+  return `${narration.partitioned(sizes)} ${isAboutSides ? acrossInWords(frame, sides, t) : focusInWords(run, t)}`
+}
+
+function acrossInWords(frame: Frame, sides: Int32Array, { narration }: OpeningMessages): string {
+  let [alive, entries] = [0, 0]
+  for (let observer = 0; observer < frame.nodes; observer++) {
+    if (!isRunning(frame, observer)) continue
+    for (let member = 0; member < frame.nodes; member++) {
+      const belief = frame.beliefs[observer * frame.nodes + member]
+      if (sides[member] === sides[observer] || sides[member] === NO_SIDE || belief === UNKNOWN) continue
+      entries++
+      if (belief === LIVE) alive++
+    }
+  }
+  return narration.across(alive, entries)
+}
+
+function focusInWords(run: Run, t: OpeningMessages): string {
+  const { frame, protocol } = run
+  const { narration } = t
+  const { describeStatus } = presenterFor(protocol)
+  if (describeStatus) return describeStatus({ run, frame, t })
+  const lists = readMemberLists(run, t)
+  const focus = focusMember(run)
+  const others = [...frame.up.keys()].filter((node) => node !== focus && isRunning(frame, node))
+  const counts = detectionCountsOf(frame, focus)
+  if (counts.detected > 0 && isRunning(frame, focus)) {
+    // A single node that the others have given up is a false positive, not a side.
+    const groups = sideSizes(believedSidesOf(frame))
+    if (groups.filter((size) => size > 1).length > 1) return narration.apart(groups)
+  }
+  const waitsMs = others.flatMap((node) =>
+    frame.beliefs[node * frame.nodes + focus] === LIVE ? (lists.row(node, focus).leftMs ?? []) : [],
+  )
+  const trouble = describeTrouble(counts, frame, waitsMs.length > 0 ? Math.min(...waitsMs) : null, t)
+  if (trouble !== null) return trouble
+
+  const stampAt = (node: number): number => frame.stamps[node * frame.nodes + focus] as number
+  const own = stampAt(focus)
+  const held = others.map(stampAt)
+  if (!hasMeaningfulAge(protocol) || held.length === 0 || [own, ...held].includes(ABSENT))
+    return narration.listed(focus, counts.believers, counts.observers)
+  const stamp = describeStamp(protocol, own, t)
+  // After a restart, a clock jump or a flipped bit.
+  const higher = held.filter((value) => value > own).length
+  if (higher > 0) return narration.outdone(focus, stamp, higher, counts.observers)
+  return narration.held(focus, stamp, lists.stampText(Math.min(...held)), lists.stampText(Math.max(...held)))
+}

@@ -1,0 +1,104 @@
+/** Adapts a full trace to the read model. */
+
+import type { OpeningMessages } from '../../locales/index.ts'
+import { nodeName } from '../../locales/node-name.ts'
+import type { Run } from '../../session/session.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
+import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
+import { type Infection, withinRounds } from '../../sim/trace/queries/infection.ts'
+import { tracedCapabilities } from '../capabilities.ts'
+import type { Cluster, Spread } from '../cluster.ts'
+import { changesInRound } from '../lists/changes.ts'
+import { mergeOf } from '../lists/merge.ts'
+import { readMemberLists } from '../lists/rows.ts'
+import type { FocusEntries } from '../presenters/presenter.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { describeNodeState } from '../simulated/actual-state.ts'
+import { beliefName, beliefsShown, describeCell } from '../simulated/beliefs.ts'
+import { followingGauge, simulatedParts } from '../simulated/cluster.ts'
+import { focusMember } from '../simulated/focus.ts'
+import { type FollowedSpread, followedSpread } from '../simulated/followed.ts'
+import { graphCaption } from './caption.ts'
+import { tracedCalls, tracedMessages } from './messages.ts'
+
+export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
+  const { protocol, trace } = run
+  const presenter = presenterFor(protocol)
+  const lists = readMemberLists(run, t)
+  const { frame } = lists
+  const { nodes, beliefs, stamps } = frame
+  const capabilities = tracedCapabilities(protocol)
+  // Without stamps there is nothing to follow, whatever a link or the protocol before it asked for.
+  const followed = capabilities.hasStamps ? (presenter.follows ?? run.viewState.get().followed) : null
+  const following = followed && followedSpread(run, followed)
+  const spread = followed && following && spreadOf(followed.member, following, trace.ticksPerRound)
+  const focus = presenter.follows?.member ?? focusMember(run)
+
+  const stamp = (node: number): number => stamps[node * nodes + focus] as number
+  let newest = ABSENT
+  for (let node = 0; node < nodes; node++) newest = Math.max(newest, stamp(node))
+  const belief = (observer: number, member: number): number => beliefs[observer * nodes + member] as number
+  const entries: FocusEntries = {
+    focus,
+    lists,
+    stamp,
+    belief: (node) => belief(node, focus),
+    newest: () => newest,
+  }
+  const gauge = presenter.gauge({ run, frame, t }, entries)
+  const merge = mergeOf(run, t)
+  const round = Math.floor(Math.max(0, frame.tick - 1) / trace.ticksPerRound)
+
+  return {
+    ...capabilities,
+    ...simulatedParts(run, t),
+    moment: [trace, run.frame.tick, trace.wordsOf(round), run.schedule, run.details.version, focus, followed],
+    focus,
+    belief,
+    left: lists.left,
+    gauge: spread ? followingGauge(run, t, gauge, spread) : gauge,
+    lists,
+    changes: () => merge?.changes ?? changesInRound(run, t, lists),
+    spread,
+    messages: () => tracedMessages(run, lists, focus, following),
+    calls: () => tracedCalls(run),
+    merge,
+    describe: (node) => lists.table?.describeNode(node) ?? describeNode(run, node, t),
+    describePair: (pair) => describeCell(run, pair, t),
+    caption: () => graphCaption(run, t).text,
+    phase: () => graphCaption(run, t).phase,
+  }
+}
+
+function spreadOf(origin: number, { infections }: FollowedSpread, ticksPerRound: number): Spread {
+  // The parents include nodes that passed the update on and have lost it since.
+  const all = new Set<Infection>()
+  for (const infection of infections)
+    for (let one = infection; one && !all.has(one); one = one.parent) all.add(one)
+  const inOrder = [...all].sort((a, b) => a.tick - b.tick || a.node - b.node)
+  const [first] = inOrder
+  return {
+    origin,
+    round(node) {
+      const infection = infections[node]
+      return first && infection ? withinRounds(first, infection, ticksPerRound) : null
+    },
+    tellings: inOrder.flatMap(({ parent, node }) => (parent ? [[parent.node, node] as const] : [])),
+    hops: (node) => infections[node]?.hops ?? null,
+  }
+}
+
+/** Describes a node's actual state and the others' beliefs about it, or one observer's belief. */
+function describeNode(run: Run, node: number, t: OpeningMessages): string {
+  const { observer } = run.viewState.get()
+  const name = nodeName(node)
+  // A tooltip may still be about the cluster before this one.
+  if (node >= run.frame.nodes) return name
+  if (observer !== null && node !== observer)
+    return `${name}: ${describeCell(run, { observer, subject: node }, t)}`
+  const opinions = beliefCountsOf(presenterFor(run.protocol).frameOf(run), node)
+  const sentences = beliefsShown(run.protocol).map((belief) =>
+    t.graph.opinions[beliefName(belief)](opinions[belief] as number),
+  )
+  return t.graph.node(name, describeNodeState(run, node, t), sentences)
+}

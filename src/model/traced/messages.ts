@@ -1,0 +1,143 @@
+/** The messages of a full trace that are in sight at the cursor, and which of them bring news. */
+
+import type { Run } from '../../session/session.ts'
+import { GONE } from '../../sim/core/event.ts'
+import { hasStamps } from '../../sim/core/holding.ts'
+import { createRoundIndex, perKey } from '../../sim/trace/derived.ts'
+import {
+  dueAt,
+  type InFlightMessage,
+  isInFlight,
+  messageProgress,
+} from '../../sim/trace/queries/in-flight-message.ts'
+import { arrivalsOf, messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
+import { messageKey, readEvents } from '../../sim/trace/reader.ts'
+import { type Call, LOST_AT, type ShownMessage } from '../cluster.ts'
+import { messageRows } from '../lists/changes.ts'
+import type { MemberLists } from '../lists/member-lists.ts'
+import type { FollowedSpread } from '../simulated/followed.ts'
+import { recentFlights } from '../simulated/messages-in-flight.ts'
+
+/** For how many rounds the mark of a lost message is seen. */
+const LOSS_ROUNDS = 0.8
+/** Fetching a round's contents replays it. In a larger cluster that would slow playback down. */
+const MAX_NODES_WITH_CONTENTS = 24
+
+export function tracedMessages(
+  run: Run,
+  lists: MemberLists,
+  focus: number,
+  following: FollowedSpread | null,
+): ShownMessage[] {
+  const { frame, shownTick, trace, details } = run
+  const round = Math.floor(shownTick / trace.ticksPerRound)
+  const hasContents = frame.nodes <= MAX_NODES_WITH_CONTENTS
+  // The cache also has to hold the rounds at both ends, and the one that is prefetched.
+  const oldestTick = shownTick - (details.capacity - 3) * trace.ticksPerRound
+  const contentOf = (flight: InFlightMessage) =>
+    flight.sentTick < oldestTick ? null : details.contentOf(flight, Math.max(shownTick, flight.bornTick + 1))
+  if (hasContents) for (const wanted of [round, round + 1]) details.prefetch(Math.min(wanted, trace.rounds))
+
+  const bringsNews = (flight: InFlightMessage): boolean => {
+    const key = messageKey(frame.nodes, flight.from, flight.seq)
+    if (following) return following.bringers.has(key)
+    if (!hasStamps(run.protocol)) return false
+    if (!hasContents) return updaters(trace, focus).of(round).has(key)
+    return (
+      contentOf(flight)?.some((entry) => entry.member === focus && lists.isNew(flight.to, entry)) ?? false
+    )
+  }
+  const isUnread = unreadAt(run)
+  const shown: ShownMessage[] = []
+  for (const flight of recentFlights(run)) {
+    const { from, to, seq, kind, isStream, loss, bornTick, sentTick } = flight
+    const isLost = loss !== null && loss.tick < shownTick && bornTick < shownTick
+    const mark = isLost ? 1 - (shownTick - loss.tick) / (LOSS_ROUNDS * trace.ticksPerRound) : null
+    const isArriving = loss === null && bornTick < shownTick && dueAt(flight, shownTick) === shownTick
+    const isVisible =
+      mark === null ? isInFlight(flight, frame, shownTick) || isArriving || isUnread(flight) : mark > 0
+    if (!isVisible) continue
+    shown.push({
+      from,
+      to,
+      seq,
+      kind,
+      isStream,
+      sentTick,
+      progress: shownProgress(flight, shownTick),
+      loss: mark,
+      isNews: loss === null && bringsNews(flight),
+      rows() {
+        const entries = contentOf(flight)
+        return entries && messageRows(lists, to, entries)
+      },
+    })
+  }
+  return shown
+}
+
+/** A message to a dead node gets as far as its door, and one that the network drops half-way. */
+function shownProgress(flight: InFlightMessage, shownTick: number): number {
+  const { loss } = flight
+  const reach = loss === null || loss.reason === GONE ? 1 : LOST_AT
+  return loss !== null && loss.tick < shownTick ? reach : reach * messageProgress(flight, shownTick)
+}
+
+export function tracedCalls({ trace, shownTick, protocol }: Run): Call[] {
+  const round = Math.ceil(shownTick / trace.ticksPerRound) - 1
+  return messagesSentBetween(trace, round, round)
+    .filter(({ kind, bornTick }) => bornTick < shownTick && protocol.messageKinds[kind]?.shape !== 'answer')
+    .map((flight) => {
+      const { from, to, kind, loss } = flight
+      return {
+        from,
+        to,
+        kind,
+        progress: shownProgress(flight, shownTick),
+        isLost: loss !== null && loss.tick < shownTick,
+      }
+    })
+}
+
+/** Inside a tick, a message that is due stays in sight until its own step. */
+function unreadAt({ trace, shownTick }: Run): (flight: InFlightMessage) => boolean {
+  const tick = Math.floor(shownTick)
+  if (tick === shownTick) return () => false
+  const keys = new Set(
+    arrivalsOf(trace, Math.floor(tick / trace.ticksPerRound))
+      .filter(({ before, after, isLost }) => !isLost && Math.floor(before) === tick && after > shownTick)
+      .map(({ from, seq }) => messageKey(trace.nodes, from, seq)),
+  )
+  return ({ from, seq }) => keys.has(messageKey(trace.nodes, from, seq))
+}
+
+/** The graph shows one focus member, and a comparison two. */
+const MAX_MEMBERS = 2
+const MAX_ROUNDS = 4
+
+/** By round: the messages whose delivery changed their receiver's entry for a member. */
+const updaters = perKey(MAX_MEMBERS, (trace, member: number) =>
+  createRoundIndex(trace, (words) => readUpdaters(words, trace.nodes, member), MAX_ROUNDS),
+)
+
+function readUpdaters(words: Uint32Array, nodes: number, member: number): ReadonlySet<number> {
+  const keys = new Set<number>()
+  let delivered: number | null = null
+  const update = (_tick: number, observer: number): void => {
+    if (delivered !== null && observer !== member) keys.add(delivered)
+  }
+  const actAlone = (): void => {
+    delivered = null
+  }
+  readEvents(words, {
+    about: member,
+    up: actAlone,
+    wake: actAlone,
+    deliver(_tick, from, seq) {
+      delivered = messageKey(nodes, from, seq)
+    },
+    learn: update,
+    judge: update,
+  })
+  return keys
+}

@@ -1,0 +1,150 @@
+/** The page's number fields. They join the parser to the input, which may not import the simulator. */
+import type { Messages } from '../../locales/index.ts'
+import { parseNumberList } from '../../sim/core/number-list.ts'
+import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/number-text.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { type InputAttributes, NumberInput, type Verdict } from '../../ui/number-input.tsx'
+import { formatRounds, nearestTick } from './rounds-input.ts'
+
+interface Props extends InputAttributes {
+  readonly spec: NumberSpec
+  /** NaN shows an empty field. */
+  readonly value: number
+  /** Whether the field may be empty. */
+  readonly optional?: boolean
+  /** Whether the form checks and explains the range itself, and so gets every number that can be read. */
+  readonly checkedByForm?: boolean
+  /** Gets NaN unless the text is a valid number. `isEmpty` tells an empty field from an invalid one. */
+  change(value: number, isEmpty: boolean): void
+}
+
+/** A field for one number. Rounds with a time base go to the nearest tick, and the note says so. */
+export function NumberField({ spec, value, optional, checkedByForm, change, ...attributes }: Props) {
+  const t = useMessages()
+  const { minimum = Number.NEGATIVE_INFINITY, maximum = Number.POSITIVE_INFINITY } = spec
+  const ticksPerRound = spec.unit === 'rounds' && spec.fractional ? spec.timeBase?.ticksPerRound : undefined
+  const onTick = (number: number): number =>
+    ticksPerRound ? nearestTick(number, ticksPerRound) / ticksPerRound : number
+  const plain = (number: number): string => (ticksPerRound ? formatRounds(number) : String(number))
+  const judge = (typed: string | null): Verdict<number> => {
+    const reading: Reading<number> = typed === null ? { kind: 'value', value } : parseNumber(typed, spec)
+    if (typed === null ? Number.isNaN(value) : optional && reading.kind === 'empty')
+      return { value: Number.NaN, note: '', isInvalid: false }
+    if (reading.kind !== 'value') {
+      const choices = valuesOf(reading).map((one) => ({
+        label: choiceLabel([one], spec, t),
+        value: onTick(one),
+      }))
+      return { value: Number.NaN, note: unreadable(reading, spec, false, t), isInvalid: true, choices }
+    }
+    const number = onTick(reading.value)
+    const isPlain = typed === null || typed.trim() === plain(number)
+    const sign = plain(number) === plain(reading.value) ? '=' : '≈'
+    // A form's own error names the value too, and the note would cover it.
+    const isQuiet = isPlain || (checkedByForm && !fitsSpec(number, spec))
+    const note = isQuiet ? '' : `${sign} ${describe([Number(plain(number))], spec, t)}`
+    const error = checkedByForm ? null : misfit(Number(plain(number)), number, spec, t)
+    return error
+      ? { value: Number.NaN, note: error, isInvalid: true }
+      : { value: number, note, isInvalid: false }
+  }
+  const finite = (number: number): number | undefined => (Number.isFinite(number) ? number : undefined)
+  return (
+    <NumberInput
+      role="spinbutton"
+      aria-valuenow={finite(value)}
+      aria-valuemin={finite(minimum)}
+      aria-valuemax={finite(maximum)}
+      // A phone's keypad for numbers may have no minus sign.
+      inputMode={minimum < 0 ? 'text' : 'decimal'}
+      required={!optional}
+      {...attributes}
+      value={value}
+      text={Number.isNaN(value) ? '' : plain(value)}
+      judge={judge}
+      stepped={(direction) => {
+        const next = direction > 0 ? Math.floor(value || 0) + 1 : Math.ceil(value || 0) - 1
+        return Math.min(Math.max(next, minimum), maximum)
+      }}
+      change={(next, typed) => change(next, typed?.trim() === '')}
+    />
+  )
+}
+
+interface ListProps extends InputAttributes {
+  readonly spec: NumberSpec
+  /** Plain numbers separated by spaces. */
+  readonly value: string
+  /** Gets an empty string unless every number is valid. */
+  change(value: string): void
+}
+
+/** A field for a list of numbers. */
+export function NumberListField({ spec, value, change, ...attributes }: ListProps) {
+  const t = useMessages()
+  const judge = (typed: string | null): Verdict<string> => {
+    if (typed === null) return { value, note: '', isInvalid: false }
+    const reading = parseNumberList(typed, spec)
+    if (reading.kind !== 'value') {
+      const choices = valuesOf(reading).map((list) => ({
+        label: choiceLabel(list, spec, t),
+        value: list.join(' '),
+      }))
+      return { value: '', note: unreadable(reading, spec, true, t), isInvalid: true, choices }
+    }
+    const error = reading.value.map((one) => misfit(one, one, spec, t)).find(Boolean)
+    if (error) return { value: '', note: error, isInvalid: true }
+    const plain = reading.value.join(' ')
+    const note = typed.trim() === plain ? '' : `= ${describe(reading.value, spec, t)}`
+    return { value: plain, note, isInvalid: false }
+  }
+  return (
+    <NumberInput
+      required
+      {...attributes}
+      value={value}
+      text={value}
+      judge={judge}
+      change={(next) => change(next)}
+    />
+  )
+}
+
+function valuesOf<T>(reading: Reading<T>): readonly T[] {
+  return reading.kind === 'ambiguous' ? reading.values : []
+}
+
+function unreadable(
+  reading: Reading<unknown>,
+  spec: NumberSpec,
+  isList: boolean,
+  { numbers }: Messages,
+): string {
+  if (reading.kind === 'ambiguous') return numbers.which
+  const remedy = isList ? numbers.enterList : numbers.enter(spec.unit)
+  return reading.kind === 'wrong-unit' ? numbers.wrongUnit(reading.unit.slice(0, 20), remedy) : remedy
+}
+
+/** Explains why a number does not fit the spec; null if it does. */
+function misfit(shown: number, exact: number, spec: NumberSpec, t: Messages): string | null {
+  if (fitsSpec(exact, spec)) return null
+  const { minimum = exact, maximum = exact } = spec
+  const text = (number: number): string => describe([number], spec, t)
+  if (exact < minimum) return t.numbers.tooSmall(text(shown), text(minimum))
+  return exact > maximum ? t.numbers.tooLarge(text(shown), text(maximum)) : t.numbers.notWhole(text(shown))
+}
+
+/** A longer list is shown by its start and its end. */
+const MAX_SHOWN = 12
+
+function describe(values: readonly number[], { unit }: NumberSpec, t: Messages, grouped = true): string {
+  // The locale's format would round a fraction to three decimals.
+  const texts = values.map((one) => (grouped && Number.isInteger(one) ? t.format.number(one) : String(one)))
+  if (texts.length > MAX_SHOWN) texts.splice(MAX_SHOWN - 1, texts.length - MAX_SHOWN, '…')
+  return t.numbers.withUnit(texts.join('; '), unit)
+}
+
+/** Without digit groups, which are what the question is about. */
+function choiceLabel(values: readonly number[], spec: NumberSpec, t: Messages): string {
+  return describe(values, spec, t, false)
+}
