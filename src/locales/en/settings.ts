@@ -271,7 +271,7 @@ export const enParameters: ByName<ParameterText> = {
   },
   deadReclaimMs: {
     label: 'Dead node reclaim time',
-    hint: 'After this, a process at another address can take a dead member’s name. 0: never.',
+    hint: 'This long after a member is declared dead, a process at another address can take its name. 0: never.',
   },
   tcpPing: {
     label: 'TCP fallback ping',
@@ -299,7 +299,7 @@ export const enParameters: ByName<ParameterText> = {
   },
   reapLeft: {
     label: 'Forget members that left',
-    hint: 'As memberlist has done since 0.3.1. Otherwise they count towards the cluster size for ever.',
+    hint: 'They are forgotten when dead members would be, as in memberlist since 0.3.1. Otherwise they count towards the cluster size for ever.',
   },
   conflictVote: {
     label: 'Vote on name conflicts',

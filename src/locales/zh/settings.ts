@@ -183,7 +183,7 @@ export const zhParameters: ByName<ParameterText> = {
   pushPullMs: { label: 'push-pull 间隔', hint: '与另一个成员交换完整列表的间隔；0 表示从不。' },
   deadReclaimMs: {
     label: '失效节点名回收时间',
-    hint: '此后，其他地址上的进程可以使用失效成员的名称；0 表示从不。',
+    hint: '成员被判定失效这么久之后，其他地址上的进程可以使用它的名称；0 表示从不。',
   },
   tcpPing: { label: 'TCP 备用探测', hint: 'UDP ping 没有应答时，再通过 TCP 探测。' },
   reconnectMs: { label: '重连间隔', hint: '每隔多久尝试重新联系失效成员；0 表示从不。' },
@@ -203,7 +203,7 @@ export const zhParameters: ByName<ParameterText> = {
     label: '传播已离开成员的时长',
     hint: '在此期间，推拉同步会告知错过离开消息的节点，以免它们把该成员视为失效。',
   },
-  reapLeft: { label: '清除已离开的成员', hint: 'memberlist 自 0.3.1 起如此。关闭后，它们永远计入集群规模。' },
+  reapLeft: { label: '清除已离开的成员', hint: '与失效成员在同样的时间后清除，memberlist 自 0.3.1 起如此。关闭后，它们永远计入集群规模。' },
   conflictVote: {
     label: '名称冲突时投票',
     hint: '两个进程同名时，得票少的退出。Consul 与 Nomad 关闭了此功能。',
