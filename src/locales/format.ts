@@ -37,6 +37,7 @@ export function createFormat(tag: string): Format {
   const roughly = unitFormat(tag, 'second', 1, 1)
   const exactly = unitFormat(tag, 'second', 0, 3)
   const milliseconds = unitFormat(tag, 'millisecond', 0, 0)
+  const [hours, minutes] = [unitFormat(tag, 'hour', 0, 0), unitFormat(tag, 'minute', 0, 0)]
   const list = new Intl.ListFormat(tag, { type: 'conjunction' })
   const plurals = new Intl.PluralRules(tag)
   return {
@@ -51,8 +52,8 @@ export function createFormat(tag: string): Format {
     duration: (ms) => (ms < 1000 ? spaced(milliseconds, ms) : spaced(exactly, ms / 1000)),
     longDuration: (ms) =>
       [
-        ms >= 3_600_000 && spaced(unitFormat(tag, 'hour', 0, 0), Math.floor(ms / 3_600_000)),
-        ms % 3_600_000 >= 60_000 && spaced(unitFormat(tag, 'minute', 0, 0), Math.floor(ms / 60_000) % 60),
+        ms >= 3_600_000 && spaced(hours, Math.floor(ms / 3_600_000)),
+        ms % 3_600_000 >= 60_000 && spaced(minutes, Math.floor(ms / 60_000) % 60),
         (ms === 0 || ms % 60_000 > 0) && spaced(exactly, (ms % 60_000) / 1000),
       ]
         .filter(Boolean)

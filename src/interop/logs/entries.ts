@@ -53,6 +53,8 @@ export function createEntryReader(onEntry: (entry: Entry) => void): {
 
   /** Reads the entry that starts with the first line, and returns how many lines it has. */
   function readEntry(lines: readonly Line[]): number {
+    // Most entries are one line about something else.
+    if (lines.length === 1 && !mayHaveMessage((lines[0] as Line).text)) return 1
     for (let count = 1; count <= Math.min(lines.length, MAX_WRAPPED_LINES); count++) {
       if (count > 1 && !continues(lines.slice(0, count - 1), lines[count - 1] as Line)) break
       // Mail programs wrap between words, terminals anywhere.

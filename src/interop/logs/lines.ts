@@ -37,6 +37,8 @@ const PLAIN: Readonly<Record<string, string>> = {
   '—': '-',
 }
 const TYPOGRAPHIC = new RegExp(`[${Object.keys(PLAIN).join('')}]`, 'g')
+/** Whatever `NOISE` or `TYPOGRAPHIC` matches has one of these. */
+const MARKS = ['\x1b', '\\', '#', '^', '\ufeff', ...Object.keys(PLAIN)]
 
 export async function readLines(
   file: LogFile,
@@ -48,7 +50,11 @@ export async function readLines(
       throw new LogError({ code: 'line-too-long', file: file.name, maximum: limits.lineLength })
   }
   const emit = (text: string): void => {
-    const plain = text.replace(NOISE, '').replace(TYPOGRAPHIC, (character) => PLAIN[character] as string)
+    // Searching for single characters is many times faster than either pattern.
+    const isClean = !MARKS.some((mark) => text.includes(mark))
+    const plain = isClean
+      ? text
+      : text.replace(NOISE, '').replace(TYPOGRAPHIC, (character) => PLAIN[character] as string)
     for (const line of plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')) {
       checkLength(line)
       onLine(line)

@@ -1,7 +1,7 @@
 /** Records the logs of real clusters in which one member is paused and then another is killed. */
 import { expect } from 'vitest'
 import { endAll, sleep, soon, type Talker } from './processes.ts'
-import { endServers, type Server, startCluster } from './redis.ts'
+import { endServers, startCluster } from './redis.ts'
 import { type Agent, startAgent } from './serf.ts'
 
 export interface LogText {
@@ -97,9 +97,6 @@ export async function recordSerf(): Promise<Recorded> {
 export async function recordRedis(): Promise<Recorded> {
   try {
     const members = await startCluster(MEMBERS, NODE_TIMEOUT_MS)
-    const ids = new Map<Server, string>()
-    for (const server of members)
-      ids.set(server, /[0-9a-f]{40}/.exec(await server.ask('CLUSTER', 'MYID'))?.[0] ?? '')
     return await record({
       members,
       holdsFailed: async (observer, { port }) => (await observer.flagsOf(port)) === 'master,fail',
