@@ -301,7 +301,14 @@ describe('exports', () => {
 })
 
 test('advice to shorten a timeout states its assumption in the same sentence', async () => {
-  const { stdout } = await cli(['advise', ...pathsOf('akka-tuned.conf'), '--nodes=5', '--jobs=1', '--json'])
+  const { stdout } = await cli([
+    'advise',
+    ...pathsOf('akka-tuned.conf'),
+    '--nodes=3',
+    '--trials=10',
+    '--jobs=1',
+    '--json',
+  ])
   expect(JSON.parse(stdout).sentence).toMatch(
     /^If no process pauses for longer than 10\ss and loss stays at \d+% or less, set acceptable-heartbeat-pause = 15\s?s:/,
   )
