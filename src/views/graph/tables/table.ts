@@ -223,7 +223,7 @@ function drawRow(
       size: Math.max(SMALL_TEXT, textSize - 2),
       ink,
       bold: ink !== 'soft',
-      maxWidth: stateWidth + 5,
+      maxWidth: stateWidth + padding - 4,
     }
     pen.text(row.state, stateLeft, row.left === null ? y : y - 2, style)
     if (row.left !== null) bar(y + rowHeight / 2 - 4, 3, 'suspect')
