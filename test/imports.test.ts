@@ -69,13 +69,24 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   ui: ['locales', 'react'],
   'ui/chart': ['ui/draw', 'ui', 'locales', 'react', 'd3'],
   // The read model, with the presenters. It chooses between its adapters, which do not know of each other.
-  model: [...READ_BY_MODEL, 'model/traced', 'model/sampled', 'model/logged', 'ui/chart', 'react', 'd3'],
-  'model/traced': [...READ_BY_MODEL, 'model'],
-  'model/sampled': [...READ_BY_MODEL, 'model'],
+  model: [
+    ...READ_BY_MODEL,
+    'model/simulated',
+    'model/traced',
+    'model/sampled',
+    'model/logged',
+    'ui/chart',
+    'react',
+    'd3',
+  ],
+  'model/simulated': [...READ_BY_MODEL, 'model', 'react'],
+  'model/traced': [...READ_BY_MODEL, 'model', 'model/simulated'],
+  'model/sampled': [...READ_BY_MODEL, 'model', 'model/simulated'],
   'model/logged': [...READ_BY_MODEL, 'model'],
   // No view sees an adapter.
   views: [
     'model',
+    'model/simulated',
     'sim/core',
     'sim/trace',
     'session',
@@ -104,6 +115,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'ui/draw',
     'ui',
     'model',
+    'model/simulated',
     // The panels of an incident, and the captions of an animation.
     'model/logged',
     'model/traced',

@@ -1,7 +1,8 @@
 /** Everything that lies over the page: dialogs, notices, the toast and the file drop target. */
 
 import { useEffect } from 'react'
-import type { Run } from '../session/session.ts'
+import { useShown } from '../model/use-run.ts'
+import type { Session } from '../session/session.ts'
 import { showView } from '../session/view-state.ts'
 import { Dialog } from '../ui/dialog.tsx'
 import { useMessages } from '../ui/messages.ts'
@@ -24,7 +25,7 @@ import { route } from './route.ts'
 export type OpenDialog = 'settings' | 'help' | { readonly breaking: FaultDialogTarget }
 
 interface Props {
-  readonly run: Run
+  readonly run: Session
   readonly open: OpenDialog | null
   /** Starts drawing a partition line on the graph. */
   cut(): void
@@ -49,10 +50,10 @@ export function Overlays({ run, open, cut, close }: Props) {
     if (navigations > 0) closeShare()
   }, [navigations])
   useEffect(() => experimentRequest.watch(() => void openRequestedExperiment(run)), [run])
-  const isReplay = useStore(run.store, (state) => state.replay !== null)
+  const { simulation } = useShown(run)
   useEffect(() => {
     // Logs that are dropped on these dialogs would leave them acting on a run that is out of sight.
-    if (isReplay && open !== null && open !== 'help') close()
+    if (!simulation && open !== null && open !== 'help') close()
   })
   return (
     <>
@@ -61,7 +62,7 @@ export function Overlays({ run, open, cut, close }: Props) {
       <LiveRegion run={run} />
       <FileDrop run={run} />
       <Dialog heading={dialogs.settings} open={open === 'settings'} className="tall" close={close}>
-        <SettingsForm run={run} close={close} />
+        {simulation && <SettingsForm run={simulation} close={close} />}
       </Dialog>
       <Dialog
         heading={shareHeading}
@@ -77,15 +78,17 @@ export function Overlays({ run, open, cut, close }: Props) {
       <Dialog heading={logs.heading} open={hasLogs || isAsked} close={closeLogsDialog}>
         <LogsForm run={run} />
       </Dialog>
-      <FaultDialog
-        run={run}
-        breaking={open !== null && typeof open === 'object' ? open.breaking : null}
-        cut={() => {
-          showView(run.viewState, 'graph')
-          cut()
-        }}
-        close={close}
-      />
+      {simulation && (
+        <FaultDialog
+          run={simulation}
+          breaking={open !== null && typeof open === 'object' ? open.breaking : null}
+          cut={() => {
+            showView(run.viewState, 'graph')
+            cut()
+          }}
+          close={close}
+        />
+      )}
     </>
   )
 }
@@ -94,8 +97,8 @@ function closeShare(): void {
   shareRequest.set({ subject: null })
 }
 
-async function openRequestedExperiment(run: Run): Promise<void> {
+async function openRequestedExperiment({ simulation }: Session): Promise<void> {
   const { request } = experimentRequest.get()
   const { openComparisonExperiment } = await import('./experiments/comparison-plan.ts')
-  if (request) openComparisonExperiment(run, request)
+  if (request && simulation) openComparisonExperiment(simulation, request)
 }

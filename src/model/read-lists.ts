@@ -3,14 +3,13 @@
 import type { OpeningMessages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
 import type { Run } from '../session/session.ts'
-import { ABSENT, LIVE, UNKNOWN } from '../sim/core/belief.ts'
+import { ABSENT, beliefName, LIVE, UNKNOWN } from '../sim/core/belief.ts'
 import type { RoundSample } from '../sim/core/round-sample.ts'
 import type { MemberLists } from './lists/member-lists.ts'
 import { readMemberLists } from './lists/rows.ts'
 import { presenterFor } from './presenters/registry.ts'
 import { isTimestamp } from './presenters/stamps.ts'
 import { contactsOf, countByBelief } from './sampled/counts.ts'
-import { beliefName } from './simulated/beliefs.ts'
 
 /** Returns the member lists at the cursor, from whichever recording the run has. */
 export function memberListsOf(run: Run, t: OpeningMessages): MemberLists {

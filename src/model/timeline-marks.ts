@@ -1,13 +1,12 @@
 /** Turns a run's events into ranked timeline marks. */
 
 import type { Messages } from '../locales/index.ts'
-import { DEAD, STALE, SUSPECT } from '../sim/core/belief.ts'
+import { beliefName, DEAD, STALE, SUSPECT } from '../sim/core/belief.ts'
 import { LEFT } from '../sim/core/event.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import { groupEvents, type LogEvent } from '../sim/trace/queries/event-groups.ts'
 import type { IconName } from '../ui/icon.tsx'
 import { exitReasonKey } from './simulated/actual-state.ts'
-import { beliefName } from './simulated/beliefs.ts'
 
 export interface TimelineMark {
   readonly key: string

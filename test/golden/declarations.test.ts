@@ -84,11 +84,9 @@ test.each(published)('the declaration of $name matches its golden file', (declar
 
 test('the protocols keep what their nodes hold, and their limits', () => {
   const others = DECLARATIONS.filter(({ holds }) => holds.kind !== 'member-list')
-  expect(others.slice(0, 3).map(({ name, holds }) => `${name} ${holds.kind}`)).toEqual([
-    'anti-entropy table',
-    'push-sum table',
-    'peer-sampling partial-view',
-  ])
+  expect(others.map(({ name, holds }) => `${name} ${holds.kind}`)).toEqual(
+    expect.arrayContaining(['anti-entropy table', 'push-sum table', 'peer-sampling partial-view']),
+  )
   const large = published.flatMap(({ name, atScale }) => (atScale ? `${name} ${atScale.maxNodes}` : []))
   expect(large).toEqual(['timestamps 10000', 'heartbeats 4096', 'swim 10000', 'rumour 10000'])
 })

@@ -3,7 +3,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { useCluster } from '../../model/read.ts'
 import { useEventFeed } from '../../model/simulated/event-feed.ts'
-import type { RunProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
@@ -30,23 +30,26 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
 }
 
 /** Announces events to screen readers, a few at a time. */
-export function LiveRegion({ run }: RunProps) {
+export function LiveRegion({ run }: SessionProps) {
   const t = useMessages()
   useCluster(run)
-  const { items: events, lines, describe } = useEventFeed(run)
+  const feed = useEventFeed(run.simulation)
   const [text, setText] = useState('')
   const announced = useRef(0)
   const announcedAtMs = useRef(0)
-  const count = events.length
+  const count = feed?.items.length
   const announce = useEffectEvent(() => {
+    if (feed === null) return
+    const { items: events, lines, describe } = feed
     const fresh = lines(events.slice(announced.current)).toSorted(([a], [b]) => RANKS[a.kind] - RANKS[b.kind])
-    announced.current = count
+    announced.current = events.length
     announcedAtMs.current = performance.now()
     const sentences = fresh.slice(0, MAX_SENTENCES).map(describe)
     if (fresh.length > MAX_SENTENCES) sentences.push(t.eventLog.more(fresh.length - MAX_SENTENCES))
     setText(t.happened.joined(sentences))
   })
   useEffect(() => {
+    if (count === undefined) return
     if (count <= announced.current) {
       announced.current = count
       return

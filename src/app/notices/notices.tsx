@@ -2,7 +2,7 @@
 
 import { useState } from 'react'
 import { useRun, useViewState } from '../../model/use-run.ts'
-import type { RunProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import { unpackDiagnostic } from '../../sim/core/diagnostic.ts'
 import { lazy } from '../../ui/lazy.tsx'
@@ -16,7 +16,7 @@ const MemoryNotice = lazy(async () => (await import('./error-notice.tsx')).Memor
 const FailureNotice = lazy(async () => (await import('./error-notice.tsx')).FailureNotice)
 
 /** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
-export function Notices({ run }: RunProps) {
+export function Notices({ run }: SessionProps) {
   const t = useMessages()
   const { error, status, failure, question, crashes } = useStore(run.store)
   const [read, setRead] = useState<typeof crashes>([])
@@ -26,7 +26,7 @@ export function Notices({ run }: RunProps) {
     <div className="notices-stack">
       <CustomScriptNotice run={run} />
       {question && <MemoryNotice question={question} />}
-      {failure && <FailureNotice run={run} failure={failure} />}
+      {failure && run.simulation && <FailureNotice run={run.simulation} failure={failure} />}
       {status === 'failed' && !failure && (
         <Notice text={t.news.failed} label={t.later.again} act={() => location.reload()} />
       )}
@@ -47,7 +47,7 @@ export function Notices({ run }: RunProps) {
 }
 
 /** Points out that the run uses a custom script, until the user has viewed it. */
-function CustomScriptNotice({ run }: RunProps) {
+function CustomScriptNotice({ run }: SessionProps) {
   const { codeView } = useMessages()
   const text = useRun(run, ({ scenario, replay }) => (replay ? undefined : scenario.code?.text))
   const isShown = useViewState(run, ({ view, beside }) => view === 'code' || beside === 'code')

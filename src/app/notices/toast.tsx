@@ -1,7 +1,7 @@
 /** The toasts that offer to restore the previous run or to load a new version. */
 import { useEffect, useState } from 'react'
 import { useRun, useViewState } from '../../model/use-run.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import type { Session, SessionProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useStore } from '../../ui/use-store.ts'
@@ -15,7 +15,7 @@ import './notices.css'
 const SHOWN_FOR_MS = 20_000
 
 /** After a reset or a load, offers to restore the previous run. */
-export function Toast({ run }: RunProps) {
+export function Toast({ run }: SessionProps) {
   const t = useMessages()
   // A run that never advanced is not worth restoring.
   const previous = useRun(run, ({ previous, branches, replay }) =>
@@ -59,14 +59,14 @@ export function Toast({ run }: RunProps) {
 }
 
 /** The title of the finding whose hypothesis is showing, if any. */
-function useSimulatedTitle(run: Run): string | null {
+function useSimulatedTitle(run: Session): string | null {
   const caption = useViewState(run, (viewState) => viewState.caption)
   const finding = useStore(simulatedFinding)
   return caption !== null && caption === finding.caption ? finding.title : null
 }
 
 /** Offers to reopen the logs. It stays until dismissed; the dialog for logs has the same button. */
-function ClosedIncident({ run }: RunProps) {
+function ClosedIncident({ run }: SessionProps) {
   const t = useMessages()
   const closed = useRun(run, ({ replay, closedReplay }) => (replay ? null : closedReplay))
   const [dismissed, setDismissed] = useState<typeof closed>(null)

@@ -35,7 +35,7 @@ export function RunPanel({ run, guided, endGuide }: Props) {
   const selected = useViewState(run, (viewState) => viewState.selected)
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const hasScript = useRun(run, ({ scenario }) => scenario.code !== undefined)
-  const isLargeCluster = !useCapabilities(run).hasAllPairs
+  const { hasAllPairs } = useCapabilities(run)
   // The prompts name the playback controls.
   const canGuide = useViewState(run, ({ present, hide }) => !present && !hide.includes('playback'))
   const isEditing = useStore(route, ({ at }) => at === PLAYLIST)
@@ -44,7 +44,8 @@ export function RunPanel({ run, guided, endGuide }: Props) {
   // The guide explains the protocol piece by piece, and a phone's low sheet has room only for what there is to do.
   const isIntroFirst = !isNarrow && !isGuided
   const intro = !isEditing && <Intro run={run} />
-  const status = isLargeCluster && <SampleStatus run={run} />
+  // Where the pairs cannot be shown, sentences say what they would.
+  const status = !hasAllPairs && <SampleStatus run={run} />
   return (
     <div className="run-panel">
       {isEditing && <PlaylistEditor run={run} />}

@@ -1,4 +1,4 @@
-/** The measure of peer sampling: the overlay's shape once it has mixed, and after half of the nodes have died. */
+/** The measure of partial views: the overlay's shape once it has mixed, and after half of the nodes have died. */
 import { pickSome } from '../../sim/core/rng.ts'
 import { withAction } from '../../sim/core/scenario.ts'
 import type { FastEngine } from '../../sim/engine/fast/fast-engine.ts'

@@ -2,14 +2,13 @@
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { ABSENT, beliefName, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { NO_TIMEOUT, type Timeout } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { formatStamp, hasMeaningfulAge, stampAges } from '../presenters/stamps.ts'
 import { tableLists } from '../presenters/tables/lists.ts'
-import { beliefName } from '../simulated/beliefs.ts'
 import { idsUpTo, type MemberListRow, type MemberLists, NOT_LISTED, type StampAge } from './member-lists.ts'
 
 /** The member lists of a frame, by default the one that is drawn. */

@@ -2,9 +2,9 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { countUpTo } from '../../session/incident/time-axis.ts'
+import { beliefName } from '../../sim/core/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
 import type { EventFilter, EventLine, EventSign, Events, StrokeKind } from '../events.ts'
-import { beliefName } from '../simulated/beliefs.ts'
 import { gapPlaces } from './axis.ts'
 import { describeEvent, drawnBelief, eventTime, involves } from './text.ts'
 

@@ -49,6 +49,7 @@ const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
   'all-to-all': allToAll,
   ring,
   central,
+  'peer-sampling': { sendsFirst: true },
 }
 
 export function presenterFor({ name, holds }: Pick<Declaration, 'name' | 'holds'>): Presenter {

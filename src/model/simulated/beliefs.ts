@@ -1,9 +1,9 @@
-/** Lists, names and describes the belief states that the views show. */
+/** Lists and describes the belief states that the views show. */
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Pair } from '../../session/view-state.ts'
-import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../../sim/core/belief.ts'
+import { ABSENT, beliefName, UNKNOWN } from '../../sim/core/belief.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { describeStamp, stampAges } from '../presenters/stamps.ts'
 import { describeActualState, runTimeBase } from './actual-state.ts'
@@ -18,10 +18,6 @@ export function beliefsShown(protocol: Pick<Declaration, 'beliefs'>): readonly n
   // Return the same array each time, so that memoised rows do not re-render.
   shown.set(protocol, beliefs)
   return beliefs
-}
-
-export function beliefName(belief: number): Belief {
-  return BELIEFS[belief] ?? 'unknown'
 }
 
 /** Describes briefly what an observer believes about a member. */

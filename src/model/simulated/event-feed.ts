@@ -6,6 +6,7 @@ import { areSame } from '../../session/equality.ts'
 import { MAX_NODES } from '../../session/samples/limits.ts'
 import { scheduledEventsOf } from '../../session/samples/process-events.ts'
 import type { Run } from '../../session/session.ts'
+import { beliefName } from '../../sim/core/belief.ts'
 import type { ClusterEvent, Judged, Tied } from '../../sim/trace/queries/cluster-event.ts'
 import {
   type EventGroup,
@@ -17,7 +18,6 @@ import {
 import { mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { exitReasonKey, runTimeBase } from './actual-state.ts'
-import { beliefName } from './beliefs.ts'
 import { createPartitionCheck } from './partition-check.ts'
 import { describedEvents, furthestTickShown } from './seen-events.ts'
 
@@ -33,8 +33,6 @@ export interface EventFeed {
 }
 
 /** Returns the feed so far, for a caller that follows the cluster. It keeps its identity until it has other items. */
-export function useEventFeed(run: Run): EventFeed
-export function useEventFeed(run: Run | null): EventFeed | null
 export function useEventFeed(run: Run | null): EventFeed | null {
   const t = useMessages()
   const schedule = run?.schedule

@@ -1,13 +1,20 @@
 /** The marks on a trace's lanes: a process starting or stopping, and its belief changes about other members. */
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { DEAD, isSuspectedOrFailed, LIVE, REMOVED, STALE, SUSPECT } from '../../sim/core/belief.ts'
+import {
+  beliefName,
+  DEAD,
+  isSuspectedOrFailed,
+  LIVE,
+  REMOVED,
+  STALE,
+  SUSPECT,
+} from '../../sim/core/belief.ts'
 import { CRASHED, LEFT, QUIT } from '../../sim/core/event.ts'
 import { classifyBelief, type Truth } from '../../sim/core/truth.ts'
 import type { BeliefEvent } from '../../sim/trace/queries/event-groups.ts'
 import type { Ink } from '../../ui/draw/shape.ts'
 import type { EventMark, HistoryWindow, Lane } from '../history.ts'
-import { beliefName } from '../simulated/beliefs.ts'
 
 const BELIEF_SYMBOLS: Readonly<Record<number, Pick<EventMark, 'letter' | 'ink'>>> = {
   [LIVE]: { letter: 'L', ink: 'live' },

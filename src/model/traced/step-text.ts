@@ -3,11 +3,11 @@ import type { Messages } from '../../locales/index.ts'
 import { kindName as nameOfKind } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
+import { beliefName } from '../../sim/core/belief.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { type NodeStep, type Posted, sendingOf } from '../../sim/trace/queries/lanes.ts'
 import { capabilitiesOf } from '../capabilities.ts'
 import { exitReasonKey, runTimeBase } from '../simulated/actual-state.ts'
-import { beliefName } from '../simulated/beliefs.ts'
 
 /** Further belief changes or receivers are only counted. */
 const MAX_NAMED = 4

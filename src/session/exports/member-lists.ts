@@ -12,7 +12,7 @@ export const memberLists: ExportFormat = {
   extension: 'csv',
   mime: 'text/csv',
   needsMembers: true,
-  open({ scenario, protocol: { stamp: counts, holds }, schedule }) {
+  open({ scenario, protocol: { stamp: counts, holds, notes: noteNames = [] }, schedule }) {
     const { roundMs, ticksPerRound } = scenario.params
     const isTime = counts === 'timestamp'
     return {
@@ -29,8 +29,8 @@ export const memberLists: ExportFormat = {
           const clock = isTime ? schedule.clockOf(observer) : schedule.monotonicOf(observer)
           const sinceMs = isTime ? stamp : clock.at(learnedTicks[pair] as number)
           let seen = stamp === ABSENT ? ',' : `${stamp},${clock.at(tick) - sinceMs}`
-          // An entry of a partial view counts its age in exchanges, in the protocol's only note.
-          if (holds.kind === 'partial-view') seen = `${notes[0]?.[pair]},`
+          // An entry of a partial view has its age in a note, in the protocol's own unit.
+          if (holds.kind === 'partial-view') seen = `${notes[noteNames.indexOf('ages')]?.[pair]},`
           lines.push(`${round},${timeMs},n${observer},n${pair % nodes},${BELIEFS[belief]},${seen}\n`)
         }
         return lines.join('')

@@ -44,3 +44,7 @@ export interface Members {
   /** The node's own data, in a protocol that declares a `table`. */
   readonly cells?: readonly number[]
 }
+
+export function beliefName(belief: number): Belief {
+  return BELIEFS[belief] ?? 'unknown'
+}

@@ -4,10 +4,9 @@ import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { countDifferingBeliefs } from '../../model/simulated/belief-diff.ts'
-import { beliefName } from '../../model/simulated/beliefs.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
-import { BELIEFS } from '../../sim/core/belief.ts'
+import { BELIEFS, beliefName } from '../../sim/core/belief.ts'
 import {
   findTraceDivergence,
   type PlainEvent,

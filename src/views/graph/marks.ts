@@ -1,9 +1,9 @@
 /** Which marks a run's graph has on the screen, so that the legend can list those and no others. */
 
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
-import { beliefName } from '../../model/simulated/beliefs.ts'
 import type { Session } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
+import { beliefName } from '../../sim/core/belief.ts'
 import { cutLinks } from './layers/faults.ts'
 import { ringsShown } from './layers/ring.ts'
 import type { SceneInput } from './scene-input.ts'

@@ -1,10 +1,9 @@
 /** The columns of a member list in the panel, which are those of the tables on the graph. */
 import { type ReactNode, useState } from 'react'
 import type { Headings, MemberListRow } from '../../model/lists/member-lists.ts'
-import { beliefName } from '../../model/simulated/beliefs.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
-import { LIVE, STALE, UNKNOWN } from '../../sim/core/belief.ts'
+import { beliefName, LIVE, STALE, UNKNOWN } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 

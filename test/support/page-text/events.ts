@@ -2,9 +2,9 @@
 
 import type { Messages } from '../../../src/locales/index.ts'
 import { actionLabel } from '../../../src/locales/label.ts'
-import { beliefName } from '../../../src/model/simulated/beliefs.ts'
 import { scheduledEventsOf } from '../../../src/session/samples/process-events.ts'
 import type { Run } from '../../../src/session/session.ts'
+import { beliefName } from '../../../src/sim/core/belief.ts'
 import { endOf, type Fact, type Witness } from '../witness.ts'
 import { sidesByWitness } from '../witness-sides.ts'
 

@@ -209,7 +209,7 @@ function checkCards({ input, scene }, run) {
 
 describe('every number and bar on the graph is that of the frame, forwards and backwards', () => {
   // node-tables.test.ts does the same for the protocols that have no member lists, and
-  // presenters/peer-sampling.test.tsx for partial views.
+  // test/model/presenters/peer-sampling.test.tsx for partial views.
   for (const { name } of LOCAL_REGISTRY.protocols.filter(hasStamps))
     invariant(
       `with ${name}`,

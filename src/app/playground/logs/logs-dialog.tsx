@@ -5,7 +5,7 @@ import { describeRefusal } from '../../../interop/logs/describe.ts'
 import type { LogRefusal } from '../../../interop/logs/errors.ts'
 import { startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import { useRun } from '../../../model/use-run.ts'
-import type { Run, RunProps } from '../../../session/session.ts'
+import type { Session, SessionProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { returnToLogs } from '../../notices/simulated-finding.ts'
@@ -15,7 +15,7 @@ import { FilePicker } from '../share/file-picker.tsx'
 import { importOf, incidentFrom, showImport } from './imported-logs.ts'
 import { asksForLogs, closeLogsDialog, logRequest, pastedFile } from './log-request.ts'
 
-export function LogsForm({ run }: RunProps) {
+export function LogsForm({ run }: SessionProps) {
   const t = useMessages()
   const { logs } = t
   const files = useStore(logRequest, (state) => state.files)
@@ -106,7 +106,7 @@ interface Reading {
 }
 
 /** Reads the files while the dialog is open. The run is not touched unless they hold an incident. */
-function useReading(run: Run, files: readonly File[] | null): Reading {
+function useReading(run: Session, files: readonly File[] | null): Reading {
   const fresh: Reading = { files, share: 0, failure: null }
   const [reading, setReading] = useState(fresh)
   useEffect(() => {

@@ -1,7 +1,7 @@
 /** Lets the user drop a file on the page, or paste its text. */
 import './file-drop.css'
 import { useEffect, useState } from 'react'
-import type { RunProps } from '../../../session/session.ts'
+import type { SessionProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { isLogText, pastedFile } from '../logs/log-request.ts'
 import { openAnyFiles } from './file-opener.ts'
@@ -14,7 +14,7 @@ declare global {
 }
 
 /** Accepts files that are dropped anywhere on the page, and JSON or logs that are pasted outside a field. */
-export function FileDrop({ run }: RunProps) {
+export function FileDrop({ run }: SessionProps) {
   const { dropHere } = useMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<readonly File[] | null>(window.droppedEarly ?? null)

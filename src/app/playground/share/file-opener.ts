@@ -9,7 +9,7 @@ import {
   readFile,
   TOO_LONG,
 } from '../../../formats/reader.ts'
-import type { Run } from '../../../session/session.ts'
+import type { Session } from '../../../session/session.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
 import { err, ok, type Result } from '../../../sim/core/result.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
@@ -28,7 +28,7 @@ const TOO_LONG_FOR_ADDRESS = err('too-long', { maximum: Math.floor((MAXIMUM_CHAR
  * Opens all the logs among the files, or else the first file. If that is invalid, the page shows why and
  * nothing else changes.
  */
-export async function openAnyFiles(run: Run, files: readonly File[]): Promise<void> {
+export async function openAnyFiles(run: Session, files: readonly File[]): Promise<void> {
   const areLogs = await Promise.all(files.map(isLogFile))
   const logs = files.filter((_, at) => areLogs[at])
   const [file] = files
@@ -56,7 +56,7 @@ async function readBytes(file: Blob): Promise<Result<ArrayBuffer>> {
   return file.arrayBuffer().then(ok, () => err('not-text'))
 }
 
-async function open(run: Run, content: Content): Promise<Result<unknown>> {
+async function open(run: Session, content: Content): Promise<Result<unknown>> {
   if (content.kind === 'plan' || content.kind === 'results') return openExperiment(content)
   if (content.kind === 'incident') return ok(await showSaved(run, content.incident))
   if (content.kind === 'lesson') {

@@ -1,7 +1,7 @@
 /** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
 import { useId, useState } from 'react'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunProps, Session } from '../../../session/session.ts'
 import { linkKindOf } from '../../../session/share/link.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
@@ -23,7 +23,7 @@ import type { ShareSubject } from './share-request.ts'
 import './share-panel.css'
 
 interface Props {
-  readonly run: Run
+  readonly run: Session
   readonly subject: ShareSubject
   close(): void
 }
@@ -32,7 +32,11 @@ export function SharePanel({ run, subject, close }: Props) {
   return (
     <div className={subject === 'run' ? 'share-dialog' : 'share-dialog short'}>
       {subject === 'run' &&
-        (run.incident ? <IncidentShare incident={run.incident} /> : <ShareRun run={run} close={close} />)}
+        (run.replay ? (
+          <IncidentShare incident={run.replay.incident} />
+        ) : (
+          <ShareRun run={run.simulation} close={close} />
+        ))}
       {subject === 'page' && <SharePage />}
       {typeof subject === 'object' && <ShareLesson lesson={subject} />}
     </div>
@@ -73,7 +77,7 @@ function ShareLesson({ lesson }: { readonly lesson: LessonJson }) {
   )
 }
 
-function ShareRun({ run, close }: Omit<Props, 'subject'>) {
+function ShareRun({ run, close }: RunProps & Pick<Props, 'close'>) {
   const { language, recording } = useMessages()
   const [options, setOptions] = useState(DEFAULT_LINK_OPTIONS)
   const viewState = run.viewState.get()

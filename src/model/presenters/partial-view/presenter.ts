@@ -27,7 +27,6 @@ function holds({ frame }: Source, node: number, member: number): boolean {
 
 export const partialView: Partial<Presenter> = {
   Summary: lazy(async () => (await import('./summary.tsx')).OverlaySummary),
-  sendsFirst: true,
   retell: retellExchange,
   frameOf: overlayFrame,
 
