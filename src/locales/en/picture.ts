@@ -52,6 +52,7 @@ export const enPicture = ({ number }: Format) => ({
     spread: 'The further out a node, the later it heard.',
     progress: (settled: string): string => `Inside the circle: ${settled}.`,
   },
+  seeds: 'At first a link is only the address of a seed node.',
   links: 'A link holds until a node gives the other up. Then it snaps.',
   beyond: 'Beyond the circle it is stale.',
   tree: 'Links show who told whom.',

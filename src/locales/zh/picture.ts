@@ -40,6 +40,7 @@ export const zhPicture = ({ number }: Format): ReturnType<typeof enPicture> => (
     spread: '节点越靠外，收到得越晚。',
     progress: (settled) => `圆圈之内：${settled}。`,
   },
+  seeds: '起初，连线只是种子节点的地址。',
   links: '节点放弃对方时，连线才会断开。',
   beyond: '越过圆圈即为过期。',
   tree: '连线表示由谁传给了谁。',

@@ -20,7 +20,10 @@ export function pictureKey(
   if (note) return [`${gauge.shadeKey} ${note}`]
   const isPurple = (node: number): boolean =>
     node !== gauge.centre && cluster.observes(node) && gauge.shade(node) > 0
-  if (!spread && !cluster.order.some(isPurple)) return [cluster.detectsFailures ? picture.links : '']
+  const { wiring, position, hasRounds, detectsFailures } = cluster
+  if (hasRounds && position === 0 && detectsFailures && wiring.shape === 'mesh' && !wiring.meaning)
+    return [picture.seeds]
+  if (!spread && !cluster.order.some(isPurple)) return [detectsFailures ? picture.links : '']
   if (spread) return [gauge.shadeKey, picture.tree]
   return [gauge.shadeKey]
 }

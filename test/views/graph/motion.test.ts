@@ -1,4 +1,5 @@
 /** The graph's motion: what moves when, what a resting picture tells, and what a message's copy shows. */
+
 import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
@@ -12,6 +13,7 @@ import { messageShapes } from '../../../src/views/graph/layers/messages.ts'
 import { ringsShown } from '../../../src/views/graph/layers/ring.ts'
 import { distanceToBox } from '../../../src/views/graph/layout/list-placement.ts'
 import { publishMarks } from '../../../src/views/graph/marks.ts'
+import { pictureKey } from '../../../src/views/graph/picture-key.ts'
 import { wayBetween } from '../../../src/views/graph/routes.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { endKey } from '../../../src/views/graph/transitions.ts'
@@ -258,4 +260,11 @@ test('the legend lists what is on the screen', async () => {
   expect(await shown({ nodes: 12 }, 20)).toContain('unknown')
   const redis = await shown({ nodes: 5, protocol: 'redis', params: {} }, 301)
   expect(redis.filter((name) => name.startsWith('message'))).toEqual(['message ping'])
+})
+
+test('the key says why nodes with empty lists have links', async () => {
+  const keyAt = async (tick) =>
+    pictureKey(readTracedCluster(await openAt({ nodes: 5 }, tick), en), 'links', en)
+  expect(await keyAt(0)).toEqual([en.picture.seeds])
+  expect(await keyAt(20)).not.toContain(en.picture.seeds)
 })
