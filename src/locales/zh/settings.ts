@@ -203,7 +203,10 @@ export const zhParameters: ByName<ParameterText> = {
     label: '传播已离开成员的时长',
     hint: '在此期间，推拉同步会告知错过离开消息的节点，以免它们把该成员视为失效。',
   },
-  reapLeft: { label: '清除已离开的成员', hint: '与失效成员在同样的时间后清除，memberlist 自 0.3.1 起如此。关闭后，它们永远计入集群规模。' },
+  reapLeft: {
+    label: '清除已离开的成员',
+    hint: '与失效成员在同样的时间后清除，memberlist 自 0.3.1 起如此。关闭后，它们永远计入集群规模。',
+  },
   conflictVote: {
     label: '名称冲突时投票',
     hint: '两个进程同名时，得票少的退出。Consul 与 Nomad 关闭了此功能。',

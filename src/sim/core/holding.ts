@@ -15,7 +15,7 @@ export const MEMBER_LIST: MemberList = { kind: 'member-list' }
  * A few of the members, which `Members` lists as live. An entry's age is no version of its member, so it is the
  * note `ages` and not a stamp.
  */
-export interface PartialView {
+interface PartialView {
   readonly kind: 'partial-view'
   /** The parameter that limits the number of entries. */
   readonly sizeParameter: string
