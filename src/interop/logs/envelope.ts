@@ -61,16 +61,30 @@ const HOST_KEYS = ['pod_name', 'pod', '_HOSTNAME', 'hostname']
 /** Appended to the message in this order, as hclog's text format would have them. */
 const MEMBER_KEYS = ['member', 'node', 'name', 'reason']
 
-/** Loki's labels that name a writer, best first, as JSON or as `{pod="a"}`. */
+/** Matches one of Loki's labels, as JSON or as `{pod="a"}`. */
+const labelPattern = (name: string, value = String.raw`/?([\w.:-]{1,253})`): RegExp =>
+  new RegExp(String.raw`(?:\b|k8s_|kubernetes_)${name}"?[=:] ?"?${value}`)
+
+/** The labels that name a writer, best first. A container often has the same name on every host. */
 const HOST_LABELS = [
-  ...['pod(?:_name)?', 'host(?:_?name)?', 'instance', 'container(?:_name)?', 'node(?:_?name)?'].map(
-    (name) => new RegExp(String.raw`(?:\b|k8s_)${name}"?[=:] ?"?/?([\w.:-]{1,253})`),
-  ),
-  /\bfilename"?[=:] ?"?([\w./-]{1,300}?)(?:\.log)?(?![\w./-])/,
+  labelPattern('pod(?:_name)?'),
+  labelPattern('host(?:_?name)?'),
+  // Grafana Alloy writes NAMESPACE/POD:CONTAINER.
+  labelPattern('instance', String.raw`[\w-]{1,63}/([\w.-]{1,253}):`),
+  labelPattern('instance'),
+  labelPattern('node(?:_?name)?'),
+  labelPattern('container(?:_name)?'),
+  labelPattern('filename', String.raw`([\w./-]{1,300}?)(?:\.log)?(?![\w./-])`),
 ]
 
 export function hostInLabels(labels: string): string | undefined {
-  return HOST_LABELS.find((pattern) => pattern.test(labels))?.exec(labels)?.[1]
+  const host = HOST_LABELS.find((pattern) => pattern.test(labels))?.exec(labels)?.[1]
+  return host && withoutPort(host)
+}
+
+/** An `instance` is usually HOST:PORT. On loopback, only the port tells the writers apart. */
+export function withoutPort(host: string): string {
+  return /^(?!localhost:|127\.)([\w.-]+):\d+$/.exec(host)?.[1] ?? host
 }
 
 /** logcli writes a time and the labels in front of each line. */

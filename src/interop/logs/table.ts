@@ -2,7 +2,7 @@
  * Reads the exports of Kibana, Grafana and spreadsheets: CSV with a header that names a message column. Rows become
  * log lines, and the lines of any other file pass through.
  */
-import { hostInLabels, unwrap } from './envelope.ts'
+import { hostInLabels, unwrap, withoutPort } from './envelope.ts'
 import { findTime, spellEpoch } from './time.ts'
 
 const SEPARATORS = [',', ';', '\t', '|']
@@ -23,8 +23,8 @@ const MESSAGE = [
 const HOST = [
   /(?:^|\.)pod(?:\.?name)?$/,
   /(?:^|\.)host(?:\.?name)?$/,
-  /(?:^|\.)container(?:\.?name)?$/,
   /^(?:instance|server|machine|computer|node(?:\.?name)?)$/,
+  /(?:^|\.)container(?:\.?name)?$/,
 ]
 const TIME = /(?:^|\.)(?:date|(?:date)?time(?:stamp)?|ts(?:ns)?)(?:\.|$)/
 /** Grafana can put all labels in one column. */
@@ -125,7 +125,7 @@ function lineOf(given: readonly string[], columns: Columns): [text: string, host
   const message = whole.trim()
 
   const labels = cells[columns.labels] ?? ''
-  const host = [...columns.hosts.map((index) => cells[index]), hostInLabels(labels)]
+  const host = [...columns.hosts.map((index) => withoutPort(cells[index] ?? '')), hostInLabels(labels)]
     // Kibana writes a hyphen for a missing value.
     .find((name) => name && name !== '-')
 

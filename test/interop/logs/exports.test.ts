@@ -1,0 +1,61 @@
+/** The writers and the line counts of what Loki and Grafana export. */
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { buildIncident } from '../../../src/interop/logs/incident.ts'
+import { logsOf } from './support.ts'
+
+const RECORDS = JSON.parse(readFileSync(new URL('./outages/grafana-download.json', import.meta.url), 'utf8'))
+const WRITERS = ['web1', 'web2', 'web1', 'web1', 'web1', 'web3']
+
+async function read(texts) {
+  const { incident, summary } = buildIncident(await logsOf(texts))
+  const members = incident.members.map(({ name }) => name)
+  return {
+    members: members.toSorted(),
+    writers: [
+      ...new Map(incident.events.map(({ line, observer }) => [line?.number, members[observer]])).values(),
+    ],
+    lines: [summary.usedLines, summary.ignoredLines],
+  }
+}
+
+/** The outage of web3, whatever the order of the two lines of its last second. */
+async function expectOutage(text) {
+  const { members, writers } = await read(text)
+  expect([members, writers.toSorted()]).toEqual([['web1', 'web2', 'web3'], WRITERS.toSorted()])
+}
+
+describe.each([
+  ['node_name and a shared container', (host) => ({ container: 'consul', node_name: host })],
+  ['node and a shared container', (host) => ({ container: 'consul', node: host })],
+  ['instance with a port', (host) => ({ container: 'consul', instance: `${host}:8500` })],
+  ['kubernetes_pod_name', (host) => ({ kubernetes_pod_name: host, node_name: 'worker' })],
+])('the labels %s name the writers', (_, labelsOf) => {
+  const records = RECORDS.map((record) => ({ ...record, fields: labelsOf(record.fields.pod) }))
+
+  test('in Grafana’s JSON', () => expectOutage(JSON.stringify(records)))
+
+  test('in logcli’s output', () => {
+    const lines = records.map(({ line, fields }) => {
+      const labels = Object.entries(fields).map(([key, value]) => `${key}="${value}"`)
+      return `{${labels.join(', ')}} ${line}`
+    })
+    return expectOutage(lines.join('\n'))
+  })
+
+  test('in CSV', () => {
+    const rows = records.map(({ line, fields }) => [`"${line}"`, ...Object.values(fields)])
+    return expectOutage([['Line', ...Object.keys(records[0].fields)], ...rows].join('\n'))
+  })
+})
+
+test.each([
+  ['10.0.0.1:8500', '10.0.0.1'],
+  ['default/web1:consul', 'web1'],
+  ['localhost:8501', 'localhost:8501'],
+  ['127.0.0.1:8501', '127.0.0.1:8501'],
+  ['fd00::1', 'fd00::1'],
+])('the instance %s is the writer %s', async (instance, writer) => {
+  const { events } = await logsOf(`{instance="${instance}"} ${RECORDS[0].line}`)
+  expect(events[0].observer).toBe(writer)
+})
