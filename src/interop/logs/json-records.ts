@@ -10,9 +10,12 @@ const LOOKAHEAD = 200
 /** An escape, a quote, a brace or white space. A chunk may end within an escape. */
 const TOKEN = /\\[\s\S]?|["{}]|\s+/g
 
-/** Returns a function that rewrites the file chunk by chunk. `start` is its first chunk. */
-export function recordSplitterFor(start: string): (chunk: string) => string {
-  if (!RECORDS.test(start)) return (chunk) => chunk
+/** Whether a rewritten line only keeps the line numbers, or opens the array. */
+export const isPadding = (line: string): boolean => line === '' || line === '['
+
+/** Returns a function that rewrites the file chunk by chunk, or null if it needs none. `start` is its first chunk. */
+export function recordSplitterFor(start: string): ((chunk: string) => string) | null {
+  if (!RECORDS.test(start)) return null
   let depth = 0
   let isInString = false
   let carried = ''

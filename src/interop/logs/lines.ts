@@ -1,6 +1,6 @@
 /** Streams the lines of a file that may be gzipped, coloured, or saved as UTF-16, without holding its text. */
 import { LogError, type LogLimits } from './errors.ts'
-import { recordSplitterFor } from './json-records.ts'
+import { isPadding, recordSplitterFor } from './json-records.ts'
 
 /** A browser's `File` is one. */
 export interface LogFile {
@@ -11,7 +11,8 @@ export interface LogFile {
 }
 
 interface Handlers {
-  onLine(text: string): void
+  /** Padding has a line number, but is neither used nor ignored. */
+  onLine(text: string, isPadding: boolean): void
   /** Bytes of the file as stored. */
   onRead(bytes: number): void
   /** Bytes after decompression. */
@@ -45,6 +46,7 @@ export async function readLines(
   limits: LogLimits,
   { onLine, onRead, onUnpacked }: Handlers,
 ): Promise<void> {
+  let splitRecords: ((chunk: string) => string) | null | undefined
   const checkLength = (text: string): void => {
     if (text.length > limits.lineLength)
       throw new LogError({ code: 'line-too-long', file: file.name, maximum: limits.lineLength })
@@ -57,19 +59,18 @@ export async function readLines(
       : text.replace(NOISE, '').replace(TYPOGRAPHIC, (character) => PLAIN[character] as string)
     for (const line of plain.split(plain.includes('\r') ? /\r{0,2}\n|\r/ : '\n')) {
       checkLength(line)
-      onLine(line)
+      onLine(line, splitRecords !== null && isPadding(line))
     }
   }
   let decoder: InstanceType<typeof TextDecoder> | undefined
-  let splitRecords: ((chunk: string) => string) | undefined
   let rest = ''
   for await (const bytes of unpack(withHeader(chunksOf(file.stream(), onRead)), file.name)) {
     onUnpacked(bytes.length)
     decoder ??= decoderFor(bytes, file.name)
     // A crash or a rotation can leave a run of NULs.
     const decoded = decoder.decode(bytes, { stream: true }).replaceAll('\0', '')
-    splitRecords ??= recordSplitterFor(decoded)
-    const text = splitRecords(decoded)
+    if (splitRecords === undefined) splitRecords = recordSplitterFor(decoded)
+    const text = splitRecords?.(decoded) ?? decoded
     // A CR at the very end may be the first half of a CRLF.
     const end = text.includes('\n') ? text.lastIndexOf('\n') : text.slice(0, -1).lastIndexOf('\r')
     if (end >= 0) {

@@ -15,6 +15,7 @@ export type { LogFile } from './lines.ts'
 export interface FileSummary {
   /** Unique among the files. */
   readonly name: string
+  /** A JSON record counts as one line, however it is printed. */
   readonly lines: number
   readonly usedLines: number
   /** Lines about membership that had to be ignored because they have no time. */
@@ -112,8 +113,9 @@ export async function readLogs(
     const entries = createEntryReader(addEntry)
     const table = createTableReader(entries.push)
     await readLines(file, limits, {
-      onLine(text) {
-        if (++lines <= SNIFFED_LINES) sniffed.add(systemOf(text.slice(0, MAX_STORED_LINE_LENGTH)))
+      onLine(text, isPadding) {
+        if (!isPadding && ++lines <= SNIFFED_LINES)
+          sniffed.add(systemOf(text.slice(0, MAX_STORED_LINE_LENGTH)))
         const order = dateOrderIn(text)
         if (order) orders.add(order)
         table.push(text)

@@ -59,3 +59,11 @@ test.each([
   const { events } = await logsOf(`{instance="${instance}"} ${RECORDS[0].line}`)
   expect(events[0].observer).toBe(writer)
 })
+
+test('a pretty-printed record counts as one line, and keeps its line number', async () => {
+  const other = { ...RECORDS[0], line: '2025/03/04 09:00:30 [INFO] agent: Synced' }
+  const pretty = JSON.stringify(RECORDS, null, 2)
+  expect((await read(pretty)).lines).toEqual([6, 0])
+  expect((await read(JSON.stringify([other, ...RECORDS], null, 2))).lines).toEqual([6, 1])
+  expect((await logsOf(pretty)).events[0].line.number).toBe(42)
+})
