@@ -59,8 +59,11 @@ export function redisHostNames(writers: readonly NamedWriter[]): Map<string, str
   const names = new Map<string, string>()
   // The last choice is a folder, for files that all have the same name.
   for (const choice of [2, 0]) {
-    const nameOf = ({ file, label }: NamedWriter): string | undefined =>
-      label ?? (byFile.size > 1 && byFile.get(file)?.length === 1 ? namesInFileName(file)[choice] : undefined)
+    const nameOf = ({ file, label, otherFiles }: NamedWriter): string | undefined => {
+      if (label !== undefined || byFile.get(file)?.length !== 1) return label
+      const name = namesInFileName(file)[choice]
+      return otherFiles.some((other) => namesInFileName(other)[choice] !== name) ? name : undefined
+    }
     for (const [name, [writer, other]] of groupBy(writers, nameOf))
       if (name && writer && !other && !names.has(writer.name) && !NOT_A_NAME.test(name))
         names.set(writer.name, name)

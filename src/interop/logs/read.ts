@@ -39,6 +39,8 @@ export interface NamedWriter {
   readonly name: string
   readonly file: string
   readonly label?: string
+  /** The other files that were read, whether or not their writers name themselves. */
+  readonly otherFiles: readonly string[]
 }
 
 export type LogsResult =
@@ -74,6 +76,7 @@ export async function readLogs(
   }
 
   async function readFile(file: LogFile, name: string): Promise<void> {
+    const otherFiles = files.filter((other) => other !== file).map((other) => other.name)
     const own: LogRecord[] = []
     const [used, sniffed] = [new Set<LoggedSystem | undefined>(), new Set<LoggedSystem | undefined>()]
     const orders = new Set<DateOrder>()
@@ -101,7 +104,7 @@ export async function readLogs(
         own.push(Object.assign(statement, names, { line }))
         used.add(system)
         if (names.self !== undefined && !writers.has(names.self))
-          writers.set(names.self, { name: names.self, file: name, label: names.label })
+          writers.set(names.self, { name: names.self, file: name, label: names.label, otherFiles })
         // A label usually repeats a member's name, so it is counted only where nothing else names the writer.
         for (const one of [names.self ?? names.label, names.subject, names.accuser])
           if (one !== undefined) members.add(one)

@@ -67,3 +67,25 @@ test('a pretty-printed record counts as one line, and keeps its line number', as
   expect((await read(JSON.stringify([other, ...RECORDS], null, 2))).lines).toEqual([6, 1])
   expect((await logsOf(pretty)).events[0].line.number).toBe(42)
 })
+
+describe('the only Redis node that logs its id', () => {
+  const [accused, id] = ['a1'.repeat(20), 'b2'.repeat(20)]
+  const nameless = '101:M 04 Mar 2025 09:10:15.371 # Connection with replica 10.0.0.3:6379 lost.'
+  const named = [
+    `202:M 04 Mar 2025 09:00:00.000 * No cluster configuration found, I'm ${id}`,
+    `202:M 04 Mar 2025 09:10:09.190 * Marking node ${accused} as failing (quorum reached).`,
+  ].join('\n')
+
+  test.each([
+    ['goes by its file', { 'kv1.log': nameless, 'kv2.log': named }, 'kv2'],
+    [
+      'goes by its folder if the files share a name',
+      { 'kv1/node.log': nameless, 'kv2/node.log': named },
+      'kv2',
+    ],
+    ['keeps its id in a lone file', { 'incident.log': named }, id],
+    ['keeps its id in a lone rotated file', { 'cluster.log': nameless, 'cluster.log.1': named }, id],
+  ])('%s', async (_, files, name) => {
+    expect((await read(files)).members).toEqual([accused, name])
+  })
+})
