@@ -1,4 +1,5 @@
 /** Puts each record of a JSON array, or of pretty-printed JSON, on a line of its own, without holding the text. */
+import { createStreamSplitter, isLokiResponse, type RecordSplitter } from './loki-streams.ts'
 
 /** Grafana's download, or what `jq` makes of JSON lines. */
 const RECORDS = /^\s*(?:(?:```|\/\/|#).*\s+){0,5}(?:\[\s*\{\s*|\{[ \t\r]*\n\s*)"/
@@ -14,7 +15,8 @@ const TOKEN = /\\[\s\S]?|["{}]|\s+/g
 export const isPadding = (line: string): boolean => line === '' || line === '['
 
 /** Returns a function that rewrites the file chunk by chunk, or null if it needs none. `start` is its first chunk. */
-export function recordSplitterFor(start: string): ((chunk: string) => string) | null {
+export function recordSplitterFor(start: string): RecordSplitter | null {
+  if (isLokiResponse(start)) return createStreamSplitter()
   if (!RECORDS.test(start)) return null
   let depth = 0
   let isInString = false
@@ -44,6 +46,7 @@ export function recordSplitterFor(start: string): ((chunk: string) => string) | 
   }
 
   return (chunk) => {
+    if (chunk === undefined) return carried
     const text = carried + chunk
     carried = ''
     const endAt = (index: number): string => {

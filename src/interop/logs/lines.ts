@@ -46,7 +46,7 @@ export async function readLines(
   limits: LogLimits,
   { onLine, onRead, onUnpacked }: Handlers,
 ): Promise<void> {
-  let splitRecords: ((chunk: string) => string) | null | undefined
+  let splitRecords: ReturnType<typeof recordSplitterFor> | undefined
   const checkLength = (text: string): void => {
     if (text.length > limits.lineLength)
       throw new LogError({ code: 'line-too-long', file: file.name, maximum: limits.lineLength })
@@ -80,6 +80,7 @@ export async function readLines(
     rest += text.slice(end + 1)
     checkLength(rest)
   }
+  rest += splitRecords?.() ?? ''
   if (rest !== '') emit(rest)
 }
 

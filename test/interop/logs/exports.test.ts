@@ -1,6 +1,7 @@
 /** The writers and the line counts of what Loki and Grafana export. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { isLogFile, isLogText } from '../../../src/app/playground/logs/log-request.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { logsOf } from './support.ts'
 
@@ -87,5 +88,64 @@ describe('the only Redis node that logs its id', () => {
     ['keeps its id in a lone rotated file', { 'cluster.log': nameless, 'cluster.log.1': named }, id],
   ])('%s', async (_, files, name) => {
     expect((await read(files)).members).toEqual([accused, name])
+  })
+})
+
+describe('a response of Loki’s query API', () => {
+  const streams = ['web1', 'web3', 'web2'].map((pod) => ({
+    stream: { pod },
+    values: RECORDS.filter(({ fields }) => fields.pod === pod).map(({ timestamp, line }) => [
+      timestamp,
+      line,
+    ]),
+  }))
+  const response = (result, indent?) =>
+    JSON.stringify(
+      { status: 'success', data: { resultType: 'streams', result, stats: { lines: 6 } } },
+      null,
+      indent,
+    )
+  const withMetadata = streams.map(({ stream, values }) => ({
+    stream,
+    values: values.map((value) => [...value, { structuredMetadata: { level: 'info' } }]),
+  }))
+
+  test.each([
+    ['as sent', response(streams)],
+    ['pretty-printed', response(streams, 2)],
+    ['with CRLF', `${response(streams, 2)}\n`.replaceAll('\n', '\r\n')],
+    ['with its labels last', response(streams.map(({ stream, values }) => ({ values, stream })))],
+    ['with structured metadata', response(withMetadata)],
+    ['in two pages', `${response(streams.slice(0, 1))}\n${response(streams.slice(1))}\n`],
+    ['as its list of streams', JSON.stringify(streams, null, 2)],
+  ])('is read whole %s', async (_, text) => {
+    await expectOutage(text)
+    expect((await read(text)).lines).toEqual([6, 0])
+    expect([isLogText(text), await isLogFile(new File([text], 'a.json'))]).toEqual([true, true])
+  })
+
+  test('keeps its line numbers', async () => {
+    const text = response(streams, 2)
+    const { events } = await logsOf(text)
+    // A value's bracket, time and text are on consecutive lines.
+    const times = events.map(({ line }) => text.split('\n')[line.number + 1].trim().slice(1, 20))
+    expect(times).toEqual(events.map(({ line }) => JSON.parse(line.text).line.slice(0, 19)))
+  })
+
+  test('may be longer than the longest line, and have its own syntax in a line', async () => {
+    const other = [RECORDS[0].timestamp, '09:00:30 "stream": {"pod": "x"}, ["1741078825000000000", "a"] \\']
+    const long = streams.map(({ stream, values }) => ({
+      stream,
+      values: [...Array(5000).fill(other), ...values],
+    }))
+    await expectOutage(response(long))
+    expect((await read(response(long))).lines).toEqual([6, 15_000])
+  })
+
+  test('loses neither a value that is cut off nor the lines that follow', async () => {
+    const text = response(streams)
+    expect((await read(text.slice(0, text.lastIndexOf('Suspect')))).lines).toEqual([5, 1])
+    const line = '2025/03/04 09:01:00 [INFO] serf: EventMemberFailed: web2 10.0.0.2'
+    expect((await read(`${text}\nLogs of web3:\n${line}\n`)).lines).toEqual([7, 1])
   })
 })

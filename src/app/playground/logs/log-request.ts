@@ -22,8 +22,9 @@ const HEAD_LENGTH = 16_384
 
 const LOG_LINE = /\d\d:\d\d:\d\d|memberlist: |serf: |InetAddress |Cluster Node \[|FAIL message /
 const JSON_LOG_LINE = /^\{.*"(@message|log|msg|message|MESSAGE)" ?:/m
-/** An array of records, or pretty-printed ones, whose text has a time. Grafana's is under `line`. */
-const JSON_RECORDS = /^(\/\/.*\s+)?\[?\s*\{[\s\S]*?"(line|@message|log|msg|message|MESSAGE)" ?: ?"/
+/** An array of records, or pretty-printed ones, whose text has a time. Grafana's is under `line`, and Loki's in `values`. */
+const JSON_RECORDS =
+  /^(\/\/.*\s+)?\[?\s*\{[\s\S]*?"((line|@message|log|msg|message|MESSAGE)" ?: ?"|values" ?: ?\[\s*\[\s*"\d{10})/
 /** How JSON starts, with any comments, and the page's own exports. */
 const OWN_FORMAT =
   /^(\{|\[\s*([[{"\]]|\d+\s*,)|\/[/*][\s\S]*?(\n|\*\/)[ \t]*\{|<[a-z?!]|(sep=.\s+)?"?line"?[,;\t]|round,time_ms,|n\d+ [{"])/

@@ -1,0 +1,84 @@
+/** Rewrites a response of Loki's query API, chunk by chunk, as the records of Grafana's download, one on each line. */
+import { PAGE_LIMITS } from './errors.ts'
+import { mayHaveMessage } from './parse.ts'
+
+/** Rewrites a chunk. Called without one at the end of the file, it returns what it has held back. */
+export type RecordSplitter = (chunk?: string) => string
+
+const STRING = String.raw`"[^"\\\n]*(?:\\.[^"\\\n]*)*"`
+/** A stream's labels, or the time and the line of one of its values. Neither can occur within a string. */
+const PART = new RegExp(
+  String.raw`"stream"\s*:\s*(\{(?:${STRING}|[^"{}])*\})|\[\s*("\d{10,19}")\s*,\s*(${STRING})`,
+  'g',
+)
+/** The response, or what `jq` selects from it: its list of streams, or each stream. */
+const FIRST_STREAM =
+  /(?:^[\s[]*|"result"\s*:\s*\[\s*)\{\s*"(?:stream"\s*:\s*\{\s*"|values"\s*:\s*\[\s*\[\s*"\d{10})/
+/** The JSON around the parts. With a time, it is a damaged value or another log's line. */
+const STRUCTURE = /^(?!.*(?:\d:\d\d:\d\d|"\d{10}))\s*(?:["{}[\],]|$)/
+
+/** Of a part that spans several lines. */
+const MAX_PART_LENGTH = 65_536
+
+export const isLokiResponse = (start: string): boolean => FIRST_STREAM.test(start)
+
+export function createStreamSplitter(): RecordSplitter {
+  let rest = ''
+  let labels = '{}'
+  /** JSON's keys have no order, so a stream's values may have to wait for its labels. */
+  let areLabelsLast: boolean | undefined
+  let waiting: string[] = []
+  /** Those since the last record, so that a pretty-printed file's records keep their line numbers. */
+  let lineBreaks = 0
+  let isLineUsed = false
+
+  function onOwnLine(text: string): string {
+    const before = '\n'.repeat(Math.max(lineBreaks, Number(isLineUsed)))
+    lineBreaks = 0
+    isLineUsed = true
+    return before + text
+  }
+
+  function withoutStructure(text: string): string {
+    let kept = ''
+    for (const [index, line] of text.split('\n').entries()) {
+      if (index > 0) lineBreaks++
+      if (!STRUCTURE.test(line) || mayHaveMessage(line)) kept += onOwnLine(line.trimEnd())
+    }
+    return kept
+  }
+
+  function releaseRecords(): string {
+    const records = waiting.map((record) => `${record},"labels":${labels}}`)
+    waiting = []
+    return records.join('')
+  }
+
+  return (chunk) => {
+    if (chunk === undefined) return releaseRecords() + withoutStructure(rest)
+    const text = rest + chunk
+    let output = ''
+    let end = 0
+    for (const match of text.matchAll(PART)) {
+      const [part, stream, time, line] = match
+      const kept = withoutStructure(text.slice(end, match.index))
+      areLabelsLast ??= stream === undefined
+      if (stream === undefined) {
+        waiting.push(kept + onOwnLine(`{"line":${line},"timestamp":${time}`))
+        if (!areLabelsLast) output += releaseRecords()
+      } else {
+        labels = stream.replace(/[\r\n]/g, '')
+        output += releaseRecords() + kept
+        if (areLabelsLast) labels = '{}'
+      }
+      lineBreaks += part.split('\n').length - 1
+      end = match.index + part.length
+    }
+    // Only the last lines can hold the start of a part. One that never ends goes on to be refused as too long.
+    const cut = Math.max(end, text.lastIndexOf('\n', text.length - MAX_PART_LENGTH))
+    const isEndless = text.length - cut > PAGE_LIMITS.lineLength
+    const passed = withoutStructure(text.slice(end, cut)) + (isEndless ? onOwnLine(text.slice(cut)) : '')
+    rest = isEndless ? '' : text.slice(cut)
+    return passed === '' ? output : output + releaseRecords() + passed
+  }
+}
