@@ -15,6 +15,7 @@ export type { LogFile } from './lines.ts'
 export interface FileSummary {
   /** Unique among the files. */
   readonly name: string
+  /** A JSON record counts as one line, however it is printed. */
   readonly lines: number
   readonly usedLines: number
   /** Lines about membership that had to be ignored because they have no time. */
@@ -38,6 +39,8 @@ export interface NamedWriter {
   readonly name: string
   readonly file: string
   readonly label?: string
+  /** The other files that were read, whether or not their writers name themselves. */
+  readonly otherFiles: readonly string[]
 }
 
 export type LogsResult =
@@ -73,6 +76,7 @@ export async function readLogs(
   }
 
   async function readFile(file: LogFile, name: string): Promise<void> {
+    const otherFiles = files.filter((other) => other !== file).map((other) => other.name)
     const own: LogRecord[] = []
     const [used, sniffed] = [new Set<LoggedSystem | undefined>(), new Set<LoggedSystem | undefined>()]
     const orders = new Set<DateOrder>()
@@ -100,7 +104,7 @@ export async function readLogs(
         own.push(Object.assign(statement, names, { line }))
         used.add(system)
         if (names.self !== undefined && !writers.has(names.self))
-          writers.set(names.self, { name: names.self, file: name, label: names.label })
+          writers.set(names.self, { name: names.self, file: name, label: names.label, otherFiles })
         // A label usually repeats a member's name, so it is counted only where nothing else names the writer.
         for (const one of [names.self ?? names.label, names.subject, names.accuser])
           if (one !== undefined) members.add(one)
@@ -112,8 +116,9 @@ export async function readLogs(
     const entries = createEntryReader(addEntry)
     const table = createTableReader(entries.push)
     await readLines(file, limits, {
-      onLine(text) {
-        if (++lines <= SNIFFED_LINES) sniffed.add(systemOf(text.slice(0, MAX_STORED_LINE_LENGTH)))
+      onLine(text, isPadding) {
+        if (!isPadding && ++lines <= SNIFFED_LINES)
+          sniffed.add(systemOf(text.slice(0, MAX_STORED_LINE_LENGTH)))
         const order = dateOrderIn(text)
         if (order) orders.add(order)
         table.push(text)
