@@ -16,7 +16,15 @@ import { type Field, fieldsOf, itemsOf, reject, required } from './field.ts'
 import { cleanSwitch, readChoice, readVersion, readWhole } from './values.ts'
 
 export const INCIDENT_KEYS = ['version', 'system', 'members', 'events'] as const
-export const MEMBER_KEYS = ['name', 'unnamed', 'labelled', 'merged', 'quiet'] as const
+export const MEMBER_KEYS = [
+  'name',
+  'unnamed',
+  'labelled',
+  'merged',
+  'quiet',
+  'logStartMs',
+  'logEndMs',
+] as const
 export const LOGGED_EVENT_KEYS = [
   'time',
   'kind',
@@ -72,8 +80,12 @@ function readMember(field: Field): LoggedMember {
     const isOn = cleanSwitch(flag.value ?? false)
     return typeof isOn === 'boolean' ? isOn : reject(flag, 'not-a-switch')
   })
-  if (unnamed) return { name, unnamed, ...(merged && { merged }) }
-  return { name, ...(labelled && { labelled }), ...(quiet && { quiet }) }
+  const period = {
+    ...(isGiven(fields.logStartMs) && { logStartMs: readMs(fields.logStartMs) }),
+    ...(isGiven(fields.logEndMs) && { logEndMs: readMs(fields.logEndMs) }),
+  }
+  if (unnamed) return { name, unnamed, ...(merged && { merged }), ...period }
+  return { name, ...(labelled && { labelled }), ...(quiet && { quiet }), ...period }
 }
 
 function readEvent(field: Field, members: number): LoggedEvent {
@@ -88,14 +100,16 @@ function readEvent(field: Field, members: number): LoggedEvent {
     observer: readIndex(observer),
     subject: isGiven(subject) ? readIndex(subject) : null,
     ...(isGiven(accuser) && { accuser: readIndex(accuser) }),
-    ...(isGiven(durationMs) && {
-      durationMs: readWhole(durationMs, { unit: 'ms', minimum: 0, maximum: Number.MAX_SAFE_INTEGER }),
-    }),
+    ...(isGiven(durationMs) && { durationMs: readMs(durationMs) }),
     ...(isGiven(detail) && { detail: readChoice(detail, LOGGED_DETAILS) }),
     ...(isGiven(process) && { process: readWhole(process, { minimum: 1, maximum: MAX_INCIDENT_EVENTS }) }),
     ...(isGiven(line) && { line: readLine(line) }),
   }
   return event.subject === null && isLoggedBelief(event.kind) ? reject(subject, 'missing-key') : event
+}
+
+function readMs(field: Field): number {
+  return readWhole(field, { unit: 'ms', minimum: 0, maximum: Number.MAX_SAFE_INTEGER })
 }
 
 function readLine(field: Field): LogLine {

@@ -378,6 +378,12 @@ const INCIDENT = object<typeof INCIDENT_KEYS>(
           },
           merged: { type: 'boolean', description: 'The unnamed file mixes the lines of several hosts.' },
           quiet: { type: 'boolean', description: "The member's log was read, but has no event." },
+          logStartMs: {
+            type: 'integer',
+            minimum: 0,
+            description: "The time of the first line of the member's log, in milliseconds since 1970.",
+          },
+          logEndMs: { type: 'integer', minimum: 0, description: 'The time of its last line.' },
         },
         ['name'],
       ),

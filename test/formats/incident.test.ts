@@ -48,7 +48,7 @@ test('an anonymised file has no name, address or line', () => {
 
 test('the lesson’s incident has the members and beliefs of its logs', () => {
   const beliefs = ({ events }: Incident) => events.filter(({ kind }) => isLoggedBelief(kind))
-  expect(recorded.members).toEqual(incident.members)
+  expect(recorded.members).toEqual(incident.members.map(({ logStartMs, logEndMs, ...member }) => member))
   expect(beliefs(recorded as Incident)).toEqual(beliefs(incident))
 })
 

@@ -52,6 +52,8 @@ export interface Evidence {
   writtenBy(member: number): readonly Indexed[]
   /** Whether its own log was supplied with its start, and so would show a restart. */
   hasWholeLog(member: number): boolean
+  /** Whether its own log begins by one time and goes on until another. */
+  logCovers(member: number, fromMs: number, toMs: number): boolean
   /** Whether its own log was supplied, or may be one of those whose writer is not known. */
   mayHaveLog(member: number): boolean
   /** A member's outages around a period, if several others saw them. */
@@ -97,6 +99,13 @@ export function evidenceOf(
     cases,
     writtenBy,
     hasWholeLog: (member) => !hasMerged && (started.has(member) || incident.members[member]?.quiet === true),
+    logCovers(member, fromMs, toMs) {
+      const { logStartMs = Infinity, logEndMs = -Infinity } = incident.members[member] ?? {}
+      const own = writtenBy(member)
+      const firstMs = Math.min(logStartMs, own[0]?.timeMs ?? Infinity)
+      const lastMs = Math.max(logEndMs, own.at(-1)?.timeMs ?? -Infinity)
+      return firstMs <= fromMs && lastMs >= toMs
+    },
     mayHaveLog: (member) =>
       hasAnonymousFile ||
       written.has(member) ||

@@ -1,39 +1,48 @@
 /** Chooses, once for each file, whether 12/03/2025 is in March or in December. */
+import type { Stamp } from './activity.ts'
 import type { LogRecord } from './attribute.ts'
 import type { DateOrder } from './time.ts'
 
 export interface DatedFile {
   readonly records: readonly LogRecord[]
+  readonly edges: readonly Stamp[]
   /** The orders that its lines prove, whether or not they are about members. */
   readonly orders: ReadonlySet<DateOrder>
 }
 
-/** Returns each file's records in its own order, and the order that was assumed where no line decides it. */
+/** Returns each file in its own order, and the order that was assumed where no line decides it. */
 export function withDateOrder(
   files: readonly DatedFile[],
   chosen?: DateOrder,
-): { records: (readonly LogRecord[])[]; assumed?: DateOrder } {
+): { ordered: DatedFile[]; assumed?: DateOrder } {
   const open = files.filter(
     ({ records, orders }) => orders.size !== 1 && records.some(({ time }) => time?.dayFirstMs !== undefined),
   )
-  const assumed = open.length > 0 ? (chosen ?? likelierOrder(files)) : undefined
-  const records = files.map(({ records: own, orders }) => {
-    const [order] = orders.size === 1 ? orders : [assumed]
-    return order === 'day-first' ? own.map(dayFirst) : own
+  const assumed = open.length > 0 ? (chosen ?? provenOrder(files) ?? likelierOrder(files)) : undefined
+  const fallback = assumed ?? chosen ?? provenOrder(files)
+  const ordered = files.map((file) => {
+    const { records, edges, orders } = file
+    const [order] = orders.size === 1 ? orders : [fallback]
+    return order === 'day-first'
+      ? { records: records.map(dayFirst), edges: edges.map(dayFirst), orders }
+      : file
   })
-  return { records, assumed }
+  return { ordered, assumed }
 }
 
-function dayFirst(record: LogRecord): LogRecord {
+function dayFirst<T extends LogRecord | Stamp>(record: T): T {
   const { time } = record
   if (time?.dayFirstMs === undefined) return record
   return { ...record, time: { ms: time.dayFirstMs, missing: time.missing } }
 }
 
-/** That of the other files, or else the one under which the logs cover less time. Akka puts the month first. */
-function likelierOrder(files: readonly DatedFile[]): DateOrder {
+function provenOrder(files: readonly DatedFile[]): DateOrder | undefined {
   const [proven, other] = new Set(files.flatMap(({ orders }) => [...orders]))
-  if (proven !== undefined && other === undefined) return proven
+  return other === undefined ? proven : undefined
+}
+
+/** The order under which the logs cover less time. Akka puts the month first. */
+function likelierOrder(files: readonly DatedFile[]): DateOrder {
   const times = files.flatMap(({ records }) => records.flatMap(({ time }) => time ?? []))
   const spanOf = (all: readonly number[]): number =>
     all.reduce((a, b) => Math.max(a, b)) - all.reduce((a, b) => Math.min(a, b))

@@ -37,7 +37,10 @@ const LEVEL = /\[(?:DEBUG|INFO|WARN|ERR|ERROR)\]/
 const BARE_TIME = /^[\d\s:.,/TZ+-]{8,40}$/
 const SEPARATOR = /^(?:```\w*|\.{3,4}|…|--)?$/
 
-export function createEntryReader(onEntry: (entry: Entry) => void): {
+export function createEntryReader(
+  onEntry: (entry: Entry) => void,
+  onTimedLine: (text: string, heading?: string) => void,
+): {
   push(text: string, host?: string): void
   end(): void
 } {
@@ -93,7 +96,10 @@ export function createEntryReader(onEntry: (entry: Entry) => void): {
   return {
     push(raw, host) {
       const line = { text: unquote(raw.slice(0, MAX_ENTRY_LENGTH)), number: ++number, host }
-      if (TIMED.test(line.text) || BARE_EPOCH.test(line.text)) return flush(line)
+      if (TIMED.test(line.text) || BARE_EPOCH.test(line.text)) {
+        flush(line)
+        return onTimedLine(line.text, host ?? heading)
+      }
       held.push(line)
       heldLength += line.text.length
       if (held.length >= MAX_HELD_LINES || heldLength > MAX_ENTRY_LENGTH) flush()

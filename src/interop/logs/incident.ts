@@ -174,6 +174,23 @@ export function buildIncident(
     if (member !== undefined && !observers.has(member))
       members[member] = { ...(members[member] as LoggedMember), quiet: true }
   }
+  const memberCalled = (name: string): number | undefined =>
+    hosts.get(name)?.member ?? indexes.get(memberNamed(canonical(name), mentioned))
+  const middleMs = ((events[0] as LoggedEvent).timeMs + (events.at(-1) as LoggedEvent).timeMs) / 2
+  for (const { id, file, time } of edgesByHost(logs)) {
+    const member =
+      id === undefined
+        ? namesInFileName(file)
+            .map(memberCalled)
+            .findLast((one) => one !== undefined)
+        : memberCalled(id)
+    if (member === undefined) continue
+    const ms = completeTime(time, middleMs, false)
+    members[member] = withLineAt(
+      members[member] as LoggedMember,
+      ms + (corrections.offsetsMs?.get(id ?? file) ?? 0),
+    )
+  }
   for (const [id, name] of redisHostNames(family === 'redis' ? logs.writers : [])) {
     const member = indexes.get(id)
     if (member !== undefined && !indexes.has(name)) members[member] = { ...members[member], name }
@@ -207,6 +224,30 @@ function suppliedNames({ files, events, writers }: Logs): string[] {
   ]
 }
 
+/** Gives each edge the id of its host, or none if only the file's name can tell. Those that several may have written are left out. */
+function edgesByHost({ edges, events, writers }: Logs): (Logs['edges'][number] & { readonly id?: string })[] {
+  const named = groupBy(writers, ({ file }) => file)
+  const logged = groupBy(events, ({ line }) => line.file)
+  return [...groupBy(edges, ({ file }) => file)].flatMap(([file, own]) => {
+    const ownWriters = named.get(file) ?? []
+    const ids = new Set(logged.get(file)?.map(hostIdOf) ?? ownWriters.map(({ name }) => name))
+    const [onlyId] = ids
+    const isOneHost = ids.size <= 1 && own.every(({ label }) => label === own[0]?.label)
+    return own.flatMap((edge) => {
+      const { label } = edge
+      if (label === undefined) return isOneHost ? { ...edge, id: onlyId } : []
+      return { ...edge, id: ownWriters.find((writer) => writer.label === label)?.name ?? label }
+    })
+  })
+}
+
+function withLineAt(member: LoggedMember, timeMs: number): LoggedMember {
+  const { logStartMs = Infinity, logEndMs = 0 } = member
+  // An incident file has no times before 1970.
+  if (timeMs < 0) return member
+  return { ...member, logStartMs: Math.min(logStartMs, timeMs), logEndMs: Math.max(logEndMs, timeMs) }
+}
+
 /** Whether `end` is the path, its base name, or that with some of its folders. */
 export const isEndOfPath = (end: string, path: string): boolean =>
   path === end || path.endsWith(`/${end}`) || path.endsWith(`\\${end}`)
@@ -226,7 +267,13 @@ export function correctIncident(
   const events = saved.events
     .map((event) => ({ ...event, timeMs: event.timeMs + (offsetsMs?.get(idOf(event.observer)) ?? 0) }))
     .sort((a, b) => a.timeMs - b.timeMs)
-  const incident = { ...saved, events }
+  const members = saved.members.map(({ logStartMs, logEndMs, ...member }) =>
+    [logStartMs, logEndMs]
+      .filter((timeMs) => timeMs !== undefined)
+      .map((timeMs) => timeMs + (offsetsMs?.get(member.name) ?? 0))
+      .reduce(withLineAt, member),
+  )
+  const incident = { ...saved, members, events }
   const hosts = [...groupBy(events, ({ observer }) => observer)].map(
     ([member, own]): Host => ({ id: idOf(member), member, namedBy: 'log', events: own.length, missing: [] }),
   )

@@ -96,7 +96,10 @@ interface OwnLog {
 }
 
 /** A paused process writes nothing, whereas one that is cut off reports that it has lost the others. */
-function ownLogDuring({ outage, outcome }: Case, { incident, writtenBy, hasWholeLog }: Evidence): OwnLog {
+function ownLogDuring(
+  { outage, outcome }: Case,
+  { incident, writtenBy, hasWholeLog, logCovers }: Evidence,
+): OwnLog {
   const { member, startMs, durationMs } = outage
   const written = incident.members[member]?.merged ? [] : writtenBy(member)
   const between = (fromMs: number, toMs: number): readonly Indexed[] =>
@@ -108,11 +111,13 @@ function ownLogDuring({ outage, outcome }: Case, { incident, writtenBy, hasWhole
   )
   const demotions = between(startMs, endMs + TOGETHER_MS).filter(({ kind }) => kind === 'demoted')
   // Other logs may have been cut or filtered.
-  const isSupplied = hasWholeLog(member) || between(startMs, endMs + TOGETHER_MS).length > 0
+  const isWhole = hasWholeLog(member) || between(startMs, endMs + TOGETHER_MS).length > 0
+  // A refutation is a line of its own, whereas silence counts only between the log's first line and its last.
+  const isSupplied = isWhole && (outcome === 'refuted' || logCovers(member, startMs, endMs - PROBE_LAG_MS))
   if (outcome === 'restarted' || outcome === 'refuted')
     return { state: undefined, isSupplied, lines: demotions }
   if (loss) return { state: 'lost-others', isSupplied, lines: [loss, ...demotions] }
-  const isSilent = isSupplied && during.length === 0 && (durationMs !== undefined || outage.isOngoing)
+  const isSilent = isSupplied && during.length === 0 && durationMs !== undefined
   return { state: isSilent ? 'silent' : undefined, isSupplied, lines: demotions }
 }
 

@@ -1,5 +1,6 @@
 /** Reads log files into events, with names as written. Memory grows with the events, not with the text. */
 import type { LoggedSystem } from '../../sim/trace/incident.ts'
+import { createActivityReader, type Stamp } from './activity.ts'
 import { attribute, type LogEvent, type LogRecord } from './attribute.ts'
 import { type DatedFile, withDateOrder } from './date-order.ts'
 import { createEntryReader, type Entry } from './entries.ts'
@@ -30,6 +31,8 @@ export interface Logs {
   readonly events: readonly LogEvent[]
   /** The writers that name themselves, even if they log no event. */
   readonly writers: readonly NamedWriter[]
+  /** The first and the last lines of the files, whether or not they are about members. */
+  readonly edges: readonly (Stamp & { readonly file: string })[]
   /** Set if no line of some file shows whether its day or its month comes first. */
   readonly assumedDateOrder?: DateOrder
 }
@@ -109,7 +112,8 @@ export async function readLogs(
       }
     }
 
-    const entries = createEntryReader(addEntry)
+    const activity = createActivityReader()
+    const entries = createEntryReader(addEntry, activity.push)
     const table = createTableReader(entries.push)
     await readLines(file, limits, {
       onLine(text) {
@@ -131,7 +135,8 @@ export async function readLogs(
     })
     table.end()
     entries.end()
-    dated.push({ records: own, orders })
+    const edges = activity.edges().map(({ time, label }) => ({ time, label: intern(label) }))
+    dated.push({ records: own, edges, orders })
     summaries.push({
       name,
       lines,
@@ -148,15 +153,18 @@ export async function readLogs(
     if (error instanceof LogError) return { ok: false, error: error.refusal }
     throw error
   }
-  const { records, assumed } = withDateOrder(dated, dateOrder)
+  const { ordered, assumed } = withDateOrder(dated, dateOrder)
   const events = attribute(
-    records,
+    ordered.map(({ records }) => records),
     summaries.map(({ system }) => system),
+  )
+  const edges = summaries.flatMap(({ name }, index) =>
+    (ordered[index] as DatedFile).edges.map((edge) => ({ ...edge, file: name })),
   )
   if (events.length > 0)
     return {
       ok: true,
-      value: { files: summaries, events, writers: [...writers.values()], assumedDateOrder: assumed },
+      value: { files: summaries, events, edges, writers: [...writers.values()], assumedDateOrder: assumed },
     }
   const lines = summaries.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
   const system = mostSpecific(summaries.map((file) => file.system))

@@ -106,6 +106,9 @@ export interface LoggedMember {
   readonly merged?: true
   /** Its log was read, but has no event. */
   readonly quiet?: true
+  /** The times of the first and the last line of its log, which need not be events. On the same clock as those. */
+  readonly logStartMs?: number
+  readonly logEndMs?: number
 }
 
 export interface Incident {

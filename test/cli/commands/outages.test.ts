@@ -7,7 +7,7 @@ import { isLogFile, isLogText } from '../../../src/app/playground/logs/log-reque
 import { writeIncident } from '../../../src/formats/incident.ts'
 import { readFile } from '../../../src/formats/reader.ts'
 import { diagnose } from '../../../src/interop/logs/findings.ts'
-import { anonymize, buildIncident } from '../../../src/interop/logs/incident.ts'
+import { anonymize, buildIncident, correctIncident } from '../../../src/interop/logs/incident.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { beliefsIn, logsOf } from '../../interop/logs/support.ts'
 import { cli } from '../../support/cli.ts'
@@ -198,6 +198,30 @@ describe('a finding says', () => {
       expect(text).toContain('It was already leaving at 09:00:01.')
     },
   )
+
+  const other = (second) => at(second, 'x', 'agent: Synced node info')
+  const start = (second) => [at(second, 'x', 'agent: Serf agent starting'), at(second, 'x', joined('x'))]
+
+  test.each([
+    ['is a month older', [other(-2_600_000)], false],
+    ['ends with its start', start(-7200), false],
+    ['ends during the outage', [...start(-7200), other(100)], false],
+    ['begins during the outage', [other(100), other(400)], false],
+    ['spans the outage', [...start(-7200), other(400)], true],
+    ['spans the outage without an event', [other(-10), other(400)], true],
+  ])('whether a restart is ruled out by an own log that %s', async (_, own, isRuledOut) => {
+    const accuser = [at(0, 'a', suspect('x')), at(4, 'a', failed('x')), at(300, 'a', joined('x'))].join('\n')
+    for (const text of [own.join('\n'), own.join('\n').replaceAll('x | ', '')]) {
+      const { incident } = buildIncident(await logsOf({ 'a.log': accuser, 'x.log': text }))
+      const saved = readFile(writeIncident(incident).value, ['incident'], { registry: LOCAL_REGISTRY })
+      for (const one of [incident, correctIncident(saved.value.incident, {}).incident]) {
+        const [{ ownLog, causes }] = diagnose(one).findings
+        expect([ownLog, causes.includes('restart')]).toEqual(
+          isRuledOut ? ['silent', false] : [undefined, true],
+        )
+      }
+    }
+  })
 
   test('that only the newcomer quit in a name conflict', async () => {
     const { rows, findings } = await read('name-conflict')

@@ -12,7 +12,7 @@ import { type ReaderCalls, type ReaderEvent, SLICE_EVENTS } from './calls.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-let logs: Logs = { files: [], events: [], writers: [] }
+let logs: Logs = { files: [], events: [], edges: [], writers: [] }
 let source: readonly File[] = []
 let saved: Incident | undefined
 const emit = (event: ReaderEvent): void => emitEvent(self, event)
