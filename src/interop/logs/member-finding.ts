@@ -117,7 +117,10 @@ function ownLogDuring(
   if (outcome === 'restarted' || outcome === 'refuted')
     return { state: undefined, isSupplied, lines: demotions }
   if (loss) return { state: 'lost-others', isSupplied, lines: [loss, ...demotions] }
-  const isSilent = isSupplied && during.length === 0 && durationMs !== undefined
+  const [demotion] = demotions
+  const hasWritten =
+    during.length > 0 || (demotion !== undefined && demotion.timeMs - (demotion.durationMs ?? 0) > startMs)
+  const isSilent = isSupplied && !hasWritten && durationMs !== undefined
   return { state: isSilent ? 'silent' : undefined, isSupplied, lines: demotions }
 }
 

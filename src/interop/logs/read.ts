@@ -79,6 +79,7 @@ export async function readLogs(
     const own: LogRecord[] = []
     const [used, sniffed] = [new Set<LoggedSystem | undefined>(), new Set<LoggedSystem | undefined>()]
     const orders = new Set<DateOrder>()
+    const activity = createActivityReader()
     let [lines, usedLines, untimedLines] = [0, 0, 0]
 
     function addEntry({ statements, heading, number, lineCount, text }: Entry): void {
@@ -102,6 +103,10 @@ export async function readLogs(
         }
         own.push(Object.assign(statement, names, { line }))
         used.add(system)
+        if (kind === 'demoted' && time && pid)
+          activity.measureSilence({ time, label, pid }, (durationMs) =>
+            Object.assign(statement, { durationMs }),
+          )
         if (names.self !== undefined && !writers.has(names.self))
           writers.set(names.self, { name: names.self, file: name, label: names.label })
         // A label usually repeats a member's name, so it is counted only where nothing else names the writer.
@@ -112,7 +117,6 @@ export async function readLogs(
       }
     }
 
-    const activity = createActivityReader()
     const entries = createEntryReader(addEntry, activity.push)
     const table = createTableReader(entries.push)
     await readLines(file, limits, {
@@ -135,7 +139,7 @@ export async function readLogs(
     })
     table.end()
     entries.end()
-    const edges = activity.edges().map(({ time, label }) => ({ time, label: intern(label) }))
+    const edges = activity.end().map(({ time, label }) => ({ time, label: intern(label) }))
     dated.push({ records: own, edges, orders })
     summaries.push({
       name,

@@ -160,6 +160,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
         (found.isSameProcess
           ? 'It kept its process id, and was silent meanwhile.'
           : 'Its own log shows no start and no lost peer meanwhile.'),
+      ownLog !== 'silent' && found.isSameProcess && restarts === 0 && 'It kept its process id.',
       ownLog === 'lost-others' && 'Its own log reports losing others meanwhile, so it was running.',
       outcome === 'running' && !ownLog && 'Its own log goes on afterwards.',
       demotedAt && `It lost its slots, and became a replica at ${demotedAt}.`,

@@ -92,6 +92,7 @@ function kindsOf(format: Format): Messages['logFindings']['kinds'] {
         (found.isSameProcess
           ? '它的进程号没有变，其间没有任何记录。'
           : '其间它自己的日志里既没有启动记录，也没有联系不上其他成员的记录。'),
+      ownLog !== 'silent' && found.isSameProcess && restarts === 0 && '它的进程号没有变。',
       ownLog === 'lost-others' && '其间它自己的日志报告联系不上其他成员，可见当时还在运行。',
       outcome === 'running' && !ownLog && '此后它仍在写日志。',
       demotedAt && `它失去了槽位，在 ${demotedAt} 成为副本。`,

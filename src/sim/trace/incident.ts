@@ -51,7 +51,7 @@ export const LOGGED_SIGNALS = [
   'cluster-down',
   /** `subject` has begun to leave on purpose. */
   'leaving',
-  /** The observer, a Redis master, lost its slots and became a replica. */
+  /** The observer, a Redis master, lost its slots and became a replica. It had been silent for `durationMs` until just before. */
   'demoted',
 ] as const
 export type LoggedSignal = (typeof LOGGED_SIGNALS)[number]

@@ -6,8 +6,11 @@ import { inProject } from '../../../scripts/project.mjs'
 import { isLogFile, isLogText } from '../../../src/app/playground/logs/log-request.ts'
 import { writeIncident } from '../../../src/formats/incident.ts'
 import { readFile } from '../../../src/formats/reader.ts'
+import { createDescriber } from '../../../src/interop/logs/describe.ts'
 import { diagnose } from '../../../src/interop/logs/findings.ts'
 import { anonymize, buildIncident, correctIncident } from '../../../src/interop/logs/incident.ts'
+import { enLogFindings } from '../../../src/locales/en/log-findings.ts'
+import { createFormat } from '../../../src/locales/format.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { beliefsIn, logsOf } from '../../interop/logs/support.ts'
 import { cli } from '../../support/cli.ts'
@@ -220,6 +223,26 @@ describe('a finding says', () => {
           isRuledOut ? ['silent', false] : [undefined, true],
         )
       }
+    }
+  })
+
+  test.each([
+    ['101:M 04 Mar 2025 09:10:12.000', ['pause', 'cut-off']],
+    ['101:M 04 Mar 2025 09:10:01.000', ['pause']],
+    ['345:C 04 Mar 2025 09:10:12.000', ['pause']],
+  ])('whether a Redis master was silent, if its log has a line of %s', async (prefix, expected) => {
+    const own = contentOf('redis-paused/cache1.log')
+      .trim()
+      .split('\n')
+      .toSpliced(1, 0, `${prefix} * DB saved on disk`)
+    const later = Array(300).fill('101:S 04 Mar 2025 09:20:00.000 * DB saved on disk')
+    for (const lines of [own, [...own, ...later], own.toReversed()]) {
+      const files = { 'cache1.log': lines.join('\n'), 'cache2.log': contentOf('redis-paused/cache2.log') }
+      const { incident } = buildIncident(await logsOf(files))
+      const [found] = diagnose(incident).findings
+      const { hypothesis } = createDescriber(incident, enLogFindings(createFormat('en'))).finding(found)
+      expect(found.causes).toEqual(expected)
+      expect(hypothesis).toContain(`It kept its process id${expected.length > 1 ? '.' : ', and was silent'}`)
     }
   })
 
