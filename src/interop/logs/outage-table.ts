@@ -32,25 +32,28 @@ export function longestFew(row: Row, count: number): Row {
   return row.filter((outage) => longest.has(outage))
 }
 
-/** Joins the outages of several members that begin close together, while one of the earlier ones goes on. */
+/** Joins the outages of several members that begin close together, and all go on at one moment. */
 export function rowsOf(outages: readonly Outage[]): Row[] {
-  const rows: Outage[][] = []
-  const members = new Set<number>()
-  let untilMs = -Infinity
-  for (const outage of outages) {
-    const { member, startMs } = outage
-    const previous = rows.at(-1)?.at(-1)
-    const isTogether = previous && startMs - previous.startMs <= TOGETHER_MS && startMs <= untilMs
-    if (isTogether && !members.has(member)) rows.at(-1)?.push(outage)
-    else {
-      rows.push([outage])
-      members.clear()
-      untilMs = -Infinity
-    }
-    members.add(member)
-    untilMs = Math.max(untilMs, endOf(outage))
+  const rows: Row[] = []
+  for (let from = 0; from < outages.length; ) {
+    const together = countTogether(outages, from)
+    const count = together >= MIN_TOGETHER ? together : 1
+    rows.push(outages.slice(from, from + count))
+    from += count
   }
-  return rows.flatMap((row) => (row.length >= MIN_TOGETHER ? [row] : row.map((outage) => [outage])))
+  return rows
+}
+
+function countTogether(outages: readonly Outage[], from: number): number {
+  const members = new Set<number>()
+  let untilMs = (outages[from] as Outage).startMs + TOGETHER_MS
+  for (let index = from; index < outages.length; index++) {
+    const outage = outages[index] as Outage
+    if (outage.startMs > untilMs || members.has(outage.member)) break
+    members.add(outage.member)
+    untilMs = Math.min(untilMs, endOf(outage))
+  }
+  return members.size
 }
 
 /** When it ended or, if no line says so, when it may have. */

@@ -66,6 +66,20 @@ describe('the table', () => {
     expect(findings).toMatchObject([{ kind: 'lost-together', members: rack, outages: [0, 1, 2, 3] }])
   })
 
+  test.each([
+    ['each overlaps only the next', [0, 22, 20, 42, 40, 62, 60, 82], 0],
+    ['they begin within 30 seconds, but are never all down', [0, 12, 10, 22, 20, 32], 0],
+    ['they follow one another during a long one', [0, 9000, 25, 35, 50, 60, 75, 85], 0],
+    ['they begin too far apart', [0, 900, 25, 900, 50, 900], 0],
+    ['three follow an earlier one', [0, 900, 29, 900, 31, 900, 33, 900], 3],
+  ])('joins only members that are lost at once, if %s', async (_, seconds, together) => {
+    const { text, findings } = await paste(
+      seconds.map((second, index) => at(second, 'a', (index % 2 ? joined : failed)(`m${index >> 1}`))).sort(),
+    )
+    expect(Number(/\n {2}(\d) members/.exec(text)?.[1] ?? 0)).toBe(together)
+    expect(findings.find(({ kind }) => kind === 'lost-together')?.members.length ?? 0).toBe(together)
+  })
+
   test('is summarised by member when it is long, and says what it left out', async () => {
     const { text, outages } = await paste(
       Array.from({ length: 60 }, (_, index) => [
