@@ -121,16 +121,17 @@ export function evidenceOf(
     lostWith({ outage, timeMs }) {
       const from = indexFrom(cases, timeMs - TOGETHER_MS)
       const to = Math.min(from + MAX_LOST_WITH, indexFrom(cases, timeMs + TOGETHER_MS))
-      return cases.slice(from, to).filter((other) => isLostWith(outage, other.outage))
+      return cases.slice(from, to).filter((other) => isLostWith(outage, other.outage, incident))
     },
   }
 }
 
-function isLostWith(one: Outage, other: Outage): boolean {
+/** A merged file stands for several hosts, so it does not show that one observer lost both. */
+function isLostWith(one: Outage, other: Outage, { members }: Incident): boolean {
   return (
     one.member !== other.member &&
     Math.min(endOf(one), endOf(other)) > Math.max(one.startMs, other.startMs) &&
-    one.reporters.slice(0, MAX_COMPARED).some((by) => other.reporters.includes(by))
+    one.reporters.slice(0, MAX_COMPARED).some((by) => !members[by]?.merged && other.reporters.includes(by))
   )
 }
 

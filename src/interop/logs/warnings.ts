@@ -76,6 +76,10 @@ function findWarnings(evidence: Evidence): Finding[] {
     ...accusersIn(accusations),
     ...ofKind('tcp-only').map(({ observer }) => observer),
   ])
+  // In a merged file, a failed send names its host by the local address, whereas a suspicion names none.
+  const unattributed = accusations.filter(({ observer }) => incident.members[observer]?.merged)
+  for (const { observer, timeMs } of ofKind('send-failed'))
+    if (firstBetween(unattributed, timeMs - TOGETHER_MS, timeMs + TOGETHER_MS)) inTrouble.add(observer)
   const against = groupBy(
     events.filter((one) => accuses(one) || one.kind === 'left' || one.kind === 'stopped'),
     memberOf,

@@ -260,6 +260,20 @@ describe('a finding says', () => {
     }
   })
 
+  test('which hosts of a merged paste cannot send, and not that one observer lost two members', async () => {
+    const { text, findings } = await paste(
+      [1, 2].flatMap((host) => [
+        `2025/03/04 09:00:0${host} [ERR] memberlist: Failed to send ping: write udp 192.0.2.${host}:8301->192.0.2.9:8301: sendto: operation not permitted`,
+        `2025/03/04 09:00:0${host} [INFO] ${suspect(`web${host}`)}`,
+      ]),
+    )
+    expect(findings.filter(({ kind }) => kind === 'cannot-send').map(({ title }) => title)).toEqual([
+      '192.0.2.1 cannot send packets',
+      '192.0.2.2 cannot send packets',
+    ])
+    expect(text).not.toContain('The same observers')
+  })
+
   test('that only the newcomer quit in a name conflict', async () => {
     const { rows, findings } = await read('name-conflict')
     expect(rows).toEqual([])
