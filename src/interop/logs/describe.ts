@@ -12,9 +12,7 @@ import { LOG_SYSTEMS } from './systems.ts'
 type Messages = ReturnType<typeof enLogFindings>
 
 /** The cells of a row in the table of outages. */
-type RowText = Readonly<
-  Record<'member' | 'began' | 'lasted' | 'worst' | 'reporters' | 'ended', string>
->
+type RowText = Readonly<Record<'member' | 'began' | 'lasted' | 'worst' | 'reporters' | 'ended', string>>
 
 export interface Describer {
   /** A member as the subject of a sentence. A file's name only stands for its writer. */
@@ -100,6 +98,7 @@ export function createDescriber(
       },
       count: outages.length,
       restarts: outages.filter(({ ending }) => ending === 'restarted').length,
+      starts: outages.reduce((sum, { restarts }) => sum + restarts, 0),
       longest: longest && storyOf(longest),
       told: told.map(storyOf),
       untold: longestFew(untold, MAX_TIMES).map(storyOf),

@@ -10,7 +10,9 @@ import {
   groupBy,
   type Indexed,
   indexEvents,
+  indexFrom,
   isStart,
+  largest,
   memberOf,
   PROBE_LAG_MS,
   TOGETHER_MS,
@@ -32,6 +34,8 @@ export interface Outage {
   /** Its accusers, or else those who logged its departure. */
   readonly reporters: readonly number[]
   readonly ending: Ending
+  /** How often the member started during it. */
+  readonly restarts: number
   /** The member announced it, or somebody asked for it. */
   readonly isPlanned: boolean
   /** The member is still held to be down when the logs end. */
@@ -252,6 +256,18 @@ function takeLateSuspicions(draft: Draft, verdict: Indexed): Indexed[] {
   return steps.splice(steps.findLastIndex(isEarlier) + 1)
 }
 
+/** One line for each start in a period. Several observers may log one start, each in several lines. */
+function startsBetween(all: readonly Indexed[], fromMs: number, toMs: number): Indexed[] {
+  const lines = all.slice(indexFrom(all, fromMs), indexFrom(all, toMs + 1))
+  // An agent logs its own join exactly once for each start.
+  const joins = lines.filter(({ kind }) => kind === 'live')
+  const [counted, minGapMs] = joins.length > 0 ? [joins, 0] : [lines, RESTART_LAG_MS]
+  const byObserver = [...groupBy(counted, ({ observer }) => observer).values()].map((own) =>
+    own.filter(({ timeMs }, index) => timeMs - (own[index - 1]?.timeMs ?? -Infinity) > minGapMs),
+  )
+  return largest(byObserver, ({ length }) => length) ?? []
+}
+
 /** `isReplaced` means that a process with a new name has taken this one's place. */
 function finish(draft: Draft, rules: Rules, isLast: boolean, isReplaced: boolean): Outage {
   const { steps, isPlanned, verdicts } = draft
@@ -262,7 +278,8 @@ function finish(draft: Draft, rules: Rules, isLast: boolean, isReplaced: boolean
   // A new process is accused in the old one's place, and learns of older accusations as it joins.
   const fromMs = Math.min(first.timeMs, lastMs - (draft.end === first ? RESTART_LAG_MS : PROBE_LAG_MS))
   const toMs = (draft.end?.timeMs ?? lastMs) + PROBE_LAG_MS
-  const restart = firstBetween(rules.startsOf(member), isPlanned ? first.timeMs : fromMs, toMs)
+  const starts = startsBetween(rules.startsOf(member), isPlanned ? first.timeMs : fromMs, toMs)
+  const [restart] = starts
   const exit = steps.find((step) => !accuses(step))
   const hasSuccessor = isReplaced && isLast && !draft.end
   const successor = hasSuccessor
@@ -285,8 +302,14 @@ function finish(draft: Draft, rules: Rules, isLast: boolean, isReplaced: boolean
     worst: isDead ? 'dead' : isAccused ? 'suspect' : 'left',
     reporters: isAccused ? accusersIn(accusations) : distinct(steps.map(({ observer }) => observer)),
     ending,
+    restarts: Math.max(starts.length, Number(hasSuccessor)),
     isPlanned,
     isOngoing: isLast && ending === 'unknown' && (isDead || verdicts.size > 0),
-    evidence: evidenceIn(steps.concat(end ?? [], restart && restart.event > first.event ? restart : [])),
+    evidence: evidenceIn(
+      steps.concat(
+        end ?? [],
+        starts.filter(({ event }) => event > first.event),
+      ),
+    ),
   }
 }

@@ -18,6 +18,7 @@ export interface Story extends Length {
   readonly at: string
   readonly worst: Worst
   readonly isPlanned: boolean
+  readonly restarts: number
 }
 
 export interface Found {
@@ -41,6 +42,8 @@ export interface Found {
   /** How many outages it explains, and how many of them ended in a restart. */
   readonly count: number
   readonly restarts: number
+  /** How often a member started during them, which may be several times in one. */
+  readonly starts: number
   readonly longest?: Story
   /** The outages to tell in full, the one that the causes are about first, and the longest few of the rest. */
   readonly told: readonly Story[]
@@ -98,7 +101,7 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
 
   /** It `isBrief` under a title that has its time and its length. */
   function story(outage: Story, who: string, isBrief = false): string {
-    const { ending, durationMs, isOngoing } = outage
+    const { ending, durationMs, isOngoing, restarts } = outage
     const worst = outage.isPlanned ? 'left' : outage.worst
     const at = isBrief ? '' : ` at ${outage.at}`
     if (ending === 'refuted' && durationMs === undefined)
@@ -112,7 +115,9 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
     const ends: Record<Ending, string> = {
       refuted: `, and refuted the accusation${later}`,
       'came-back': `, and came back${later}`,
-      restarted: later ? `, and was back${later} after a restart` : ', and restarted',
+      restarted: later
+        ? `, and was back${later} after ${restarts > 1 ? `${number(restarts)} restarts` : 'a restart'}`
+        : `, and restarted${restarts > 1 ? ` ${times(restarts)}` : ''}`,
       left: worst === 'left' ? '' : `, and left${later}`,
       removed: worst === 'left' ? ', and was removed' : `, and was removed${later}`,
       unknown: isOngoing ? '. No line shows it back' : '. No line shows when that ended',
@@ -131,11 +136,11 @@ export const enLogFindings = ({ number, roughly, longDuration, list, plural }: F
     return from === to ? `Logged at ${from}.` : `Logged ${times(count)} from ${from} to ${to}.`
   }
 
-  function memberTitle({ who, count, restarts, longest, periodMs, processes }: Found): string {
+  function memberTitle({ who, count, restarts, starts, longest, periodMs, processes }: Found): string {
     const { at, worst, durationMs, isOngoing } = longest as Story
     if (restarts === count)
-      return count > 1 ? `${who} restarted ${times(count)}` : `${who} restarted after ${at}`
-    if (processes > 1 && restarts > 0) return `${who} restarted at least ${times(restarts)}`
+      return starts > 1 ? `${who} restarted ${times(starts)}` : `${who} restarted after ${at}`
+    if (processes > 1 && restarts > 0) return `${who} restarted at least ${times(starts)}`
     const state = worst === 'dead' ? 'down' : 'suspected'
     if (isOngoing) return `${who} has been ${state} since ${at}`
     if (periodMs) return `${who} fails about every ${span(periodMs)}`

@@ -39,17 +39,18 @@ function kindsOf(format: Format): Messages['logFindings']['kinds'] {
   const span = (ms: number): string => spanOf(format, ms)
 
   function story(outage: Story, who: string, isBrief = false): string {
-    const { ending, durationMs, isOngoing } = outage
+    const { ending, durationMs, isOngoing, restarts } = outage
     const worst = outage.isPlanned ? 'left' : outage.worst
     const at = isBrief ? '' : `在 ${outage.at} `
     if (ending === 'refuted' && durationMs === undefined)
       return `${who}${at}反驳了${worst === 'dead' ? '宣告它失效的消息' : '一次怀疑'}。`
     const start = { suspect: '被怀疑', dead: '失联并被判定失效', left: '离开' }[worst]
     const later = durationMs === undefined || isBrief ? '随后' : `${span(durationMs)}后`
+    const restart = restarts > 1 ? `重启 ${number(restarts)} 次` : '重启'
     const ends = {
       refuted: `，${later}作出反驳`,
       'came-back': `，${later}恢复`,
-      restarted: durationMs === undefined ? '，随后重启' : `，${later}经重启恢复`,
+      restarted: durationMs === undefined ? `，随后${restart}` : `，${later}经${restart}恢复`,
       left: worst === 'left' ? '' : `，${later}离开`,
       removed: `，${later}被移除`,
       unknown: isOngoing ? '，日志中没有恢复的记录' : '，日志中没有何时结束的记录',
@@ -67,10 +68,11 @@ function kindsOf(format: Format): Messages['logFindings']['kinds'] {
     return from === to ? `记录于 ${from}。` : `${from} 至 ${to} 共记录 ${number(count)} 次。`
   }
 
-  function memberTitle({ who, count, restarts, longest, periodMs, processes }: Found): string {
+  function memberTitle({ who, count, restarts, starts, longest, periodMs, processes }: Found): string {
     const { at, worst, durationMs, isOngoing } = longest as Story
-    if (restarts === count) return count > 1 ? `${who} 重启了 ${number(count)} 次` : `${who} 在 ${at} 后重启`
-    if (processes > 1 && restarts > 0) return `${who} 至少重启了 ${number(restarts)} 次`
+    if (restarts === count)
+      return starts > 1 ? `${who} 重启了 ${number(starts)} 次` : `${who} 在 ${at} 后重启`
+    if (processes > 1 && restarts > 0) return `${who} 至少重启了 ${number(starts)} 次`
     const state = worst === 'dead' ? '下线' : '被怀疑'
     if (isOngoing) return `${who} 自 ${at} 起一直${state}`
     if (periodMs) return `${who} 大约每 ${span(periodMs)}失效一次`

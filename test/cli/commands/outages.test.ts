@@ -274,6 +274,23 @@ describe('a finding says', () => {
     expect(text).not.toContain('The same observers')
   })
 
+  test.each([
+    [[300], 'x restarted after 09:00:00', 'a restart'],
+    [[60, 63, 300], 'x restarted 3 times', '3 restarts'],
+  ])('how often a member started during one outage: %j', async (seconds, title, restarts) => {
+    const rejoin = (second) =>
+      at(second + 1, 'x', 'serf: Re-joined to previously known node: a: 192.0.2.2:7946')
+    const { findings } = await paste([
+      ...start(-3600),
+      at(0, 'a', failed('x')),
+      ...seconds.flatMap((second) => [...start(second), rejoin(second)]),
+      at(301, 'a', joined('x')),
+    ])
+    expect(findings).toMatchObject([
+      { title, hypothesis: expect.stringContaining(`later after ${restarts}.`) },
+    ])
+  })
+
   test('that only the newcomer quit in a name conflict', async () => {
     const { rows, findings } = await read('name-conflict')
     expect(rows).toEqual([])
