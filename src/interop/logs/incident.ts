@@ -85,7 +85,7 @@ export function buildIncident(
   const dated = { ...logs, events: withDates(logs.events) }
   const logged = correctedEvents(dated, { ...corrections, pool: system })
   const { family } = LOG_SYSTEMS[system]
-  const processes = podProcesses(system === 'loki' ? logged : [])
+  const processes = podProcesses(system === 'loki' || system === 'memberlist' ? logged : [])
   const canonical =
     family === 'cassandra' ? canonicalNames(logged) : (name: string) => processes.get(name)?.pod ?? name
   const mentioned = new Set(

@@ -291,6 +291,19 @@ describe('a finding says', () => {
     ])
   })
 
+  test.each([
+    (time, message) => `ts=2025-03-04T${time}Z level=info msg="${message}"`,
+    (time, message) => `2025/03/04 ${time} [INFO] memberlist: ${message}`,
+  ])('that suffixes are one pod’s in a log that does not show Loki (%#)', async (line) => {
+    const verdict = (suffix) =>
+      `Marking ingester-0-${suffix} as failed, suspect timeout reached (2 peer confirmations)`
+    const { rows } = await paste([
+      line('02:10:00', verdict('1a2b3c4d')),
+      line('02:30:00', verdict('5e6f7a8b')),
+    ])
+    expect(rows).toEqual(['ingester-0 02:10:00 ? dead restarted', 'ingester-0 02:30:00 ? dead unknown'])
+  })
+
   test('that only the newcomer quit in a name conflict', async () => {
     const { rows, findings } = await read('name-conflict')
     expect(rows).toEqual([])
