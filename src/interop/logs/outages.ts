@@ -64,6 +64,8 @@ interface Rules {
   isVerdict(step: Indexed): boolean
   /** A verdict that its observer logs again only if the member was back in between. */
   isLoggedOnce(step: Indexed): boolean
+  /** Likewise, a departure. */
+  isLeaveLoggedOnce(step: Indexed): boolean
   /** A line that shows that the member was taken for alive until shortly before. */
   impliesReturn(step: Indexed): boolean
   startsOf(member: number): readonly Indexed[]
@@ -85,6 +87,8 @@ function rulesOf({ system }: Incident, events: readonly Indexed[]): Rules {
       (kind === 'removed' && system === 'scylla'),
     isVerdict: ({ kind }) => kind === 'dead' || (kind === 'suspect' && family === 'akka'),
     isLoggedOnce,
+    isLeaveLoggedOnce: ({ kind, detail }) =>
+      family === 'memberlist' && kind === 'left' && detail !== 'restated',
     impliesReturn: (step) => family === 'memberlist' && (step.kind === 'suspect' || isLoggedOnce(step)),
     startsOf: (member) => starts.get(member) ?? [],
   }
@@ -134,6 +138,8 @@ interface Draft {
   isPlanned: boolean
   /** By observer, the time of its last verdict. */
   readonly verdicts: Map<number, number>
+  /** By observer, when it last logged a departure that it logs only once. */
+  readonly leaves: Map<number, number>
   /** By observer, the line in which it takes its verdict back. */
   readonly retractions: Map<number, Indexed>
   /** The observers that have logged the member as back. */
@@ -144,6 +150,7 @@ const newDraft = (steps: Indexed[]): Draft => ({
   steps,
   isPlanned: false,
   verdicts: new Map(),
+  leaves: new Map(),
   retractions: new Map(),
   recovered: new Set(),
 })
@@ -171,6 +178,7 @@ function cutIntoOutages(timeline: readonly Indexed[], rules: Rules): Draft[] {
     if (rules.isDeparture(step) && step.timeMs - (draft.steps[0] as Indexed).timeMs <= STOP_LAG_MS)
       draft.isPlanned = true
     if (rules.isVerdict(step)) draft.verdicts.set(step.observer, step.timeMs)
+    if (rules.isLeaveLoggedOnce(step)) draft.leaves.set(step.observer, step.timeMs)
     if (retraction) draft.retractions.set(step.observer, retraction)
     // A refutation ends nothing while an observer has yet to take its verdict back.
     if (draft.retractions.size > 0 && draft.end && rules.isRefutation(draft.end)) draft.end = undefined
@@ -224,6 +232,8 @@ function close(draft: Draft, end: Indexed): Draft[] {
 /** Whether a line belongs to an outage that has no logged end so far. */
 function continues(draft: Draft, step: Indexed, rules: Rules): boolean {
   const isRecent = quietMs(draft, step) <= EPISODE_GAP_MS
+  const sinceLeaveMs = step.timeMs - (draft.leaves.get(step.observer) ?? Infinity)
+  if (rules.isLeaveLoggedOnce(step) && sinceLeaveMs > MIN_REPEAT_MS) return false
   if (rules.isDeparture(step)) return isRecent || draft.isPlanned || draft.verdicts.size > 0
   if (draft.retractions.size > 0) return true
   if (draft.verdicts.size === 0) return isRecent

@@ -140,6 +140,25 @@ describe('the table', () => {
       ['x 09:00:00 1800 dead came-back'],
     ],
     [
+      'two leaves without the join between them',
+      [
+        ...[0, 21_600].flatMap((second) =>
+          ['a', 'b'].map((host) => at(second, host, 'serf: EventMemberLeave: x 192.0.2.1')),
+        ),
+        at(21_640, 'a', joined('x')),
+      ],
+      ['x 09:00:00 ? left left', 'x 15:00:00 40 left came-back'],
+    ],
+    [
+      'a leader that restates a leave',
+      [
+        at(0, 'a', 'serf: EventMemberLeave: x 192.0.2.1'),
+        at(900, 'a', "consul: member 'x' left, deregistering"),
+        at(1800, 'a', joined('x')),
+      ],
+      ['x 09:00:00 1800 left came-back'],
+    ],
+    [
       'a failed member that is forced to leave',
       [at(0, 'a', failed('x')), at(600, 'a', 'serf: EventMemberLeave (forced): x 192.0.2.1')],
       ['x 09:00:00 600 dead left'],
