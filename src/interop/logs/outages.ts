@@ -290,7 +290,8 @@ function finish(draft: Draft, rules: Rules, isLast: boolean, isReplaced: boolean
   const toMs = (draft.end?.timeMs ?? lastMs) + PROBE_LAG_MS
   const starts = startsBetween(rules.startsOf(member), isPlanned ? first.timeMs : fromMs, toMs)
   const [restart] = starts
-  const exit = steps.find((step) => !accuses(step))
+  // A member that fails and is then asked to leave is still there, and still unreachable.
+  const exit = steps.find((step) => !accuses(step) && (isPlanned || step.kind !== 'leaving'))
   const hasSuccessor = isReplaced && isLast && !draft.end
   const successor = hasSuccessor
     ? rules.startsOf(member).find(({ process }) => process === (first.process ?? 0) + 1)

@@ -323,6 +323,13 @@ describe('a finding says', () => {
     expect(rows).toEqual(['ingester-0 02:10:00 ? dead restarted', 'ingester-0 02:30:00 ? dead unknown'])
   })
 
+  test('that an unreachable Akka member is still away when it is then marked as leaving', async () => {
+    const marking = (host, second, status) =>
+      `2025-03-04T09:00:0${second}Z Cluster Node [akka://shop@10.0.0.${host}:2551] - Marking node as UNREACHABLE [Member(address = akka://shop@10.0.0.9:2551, status = ${status})].`
+    const { outages } = await paste([marking(1, 1, 'Up'), marking(2, 3, 'Leaving')])
+    expect(outages).toMatchObject([{ end: null, ending: 'unknown', isPlanned: false, isOngoing: true }])
+  })
+
   test('that only the newcomer quit in a name conflict', async () => {
     const { rows, findings } = await read('name-conflict')
     expect(rows).toEqual([])
