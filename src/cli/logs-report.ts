@@ -79,7 +79,7 @@ const MAX_FINDINGS = 20
 const MAX_PARTS = 5
 const MAX_EVIDENCE_LINES = 3
 const ASSUMED = {
-  date: 'no date (taken from other lines, or 1 January)',
+  date: 'no date (taken from other lines, or 1 January in --json)',
   year: 'no year (taken from other lines, or 2000)',
   zone: 'no time zone (read as UTC)',
 }
@@ -153,7 +153,7 @@ function headerOf({
   return [
     `System:   ${LOG_SYSTEMS[system].name}, ${fewestMembers < members.length ? `${format.number(fewestMembers)} to ` : ''}${format.number(members.length)} ${format.plural(members.length, 'member', 'members')}`,
     `Hosts:    ${hostNames(hosts)}`,
-    `Time:     ${iso(firstMs)} to ${iso(lastMs)}`,
+    `Time:     ${[firstMs, lastMs].map((timeMs) => iso(timeMs).slice(incident.undated ? 11 : 0)).join(' to ')}`,
     `Lines:    ${format.number(usedLines)} used, ${format.number(ignoredLines)} ignored`,
     ...notes.map((note) => `Note:     ${note}`),
   ]

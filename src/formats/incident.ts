@@ -15,7 +15,7 @@ import {
 import { type Field, fieldsOf, itemsOf, reject, required } from './field.ts'
 import { cleanSwitch, readChoice, readVersion, readWhole } from './values.ts'
 
-export const INCIDENT_KEYS = ['version', 'system', 'members', 'events'] as const
+export const INCIDENT_KEYS = ['version', 'system', 'undated', 'members', 'events'] as const
 export const MEMBER_KEYS = [
   'name',
   'unnamed',
@@ -48,12 +48,12 @@ export const MAX_LINE_LENGTH = 100_000
 export const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:?\d\d)?$/
 
 /** Returns the file's text, with one event per line, or an error if the reader would refuse it. */
-export function writeIncident({ system, members, events }: Incident): Result<string> {
+export function writeIncident({ system, undated, members, events }: Incident): Result<string> {
   const tooLong = err('too-long-for-file', { maximum: MAX_FILE_LENGTH })
   if (events.length > MAX_INCIDENT_EVENTS) return tooLong
   const list = (items: readonly object[]): string =>
     `[${items.map((item) => `\n    ${JSON.stringify(item)}`).join(',')}\n  ]`
-  const text = `{\n  "version": 1,\n  "system": "${system}",\n  "members": ${list(members)},\n  "events": ${list(events.map(writtenEvent))}\n}\n`
+  const text = `{\n  "version": 1,\n  "system": "${system}",${undated ? '\n  "undated": true,' : ''}\n  "members": ${list(members)},\n  "events": ${list(events.map(writtenEvent))}\n}\n`
   return text.length > MAX_FILE_LENGTH ? tooLong : ok(text)
 }
 
@@ -68,7 +68,13 @@ export function readWrittenIncident(field: Field): Incident {
   const system = readChoice(required(fields.system), LOGGED_SYSTEMS)
   const members = itemsOf(fields.members, 1, MAX_INCIDENT_MEMBERS).map(readMember)
   const events = itemsOf(fields.events, 1, MAX_INCIDENT_EVENTS).map((item) => readEvent(item, members.length))
-  return { system, members, events: events.sort((one, other) => one.timeMs - other.timeMs) }
+  const undated = readFlag(fields.undated)
+  return {
+    system,
+    ...(undated && { undated }),
+    members,
+    events: events.sort((one, other) => one.timeMs - other.timeMs),
+  }
 }
 
 function readMember(field: Field): LoggedMember {
@@ -76,10 +82,7 @@ function readMember(field: Field): LoggedMember {
   const name = readText(fields.name, MAX_NAME_LENGTH)
   if (name.trim() === '') reject(fields.name, 'missing-key')
   const flags = [fields.unnamed, fields.labelled, fields.merged, fields.quiet]
-  const [unnamed, labelled, merged, quiet] = flags.map((flag) => {
-    const isOn = cleanSwitch(flag.value ?? false)
-    return typeof isOn === 'boolean' ? isOn : reject(flag, 'not-a-switch')
-  })
+  const [unnamed, labelled, merged, quiet] = flags.map(readFlag)
   const period = {
     ...(isGiven(fields.logStartMs) && { logStartMs: readMs(fields.logStartMs) }),
     ...(isGiven(fields.logEndMs) && { logEndMs: readMs(fields.logEndMs) }),
@@ -106,6 +109,11 @@ function readEvent(field: Field, members: number): LoggedEvent {
     ...(isGiven(line) && { line: readLine(line) }),
   }
   return event.subject === null && isLoggedBelief(event.kind) ? reject(subject, 'missing-key') : event
+}
+
+function readFlag(field: Field): boolean {
+  const isOn = cleanSwitch(field.value ?? false)
+  return typeof isOn === 'boolean' ? isOn : reject(field, 'not-a-switch')
 }
 
 function readMs(field: Field): number {

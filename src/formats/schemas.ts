@@ -364,6 +364,7 @@ const INCIDENT = object<typeof INCIDENT_KEYS>(
   {
     version: VERSION,
     system: { enum: LOGGED_SYSTEMS },
+    undated: { type: 'boolean', description: 'No line had a date, so only times of day are shown.' },
     members: list(
       object<typeof MEMBER_KEYS>(
         {

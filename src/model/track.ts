@@ -74,7 +74,7 @@ function loggedTrack(replay: Replay, t: OpeningMessages): Track {
       const { date, time } = loggedClock(replay, axis.timeAt(position ?? replay.position))
       // The cursor can stand between events that were logged at the same time.
       const count = position === undefined ? store.get().count : axis.countAt(position)
-      return t.replay.transport.positionOf(`${date} ${time}`, count, incident.events.length)
+      return t.replay.transport.positionOf(`${date} ${time}`.trim(), count, incident.events.length)
     },
     axis: (width) => axisLabels(replay, width),
   }

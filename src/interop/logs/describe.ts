@@ -28,13 +28,14 @@ const MAX_TIMES = 3
 const WORST_FIRST = ['dead', 'suspect', 'left'] as const
 
 export function createDescriber(
-  { members, events }: Incident,
+  { members, events, undated }: Incident,
   { logFindings: t }: Messages,
   nameOf = (member: number): string => members[member]?.name ?? '',
 ): Describer {
   // biome-ignore lint/style/noRestrictedGlobals: it formats a logged time, not the current one.
   const isoOf = (timeMs = 0): string => new Date(timeMs).toISOString()
-  const spansDays = isoOf(events[0]?.timeMs).slice(0, 10) !== isoOf(events.at(-1)?.timeMs).slice(0, 10)
+  const spansDays =
+    !undated && isoOf(events[0]?.timeMs).slice(0, 10) !== isoOf(events.at(-1)?.timeMs).slice(0, 10)
   function clock(timeMs: number): string {
     const [, month, day, time = ''] = isoOf(timeMs).split(/[-T.]/)
     return spansDays ? t.dated(Number(month), Number(day), time) : time

@@ -196,7 +196,8 @@ export function buildIncident(
     if (member !== undefined && !indexes.has(name)) members[member] = { ...members[member], name }
   }
 
-  const incident = { system, members, events }
+  const isUndated = logs.events.every(({ missing }) => missingParts(missing).includes('date'))
+  const incident: Incident = { system, ...(isUndated && { undated: true }), members, events }
   const total = (key: 'lines' | 'usedLines'): number => logs.files.reduce((sum, file) => sum + file[key], 0)
   const summary = {
     pools,
@@ -327,9 +328,9 @@ function poolsOf({ events }: Logs): LoggedSystem[] {
 const ROUTINE: readonly LoggedEvent['kind'][] = ['live', 'left', 'removed', 'started', 'stopped']
 
 /** Replaces names and addresses, and leaves out the lines. Times are kept. */
-export function anonymize({ system, members, events }: Incident): Incident {
+export function anonymize({ members, events, ...rest }: Incident): Incident {
   return {
-    system,
+    ...rest,
     members: members.map((member, index) => ({ ...member, name: `node-${index + 1}` })),
     events: events.map(({ line: _, ...event }) => event),
   }

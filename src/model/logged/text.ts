@@ -32,14 +32,14 @@ export function wallClock(timeMs: number): { date: string; time: string; exact: 
   return { date, time: clock.slice(0, 8), exact: clock.slice(0, 12) }
 }
 
-/** Returns a date and a time of day that is no more precise than the logs. */
-export function loggedClock({ axis }: Replay, timeMs: number): { date: string; time: string } {
+/** Returns a date, which is empty if the logs have none, and a time of day that is no more precise than theirs. */
+export function loggedClock({ axis, incident }: Replay, timeMs: number): { date: string; time: string } {
   const { date, time, exact } = wallClock(timeMs)
-  return { date, time: axis.hasMillis ? exact : time }
+  return { date: incident.undated ? '' : date, time: axis.hasMillis ? exact : time }
 }
 
-export function spansDays({ incident: { events } }: Replay): boolean {
-  return wallClock(events[0]?.timeMs ?? 0).date !== wallClock(events.at(-1)?.timeMs ?? 0).date
+export function spansDays({ incident: { events, undated } }: Replay): boolean {
+  return !undated && wallClock(events[0]?.timeMs ?? 0).date !== wallClock(events.at(-1)?.timeMs ?? 0).date
 }
 
 /** Formats an event's time, with the date if the logs cover more than one. */

@@ -113,6 +113,8 @@ export interface LoggedMember {
 
 export interface Incident {
   readonly system: LoggedSystem
+  /** No line has a date, so the dates of the times mean nothing. */
+  readonly undated?: true
   readonly members: readonly LoggedMember[]
   /** In order of time. */
   readonly events: readonly LoggedEvent[]

@@ -80,6 +80,20 @@ describe('the table', () => {
     expect(findings.find(({ kind }) => kind === 'lost-together')?.members.length ?? 0).toBe(together)
   })
 
+  test('gives no date if no line has one, even past midnight and after saving', async () => {
+    const lines = [`23:59:48 [INFO] ${failed('x')}`, `00:00:11 [INFO] ${joined('x')}`]
+    const { text } = await paste(lines)
+    expect(text).toMatch(/\n {2}x +23:59:48 +23\ss/)
+    expect(text).not.toMatch(/Jan\b|2000-/)
+    const { incident } = buildIncident(await logsOf(lines.join('\n')))
+    const saved = readFile(writeIncident(anonymize(incident)).value, ['incident'], {
+      registry: LOCAL_REGISTRY,
+    })
+    expect(saved.value.incident.undated).toBe(true)
+    const dated = await paste([`Jan  1 ${lines[0]}`, `Jan  2 ${lines[1]}`])
+    expect(dated.text).toMatch(/1\sJan 23:59:48/)
+  })
+
   test('is summarised by member when it is long, and says what it left out', async () => {
     const { text, outages } = await paste(
       Array.from({ length: 60 }, (_, index) => [

@@ -8,7 +8,7 @@ import { DATE_ORDERS } from '../../../interop/logs/time.ts'
 import { unmatchedHosts } from '../../../interop/logs/unmatched.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { Session } from '../../../session/session.ts'
-import type { LoggedEvent } from '../../../sim/trace/incident.ts'
+import type { Incident } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
 import { WholeNames } from '../../../views/events/event-row.tsx'
@@ -43,7 +43,7 @@ export function ImportSummary({ run, replay }: { readonly run: Session; readonly
   return (
     <section className="import-summary" aria-label={logs.summary}>
       <h2>{logs.title(LOG_SYSTEMS[system].name, unmatched.fewestMembers, members.length, hosts)}</h2>
-      <p className="hint figure">{spanOf(events)}</p>
+      <p className="hint figure">{spanOf(replay.incident)}</p>
       <p className="hint">
         {imported && !imported.source.saved
           ? logs.lines(imported.summary.usedLines, imported.summary.ignoredLines)
@@ -65,11 +65,14 @@ export function ImportSummary({ run, replay }: { readonly run: Session; readonly
 }
 
 /** The date is repeated only if it changes. */
-function spanOf(events: readonly LoggedEvent[]): string {
+function spanOf({ events, undated }: Incident): string {
   const [from = '', to = ''] = [events[0], events.at(-1)].map((event) =>
-    new Date(event?.timeMs ?? 0).toISOString().slice(0, 19).replace('T', '\u00a0'),
+    new Date(event?.timeMs ?? 0)
+      .toISOString()
+      .slice(undated ? 11 : 0, 19)
+      .replace('T', '\u00a0'),
   )
-  return `${from} – ${to.startsWith(from.slice(0, 10)) ? to.slice(11) : to} UTC`
+  return `${from} – ${!undated && to.startsWith(from.slice(0, 10)) ? to.slice(11) : to} UTC`
 }
 
 /** A file that gave nothing must not pass for a host that saw nothing. */
