@@ -364,6 +364,7 @@ const INCIDENT = object<typeof INCIDENT_KEYS>(
   {
     version: VERSION,
     system: { enum: LOGGED_SYSTEMS },
+    undated: { type: 'boolean', description: 'No line had a date, so only times of day are shown.' },
     members: list(
       object<typeof MEMBER_KEYS>(
         {
@@ -378,6 +379,12 @@ const INCIDENT = object<typeof INCIDENT_KEYS>(
           },
           merged: { type: 'boolean', description: 'The unnamed file mixes the lines of several hosts.' },
           quiet: { type: 'boolean', description: "The member's log was read, but has no event." },
+          logStartMs: {
+            type: 'integer',
+            minimum: 0,
+            description: "The time of the first line of the member's log, in milliseconds since 1970.",
+          },
+          logEndMs: { type: 'integer', minimum: 0, description: 'The time of its last line.' },
         },
         ['name'],
       ),

@@ -10,7 +10,9 @@ import {
   groupBy,
   type Indexed,
   indexEvents,
+  indexFrom,
   isStart,
+  largest,
   memberOf,
   PROBE_LAG_MS,
   TOGETHER_MS,
@@ -32,6 +34,8 @@ export interface Outage {
   /** Its accusers, or else those who logged its departure. */
   readonly reporters: readonly number[]
   readonly ending: Ending
+  /** How often the member started during it. */
+  readonly restarts: number
   /** The member announced it, or somebody asked for it. */
   readonly isPlanned: boolean
   /** The member is still held to be down when the logs end. */
@@ -60,6 +64,8 @@ interface Rules {
   isVerdict(step: Indexed): boolean
   /** A verdict that its observer logs again only if the member was back in between. */
   isLoggedOnce(step: Indexed): boolean
+  /** Likewise, a departure. */
+  isLeaveLoggedOnce(step: Indexed): boolean
   /** A line that shows that the member was taken for alive until shortly before. */
   impliesReturn(step: Indexed): boolean
   startsOf(member: number): readonly Indexed[]
@@ -81,6 +87,8 @@ function rulesOf({ system }: Incident, events: readonly Indexed[]): Rules {
       (kind === 'removed' && system === 'scylla'),
     isVerdict: ({ kind }) => kind === 'dead' || (kind === 'suspect' && family === 'akka'),
     isLoggedOnce,
+    isLeaveLoggedOnce: ({ kind, detail }) =>
+      family === 'memberlist' && kind === 'left' && detail !== 'restated',
     impliesReturn: (step) => family === 'memberlist' && (step.kind === 'suspect' || isLoggedOnce(step)),
     startsOf: (member) => starts.get(member) ?? [],
   }
@@ -130,6 +138,8 @@ interface Draft {
   isPlanned: boolean
   /** By observer, the time of its last verdict. */
   readonly verdicts: Map<number, number>
+  /** By observer, when it last logged a departure that it logs only once. */
+  readonly leaves: Map<number, number>
   /** By observer, the line in which it takes its verdict back. */
   readonly retractions: Map<number, Indexed>
   /** The observers that have logged the member as back. */
@@ -140,6 +150,7 @@ const newDraft = (steps: Indexed[]): Draft => ({
   steps,
   isPlanned: false,
   verdicts: new Map(),
+  leaves: new Map(),
   retractions: new Map(),
   recovered: new Set(),
 })
@@ -167,6 +178,7 @@ function cutIntoOutages(timeline: readonly Indexed[], rules: Rules): Draft[] {
     if (rules.isDeparture(step) && step.timeMs - (draft.steps[0] as Indexed).timeMs <= STOP_LAG_MS)
       draft.isPlanned = true
     if (rules.isVerdict(step)) draft.verdicts.set(step.observer, step.timeMs)
+    if (rules.isLeaveLoggedOnce(step)) draft.leaves.set(step.observer, step.timeMs)
     if (retraction) draft.retractions.set(step.observer, retraction)
     // A refutation ends nothing while an observer has yet to take its verdict back.
     if (draft.retractions.size > 0 && draft.end && rules.isRefutation(draft.end)) draft.end = undefined
@@ -220,6 +232,8 @@ function close(draft: Draft, end: Indexed): Draft[] {
 /** Whether a line belongs to an outage that has no logged end so far. */
 function continues(draft: Draft, step: Indexed, rules: Rules): boolean {
   const isRecent = quietMs(draft, step) <= EPISODE_GAP_MS
+  const sinceLeaveMs = step.timeMs - (draft.leaves.get(step.observer) ?? Infinity)
+  if (rules.isLeaveLoggedOnce(step) && sinceLeaveMs > MIN_REPEAT_MS) return false
   if (rules.isDeparture(step)) return isRecent || draft.isPlanned || draft.verdicts.size > 0
   if (draft.retractions.size > 0) return true
   if (draft.verdicts.size === 0) return isRecent
@@ -252,6 +266,18 @@ function takeLateSuspicions(draft: Draft, verdict: Indexed): Indexed[] {
   return steps.splice(steps.findLastIndex(isEarlier) + 1)
 }
 
+/** One line for each start in a period. Several observers may log one start, each in several lines. */
+function startsBetween(all: readonly Indexed[], fromMs: number, toMs: number): Indexed[] {
+  const lines = all.slice(indexFrom(all, fromMs), indexFrom(all, toMs + 1))
+  // An agent logs its own join exactly once for each start.
+  const joins = lines.filter(({ kind }) => kind === 'live')
+  const [counted, minGapMs] = joins.length > 0 ? [joins, 0] : [lines, RESTART_LAG_MS]
+  const byObserver = [...groupBy(counted, ({ observer }) => observer).values()].map((own) =>
+    own.filter(({ timeMs }, index) => timeMs - (own[index - 1]?.timeMs ?? -Infinity) > minGapMs),
+  )
+  return largest(byObserver, ({ length }) => length) ?? []
+}
+
 /** `isReplaced` means that a process with a new name has taken this one's place. */
 function finish(draft: Draft, rules: Rules, isLast: boolean, isReplaced: boolean): Outage {
   const { steps, isPlanned, verdicts } = draft
@@ -262,8 +288,10 @@ function finish(draft: Draft, rules: Rules, isLast: boolean, isReplaced: boolean
   // A new process is accused in the old one's place, and learns of older accusations as it joins.
   const fromMs = Math.min(first.timeMs, lastMs - (draft.end === first ? RESTART_LAG_MS : PROBE_LAG_MS))
   const toMs = (draft.end?.timeMs ?? lastMs) + PROBE_LAG_MS
-  const restart = firstBetween(rules.startsOf(member), isPlanned ? first.timeMs : fromMs, toMs)
-  const exit = steps.find((step) => !accuses(step))
+  const starts = startsBetween(rules.startsOf(member), isPlanned ? first.timeMs : fromMs, toMs)
+  const [restart] = starts
+  // A member that fails and is then asked to leave is still there, and still unreachable.
+  const exit = steps.find((step) => !accuses(step) && (isPlanned || step.kind !== 'leaving'))
   const hasSuccessor = isReplaced && isLast && !draft.end
   const successor = hasSuccessor
     ? rules.startsOf(member).find(({ process }) => process === (first.process ?? 0) + 1)
@@ -285,8 +313,14 @@ function finish(draft: Draft, rules: Rules, isLast: boolean, isReplaced: boolean
     worst: isDead ? 'dead' : isAccused ? 'suspect' : 'left',
     reporters: isAccused ? accusersIn(accusations) : distinct(steps.map(({ observer }) => observer)),
     ending,
+    restarts: Math.max(starts.length, Number(hasSuccessor)),
     isPlanned,
     isOngoing: isLast && ending === 'unknown' && (isDead || verdicts.size > 0),
-    evidence: evidenceIn(steps.concat(end ?? [], restart && restart.event > first.event ? restart : [])),
+    evidence: evidenceIn(
+      steps.concat(
+        end ?? [],
+        starts.filter(({ event }) => event > first.event),
+      ),
+    ),
   }
 }

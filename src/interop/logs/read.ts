@@ -1,5 +1,6 @@
 /** Reads log files into events, with names as written. Memory grows with the events, not with the text. */
 import type { LoggedSystem } from '../../sim/trace/incident.ts'
+import { createActivityReader, type Stamp } from './activity.ts'
 import { attribute, type LogEvent, type LogRecord } from './attribute.ts'
 import { type DatedFile, withDateOrder } from './date-order.ts'
 import { createEntryReader, type Entry } from './entries.ts'
@@ -31,6 +32,8 @@ export interface Logs {
   readonly events: readonly LogEvent[]
   /** The writers that name themselves, even if they log no event. */
   readonly writers: readonly NamedWriter[]
+  /** The first and the last lines of the files, whether or not they are about members. */
+  readonly edges: readonly (Stamp & { readonly file: string })[]
   /** Set if no line of some file shows whether its day or its month comes first. */
   readonly assumedDateOrder?: DateOrder
 }
@@ -80,6 +83,7 @@ export async function readLogs(
     const own: LogRecord[] = []
     const [used, sniffed] = [new Set<LoggedSystem | undefined>(), new Set<LoggedSystem | undefined>()]
     const orders = new Set<DateOrder>()
+    const activity = createActivityReader()
     let [lines, usedLines, untimedLines] = [0, 0, 0]
 
     function addEntry({ statements, heading, number, lineCount, text }: Entry): void {
@@ -103,6 +107,10 @@ export async function readLogs(
         }
         own.push(Object.assign(statement, names, { line }))
         used.add(system)
+        if (kind === 'demoted' && time && pid)
+          activity.measureSilence({ time, label, pid }, (durationMs) =>
+            Object.assign(statement, { durationMs }),
+          )
         if (names.self !== undefined && !writers.has(names.self))
           writers.set(names.self, { name: names.self, file: name, label: names.label, otherFiles })
         // A label usually repeats a member's name, so it is counted only where nothing else names the writer.
@@ -113,7 +121,7 @@ export async function readLogs(
       }
     }
 
-    const entries = createEntryReader(addEntry)
+    const entries = createEntryReader(addEntry, activity.push)
     const table = createTableReader(entries.push)
     await readLines(file, limits, {
       onLine(text, isPadding) {
@@ -136,7 +144,8 @@ export async function readLogs(
     })
     table.end()
     entries.end()
-    dated.push({ records: own, orders })
+    const edges = activity.end().map(({ time, label }) => ({ time, label: intern(label) }))
+    dated.push({ records: own, edges, orders })
     summaries.push({
       name,
       lines,
@@ -153,15 +162,18 @@ export async function readLogs(
     if (error instanceof LogError) return { ok: false, error: error.refusal }
     throw error
   }
-  const { records, assumed } = withDateOrder(dated, dateOrder)
+  const { ordered, assumed } = withDateOrder(dated, dateOrder)
   const events = attribute(
-    records,
+    ordered.map(({ records }) => records),
     summaries.map(({ system }) => system),
+  )
+  const edges = summaries.flatMap(({ name }, index) =>
+    (ordered[index] as DatedFile).edges.map((edge) => ({ ...edge, file: name })),
   )
   if (events.length > 0)
     return {
       ok: true,
-      value: { files: summaries, events, writers: [...writers.values()], assumedDateOrder: assumed },
+      value: { files: summaries, events, edges, writers: [...writers.values()], assumedDateOrder: assumed },
     }
   const lines = summaries.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
   const system = mostSpecific(summaries.map((file) => file.system))

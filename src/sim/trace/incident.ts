@@ -51,7 +51,7 @@ export const LOGGED_SIGNALS = [
   'cluster-down',
   /** `subject` has begun to leave on purpose. */
   'leaving',
-  /** The observer, a Redis master, lost its slots and became a replica. */
+  /** The observer, a Redis master, lost its slots and became a replica. It had been silent for `durationMs` until just before. */
   'demoted',
 ] as const
 export type LoggedSignal = (typeof LOGGED_SIGNALS)[number]
@@ -106,10 +106,15 @@ export interface LoggedMember {
   readonly merged?: true
   /** Its log was read, but has no event. */
   readonly quiet?: true
+  /** The times of the first and the last line of its log, which need not be events. On the same clock as those. */
+  readonly logStartMs?: number
+  readonly logEndMs?: number
 }
 
 export interface Incident {
   readonly system: LoggedSystem
+  /** No line has a date, so the dates of the times mean nothing. */
+  readonly undated?: true
   readonly members: readonly LoggedMember[]
   /** In order of time. */
   readonly events: readonly LoggedEvent[]

@@ -6,8 +6,11 @@ import { inProject } from '../../../scripts/project.mjs'
 import { isLogFile, isLogText } from '../../../src/app/playground/logs/log-request.ts'
 import { writeIncident } from '../../../src/formats/incident.ts'
 import { readFile } from '../../../src/formats/reader.ts'
+import { createDescriber } from '../../../src/interop/logs/describe.ts'
 import { diagnose } from '../../../src/interop/logs/findings.ts'
-import { anonymize, buildIncident } from '../../../src/interop/logs/incident.ts'
+import { anonymize, buildIncident, correctIncident } from '../../../src/interop/logs/incident.ts'
+import { enLogFindings } from '../../../src/locales/en/log-findings.ts'
+import { createFormat } from '../../../src/locales/format.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { beliefsIn, logsOf } from '../../interop/logs/support.ts'
 import { cli } from '../../support/cli.ts'
@@ -61,6 +64,34 @@ describe('the table', () => {
     )
     expect(text).toMatch(/\n {2}4 members +09:00:00 +≤ 5 min .*\n {4}r1 /)
     expect(findings).toMatchObject([{ kind: 'lost-together', members: rack, outages: [0, 1, 2, 3] }])
+  })
+
+  test.each([
+    ['each overlaps only the next', [0, 22, 20, 42, 40, 62, 60, 82], 0],
+    ['they begin within 30 seconds, but are never all down', [0, 12, 10, 22, 20, 32], 0],
+    ['they follow one another during a long one', [0, 9000, 25, 35, 50, 60, 75, 85], 0],
+    ['they begin too far apart', [0, 900, 25, 900, 50, 900], 0],
+    ['three follow an earlier one', [0, 900, 29, 900, 31, 900, 33, 900], 3],
+  ])('joins only members that are lost at once, if %s', async (_, seconds, together) => {
+    const { text, findings } = await paste(
+      seconds.map((second, index) => at(second, 'a', (index % 2 ? joined : failed)(`m${index >> 1}`))).sort(),
+    )
+    expect(Number(/\n {2}(\d) members/.exec(text)?.[1] ?? 0)).toBe(together)
+    expect(findings.find(({ kind }) => kind === 'lost-together')?.members.length ?? 0).toBe(together)
+  })
+
+  test('gives no date if no line has one, even past midnight and after saving', async () => {
+    const lines = [`23:59:48 [INFO] ${failed('x')}`, `00:00:11 [INFO] ${joined('x')}`]
+    const { text } = await paste(lines)
+    expect(text).toMatch(/\n {2}x +23:59:48 +23\ss/)
+    expect(text).not.toMatch(/Jan\b|2000-/)
+    const { incident } = buildIncident(await logsOf(lines.join('\n')))
+    const saved = readFile(writeIncident(anonymize(incident)).value, ['incident'], {
+      registry: LOCAL_REGISTRY,
+    })
+    expect(saved.value.incident.undated).toBe(true)
+    const dated = await paste([`Jan  1 ${lines[0]}`, `Jan  2 ${lines[1]}`])
+    expect(dated.text).toMatch(/1\sJan 23:59:48/)
   })
 
   test('is summarised by member when it is long, and says what it left out', async () => {
@@ -121,6 +152,25 @@ describe('the table', () => {
         at(1801, 'x', "consul: member 'x' joined, marking health alive"),
       ],
       ['x 09:00:00 1800 dead came-back'],
+    ],
+    [
+      'two leaves without the join between them',
+      [
+        ...[0, 21_600].flatMap((second) =>
+          ['a', 'b'].map((host) => at(second, host, 'serf: EventMemberLeave: x 192.0.2.1')),
+        ),
+        at(21_640, 'a', joined('x')),
+      ],
+      ['x 09:00:00 ? left left', 'x 15:00:00 40 left came-back'],
+    ],
+    [
+      'a leader that restates a leave',
+      [
+        at(0, 'a', 'serf: EventMemberLeave: x 192.0.2.1'),
+        at(900, 'a', "consul: member 'x' left, deregistering"),
+        at(1800, 'a', joined('x')),
+      ],
+      ['x 09:00:00 1800 left came-back'],
     ],
     [
       'a failed member that is forced to leave',
@@ -198,6 +248,101 @@ describe('a finding says', () => {
       expect(text).toContain('It was already leaving at 09:00:01.')
     },
   )
+
+  const other = (second) => at(second, 'x', 'agent: Synced node info')
+  const start = (second) => [at(second, 'x', 'agent: Serf agent starting'), at(second, 'x', joined('x'))]
+
+  test.each([
+    ['is a month older', [other(-2_600_000)], false],
+    ['ends with its start', start(-7200), false],
+    ['ends during the outage', [...start(-7200), other(100)], false],
+    ['begins during the outage', [other(100), other(400)], false],
+    ['spans the outage', [...start(-7200), other(400)], true],
+    ['spans the outage without an event', [other(-10), other(400)], true],
+  ])('whether a restart is ruled out by an own log that %s', async (_, own, isRuledOut) => {
+    const accuser = [at(0, 'a', suspect('x')), at(4, 'a', failed('x')), at(300, 'a', joined('x'))].join('\n')
+    for (const text of [own.join('\n'), own.join('\n').replaceAll('x | ', '')]) {
+      const { incident } = buildIncident(await logsOf({ 'a.log': accuser, 'x.log': text }))
+      const saved = readFile(writeIncident(incident).value, ['incident'], { registry: LOCAL_REGISTRY })
+      for (const one of [incident, correctIncident(saved.value.incident, {}).incident]) {
+        const [{ ownLog, causes }] = diagnose(one).findings
+        expect([ownLog, causes.includes('restart')]).toEqual(
+          isRuledOut ? ['silent', false] : [undefined, true],
+        )
+      }
+    }
+  })
+
+  test.each([
+    ['101:M 04 Mar 2025 09:10:12.000', ['pause', 'cut-off']],
+    ['101:M 04 Mar 2025 09:10:01.000', ['pause']],
+    ['345:C 04 Mar 2025 09:10:12.000', ['pause']],
+  ])('whether a Redis master was silent, if its log has a line of %s', async (prefix, expected) => {
+    const own = contentOf('redis-paused/cache1.log')
+      .trim()
+      .split('\n')
+      .toSpliced(1, 0, `${prefix} * DB saved on disk`)
+    const later = Array(300).fill('101:S 04 Mar 2025 09:20:00.000 * DB saved on disk')
+    for (const lines of [own, [...own, ...later], own.toReversed()]) {
+      const files = { 'cache1.log': lines.join('\n'), 'cache2.log': contentOf('redis-paused/cache2.log') }
+      const { incident } = buildIncident(await logsOf(files))
+      const [found] = diagnose(incident).findings
+      const { hypothesis } = createDescriber(incident, enLogFindings(createFormat('en'))).finding(found)
+      expect(found.causes).toEqual(expected)
+      expect(hypothesis).toContain(`It kept its process id${expected.length > 1 ? '.' : ', and was silent'}`)
+    }
+  })
+
+  test('which hosts of a merged paste cannot send, and not that one observer lost two members', async () => {
+    const { text, findings } = await paste(
+      [1, 2].flatMap((host) => [
+        `2025/03/04 09:00:0${host} [ERR] memberlist: Failed to send ping: write udp 192.0.2.${host}:8301->192.0.2.9:8301: sendto: operation not permitted`,
+        `2025/03/04 09:00:0${host} [INFO] ${suspect(`web${host}`)}`,
+      ]),
+    )
+    expect(findings.filter(({ kind }) => kind === 'cannot-send').map(({ title }) => title)).toEqual([
+      '192.0.2.1 cannot send packets',
+      '192.0.2.2 cannot send packets',
+    ])
+    expect(text).not.toContain('The same observers')
+  })
+
+  test.each([
+    [[300], 'x restarted after 09:00:00', 'a restart'],
+    [[60, 63, 300], 'x restarted 3 times', '3 restarts'],
+  ])('how often a member started during one outage: %j', async (seconds, title, restarts) => {
+    const rejoin = (second) =>
+      at(second + 1, 'x', 'serf: Re-joined to previously known node: a: 192.0.2.2:7946')
+    const { findings } = await paste([
+      ...start(-3600),
+      at(0, 'a', failed('x')),
+      ...seconds.flatMap((second) => [...start(second), rejoin(second)]),
+      at(301, 'a', joined('x')),
+    ])
+    expect(findings).toMatchObject([
+      { title, hypothesis: expect.stringContaining(`later after ${restarts}.`) },
+    ])
+  })
+
+  test.each([
+    (time, message) => `ts=2025-03-04T${time}Z level=info msg="${message}"`,
+    (time, message) => `2025/03/04 ${time} [INFO] memberlist: ${message}`,
+  ])('that suffixes are one pod’s in a log that does not show Loki (%#)', async (line) => {
+    const verdict = (suffix) =>
+      `Marking ingester-0-${suffix} as failed, suspect timeout reached (2 peer confirmations)`
+    const { rows } = await paste([
+      line('02:10:00', verdict('1a2b3c4d')),
+      line('02:30:00', verdict('5e6f7a8b')),
+    ])
+    expect(rows).toEqual(['ingester-0 02:10:00 ? dead restarted', 'ingester-0 02:30:00 ? dead unknown'])
+  })
+
+  test('that an unreachable Akka member is still away when it is then marked as leaving', async () => {
+    const marking = (host, second, status) =>
+      `2025-03-04T09:00:0${second}Z Cluster Node [akka://shop@10.0.0.${host}:2551] - Marking node as UNREACHABLE [Member(address = akka://shop@10.0.0.9:2551, status = ${status})].`
+    const { outages } = await paste([marking(1, 1, 'Up'), marking(2, 3, 'Leaving')])
+    expect(outages).toMatchObject([{ end: null, ending: 'unknown', isPlanned: false, isOngoing: true }])
+  })
 
   test('that only the newcomer quit in a name conflict', async () => {
     const { rows, findings } = await read('name-conflict')
