@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib'
 import { inProject } from '../../scripts/project.mjs'
 import { violations } from './axe.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { waitForFrames } from './frames.ts'
 
 const FOLDER = inProject('test/interop/captures/serf-outage')
 const OUTAGE = readdirSync(FOLDER).map((name) => ({ name, content: readFileSync(`${FOLDER}/${name}`) }))
@@ -19,12 +20,16 @@ const drop = (page: Page, files: readonly { name: string; content: Buffer | stri
     files.map(({ name, content }) => ({ name, bytes: [...Buffer.from(content)] })),
   )
 
-const paste = (page: Page, text: string): Promise<boolean> =>
-  page.evaluate((pasted) => {
+async function paste(page: Page, text: string): Promise<void> {
+  // The listener loads after the first paint, with the notices.
+  await page.locator('.notices-stack').waitFor({ state: 'attached' })
+  await waitForFrames(page, 3)
+  await page.evaluate((pasted) => {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text/plain', pasted)
-    return document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
   }, text)
+}
 
 async function save(page: Page, isAnonymous: boolean): Promise<string> {
   await page.locator('header .share').click()

@@ -134,7 +134,9 @@ function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
     ? acting.lanes.alike(faultMessages[kind]?.name ?? kind, nodes.size)
     : acting.lanes.count(activeFaults.length)
   const fitsInside = labelWidth(label) < group.width
-  const name = acting.lanes.many(activeFaults.length, time.range(from, until, roundMs))
+  const all = acting.lanes.many(activeFaults.length, time.range(from, until, roundMs))
+  // The name must contain the visible label, for those who speak it.
+  const name = isAlike ? `${label} · ${all}` : all
   return (
     <button
       type="button"

@@ -1,5 +1,5 @@
 /** Draws the facts about the network: cut links, and the walls of a partition. They never look like beliefs. */
-import { range } from 'd3'
+import { cross, range } from 'd3'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { coordinatesOf, headingOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { distance, type Point } from '../../../ui/draw/geometry.ts'
@@ -27,8 +27,13 @@ export function cutLinks(input: SceneInput): readonly NodePair[] {
   if (input.layoutName === 'age') return []
   const isMesh = wiring.shape === 'mesh'
   if (isMesh && (sides !== null || size > MAX_FULLY_LINKED)) return network.cutLinks
-  const cut = drawnLinks(input).filter(({ a, b }) => isCut(a, b) || isCut(b, a))
-  return [...network.cutLinks, ...cut.map(({ a, b }) => [a, b] as const)]
+  // In a mesh a cut is a fact even between nodes that have no link yet.
+  const { order } = input.cluster
+  const pairs =
+    isMesh && wiring.style !== 'overlay'
+      ? cross(order, order).filter(([a, b]) => a < b)
+      : drawnLinks(input).map(({ a, b }) => [a, b] as const)
+  return [...network.cutLinks, ...pairs.filter(([a, b]) => isCut(a, b) || isCut(b, a))]
 }
 
 export function faultShapes(input: SceneInput): Shape[] {
