@@ -24,7 +24,7 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
   await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .* 0 believe it is alive/)
   await expect(page.locator('.compare-divergence')).toContainText(
-    /The runs diverge in round 4\.1 \(1\.025\ss\)\..* \d+ events identical before/,
+    /The runs diverge in round 4\.1 \(1\.025\ss\)\..* \d+ earlier events match\./,
   )
   await expect(page.locator('.compare-divergence')).toContainText(
     /[1-9]\d* beliefs differ \(marked\), about n/,
@@ -110,4 +110,34 @@ test('clusters of up to 256 nodes can be compared, and larger ones say why not',
   await expect(toggle).toBeDisabled()
   await toggle.press('Enter')
   await expect(page.getByText(/^Compare needs every message.* up to 256 nodes\.$/)).toBeVisible()
+})
+
+for (const [mode, viewport] of [
+  ['on a small laptop', { width: 1366, height: 650 }],
+  ['on a laptop', { width: 1536, height: 730 }],
+  ['when presented', { width: 1280, height: 720 }],
+] as const)
+  test(`the pictures stay in place while the summary above them grows ${mode}`, async ({ page }) => {
+    await page.setViewportSize(viewport)
+    await openPage(page)
+    if (mode === 'when presented') await page.keyboard.press('p')
+    await call(page, 'twin', { params: { tFailMs: 1000 } })
+    const summary = page.locator('.compare-divergence')
+    const top = async () => (await page.locator('.compare-pair').boundingBox()).y
+    await expect(summary).toHaveText('The two runs are identical so far.')
+    const before = await top()
+    await call(page, 'step', 16)
+    await expect(summary).toContainText('beliefs differ')
+    expect(await top()).toBe(before)
+  })
+
+test('runs that differ from the start are summarised in whole sentences', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'twin', { params: { fanout: 2 } })
+  const summary = page.locator('.compare-divergence')
+  // No message has been delivered yet.
+  await call(page, 'seek', 1)
+  await expect(summary).toHaveText(/^The two runs differ from the start\. \w[^.]+\.\s*$/)
+  await call(page, 'step', 2)
+  await expect(summary).toContainText(/\. \d+% of later deliveries match\./)
 })

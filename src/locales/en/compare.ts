@@ -66,9 +66,8 @@ export const enCompare = {
     onlyThere: (event: string): string => `Only in the comparison run ${event}.`,
     each: (here: string, there: string): string => `In this run ${here}; in the comparison run ${there}.`,
     before: (count: string, isOne: boolean): string =>
-      `${count} ${isOne ? 'event' : 'events'} identical before`,
-    after: (share: string): string => `${share} of the deliveries after`,
-    comma: ', ',
+      `${count} earlier ${isOne ? 'event matches' : 'events match'}.`,
+    after: (share: string): string => `${share} of later deliveries match.`,
     /** A badge on a node: how many beliefs about it differ between the runs. */
     sign: (count: number): string => `Δ${count}`,
     /** How many beliefs are different now, and about whom; `more` says that there are others. */

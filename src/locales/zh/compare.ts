@@ -59,9 +59,8 @@ export const zhCompare: typeof enCompare = {
     onlyHere: (event) => `只有在本次运行中，${event}。`,
     onlyThere: (event) => `只有在对照运行中，${event}。`,
     each: (here, there) => `本次运行中 ${here}，对照运行中 ${there}。`,
-    before: (count) => `此前 ${count} 个事件相同`,
-    after: (share) => `此后 ${share} 的送达相同`,
-    comma: '，',
+    before: (count) => `此前 ${count} 个事件相同。`,
+    after: (share) => `此后 ${share} 的送达相同。`,
     sign: (count) => `Δ${count}`,
     differ: (count, nodes, more) =>
       `此刻有 ${count} 个判断不同（已标出），涉及 ${nodes.join('、')}${more ? '等' : ''}。`,

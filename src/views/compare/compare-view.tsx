@@ -119,7 +119,7 @@ function DivergenceSummary({ run, otherRun }: RunProps & { readonly otherRun: Ru
   return (
     <p className="compare-divergence">
       <strong>{sentence ?? fallback}</strong>{' '}
-      {divergence && <span>{describeSimilarity(run, otherRun, divergence, messages)}.</span>}{' '}
+      {divergence && <span>{describeSimilarity(run, otherRun, divergence, messages)}</span>}{' '}
       <span>{describeBeliefDifferences(run, otherRun, messages)}</span>
     </p>
   )

@@ -117,7 +117,7 @@ export function describeSimilarity(
   const parts: string[] = []
   if (alike !== null && tick !== 0) parts.push(compare.before(format.number(alike), alike === 1))
   if (share !== null) parts.push(compare.after(format.percent(share)))
-  return parts.join(compare.comma)
+  return parts.join(' ')
 }
 
 /** Names the members about which beliefs differ at the cursor, matching the badges in both views. */
