@@ -141,3 +141,17 @@ test('runs that differ from the start are summarised in whole sentences', async 
   await call(page, 'step', 2)
   await expect(summary).toContainText(/\. \d+% of later deliveries match\./)
 })
+
+test('a phone shows a caption only while the slider shows one whole run', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await openPage(page)
+  await call(page, 'twin', { params: { tFailMs: 1000 } })
+  const captions = page.locator('.compare-pair .graph-words')
+  await expect(captions.first()).toHaveCSS('opacity', '0')
+  await expect(captions.last()).toHaveCSS('opacity', '0')
+  const slider = page.getByLabel('Share of the view for each run')
+  await slider.press('End')
+  await expect(captions.first()).toHaveCSS('opacity', '1')
+  await slider.press('Home')
+  await expect(captions.last()).toHaveCSS('opacity', '1')
+})

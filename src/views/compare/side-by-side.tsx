@@ -35,8 +35,9 @@ export function SideBySide({ run, otherRun, view, heading }: Props) {
     [openMenu, otherRun],
   )
   const cut = wide ? undefined : { clipPath: `inset(0 0 0 ${share}%)` }
+  const showsBoth = share > 0 && share < 100
   return (
-    <div className={wide ? 'compare-pair' : 'compare-pair layered'}>
+    <div className={wide ? 'compare-pair' : 'compare-pair layered'} data-shows-both={showsBoth}>
       <Side heading={compare.here} view={view} run={run} other={otherRun} linked={here} />
       <OpenMenuContext value={openOtherMenu}>
         <Side heading={heading} view={view} run={otherRun} other={run} linked={there} style={cut} />
