@@ -113,6 +113,17 @@ const unquote = ({ text }: Token): string =>
     ? text.replace(/^<<-?\w+|\n[ \t]*\w+$/g, '')
     : text.replace(/^"+|"+$/g, '').replaceAll('\\"', '"')
 
+const isSubstitution = (token?: Token): boolean =>
+  token !== undefined && (token.text.startsWith('${') || token.text === PLACEHOLDER)
+
+/** The index of the bracket that opens the value at `from`, or null. HOCON may inherit first: `a = ${base} { … }`. */
+function blockStart(tokens: readonly Token[], from: number): number | null {
+  let at = tokens[from]?.text === '\n' ? from + 1 : from
+  if (tokens[at]?.text === '[') return at
+  while (isSubstitution(tokens[at])) at++
+  return tokens[at]?.text === '{' ? at : null
+}
+
 /**
  * Reads HCL and HOCON, which share `key = value` and `key { … }`. No maintained parser of either reports lines
  * and runs in a browser, and only plain values are needed. An excerpt may leave its blocks open.
@@ -140,12 +151,11 @@ export function parseBlocks(text: string): Parsed {
       open.push(open.length < MAX_DEPTH ? path : '')
       key = ''
     } else if (token.text === '=' || token.text === ':') {
-      if (
-        /^[{[]$/.test(
-          tokens[at + 1]?.text === '\n' ? (tokens[at + 2]?.text ?? '') : (tokens[at + 1]?.text ?? ''),
-        )
-      )
+      const start = blockStart(tokens, at + 1)
+      if (start !== null) {
+        at = start - 1
         continue
+      }
       const words: string[] = []
       // HOCON's values may have spaces, as in `3 s`, while HCL allows the next assignment on the same line.
       while (isWord(tokens[at + 1]) && !/^[={]$/.test(tokens[at + 2]?.text ?? ''))

@@ -7,7 +7,7 @@ import { PLACEHOLDER, tidy, withoutComments, withoutTemplates } from './clean.ts
 import { type Entry, type Parsed, parseBlocks, parseJson, parseYaml } from './entries.ts'
 import { findByName, isEntryOf, isMarked } from './syntaxes.ts'
 import { parseValue } from './values.ts'
-import { wrapperIn, wrapperOf } from './wrappers.ts'
+import { withQuotedKeys, wrapperIn, wrapperOf } from './wrappers.ts'
 
 /** The stock redis.conf and cassandra.yaml have about 100,000 characters. */
 export const MAX_CONFIG_LENGTH = 300_000
@@ -130,7 +130,7 @@ export function readConfig(input: string): Config {
     errors,
     warnings: [...warnings, ...ignored].sort((a, b) => a.line - b.line),
     isJson: JSON_KEY.test(code),
-    wrapper,
+    wrapper: withQuotedKeys(wrapper, code),
   }
 }
 
@@ -244,6 +244,8 @@ function syntaxError(
 
 /** A ConfigMap or a Helm chart's values hold the real file in a string, sometimes within another. */
 const MAX_EMBEDDING = 3
+/** HOCON's `billing: ${common} { … }`, which YAML would read as a string. */
+const INHERITING_BLOCK = new RegExp(String.raw`^[\w.-]+:(?: \$\{[^}\n]*\}| ${PLACEHOLDER})+ ?\{`)
 const NOTHING: Parsed = { entries: [], errorLine: null }
 
 function parseAny(text: string, depth: number): Parsed {
@@ -264,6 +266,7 @@ function parseAny(text: string, depth: number): Parsed {
   if (/^\{\s*"/.test(code)) return withEmbedded(code.includes(PLACEHOLDER) ? parseBlocks : parseJson)
   // An excerpt of JSON, without the outer braces.
   if (/^"gossip_[lw]an"/.test(code)) return withEmbedded(parseBlocks)
+  if (INHERITING_BLOCK.test(code)) return withEmbedded(parseBlocks)
   // HCL and HOCON fail as YAML or come out as one long string, so YAML gets the first try if it starts like it.
   const yaml = /^(---|- |["']?[\w./-]+["']?:(\s|$))/.test(code) ? withEmbedded(parseYaml) : null
   if (yaml?.errorLine === null) return yaml

@@ -45,12 +45,12 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
   akka: {
     parent: /(^|\.)akka\.cluster\.failure-detector\.$/,
     prefix: 'akka.cluster.failure-detector.',
-    marker: /(^|[\s"]|-D)akka["\s]*[.{:=]/,
+    marker: /(^|[\s"]|-D)akka["\s]*[.{:=]|\.akka(\.cluster\b| ?\{)/,
   },
   pekko: {
     parent: /(^|((^|\.)pekko\.cluster\.|^cluster\.|^)failure-detector\.)$/,
     prefix: 'pekko.cluster.failure-detector.',
-    marker: /(^|[\s"]|-D)pekko["\s]*[.{:=]/,
+    marker: /(^|[\s"]|-D)pekko["\s]*[.{:=]|\.pekko(\.cluster\b| ?\{)/,
   },
 }
 

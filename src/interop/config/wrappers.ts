@@ -15,6 +15,16 @@ export function wrapperIn(entries: readonly Entry[]): string {
   return (ofDetector.length > 0 ? ofDetector : entries).map(wrapperOf).findLast(Boolean) ?? ''
 }
 
+const QUOTED_KEY = /"([^"\n]{1,200})"(?=[ \t]*[.:=]|\s*\{)/g
+
+/** Restores the quotes that the wrapper's keys need. Without them, `"eu.billing"` would be two keys. */
+export function withQuotedKeys(wrapper: string, code: string): string {
+  let path = `.${wrapper}.`
+  for (const [quoted, key = ''] of code.matchAll(QUOTED_KEY))
+    if (/[^\w-]/.test(key)) path = path.replace(`.${key}.`, () => `.${quoted}.`)
+  return path.slice(1, -1)
+}
+
 export function wrap(block: string, wrapper: string): string {
   return wrapper === '' ? block : `${wrapper} {\n${block.replace(/^/gm, '  ')}\n}`
 }
