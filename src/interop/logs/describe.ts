@@ -154,7 +154,8 @@ export function createDescriber(
     const note = { title: t.capitalize(title), text, evidence }
     if (kind !== 'cluster-down') return note
     const [fromMs, toMs] = [lines[0]?.timeMs ?? 0, lines.at(-1)?.timeMs ?? 0]
-    return { ...note, occasion: { fromMs, toMs, members: [...lastKinds.keys()] } }
+    const isOngoing = [...lastKinds.values()].includes('cluster-down')
+    return { ...note, occasion: { fromMs, toMs, members: [...lastKinds.keys()], isOngoing } }
   }
 
   function notes(findings: readonly Finding[]): Note[] {

@@ -47,8 +47,9 @@ const BARE_TIME = /^[\d\s:.,/TZ+-]{8,40}$/
 /** In Markdown, this makes the line above it a heading. */
 const UNDERLINE = /^(?:-{3,}|={3,})$/
 const SEPARATOR = /^(?:```\w*|\.{3,4}|…|--)?$/
-/** Stack frames and lines without a word say nothing when they are quoted alone. */
-const UNQUOTABLE = /^(?:at \S+\(|\.{3} \d|0x[\da-f]|```\w*$|\P{L}*$)/u
+/** Stack frames, markup and lines without a word say nothing when they are quoted alone. */
+const UNQUOTABLE =
+  /^(?:at \S+\(|\.{3} \d|0x[\da-f]|```\w*$|<\/?(?:details|summary|pre|code)>(?:.*>)?$|\P{L}*$)/u
 
 export function createEntryReader(
   onEntry: (entry: Entry) => void,

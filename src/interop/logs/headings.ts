@@ -65,7 +65,10 @@ const PROCESS_STATUS =
 /** Marks lines that were left out, as in `<snip>`, `--- cut ---` or `[200 lines omitted]`. */
 const OMISSION =
   /^\W*(?:snip(?:ped)?|cut(?: here)?|8<|redacted|omitted|skipped|trimmed|truncated)\W*$|^\W*(?:(?:\d[\d,]*|many|some|more|similar|log) ){0,3}(?:lines|output|entries) (?:omitted|removed|skipped|snipped|truncated)\W*$/i
-export const isOmission = (text: string): boolean => OMISSION.test(text)
+/** Says only that time passed, as in `and then a bit later:`. */
+const LATER =
+  /^\W*(?:(?:and|then|about|an?|few|some|much|bit|little|while|time|\d+|\d*(?:s|sec|second|min|minute|h|hour)s?),? ){0,6}later\W*$/i
+export const isOmission = (text: string): boolean => OMISSION.test(text) || LATER.test(text)
 
 /** These are headings only in a paste that already has one. */
 const LATER_HEADING_SHAPES = [

@@ -175,6 +175,7 @@ const CASSANDRA: readonly Row[] = [
   ['Node {subject} state jump to shutdown', 'stopped', { keyword: ' jump to shutdown' }],
   ['FatClient {subject} has been silent', 'removed'],
   ['Convicting {subject} with status {…}alive true', 'accused', { writerIs: 'accuser' }],
+  ['Not marking nodes down due to local pause of {ms} > \\d{1,12} \\(milliseconds\\)', 'paused'],
   ['Not marking nodes down due to local pause of {ns}', 'paused'],
   ['Gossip stage has \\d{1,12} pending tasks', 'overloaded'],
   ['Announcing shutdown', 'stopped', ON_WRITER],

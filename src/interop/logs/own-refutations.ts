@@ -36,10 +36,14 @@ export function withOwnRefutations(files: Files): Files {
     if (own.some(({ self, kind }) => self !== undefined || kind === 'banner')) return undefined
     if (own.some((one) => isAgainst(one) && one.subject === accuser)) return undefined
     const about = bySubject.get(accuser) ?? []
-    const joins = own.filter(({ kind }) => kind === 'live' || kind === 'started')
+    // Every host logs the return of its accuser, so that join is no sign.
+    const joins = own.filter(
+      ({ kind, subject }) => (kind === 'live' || kind === 'started') && subject !== accuser,
+    )
     const newAddresses = about.filter(({ kind }) => kind === 'conflict' || kind === 'started')
-    const isJoining =
-      isNear(refutation, joins, PROBE_LAG_MS) || isNear(refutation, newAddresses, EPISODE_GAP_MS)
+    // A label is probably the writer's name, and a join alone is too weak a reason to replace it.
+    const seesJoin = label === undefined && isNear(refutation, joins, PROBE_LAG_MS)
+    const isJoining = seesJoin || isNear(refutation, newAddresses, EPISODE_GAP_MS)
     return isJoining && isNear(refutation, about.filter(isAgainst), EPISODE_GAP_MS) ? refutation : undefined
   }
 

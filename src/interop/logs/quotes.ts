@@ -18,6 +18,8 @@ export interface Occasion {
   readonly fromMs: number
   readonly toMs: number
   readonly members: readonly number[]
+  /** It had not ended by `toMs`, which is only its last line. */
+  readonly isOngoing?: boolean
 }
 
 /** The lines that have no time belong to no occasion, so they are quoted separately. */
@@ -33,15 +35,15 @@ export interface PlacedLine {
 const MAX_QUOTES = 6
 /** A failure is logged only once it is detected, so its cause may be well before it. */
 const BEFORE_MS = 120_000
-const AFTER_MS = 60_000
+const AFTER_MS = { ended: 60_000, ongoing: 600_000 }
 /** A line loses a point for each such distance from the occasion's start or end. */
 const MS_PER_POINT = 20_000
 const SCORES = { own: 3, namesMember: 1.5, atEnd: -1, farthest: -6 }
 
 export function occasionOf(row: Row): Occasion {
-  const { startMs, durationMs, lastMs } = longestOf(row)
+  const { startMs, durationMs, lastMs, isOngoing } = longestOf(row)
   const toMs = durationMs === undefined ? lastMs : startMs + durationMs
-  return { fromMs: startMs, toMs, members: [...new Set(row.map(({ member }) => member))] }
+  return { fromMs: startMs, toMs, members: [...new Set(row.map(({ member }) => member))], isOngoing }
 }
 
 /** Quotes from around an occasion, or without one from all the logs. */
@@ -53,13 +55,14 @@ export function quotesAround(
   if (occasion === undefined) return bestQuotes(lines.map(({ other }) => other))
   if (occasion === 'untimed')
     return bestQuotes(lines.map(({ other }) => other).filter(({ time }) => time === null))
-  const { fromMs, toMs, members } = occasion
+  const { fromMs, toMs, members, isOngoing } = occasion
+  const afterMs = isOngoing ? AFTER_MS.ongoing : AFTER_MS.ended
   const name = members.length === 1 ? incident.members[members[0] as number]?.name : undefined
   const candidates: OtherLine[] = []
   for (const { other, member, offsetMs } of lines) {
     if (other.time === null) continue
     const ms = completeTime(other.time, fromMs - offsetMs, false) + offsetMs
-    if (ms < fromMs - BEFORE_MS || ms > toMs + AFTER_MS) continue
+    if (ms < fromMs - BEFORE_MS || ms > toMs + afterMs) continue
     const nearStart = -Math.abs(ms - fromMs) / MS_PER_POINT
     const nearEnd = SCORES.atEnd - Math.abs(ms - toMs) / MS_PER_POINT
     let score = other.score + Math.max(nearStart, nearEnd, SCORES.farthest)

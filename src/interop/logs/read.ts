@@ -18,6 +18,7 @@ import type { NamedWriter } from './identify.ts'
 import { isStream, writersOfStreams } from './labels.ts'
 import { detach, type LogFile, MAX_STORED_LINE_LENGTH, readLines, storedLine } from './lines.ts'
 import { groupBy } from './lists.ts'
+import { withLocalTimesInUtc } from './local-times.ts'
 import { isFact } from './messages.ts'
 import { createLineSampler, type OtherLine } from './other-lines.ts'
 import { withOwnRefutations } from './own-refutations.ts'
@@ -180,7 +181,7 @@ export async function readLogs(
   const sampled = groupBy(sampler.end(), ({ line }) => line.file)
   const withOthers = dated.map((file) => ({ ...file, others: sampled.get(file.name) ?? [] }))
   const { ordered: asWritten, assumed } = withDateOrder(withOthers, dateOrder)
-  const ordered = asWritten.map(withoutFalsePauses)
+  const ordered = withLocalTimesInUtc(asWritten).map(withoutFalsePauses)
   const streamsOf = (key: 'records' | 'edges' | 'others'): string[] =>
     ordered.flatMap((file) => file[key].map(({ label }) => label)).filter(isStream)
   const streamWriters = writersOfStreams(streamsOf('records'), [

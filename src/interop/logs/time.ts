@@ -36,6 +36,7 @@ export function dateOrderIn(line: string): DateOrder | undefined {
 const bitOf = (part: TimePart): number => 8 >> TIME_PARTS.indexOf(part)
 export const missingParts = (missing: number): TimePart[] =>
   TIME_PARTS.filter((part) => missing & bitOf(part))
+export const lacksZone = ({ missing }: LogTime): boolean => (missing & bitOf('zone')) !== 0
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 export const MONTH = `(?:${MONTHS.join('|')})`
@@ -188,6 +189,22 @@ export function completeTime({ ms, missing }: LogTime, nearbyMs: number, follows
   const year = yearOf(earliestMs)
   const moved = dateAt(ms).setUTCFullYear(year)
   return moved >= earliestMs ? moved : dateAt(ms).setUTCFullYear(year + 1)
+}
+
+const ZONE_STEP_MS = HOUR_MS / 4
+const MAX_ZONE_OFFSET_MS = 14 * HOUR_MS
+/** Syslog stamps a line a little after its program does. */
+const MAX_SYSLOG_LAG_MS = 5000
+const SYSLOG_TIME = new RegExp(String.raw`^${MONTH} {1,2}\d\d? [\d:]{8}`)
+
+/** How far syslog's time at the start of a line is ahead of UTC, if the line's `own` time has a zone. */
+export function localOffsetIn(line: string, own: LogTime): number | undefined {
+  const local = lacksZone(own) ? null : findTime(SYSLOG_TIME.exec(line)?.[0] ?? '')
+  if (local === null) return undefined
+  const aheadMs = completeTime(local, own.ms, false) - own.ms
+  const offsetMs = Math.round(aheadMs / ZONE_STEP_MS) * ZONE_STEP_MS
+  const isZone = Math.abs(aheadMs - offsetMs) <= MAX_SYSLOG_LAG_MS && Math.abs(offsetMs) <= MAX_ZONE_OFFSET_MS
+  return isZone ? offsetMs : undefined
 }
 
 /** Rewrites seconds, milliseconds, microseconds or nanoseconds since 1970 as ISO 8601. Other text is returned as it is. */

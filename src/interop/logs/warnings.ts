@@ -14,6 +14,7 @@ import {
 import { type Case, type Evidence, explaining } from './cases.ts'
 import type { Cause, Finding, FindingKind } from './finding.ts'
 import { distinct, firstBetween, groupBy, largest } from './lists.ts'
+import { lengthOf } from './outages.ts'
 import { usesUdp } from './systems.ts'
 
 /** The most findings about blocked UDP, or about blocked TCP. Each one takes another pass over the warnings. */
@@ -35,10 +36,15 @@ export function warningFindings(open: Set<Case>, evidence: Evidence): Finding[] 
       if (outage.durationMs !== undefined) return isNear(outage.startMs + outage.durationMs)
       return firstBetween(warnings, outage.lastMs, outage.lastMs + TOGETHER_MS) !== undefined
     }
-    const misjudges = ['paused', 'cannot-send', 'udp-blocked'].includes(finding.kind)
+    function explainsAlleged({ outage, timeMs }: Case): boolean {
+      if (!isNear(timeMs)) return false
+      // After a pause, a host soon hears from a healthy member again.
+      if (finding.kind === 'paused') return lengthOf(outage) <= EPISODE_GAP_MS
+      return finding.kind === 'cannot-send' || finding.kind === 'udp-blocked'
+    }
     const explained = finding.members.flatMap((member) => [
       ...(suffered.get(member) ?? []).filter(explainsOwn),
-      ...(alleged.get(member) ?? []).filter(({ timeMs }) => misjudges && isNear(timeMs)),
+      ...(alleged.get(member) ?? []).filter(explainsAlleged),
     ])
     const cases = explained.filter((one) => open.delete(one))
     return { ...finding, ...explaining(cases, finding.evidence) }

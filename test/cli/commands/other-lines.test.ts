@@ -99,3 +99,88 @@ test('settings in two places are not read as one block', () => {
       warnings: [{ code: 'outside', wrapper: 'orders-cluster' }],
     })
 })
+
+test.each([
+  [`billing = \${common} {\n  SETTING\n}`, 'billing'],
+  [`billing: \${common} \${?local} { SETTING }`, 'billing'],
+  ['"eu.billing".SETTING', '"eu.billing"'],
+  ['apps { "billing:eu" { SETTING } }', 'apps."billing:eu"'],
+  ['"billing" { SETTING }', 'billing'],
+  ['name = "eu.billing"\neu.billing.SETTING', 'eu.billing'],
+])('the advice for %j goes inside %s', (text, wrapper) => {
+  const read = (setting) => readConfig(text.replace('SETTING', `pekko.cluster.${setting}`))
+  expect(read('failure-detector.threshold = 12')).toMatchObject({
+    wrapper,
+    systems: [{ found: [{ value: 12 }] }],
+  })
+  expect(read('min-nr-of-members = 3').wrapper).toBe(wrapper)
+})
+
+const consul = (clock, message) => `2025-06-03T${clock}.000Z [INFO] agent: ${message}\n`
+const WEB7_AWAY = [
+  'srv1:\n',
+  consul('08:00:00', 'serf: EventMemberFailed: web7 192.0.2.7'),
+  consul('08:00:30', 'serf: EventMemberJoin: web7 192.0.2.7'),
+].join('')
+
+test.each([
+  ['srv2:', 'web7', 'srv2'],
+  ['srv2:', 'web8', 'srv2'],
+  ['and on a third machine:', 'web7', 'a host in standard input'],
+])('the host under %j that sees %s join is not taken for its accuser', async (heading, joined, writer) => {
+  const lines =
+    consul('08:00:30', `serf: EventMemberJoin: ${joined} 192.0.2.7`) +
+    consul('08:00:31', 'memberlist: Refuting a suspect message (from: web7)')
+  expect((await reportOf(`${WEB7_AWAY}\n${heading}\n${lines}`)).outages).toMatchObject([
+    { member: 'web7', ending: 'came-back' },
+    { member: writer, ending: 'refuted' },
+  ])
+})
+
+test.each([
+  ['Later:', 1],
+  ['and then a bit later:', 1],
+  ['--- 30 seconds later ---', 1],
+  ['and later on the leader:', 2],
+  ['another node, a bit later:', 2],
+])('a remark ends a heading unless it only says that time passed: %s', async (remark, outages) => {
+  const before = consul('07:59:58', 'slow disk')
+  const after = consul('08:00:29', 'memberlist: Refuting a suspect message (from: srv1)')
+  expect((await reportOf(`${WEB7_AWAY}web7:\n${before}${remark}\n${after}`)).outages).toHaveLength(outages)
+})
+
+const cassandra = (clock, message) =>
+  `INFO  [GossipStage:1] 2025-06-03 ${clock},000 Gossiper.java:1 - ${message}\n`
+
+test.each([
+  ['09:00:12', true],
+  ['15:00:00', false],
+  [null, false],
+])('an observer’s short pause explains a peer’s outage until %s: %s', async (back, isExplained) => {
+  const log = [
+    cassandra('09:00:00', 'Not marking nodes down due to local pause of 6000000000ns > 5000000000ns'),
+    cassandra('09:00:10', 'InetAddress /192.0.2.2 is now DOWN'),
+    back ? cassandra(back, 'InetAddress /192.0.2.2 is now UP') : '',
+  ].join('')
+  const { findings } = await reportOf(log)
+  expect(findings.find(({ kind }) => kind === 'paused').outages).toEqual(isExplained ? [0] : [])
+  expect((await textOf(log)).includes('No cause was recognised')).toBe(!isExplained)
+})
+
+test('ScyllaDB’s pause is read in milliseconds', async () => {
+  const message = 'Not marking nodes down due to local pause of 7200 > 5000 (milliseconds)'
+  const log = `Jun  3 09:00:00 db1 scylla[7]:  [shard 0] failure_detector - ${message}`
+  expect(await textOf(log)).toContain('paused for 7.2 s')
+})
+
+test.each(['Cluster state changed: fail', `Marking node ${'a'.repeat(40)} as failing (quorum reached).`])(
+  'while "%s" has no end, the next ten minutes are quoted',
+  async (message) => {
+    const redis = (clock, text) => `1:S 03 Jun 2025 ${clock}.000 # ${text}\n`
+    const text = await textOf(
+      redis('13:00:00', message) + redis('13:05:00', 'Unable to fail over') + redis('14:00:00', 'Disk full'),
+    )
+    expect(text).toContain('Unable to fail over')
+    expect(text).not.toContain('Disk full')
+  },
+)

@@ -102,3 +102,25 @@ test.each(['', 'x'])('a long line ends in a whole character and an ellipsis (%#)
   const [{ text }] = quotesOf(await logsOf(at(-1, padding + '💥'.repeat(600)) + FAILED))
   expect(text).toMatch(/💥…$/)
 })
+
+const KILLED = 'Jun  3 10:00:00 web2 kernel: Out of memory: Killed process 812 (consul)\n'
+const failedAt = (time) =>
+  `Jun  3 10:00:06 web1 consul[5]: ${time} [INFO] serf: EventMemberFailed: web2 192.0.2.2\n`
+
+test.each(['2025-06-03T10:00:06.000+0200', '2025-06-03T04:30:05.900Z', '2025-06-02T22:00:06.000Z'])(
+  'syslog’s local times are placed beside the program’s %s',
+  async (time) => {
+    const earlier = 'Jun  3 08:00:05 web2 kernel: eth0 is up\n'
+    expect(textsOf(await logsOf(earlier + KILLED + failedAt(time)))).toEqual([KILLED])
+  },
+)
+
+test('local times stay as written if the membership lines have no zone either', async () => {
+  const docker = 'Jun  3 09:00:00 web2 dockerd[9]: 2025-06-03T07:00:00.000Z started\n'
+  expect(textsOf(await logsOf(docker + KILLED + failedAt('2025/06/03 10:00:06')))).toEqual([KILLED])
+})
+
+test('the markup around a paste is not quoted', async () => {
+  const paste = `<details><summary>Click</summary>\n<pre>\n${TELLING}${FAILED}</pre>\n</details>\n`
+  expect(textsOf(await logsOf(paste))).toEqual([TELLING])
+})
