@@ -308,3 +308,15 @@ test('other lines are quoted as text, and are neither saved nor linked', async (
   await expect(call(page, 'link')).rejects.toThrow(/incident|logs/)
   await expect.poll(() => new URL(page.url()).hash).toBe('')
 })
+
+test('on a small phone, the way back and the clock are shown whole', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await openPage(page, '/?at=logs')
+  await page
+    .locator('.logs-form input[type=file]')
+    .setInputFiles(inProject('test/cli/commands/other-lines/gc.log'))
+  await expect(page.getByRole('button', { name: 'Back to my run' })).toBeVisible()
+  const parts = page.locator('.replay-header button, .position > :visible')
+  const overflows = () => parts.evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth))
+  await expect.poll(overflows).toEqual([0, 0, 0])
+})
