@@ -80,7 +80,6 @@ export const enSharing = (format: Format) => ({
   },
   more: {
     playBackward: 'Play backward',
-    messageBack: 'Previous step',
     untilEvent: 'Run until',
     conditions: {
       any: 'the next event',

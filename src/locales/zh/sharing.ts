@@ -77,7 +77,6 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
   },
   more: {
     playBackward: '倒放',
-    messageBack: '上一步',
     untilEvent: '运行到',
     conditions: {
       any: '下一个事件',

@@ -4,7 +4,7 @@
 const MAX_WORKERS = 64
 const SHARDS = 4
 
-/** Returns the default number of workers: one per node, or a few shards for a large cluster. */
+/** Returns the default number of workers: one per node, or a few shards above `MAX_WORKERS` nodes. */
 export function workersFor(nodes: number): number {
   return nodes > MAX_WORKERS ? SHARDS : nodes
 }

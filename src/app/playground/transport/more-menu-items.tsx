@@ -58,7 +58,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
         aria-disabled={needsTrace}
         onClick={() => void run.player.stepMessage(-1)}
       >
-        {more.messageBack}
+        {transport.backMessage}
         <kbd translate="no">[</kbd>
       </button>
       <button type="button" className="bare" onClick={closing(() => run.player.step(-1))}>
