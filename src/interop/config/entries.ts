@@ -6,6 +6,8 @@ import { PLACEHOLDER } from './clean.ts'
 export interface Entry {
   /** The keys from the root, joined by dots. List positions are left out. */
   readonly path: string
+  /** The path with the quotes that HOCON needs. Without them, `"eu.billing"` would be two keys. */
+  readonly quotedPath?: string
   /** The value as written, without quotes. Empty for a list or a block. */
   readonly text: string
   /** The line on which the value starts, counted from 1. */
@@ -25,6 +27,12 @@ const MAX_DEPTH = 32
 const MAX_NODES = 100_000
 
 const join = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`)
+const quoteIfNeeded = (key: string): string => (/[^\w-]/.test(key) ? `"${key}"` : key)
+const withoutQuotes = (path: string): string => path.replaceAll('"', '')
+
+function entryAt(quotedPath: string, text: string, line: number): Entry {
+  return { path: withoutQuotes(quotedPath), quotedPath, text, line }
+}
 
 export function parseJson(text: string): Parsed {
   const entries: Entry[] = []
@@ -35,8 +43,8 @@ export function parseJson(text: string): Parsed {
     {
       onLiteralValue(value: unknown, _offset, _length, line, _column, pathOf) {
         const keys = pathOf().filter((step) => typeof step === 'string')
-        if (value !== null)
-          entries.push({ path: keys.join('.'), text: String(value), line: line + 1, isEscaped: true })
+        const path = keys.map(quoteIfNeeded).join('.')
+        if (value !== null) entries.push({ ...entryAt(path, String(value), line + 1), isEscaped: true })
       },
       onError(code, _offset, _length, line) {
         hasMore ||=
@@ -56,7 +64,11 @@ export function parseYaml(text: string): Parsed {
   const lineAt = (offset: number): number => lineCounter.linePos(offset).line
   const entries: Entry[] = []
   const anchors = new Map<string, unknown>()
-  const nameOf = (key: unknown): string => (isScalar(key) ? String(key.source) : '')
+  const nameOf = (key: unknown): string => {
+    if (!isScalar(key)) return ''
+    // HOCON that is written with colons is also YAML.
+    return key.type === 'QUOTE_DOUBLE' ? quoteIfNeeded(String(key.source)) : String(key.source)
+  }
   let visited = 0
   const walk = (node: unknown, path: string, depth: number): void => {
     if (depth > MAX_DEPTH || ++visited > MAX_NODES) return
@@ -68,18 +80,19 @@ export function parseYaml(text: string): Parsed {
       const isBlock = node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED'
       // Folding would join the lines of an embedded file.
       const value = isBlock ? text.slice(node.range?.[0], node.range?.[1]).replace(/^.*/, '') : node.source
-      if (node.value !== null) entries.push({ path, text: value ?? '', line, isEscaped: !isBlock })
+      if (node.value !== null) entries.push({ ...entryAt(path, value ?? '', line), isEscaped: !isBlock })
       return
     }
-    entries.push({ path, text: '', line })
+    entries.push(entryAt(path, '', line))
     if (isSeq(node)) for (const item of node.items) walk(item, path, depth + 1)
     else {
-      const own = new Set(node.items.map(({ key }) => join(path, nameOf(key))))
+      const own = new Set(node.items.map(({ key }) => withoutQuotes(join(path, nameOf(key)))))
       for (const { key, value } of node.items) {
         const [name, start] = [nameOf(key), entries.length]
-        walk(value, name === '<<' ? path : join(path, name), depth + 1)
+        const isMerge = withoutQuotes(name) === '<<'
+        walk(value, isMerge ? path : join(path, name), depth + 1)
         // A mapping's own keys win over merged ones, wherever they stand.
-        if (name === '<<') for (const one of entries.splice(start)) if (!own.has(one.path)) entries.push(one)
+        if (isMerge) for (const one of entries.splice(start)) if (!own.has(one.path)) entries.push(one)
       }
     }
   }
@@ -140,14 +153,15 @@ export function parseBlocks(text: string): Parsed {
       const isContinued = key !== '' && tokens[at - 1]?.text !== '\n'
       // A forgotten `=` must not hide the setting.
       if (isContinued && /^[\n}]?$/.test(tokens[at + 1]?.text ?? ''))
-        entries.push({ path, text: unquote(token), line: token.line })
+        entries.push(entryAt(path, unquote(token), token.line))
+      const name = token.text.startsWith('"') ? quoteIfNeeded(unquote(token)) : unquote(token)
       key = isContinued
-        ? join(key, unquote(token))
+        ? join(key, name)
             .replace(/\.{2,}/g, '.')
             .slice(-200)
-        : unquote(token)
+        : name
     } else if (token.text === '{' || token.text === '[') {
-      entries.push({ path, text: '', line: token.line })
+      entries.push(entryAt(path, '', token.line))
       open.push(open.length < MAX_DEPTH ? path : '')
       key = ''
     } else if (token.text === '=' || token.text === ':') {
@@ -160,7 +174,7 @@ export function parseBlocks(text: string): Parsed {
       // HOCON's values may have spaces, as in `3 s`, while HCL allows the next assignment on the same line.
       while (isWord(tokens[at + 1]) && !/^[={]$/.test(tokens[at + 2]?.text ?? ''))
         words.push(unquote(tokens[++at] as Token))
-      entries.push({ path, text: words.join(' '), line: token.line })
+      entries.push(entryAt(path, words.join(' '), token.line))
       key = ''
     } else if (token.text !== '\n') {
       if (token.text !== ',') open.pop()

@@ -7,7 +7,7 @@ import { PLACEHOLDER, tidy, withoutComments, withoutTemplates } from './clean.ts
 import { type Entry, type Parsed, parseBlocks, parseJson, parseYaml } from './entries.ts'
 import { findByName, isEntryOf, isMarked } from './syntaxes.ts'
 import { parseValue } from './values.ts'
-import { withQuotedKeys, wrapperIn, wrapperOf } from './wrappers.ts'
+import { wrapperIn, wrapperOf } from './wrappers.ts'
 
 /** The stock redis.conf and cassandra.yaml have about 100,000 characters. */
 export const MAX_CONFIG_LENGTH = 300_000
@@ -130,7 +130,7 @@ export function readConfig(input: string): Config {
     errors,
     warnings: [...warnings, ...ignored].sort((a, b) => a.line - b.line),
     isJson: JSON_KEY.test(code),
-    wrapper: withQuotedKeys(wrapper, code),
+    wrapper,
   }
 }
 

@@ -45,12 +45,12 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
   akka: {
     parent: /(^|\.)akka\.cluster\.failure-detector\.$/,
     prefix: 'akka.cluster.failure-detector.',
-    marker: /(^|[\s"]|-D)akka["\s]*[.{:=]|\.akka(\.cluster\b| ?\{)/,
+    marker: /(^|[\s"]|-D)akka["\s]*[.{:=]|\.akka(\.| ?\{[\s\S]{0,2000}?\b)cluster\b/,
   },
   pekko: {
     parent: /(^|((^|\.)pekko\.cluster\.|^cluster\.|^)failure-detector\.)$/,
     prefix: 'pekko.cluster.failure-detector.',
-    marker: /(^|[\s"]|-D)pekko["\s]*[.{:=]|\.pekko(\.cluster\b| ?\{)/,
+    marker: /(^|[\s"]|-D)pekko["\s]*[.{:=]|\.pekko(\.| ?\{[\s\S]{0,2000}?\b)cluster\b/,
   },
 }
 
