@@ -49,7 +49,7 @@ const UNDERLINE = /^(?:-{3,}|={3,})$/
 const SEPARATOR = /^(?:```\w*|\.{3,4}|…|--)?$/
 /** Stack frames, markup and lines without a word say nothing when they are quoted alone. */
 const UNQUOTABLE =
-  /^(?:at \S+\(|\.{3} \d|0x[\da-f]|```\w*$|<\/?(?:details|summary|pre|code)>(?:.*>)?$|\P{L}*$)/u
+  /^(?:at \S+\(|\.{3} \d|0x[\da-f]|```\w*$|(?:<details> ?)?<summary>|(?:<\/?(?:details|summary|pre|code)> ?)+$|\P{L}*$)/u
 
 export function createEntryReader(
   onEntry: (entry: Entry) => void,

@@ -62,13 +62,18 @@ export const isSentence = (text: string): boolean =>
 const PROCESS_STATUS =
   /^(?:killed|terminated|aborted|hangup|done|ok|failed|starting|stopping|stopped|exiting)(?![\w-])/i
 
-/** Marks lines that were left out, as in `<snip>`, `--- cut ---` or `[200 lines omitted]`. */
-const OMISSION =
-  /^\W*(?:snip(?:ped)?|cut(?: here)?|8<|redacted|omitted|skipped|trimmed|truncated)\W*$|^\W*(?:(?:\d[\d,]*|many|some|more|similar|log) ){0,3}(?:lines|output|entries) (?:omitted|removed|skipped|snipped|truncated)\W*$/i
-/** Says only that time passed, as in `and then a bit later:`. */
-const LATER =
-  /^\W*(?:(?:and|then|about|an?|few|some|much|bit|little|while|time|\d+|\d*(?:s|sec|second|min|minute|h|hour)s?),? ){0,6}later\W*$/i
-export const isOmission = (text: string): boolean => OMISSION.test(text) || LATER.test(text)
+/** The words that mark lines that were left out. */
+const OMISSIONS = [
+  /snip(?:ped)?|cut(?: here)?|8<|redacted|omitted|skipped|trimmed|truncated/,
+  /(?:(?:\d[\d,]*|many|some|more|similar|log) ){0,3}(?:lines|output|entries) (?:omitted|removed|skipped|snipped|truncated)/,
+  // These say only that time passed.
+  /(?:(?:and|then|about|an?|few|some|much|bit|little|while|time|\d+|\d*(?:s|sec|second|min|minute|h|hour)s?),? ){0,6}later/,
+  /[稍随之]后/,
+].map(({ source }) => source)
+const OMISSION = new RegExp(String.raw`^[^\p{L}\d]*(?:${OMISSIONS.join('|')})[^\p{L}\d]*$`, 'iu')
+
+/** Whether the line is a mark such as `<snip>`, `[200 lines omitted]` or `a bit later:`. */
+export const isOmission = (text: string): boolean => OMISSION.test(text)
 
 /** These are headings only in a paste that already has one. */
 const LATER_HEADING_SHAPES = [

@@ -9,6 +9,8 @@ import type { LogRecord } from './parse.ts'
 
 type Files = readonly (readonly LogRecord[])[]
 
+const ROLE = /^(?:client|server|agent|leader|follower)$/i
+
 const isRefutation = ({ table, kind, accuser }: LogRecord): boolean =>
   table === 'memberlist' && kind === 'accused' && accuser !== undefined
 const isAgainst = ({ kind }: LogRecord): boolean => kind === 'suspect' || kind === 'dead'
@@ -42,7 +44,8 @@ export function withOwnRefutations(files: Files): Files {
     )
     const newAddresses = about.filter(({ kind }) => kind === 'conflict' || kind === 'started')
     // A label is probably the writer's name, and a join alone is too weak a reason to replace it.
-    const seesJoin = label === undefined && isNear(refutation, joins, PROBE_LAG_MS)
+    const isUnnamed = label === undefined || ROLE.test(label)
+    const seesJoin = isUnnamed && isNear(refutation, joins, PROBE_LAG_MS)
     const isJoining = seesJoin || isNear(refutation, newAddresses, EPISODE_GAP_MS)
     return isJoining && isNear(refutation, about.filter(isAgainst), EPISODE_GAP_MS) ? refutation : undefined
   }

@@ -197,9 +197,11 @@ const MAX_ZONE_OFFSET_MS = 14 * HOUR_MS
 const MAX_SYSLOG_LAG_MS = 5000
 const SYSLOG_TIME = new RegExp(String.raw`^${MONTH} {1,2}\d\d? [\d:]{8}`)
 
+export const syslogTimeIn = (line: string): LogTime | null => findTime(SYSLOG_TIME.exec(line)?.[0] ?? '')
+
 /** How far syslog's time at the start of a line is ahead of UTC, if the line's `own` time has a zone. */
 export function localOffsetIn(line: string, own: LogTime): number | undefined {
-  const local = lacksZone(own) ? null : findTime(SYSLOG_TIME.exec(line)?.[0] ?? '')
+  const local = lacksZone(own) ? null : syslogTimeIn(line)
   if (local === null) return undefined
   const aheadMs = completeTime(local, own.ms, false) - own.ms
   const offsetMs = Math.round(aheadMs / ZONE_STEP_MS) * ZONE_STEP_MS

@@ -107,6 +107,7 @@ test.each([
   ['apps { "billing:eu" { SETTING } }', 'apps."billing:eu"'],
   ['"billing" { SETTING }', 'billing'],
   ['name = "eu.billing"\neu.billing.SETTING', 'eu.billing'],
+  ['roles { "eu.billing" { size = 1 } }\neu { billing.SETTING }', 'eu.billing'],
 ])('the advice for %j goes inside %s', (text, wrapper) => {
   const read = (setting) => readConfig(text.replace('SETTING', `pekko.cluster.${setting}`))
   expect(read('failure-detector.threshold = 12')).toMatchObject({
@@ -114,6 +115,25 @@ test.each([
     systems: [{ found: [{ value: 12 }] }],
   })
   expect(read('min-nr-of-members = 3').wrapper).toBe(wrapper)
+})
+
+test.each([
+  '{ "eu.billing": { "pekko": { "cluster": { "failure-detector": { "threshold": 12 } } } } }',
+  '"eu.billing": { pekko.cluster.failure-detector.threshold: 12 }',
+  'name: shop\n"eu.billing": {\n  pekko.cluster.failure-detector.threshold: 12\n}',
+  'data:\n  app.conf: |\n    "eu.billing".pekko.cluster.failure-detector.threshold = 12\n',
+])('the wrapper keeps its quotes in %j', (text) => {
+  expect(readConfig(text).wrapper).toBe('"eu.billing"')
+})
+
+test.each(['akka', 'pekko'])('a nested %s block is recognised only if it has a cluster', (id) => {
+  expect(readConfig(`kamon.instrumentation.${id} { enabled = no }`).errors).toEqual([
+    { code: 'unknown-system' },
+  ])
+  expect(readConfig(`orders.${id} {\n  loglevel = INFO\n  cluster.min-nr-of-members = 3\n}`)).toMatchObject({
+    wrapper: 'orders',
+    systems: [{ system: { id } }],
+  })
 })
 
 const consul = (clock, message) => `2025-06-03T${clock}.000Z [INFO] agent: ${message}\n`
@@ -137,8 +157,18 @@ test.each([
   ])
 })
 
+test.each(['client:', 'Server:'])('the role in %j does not become a member', async (heading) => {
+  const lines =
+    consul('08:00:30', 'serf: EventMemberJoin: srv1 192.0.2.1') +
+    consul('08:00:30', 'memberlist: Refuting a suspect message (from: web7)')
+  expect((await reportOf(`${WEB7_AWAY}\n${heading}\n${lines}`)).outages).toMatchObject([{ member: 'web7' }])
+})
+
 test.each([
   ['Later:', 1],
+  ['稍后：', 1],
+  ['另一台机器 later:', 2],
+  ['--- 另一台机器 snip ---', 2],
   ['and then a bit later:', 1],
   ['--- 30 seconds later ---', 1],
   ['and later on the leader:', 2],

@@ -124,3 +124,19 @@ test('the markup around a paste is not quoted', async () => {
   const paste = `<details><summary>Click</summary>\n<pre>\n${TELLING}${FAILED}</pre>\n</details>\n`
   expect(textsOf(await logsOf(paste))).toEqual([TELLING])
 })
+
+test('a line inside markup is quoted', async () => {
+  const line = '<code>Out of memory: Killed process 812 (consul)</code>\n'
+  expect(textsOf(await logsOf(FAILED + line))).toEqual([line])
+})
+
+test.each(['08:00:01', '10:00:01'])('syslog places a line whose own time, %s, has no zone', async (clock) => {
+  const stalled = `Jun  3 10:00:01 web2 app[9]: 2025/06/03 ${clock} ERROR disk stalled\n`
+  expect(textsOf(await logsOf(stalled + failedAt('2025-06-03T08:00:06.000Z')))).toEqual([stalled])
+})
+
+test('each host’s local times have that host’s offset', async () => {
+  const docker = 'Jun  3 08:00:00 web2 dockerd[9]: 2025-06-03T07:00:00.000Z started\n'
+  const killed = KILLED.replace('10:00:00', '09:00:00')
+  expect(textsOf(await logsOf(docker + killed + failedAt('2025-06-03T08:00:06.000Z')))).toEqual([killed])
+})
