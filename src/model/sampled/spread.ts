@@ -92,9 +92,10 @@ function arrivalRounds(samples: History, startRound: number, stamp: number): Int
   const rounds = new Int16Array(now.up.length)
   for (const sample of samples.history(startRound)) {
     const first = stampIndexIn(sample, stamp)
-    sample.has.forEach((index, node) => {
-      if (index < first) rounds[node] = sample.round - startRound + 1
-    })
+    const { has, round } = sample
+    // This visits every node in every round, which is too slow with `forEach`.
+    for (let node = 0; node < has.length; node++)
+      if ((has[node] as number) < first) rounds[node] = round - startRound + 1
   }
   knownArrivals.set(now, { key, rounds })
   return rounds
