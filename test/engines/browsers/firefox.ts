@@ -6,12 +6,13 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { reservePort } from '../../support/ports.ts'
 import { type Browser, COMMANDS, steer } from './browser.ts'
-import { end, freePort, start, until } from './process.ts'
+import { end, start, until } from './process.ts'
 
 /** Starts Firefox with a fresh profile, changing only its port and its background requests. */
 export async function startFirefox(program: string): Promise<Browser> {
-  const port = await freePort()
+  const port = await reservePort()
   const profile = await mkdtemp(join(tmpdir(), 'gossip-firefox-'))
   const preferences = {
     'marionette.port': port,

@@ -1,6 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { createServer } from 'node:net'
 import { setTimeout as wait } from 'node:timers/promises'
 
 /** A process and its children, which are terminated together. */
@@ -51,12 +50,4 @@ export async function end({ child }: Started): Promise<void> {
   const killTimer = setTimeout(() => process.kill(-(child.pid as number), 'SIGKILL'), 3000)
   await gone
   clearTimeout(killTimer)
-}
-
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as { readonly port: number }
-  await once(server.close(), 'close')
-  return port
 }

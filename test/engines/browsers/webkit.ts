@@ -1,10 +1,12 @@
 /** Drives WebKit, Safari's engine, in WebKitGTK's MiniBrowser: plain HTTP requests, on a virtual display. */
+
+import { reservePort } from '../../support/ports.ts'
 import { type Browser, COMMANDS, steer } from './browser.ts'
-import { end, freePort, start, until } from './process.ts'
+import { end, start, until } from './process.ts'
 
 /** Starts WebKit and its driver. */
 export async function startWebKit(program: string): Promise<Browser> {
-  const port = await freePort()
+  const port = await reservePort()
   const driver = [program, '--host=127.0.0.1', `--port=${port}`]
   const screen = ['--auto-servernum', '--server-args=-screen 0 1440x900x24']
   // Otherwise it would wait for a GPU that does not exist.

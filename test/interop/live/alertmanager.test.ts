@@ -1,15 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { reservePort } from '../../support/ports.ts'
 import { ALERTMANAGER, type Manager, startManager } from './support/alertmanager.ts'
-import {
-  endAll,
-  freePorts,
-  joinThrough,
-  type Line,
-  type Ours,
-  sleep,
-  soon,
-  suspicions,
-} from './support/processes.ts'
+import { endAll, joinThrough, type Line, type Ours, sleep, soon, suspicions } from './support/processes.ts'
 import { withoutStalls } from './support/stalls.ts'
 
 const QUIET_S = 10
@@ -31,7 +23,7 @@ describe.skipIf(ALERTMANAGER === undefined)('two Alertmanagers and two of our no
     await soon(async () => expect(await first.peers()).toHaveLength(1))
     managers = [first, await startManager('m2', first)]
     for (const name of ['ts1', 'ts2']) {
-      const [port = 0] = await freePorts(1)
+      const port = await reservePort()
       ours = [...ours, joinThrough(first.port, name, port)]
     }
     await whole()

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { reservePort } from '../../support/ports.ts'
 import { bandOf } from './support/band.ts'
 import {
   endAll,
-  freePorts,
   joinThrough,
   type Line,
   type Ours,
@@ -53,7 +53,7 @@ describe.skipIf(SERF === undefined)('three Serf agents and three of our nodes', 
   /** Returns the agents' statuses for a member. */
   const heldBySerf = (name: string) => Promise.all(agents.map(async (agent) => (await agent.members())[name]))
   const join = async (name: string) => {
-    const [port = 0] = await freePorts(1)
+    const port = await reservePort()
     ours = [...ours, joinThrough((agents[0] as Agent).port, name, port)]
   }
   const without = <T extends { readonly name: string }>(list: readonly T[], gone: T) =>

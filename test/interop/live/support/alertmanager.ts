@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findProgram } from '../../../../scripts/testing/find-program.mjs'
-import { freePorts, type Talker, talk } from './processes.ts'
+import { reservePort } from '../../../support/ports.ts'
+import { type Talker, talk } from './processes.ts'
 
 /** The path of the executable, or undefined if it is not installed. */
 export const ALERTMANAGER = findProgram('alertmanager')
@@ -18,7 +19,8 @@ const CONFIGURATION = 'route:\n  receiver: nobody\nreceivers:\n  - name: nobody\
 
 /** Starts an Alertmanager, alone or joining another's cluster. */
 export async function startManager(name: string, through?: Manager): Promise<Manager> {
-  const [port = 0, web = 0] = await freePorts(2)
+  const port = await reservePort()
+  const web = await reservePort()
   const folder = mkdtempSync(join(tmpdir(), 'gossip-alertmanager-'))
   const configuration = join(folder, 'alertmanager.yml')
   writeFileSync(configuration, CONFIGURATION)

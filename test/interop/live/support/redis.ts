@@ -4,7 +4,8 @@ import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findProgram } from '../../../../scripts/testing/find-program.mjs'
-import { endAll, isFree, soon, type Talker, talk } from './processes.ts'
+import { isFree, reservePort } from '../../../support/ports.ts'
+import { endAll, soon, type Talker, talk } from './processes.ts'
 
 /** The path of the executable, or undefined if it is not installed. */
 export const REDIS = findProgram('redis')
@@ -34,14 +35,13 @@ export async function endServers(): Promise<void> {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 }
 
-/**
- * Returns free ports whose bus ports are also free, below the ephemeral range. Concurrent processes search
- * different ranges.
- */
+/** Returns free ports whose bus ports are also free. */
 async function portsFor(servers: number): Promise<number[]> {
   const ports: number[] = []
-  for (let port = BUS + ((101 * process.pid) % BUS); ports.length < servers; port++)
-    if ((await isFree(port)) && (await isFree(port + BUS))) ports.push(port)
+  while (ports.length < servers) {
+    const port = await reservePort()
+    if (await isFree(port + BUS)) ports.push(port)
+  }
   return ports
 }
 

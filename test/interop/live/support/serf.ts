@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { findProgram } from '../../../../scripts/testing/find-program.mjs'
-import { freePorts, type Line, type Talker, talk } from './processes.ts'
+import { reservePort } from '../../../support/ports.ts'
+import { type Line, type Talker, talk } from './processes.ts'
 
 /** The path of the executable, or undefined if it is not installed. */
 export const SERF = findProgram('serf')
@@ -26,7 +27,8 @@ export async function startAgent(
   flags: readonly string[] = [],
 ): Promise<Agent> {
   const program = SERF ?? 'serf'
-  const [port = 0, rpc = 0] = await freePorts(2)
+  const port = await reservePort()
+  const rpc = await reservePort()
   const talker = talk(name, program, [
     'agent',
     '-node',
