@@ -27,6 +27,7 @@ import { enPlaylist } from './en/playlist.ts'
 import { enIntro, enProtocols } from './en/protocols.ts'
 import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
+import { enSpaceTime } from './en/space-time.ts'
 import { enSpread } from './en/spread.ts'
 import { enTimeout } from './en/timeout.ts'
 import { en } from './en.ts'
@@ -47,6 +48,7 @@ export const enLazy = {
   ...enMeasure(format),
   ...enTimeout(format),
   ...enLogFindings(format),
+  spaceTime: enSpaceTime(format),
   experiments: enExperiments(format),
   /** By kind. */
   faultMessages,

@@ -29,6 +29,7 @@ import { zhPlaylist } from './zh/playlist.ts'
 import { zhIntro, zhProtocols } from './zh/protocols.ts'
 import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
+import { zhSpaceTime } from './zh/space-time.ts'
 import { zhSpread } from './zh/spread.ts'
 import { zhTimeout } from './zh/timeout.ts'
 import { zh } from './zh.ts'
@@ -48,6 +49,7 @@ export const zhLazy: Messages = {
   ...zhMeasure(format),
   ...zhTimeout(format),
   ...zhLogFindings(format),
+  spaceTime: zhSpaceTime(format),
   experiments: zhExperiments(format),
   faultMessages,
   faultFields: zhFaultFields,
