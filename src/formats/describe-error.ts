@@ -38,6 +38,8 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
     `The measure "${name}" does not apply to ${protocol}. Choose another protocol, or a measure that does: ${choices}.`,
   'too-large-for-protocol': ({ maximum }) => `This protocol runs with at most ${maximum} nodes.`,
   'too-large-for-script': ({ maximum }) => `A script runs with at most ${maximum} nodes.`,
+  'too-large-for-relay': ({ maximum }) =>
+    `Relay runs with at most ${maximum} nodes, because twice the nodes send about eight times the messages. Choose fewer, or gossip.`,
   'too-large-for-broadcast': ({ maximum }) => `Broadcast runs with at most ${maximum} nodes.`,
   'not-a-lesson': () => 'A lesson must be an object with a title and questions.',
   'not-a-scenario': () =>

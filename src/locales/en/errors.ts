@@ -121,6 +121,8 @@ export const enErrors = (
       `The measure “${name}” does not apply to ${protocol}. Choose another protocol, or a measure that does: ${choices}.`,
     'too-large-for-script': ({ maximum }) =>
       `Your own code runs with at most ${figure(maximum)} nodes. Choose fewer, or a built-in protocol.`,
+    'too-large-for-relay': ({ maximum }) =>
+      `Relay runs with at most ${figure(maximum)} nodes, because twice the nodes send about eight times the messages. Choose fewer, or gossip.`,
     'too-large-for-broadcast': ({ maximum }) =>
       `Broadcast runs with at most ${figure(maximum)} nodes: a thousand would send a million messages a round. Choose gossip.`,
     'too-large-for-device': ({ maximum }) =>
