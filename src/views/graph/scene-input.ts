@@ -99,6 +99,8 @@ export function sceneInputOf(
     if (!spread) return !isLateReply(message)
     return message.isNews || (!isRoundOver && (spread.has(message.from) || spread.has(message.to)))
   }
+  // An action also moves the cursor, by one tick, but what it did must stay in sight.
+  const isNextRound = motion === 'stepping' && run.simulation?.player.store.get().lastMove === 'slow-round'
   const speed = context.roundsPerSecond ?? run.controls.speed
   // While the cluster's size changes, the view state and the pointer may name a node that is not drawn.
   const ifDrawn = (node?: number | null): number | null => readNode(node, cluster.size) ?? null
@@ -116,7 +118,7 @@ export function sceneInputOf(
     calls: step || isCrowded ? [] : shown(cluster.calls().filter(isCallShown)),
     walls: wallsOf({ ...staging, cluster, sideA: context.sideA }),
     isRoundOver,
-    isSlow: motion === 'stepping' || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
+    isSlow: isNextRound || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
     kinds: cluster.messageKinds.map((kind, index) => ({
       key: kind.name,
       name: kindName(context.t.messageKinds, kind),

@@ -3,6 +3,7 @@ import { cross, min, polygonContains, range } from 'd3'
 import { expect, test } from 'vitest'
 import { pointOn } from '../../../src/ui/draw/curve.ts'
 import { targetAt } from '../../../src/views/graph/hit-test.ts'
+import { flyingCopies } from '../../../src/views/graph/layers/cards.ts'
 import { cutLinks, sideTints } from '../../../src/views/graph/layers/faults.ts'
 import { messagePosition } from '../../../src/views/graph/layers/messages.ts'
 import { wayBetween } from '../../../src/views/graph/routes.ts'
@@ -46,7 +47,7 @@ test('nothing in a message is new to a node that is down', async () => {
   expect(rows.filter(({ isNew }) => isNew)).toEqual([])
 })
 
-test('a message shows its content when pointed at, and unasked only beside tables', async () => {
+test('a message shows its content only when pointed at', async () => {
   const run = await open({ nodes: 12 }, 62)
   const { input, scene } = await drawGraph(run)
   expect([input.level, scene.cards]).toEqual(['strip', []])
@@ -57,7 +58,21 @@ test('a message shows its content when pointed at, and unasked only beside table
   expect(groups.filter(({ kind }) => kind === 'message').map(({ shapes }) => textsOf(shapes)[0])).toEqual([
     expect.stringContaining(`n${message.from} → n${message.to}`),
   ])
-  expect((await drawGraph(await open({ nodes: 3 }, 62))).scene.cards.length).toBeGreaterThan(0)
+  expect((await drawGraph(await open({ nodes: 3 }, 62))).scene.cards).toEqual([])
+})
+
+test.each([
+  { kind: 'kill', node: 3 },
+  { kind: 'partition', members: '0-1' },
+])('a $kind raises no card, neither on the way nor at rest', async (action) => {
+  const run = await open({ nodes: 5 }, 60)
+  await run.inject(action)
+  for (const elapsedMs of [5, 5, 5000]) {
+    run.player.draw(elapsedMs, true)
+    const { input, scene } = await drawGraph(run)
+    expect(input.messages).not.toEqual([])
+    expect([...scene.cards, ...flyingCopies(input)]).toEqual([])
+  }
 })
 
 test('a partition is marked at once, and the messages across it die at its wall', async () => {

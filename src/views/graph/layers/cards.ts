@@ -1,4 +1,4 @@
-/** Draws messages' contents as cards: beside a paused message, or flying from table to table during slow playback. */
+/** Draws messages' contents as cards: beside the message under the pointer, or flying from table to table during slow playback. */
 import type { ShownMessage } from '../../../model/cluster.ts'
 import {
   type Box,
@@ -50,48 +50,33 @@ function kindOf({ kinds }: SceneInput, { kind }: ShownMessage): string {
   return shortKind(kinds[kind ?? -1]?.name ?? '')
 }
 
-/**
- * Places the card of the message under the pointer. When the run is paused within a round and the nodes have full
- * tables, it also places the other messages' cards where they fit.
- */
+/** Places the card of the message under the pointer, as an array of at most one. */
 export function placeCards(input: SceneInput): PlacedCard[] {
-  const { messages, sizes, cluster, radius, viewport } = input
+  const { messages, cluster, radius, viewport } = input
   const flying = messages.filter(({ loss }) => loss === null)
-  const pointed = flying.filter((message) => isPointed(input, message))
-  const showsAll = sizes?.table?.isCompact === false && cluster.motion === 'still' && !input.isRoundOver
-  const cards: PlacedCard[] = []
-  let taken: readonly Box[] | null = null
+  const message = flying.find((each) => isPointed(input, each))
+  if (!message) return []
+  const heading = `${kindOf(input, message)} ${cluster.name(message.from)} → ${cluster.name(message.to)}`
+  const card = cardOf(input, message, heading)
+  if (card === null) return []
+
   const size = arrowSize(input)
-  for (const message of showsAll ? new Set([...pointed, ...flying]) : pointed) {
-    const heading = `${kindOf(input, message)} ${cluster.name(message.from)} → ${cluster.name(message.to)}`
-    const card = cardOf(input, message, heading)
-    if (card === null) continue
-    taken ??= [...cluster.order.flatMap((node) => listBoxOf(input, node) ?? []), ...(viewport.tools ?? [])]
-    const at = messagePosition(input, message)
-    const boxes = CARD_ANGLES.map((turn) => {
-      const angle = Math.atan2(at.heading.y, at.heading.x) + turn
-      return listBox(
-        at,
-        { x: Math.cos(angle), y: Math.sin(angle) },
-        scaled(card.size, cardScale(input)),
-        0.8 * size,
-      )
-    })
-    const isFree = (box: Box): boolean =>
-      !taken?.some((other) => overlaps(box, other, 2)) &&
-      distance(clampBox(box, viewport.size), box) === 0 &&
-      !cards.some((other) => overlaps(box, other.box, 3)) &&
-      input.positions.every((position) => distanceToBox(position, box) > OUTLINE_REACH * radius) &&
-      flying.every((other) => other === message || distanceToBox(messagePosition(input, other), box) > size)
-    let box = boxes.find(isFree)
-    if (!box && isPointed(input, message)) {
-      const subjects = [message.from, message.to]
-      const texts = subjects.flatMap((node) => listBoxOf(input, node) ?? [])
-      box = clearPlace(input, boxes[0] as Box, { subjects, texts, arrow: [at] })
-    }
-    if (box) cards.push({ message, card, box })
-  }
-  return cards
+  const at = messagePosition(input, message)
+  const boxes = CARD_ANGLES.map((turn) => {
+    const angle = Math.atan2(at.heading.y, at.heading.x) + turn
+    const direction = { x: Math.cos(angle), y: Math.sin(angle) }
+    return listBox(at, direction, scaled(card.size, cardScale(input)), 0.8 * size)
+  })
+  const taken = [...cluster.order.flatMap((node) => listBoxOf(input, node) ?? []), ...(viewport.tools ?? [])]
+  const isFree = (box: Box): boolean =>
+    !taken.some((other) => overlaps(box, other, 2)) &&
+    distance(clampBox(box, viewport.size), box) === 0 &&
+    input.positions.every((position) => distanceToBox(position, box) > OUTLINE_REACH * radius) &&
+    flying.every((other) => other === message || distanceToBox(messagePosition(input, other), box) > size)
+  const subjects = [message.from, message.to]
+  const texts = subjects.flatMap((node) => listBoxOf(input, node) ?? [])
+  const box = boxes.find(isFree) ?? clearPlace(input, boxes[0] as Box, { subjects, texts, arrow: [at] })
+  return [{ message, card, box }]
 }
 
 /**
