@@ -57,7 +57,7 @@ async function record(name, forMs, frameMs) {
 await record('Next step', 2800, FRAME_MS)
 await page.evaluate(`playground.seek(${KILL_TICK + 1})`)
 // From here on the steps keep to n3.
-const caption = page.locator('.graph-caption')
+const caption = page.locator('.stage-caption')
 while (!(await caption.innerText()).includes('stale')) await record('Next step', 2600, 2 * FRAME_MS)
 await record('Play', 2400, 2 * FRAME_MS)
 gif.finish()

@@ -20,7 +20,7 @@ async function listen(page: Page): Promise<() => Promise<string[]>> {
 }
 
 const region = (page: Page) => page.locator('[aria-live=polite].unseen')
-const caption = async (page: Page) => (await page.locator('.graph-caption').textContent()) ?? ''
+const caption = async (page: Page) => (await page.locator('.stage-caption').textContent()) ?? ''
 
 /** Opens a settled cluster, and waits until what there is to say about it has been said. */
 async function openSettled(page: Page): Promise<void> {

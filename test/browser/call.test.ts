@@ -10,7 +10,7 @@ test.beforeEach(async ({ page }) => {
 })
 
 test('a partner is picked by mouse, taken back, and called', async ({ page }) => {
-  const caption = page.locator('.graph-caption')
+  const caption = page.locator('.stage-caption')
   await nodeOf(page, 1).click()
   await buttonOf(page, 'Call…').click()
   await nodeOf(page, 3).click()
@@ -35,14 +35,14 @@ test('a partner is picked by keyboard, and Escape cancels', async ({ page }) => 
   const tooltip = page.locator('.graph').getByText(/^n1, up since/)
   await expect(tooltip).toBeVisible()
   await page.keyboard.press('Enter')
-  await expect(page.locator('.graph-caption')).toContainText('n3 calls n1')
+  await expect(page.locator('.stage-caption')).toContainText('n3 calls n1')
   await expect(tooltip).toBeHidden()
 })
 
 test('a presenter goes from a false positive to its observer, and back a round by mouse', async ({
   page,
 }) => {
-  const caption = page.locator('.graph-caption')
+  const caption = page.locator('.stage-caption')
   await page.getByRole('slider', { name: 'Timeout' }).fill('750')
   await nodeOf(page, 3).press('p')
   await buttonOf(page, 'Show one').click()
@@ -62,6 +62,6 @@ test.describe('on a phone', () => {
     await nodeOf(page, 1).tap()
     await buttonOf(page, 'Call…').tap()
     await nodeOf(page, 3).tap()
-    await expect(page.locator('.graph-caption')).toContainText('n1 calls n3')
+    await expect(page.locator('.stage-caption')).toContainText('n1 calls n3')
   })
 })

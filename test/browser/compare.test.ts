@@ -146,7 +146,7 @@ test('a phone shows a caption only while the slider shows one whole run', async 
   await page.setViewportSize({ width: 390, height: 664 })
   await openPage(page)
   await call(page, 'twin', { params: { tFailMs: 1000 } })
-  const captions = page.locator('.compare-pair .graph-words')
+  const captions = page.locator('.compare-pair .caption-words')
   await expect(captions.first()).toHaveCSS('opacity', '0')
   await expect(captions.last()).toHaveCSS('opacity', '0')
   const slider = page.getByLabel('Share of the view for each run')

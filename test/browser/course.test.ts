@@ -32,11 +32,11 @@ test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', a
     await page.locator('.graph-node[data-node="1"]').click()
     await expect(page.getByRole('table', { name: /^what n1 believes/ })).toBeVisible({ timeout: 2000 })
   }).toPass()
-  await expect(page.locator('.graph-caption'), 'it could give the answer away').toBeHidden()
+  await expect(page.locator('.stage-caption'), 'it could give the answer away').toBeHidden()
   await expect(page.locator('.break-button')).toBeHidden()
   await page.getByRole('button', { name: 'Run without a prediction' }).click()
   await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
-  await expect(page.locator('.graph-caption')).toBeVisible()
+  await expect(page.locator('.stage-caption')).toBeVisible()
 
   await page.getByRole('link', { name: 'Lessons' }).click()
   await expect(page.locator('.course-lesson', { hasText: '1 of 2 answered' })).toContainText('2.7')

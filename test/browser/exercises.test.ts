@@ -81,7 +81,7 @@ test('a failed challenge stops at the condition that failed, and a solved one sa
   await call(page, 'act', { kind: 'freeze', node: 7, forTicks: 400 })
   await call(page, 'step', 15)
   await expect(page.getByText('11 of 12 have it').first(), 'the rumour is still followed').toBeVisible()
-  await expect(page.locator('.graph-caption')).toContainText('the rumour. 11 of 12 have it')
+  await expect(page.locator('.stage-caption')).toContainText('the rumour. 11 of 12 have it')
 })
 
 test('a demo that the student leaves at once does not play their own run', async ({ page }) => {

@@ -15,7 +15,7 @@ for (const [mode, address, viewport] of [
     await call(page, 'step', 14)
     await call(page, 'follow', 0)
     await call(page, 'step', 1)
-    const caption = page.locator('.graph-caption:visible').first()
+    const caption = page.locator('.stage-caption:visible').first()
     await expect(caption).toContainText('of 12 have it after 1 round.')
     const node = page.locator('.graph-node[data-node="6"]:visible').first()
     const box = await node.boundingBox()

@@ -12,7 +12,7 @@ const OPENING = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, late
 
 const linkTo = (said) => `/#run=${Buffer.from(JSON.stringify(said)).toString('base64url')}`
 const button = (page, name) => page.getByRole('button', { name, exact: true })
-const caption = (page) => page.locator('.graph-caption')
+const caption = (page) => page.locator('.stage-caption')
 
 /** Returns the graph's labels with their boxes, except the dimmed ones below a merge. */
 const textsOf = (page) =>
@@ -20,7 +20,7 @@ const textsOf = (page) =>
     const selector = document.querySelector('.graph-text .merge')
       ? '.graph-text .merge text'
       : '.graph-text text'
-    return [...document.querySelectorAll(`${selector}, .graph-caption, .graph-key, .stage-foot .legend li`)]
+    return [...document.querySelectorAll(`${selector}, .stage-caption, .graph-key, .stage-foot .legend li`)]
       .filter((element) => element.checkVisibility())
       .map((element) => {
         const { left, right, top, bottom } = element.getBoundingClientRect()
@@ -134,7 +134,7 @@ test('the nodes make room for a banner', async ({ page }) => {
   await openPage(page, linkTo({ scenario: { nodes: 12, params: OPENING }, tick: 80 }))
   await call(page, 'select', 0)
   await button(page, 'View as n0').click()
-  const banner = page.locator('.follow-caption')
+  const banner = page.locator('.banner')
   await expect(banner).toBeVisible()
   const room = async () => {
     const { y, height } = await banner.boundingBox()

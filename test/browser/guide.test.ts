@@ -84,7 +84,7 @@ for (const [width, height] of [
         do {
           await waitForLayout(page)
           await expect(page.locator('.guide p')).toBeInViewport({ ratio: 0.99 })
-          await expect(page.locator('.graph-caption')).toBeInViewport({ ratio: 0.99 })
+          await expect(page.locator('.stage-caption')).toBeInViewport({ ratio: 0.99 })
           await expect(control).toBeInViewport({ ratio: 0.99 })
           expect.soft(await coversOf(page, `.guide p, .graph-node, ${selector}`)).toEqual([])
           expect.soft(await textsUnderTools(page)).toEqual([])

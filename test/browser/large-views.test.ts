@@ -10,7 +10,7 @@ const linkTo = (kind: 'run' | 'crowd', shared: object): string =>
   `/#${kind}=${Buffer.from(JSON.stringify(shared)).toString('base64url')}`
 const KILLED = { nodes: 300, params: { tFailMs: 7000 }, actions: [{ at: 300, kind: 'kill', node: 7 }] }
 
-const caption = (page: Page) => page.locator('.graph-caption')
+const caption = (page: Page) => page.locator('.stage-caption')
 const status = (page: Page) => page.locator('.sample-status')
 
 async function selectByNumber(page: Page, node: number): Promise<void> {
@@ -157,7 +157,7 @@ test('Spread compares a followed timestamp with the theory, or says why it canno
     await page.locator('.spread').getByRole('button', { name: 'Follow n175’s next timestamp' }).click()
     await call(page, 'step', 3)
     await expect(page.locator('.spread').getByText(text)).toBeVisible(SLOW)
-    await expect(page.locator('.follow-caption')).toContainText('of 300 have it after 3 rounds')
+    await expect(caption(page)).toContainText('of 300 have it after 3 rounds')
     await page.getByRole('button', { name: 'Stop following' }).click()
   }
 })

@@ -190,7 +190,7 @@ test('the way out of a presentation covers nothing in its row', async ({ page })
   ]) {
     await page.setViewportSize(viewport)
     const exit = await boxOf(page, '.end-presenting')
-    for (const selector of ['.legend-more', '.graph-caption', '.arrange'])
+    for (const selector of ['.legend-more', '.stage-caption', '.arrange'])
       expect((await boxOf(page, selector)).x, selector).toBeGreaterThanOrEqual(exit.x + exit.width)
   }
 })

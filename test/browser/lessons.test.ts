@@ -244,7 +244,7 @@ test('a step by message in a lesson shows the whole merge in the panel', async (
   await expect(page.locator('.your-turn')).toBeVisible()
   await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
   // The first steps are messages to the killed node, which merges nothing.
-  const caption = page.locator('.graph-words').first()
+  const caption = page.locator('.caption-words').first()
   await expect(async () => {
     await page.getByRole('button', { name: 'Next step' }).click()
     await expect(caption).toContainText('newer entr', { timeout: 2000 })

@@ -140,7 +140,7 @@ test('a run from the log n curve opens with its update followed', async ({ page 
   await expect(page.locator('.chart-tip')).toContainText('Nodes 6')
   expect(await violations(page), 'while hovering over a run').toEqual([])
   await dot.click({ force: true })
-  await expect(page.locator('.follow-caption, .graph-caption')).toContainText('1 of 6 has', {
+  await expect(page.locator('.stage-caption')).toContainText('1 of 6 has', {
     timeout: 45_000,
   })
 })

@@ -5,7 +5,7 @@ test('keys are written and deleted by keyboard, spread, and survive a link', asy
   await openPage(page, '/')
   await call(page, 'load', { protocol: 'anti-entropy', nodes: 4, params: { exchange: 'digest' } })
   await call(page, 'step', 8)
-  const caption = page.locator('.graph-caption')
+  const caption = page.locator('.stage-caption')
   await expect(caption).toHaveText('Newest: a = 1 at 4 of 4 nodes.')
   await page.locator('.graph-node[data-node="2"]').press('Enter')
   await page.getByRole('button', { name: 'Delete a' }).press('Enter')
@@ -39,7 +39,7 @@ test('a lost message biases push-sum, and what needs member lists says so', asyn
     actions: [{ at: 1, kind: 'drop', from: 4, seq: 0 }],
   })
   await call(page, 'step', 40)
-  await expect(page.locator('.graph-caption')).toHaveText('Every estimate is 8.36. The true mean is 9.00.')
+  await expect(page.locator('.stage-caption')).toHaveText('Every estimate is 8.36. The true mean is 9.00.')
   await expect(page.locator('.belief-truth')).toContainText('Total46.00 / 5.50 ≈ 8.36')
   await page.getByRole('tab', { name: 'Matrix' }).click({ force: true })
   await expect(page.getByText('Matrix needs member lists, and this protocol keeps none.')).toBeVisible()

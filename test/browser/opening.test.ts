@@ -43,7 +43,7 @@ for (const viewport of [
       await expect(page.getByRole('heading', { name: 'Gossip Playground' })).toBeInViewport({ ratio: 1 })
     await expect(page.getByRole('link', { name: 'Lessons' })).toBeInViewport({ ratio: 1 })
     await expect(page.locator('.position b')).toHaveText('round 4')
-    const arrange = page.locator('.graph-tools > .arrange')
+    const arrange = page.locator('.view-tools > .arrange')
     await expect(arrange).toBeHidden()
     await followPrompt(page, 'Press Next step.')
     await expect(guide).toContainText(/last known alive.* keeps the newer timestamp/)
@@ -58,7 +58,7 @@ for (const viewport of [
     expect(await beliefsOf(page, 4)).toEqual(Array(4).fill('live'))
     await followPrompt(page, 'Press Next step.')
     await expect(guide).toContainText('so each node marked n4 stale')
-    await expect(page.locator('.graph-caption')).toContainText('more than 2 s old')
+    await expect(page.locator('.stage-caption')).toContainText('more than 2 s old')
     expect(await beliefsOf(page, 4)).toEqual(Array(4).fill('stale'))
 
     await followPrompt(page, 'Now try 12 nodes.')
@@ -75,7 +75,7 @@ for (const viewport of [
     await guide.getByRole('button', { name: 'Show me one' }).click()
     await expect(guide).toContainText('presumes it dead')
     const [member, observer] = (await guide.innerText()).match(/n\d+/g) ?? []
-    const caption = page.locator('.graph-caption')
+    const caption = page.locator('.stage-caption')
     await expect(caption).toContainText(`${observer}’s timestamp for ${member} is now more than 1 s old`)
     await guide.getByRole('button', { name: 'Show the recovery' }).click()
     await expect(guide).toContainText(`${observer} takes ${member} back`)
@@ -91,7 +91,7 @@ test('a timeline mark and an event lead to their step', async ({ page }) => {
   await openPage(page, '/')
   await call(page, 'step', 8)
   await call(page, 'act', { kind: 'kill', node: 4 })
-  const caption = page.locator('.graph-caption')
+  const caption = page.locator('.stage-caption')
   const mark = page.locator('.marks').getByRole('button', { name: /all detected n4/ })
   const event = page.locator('.event-log').getByRole('button', { name: /all nodes have marked n4 stale/ })
   for (const link of [mark, event]) {

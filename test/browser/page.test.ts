@@ -155,7 +155,7 @@ test('the count for a followed timestamp matches the trace', async ({ page }) =>
   const { timestamps } = await call(page, 'frame')
   const followed = timestamps[5]?.[3] as number
   const holders = timestamps.filter((list) => (list[3] ?? -1) >= followed).length
-  const caption = page.locator('.graph-caption')
+  const caption = page.locator('.stage-caption')
   await expect(caption).toContainText(`n3’s timestamp ${(followed / 1000).toFixed(2)}`)
   await expect(caption).toContainText(holders === 12 ? 'All 12 have' : `${holders} of 12 have it after`)
   await expect(page.locator('.follow-panel')).toContainText(/n5 heard it from n\d+,.* n3\./)

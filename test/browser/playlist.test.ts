@@ -85,7 +85,7 @@ test('a lecturer builds five stops from the opening page and presents them with 
   expect((await violations(page)).filter((one) => !one.startsWith('page-has-heading-one'))).toEqual([])
   await page.keyboard.press('ArrowRight')
   await expectStop('When will the others detect it?', 41)
-  await expect(page.locator('.graph-caption'), 'it names the next timeout').toBeHidden()
+  await expect(page.locator('.stage-caption'), 'it names the next timeout').toBeHidden()
   await page.keyboard.press('PageDown')
   await expect.poll(() => tickOf(page)).toBeGreaterThan(41)
   // A press during playback skips to its end.

@@ -148,7 +148,7 @@ test('presentation mode stays on when a lesson is opened', async ({ page }) => {
   await openPage(page)
   await page.getByText('How fast gossip spreads').click()
   await page.keyboard.press('p')
-  await expect(page.locator('.graph-caption'), 'the lesson has loaded').toContainText('rumour')
+  await expect(page.locator('.stage-caption'), 'the lesson has loaded').toContainText('rumour')
   await expect(page.locator('header')).toBeHidden()
 })
 

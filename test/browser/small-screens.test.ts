@@ -82,7 +82,7 @@ for (const [width, height, fontPercent] of [
     await call(page, 'act', { kind: 'partition', members: '0-2' })
     for (const rounds of [2, 7, 12]) {
       await call(page, 'step', rounds)
-      await expectWhole(page, '.graph-caption')
+      await expectWhole(page, '.stage-caption')
     }
 
     await call(page, 'load', { nodes: 5, params: { tFailMs: 2000 } })
@@ -91,9 +91,9 @@ for (const [width, height, fontPercent] of [
     await call(page, 'step', 6)
     await expect(async () => {
       await page.getByRole('button', { name: 'Next step' }).click()
-      await expect(page.locator('.graph-caption')).toContainText('more than', { timeout: 200 })
+      await expect(page.locator('.stage-caption')).toContainText('more than', { timeout: 200 })
     }).toPass({ intervals: [0], timeout: 20_000 })
-    await expectWhole(page, '.graph-caption')
+    await expectWhole(page, '.stage-caption')
   })
 
 test('a question whose answers do not all fit says so in words', async ({ page }) => {

@@ -10,7 +10,7 @@ test('a node’s next timestamp is followed from its creation, also through a li
   await call(page, 'step', 14)
   await page.locator('.graph-node').nth(3).click()
   await page.getByRole('button', { name: 'Follow its next timestamp' }).click()
-  const caption = page.locator('.graph-caption')
+  const caption = page.locator('.stage-caption')
   const panel = page.locator('.follow-panel')
   await expect(caption).toContainText('Following n3’s next timestamp. No node has it yet.')
   await call(page, 'step', 3)
@@ -27,7 +27,7 @@ test('a node’s next timestamp is followed from its creation, also through a li
   const elsewhere = await browser.newContext()
   const other = await elsewhere.newPage()
   await openPage(other, link)
-  await expect(other.locator('.graph-caption')).toContainText(
+  await expect(other.locator('.stage-caption')).toContainText(
     `${holders.length} of 12 have it after 3 rounds.`,
   )
   await elsewhere.close()

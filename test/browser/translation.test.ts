@@ -34,7 +34,7 @@ async function textsAfterKill(page: Page, between: (page: Page) => Promise<void>
   await expect(page.locator('.event-log')).toContainText(/all nodes have marked n4 stale/i)
   await expect(page.locator('.detector-properties')).toBeAttached()
   const texts = await page
-    .locator('.graph-caption, .stage-foot, .stage-head, aside, .position, .marks')
+    .locator('.stage-caption, .stage-foot, .stage-head, aside, .position, .marks')
     .allTextContents()
   return texts.map((text) => text.toUpperCase())
 }

@@ -48,7 +48,6 @@ export const enViews = ({ number, percent, plural }: Format) => ({
   compareTitle: 'Compare with a run that differs in one thing',
   endPresenting: 'End the presentation (P)',
   needsMembers: (view: string): string => `${view} needs member lists, and this protocol keeps none.`,
-  needsStamps: 'In this protocol, no update of a member can be followed.',
   needsTrace: (view: string): string =>
     `${view} needs every message and member list, which are recorded only for clusters of up to 256 nodes.`,
   needsSimulation: (view: string): string => `${view} needs a simulation. Logs record too little for it.`,

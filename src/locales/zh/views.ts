@@ -35,7 +35,6 @@ export const zhViews = ({ number, percent }: Format): ReturnType<typeof enViews>
   compareTitle: '与只差一个条件的运行对比',
   endPresenting: '退出演示（P）',
   needsMembers: (view) => `“${view}”需要成员列表，而此协议不维护成员列表。`,
-  needsStamps: '此协议中没有可跟踪的成员更新。',
   needsTrace: (view) => `“${view}”需要每条消息和全部成员列表，只有不超过 256 个节点的集群才会记录这些内容。`,
   needsSimulation: (view) => `“${view}”需要模拟运行，日志记录的内容不足以显示它。`,
   believes: zhBelieves,

@@ -1,5 +1,5 @@
 /**
- * The caption below the graph: it describes a single step, the phase of a stepped round, a partition, or the focus
+ * The caption below every view: it describes a single step, the phase of a stepped round, a partition, or the focus
  * member's status.
  */
 

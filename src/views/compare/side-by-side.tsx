@@ -9,6 +9,7 @@ import type { Run } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
+import { Captioned } from '../caption/captioned.tsx'
 import { type View, whyUnsupported } from '../registry.ts'
 import { OpenMenuContext, useOpenMenu } from '../requests/context-menu.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
@@ -77,7 +78,11 @@ export function Side({ heading, view, run, other, linked, style }: SideProps) {
       <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
         <ComparedRunContext value={compared}>
           <LinkedViewContext value={linked ?? null}>
-            {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
+            <Captioned run={run} views={[view.name]}>
+              <div className="compared-view">
+                {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
+              </div>
+            </Captioned>
           </LinkedViewContext>
         </ComparedRunContext>
       </div>

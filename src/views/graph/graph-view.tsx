@@ -22,7 +22,7 @@ import { useOpeningMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { usePartitionDraft } from '../requests/partition-draft.ts'
 import { nodeInDirection } from './arrow-navigation.ts'
-import { GraphFoot } from './graph-foot.tsx'
+import { GraphTools } from './graph-tools.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
 import { NodeButton } from './node-button.tsx'
@@ -93,7 +93,7 @@ export function GraphView({ run }: SessionProps) {
 
   const isBusy = cluster?.motion === 'playing' && size > MAX_DESCRIBED_NODES
   return (
-    <div className="graph-view">
+    <div className="graph-view" data-step-nodes={cluster?.step?.nodes.join(' ')}>
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none. */}
       <div
         className={zoom.isZoomed ? 'graph zoomed' : 'graph'}
@@ -130,7 +130,7 @@ export function GraphView({ run }: SessionProps) {
         {cutting && <PartitionLayer cutting={cutting} renderer={renderer} />}
       </div>
       {useVisible() && <div className="graph-slot" ref={offerSlot} />}
-      <GraphFoot run={run} cluster={cluster} zoom={zoom} />
+      <GraphTools run={run} cluster={cluster} zoom={zoom} />
     </div>
   )
 }

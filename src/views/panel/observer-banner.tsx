@@ -1,5 +1,5 @@
 /** The banner shown while the views display one observer's beliefs. */
-import '../follow/caption.css'
+import '../../ui/banner.css'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { useChanges } from '../../model/use-run.ts'
 import { createVerdictCheck } from '../../model/verdicts.ts'
@@ -29,7 +29,7 @@ export function ObserverBanner({ run, observer }: Props) {
   const { hasTrace, hasMemberLists } = capabilitiesOf(run)
   if (!hasTrace || !hasMemberLists)
     return (
-      <section className="follow-caption observer-banner" data-over-stage>
+      <section className="banner" data-over-stage>
         <p>{(hasMemberLists ? views.needsTrace : views.needsMembers)(t.see(observer))}</p>
         {close}
       </section>
@@ -43,7 +43,7 @@ export function ObserverBanner({ run, observer }: Props) {
   }
   const up = frame.up[observer] === 1
   return (
-    <section className="follow-caption observer-banner" data-over-stage aria-label={t.heading(observer)}>
+    <section className="banner" data-over-stage aria-label={t.heading(observer)}>
       <p>
         <strong>
           <Icon name="eye" /> {t.heading(observer)}

@@ -1,7 +1,7 @@
 /** The tabs, tools and banners that float over the top of the stage. */
 import { isEmbedded } from '../../../session/page-parts.ts'
 import './stage-head.css'
-import '../../../views/follow/caption.css'
+import '../../../ui/banner.css'
 import { useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { useShown, useViewState } from '../../../model/use-run.ts'
@@ -30,9 +30,6 @@ import { ViewTabs } from './view-tabs.tsx'
 const ObserverBanner = lazy(
   async () => (await import('../../../views/panel/observer-banner.tsx')).ObserverBanner,
 )
-const FollowCaption = lazy(
-  async () => (await import('../../../views/follow/follow-caption.tsx')).FollowCaption,
-)
 
 interface Props {
   readonly run: Session
@@ -55,7 +52,6 @@ export function StageHead({ run, openBreaking }: Props) {
   const comparing = useComparing(run)
   const beside = useSupportedViews(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
   const observer = useViewState(run, (viewState) => viewState.observer)
-  const followed = useViewState(run, (viewState) => viewState.followed)
   const caption = useViewState(run, (viewState) => viewState.caption)
   const present = useViewState(run, (viewState) => viewState.present)
   const wide = useMedia(WIDE)
@@ -142,13 +138,12 @@ export function StageHead({ run, openBreaking }: Props) {
         )}
       </div>
       {unsupported && (
-        <div className="follow-caption observer-banner stage-notice" role="status">
+        <div className="banner stage-notice" role="status">
           <p>{whyUnsupported(unsupported, has, views)}</p>
           <RoundButton icon="close" label={dismiss} onClick={dismissReason} />
         </div>
       )}
       {simulation && observer !== null && <ObserverBanner run={simulation} observer={observer} />}
-      {simulation && followed && <FollowCaption run={simulation} />}
     </div>
   )
 }

@@ -1,6 +1,6 @@
 /** The area that holds the views. */
 import './stage.css'
-import { useCallback, useMemo, useRef, useState } from 'react'
+import { useCallback, useContext, useMemo, useRef, useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
@@ -9,6 +9,8 @@ import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia, WIDE } from '../../../ui/use-media.ts'
+import { Captioned } from '../../../views/caption/captioned.tsx'
+import { ToolSlotContext } from '../../../views/caption/view-tools.tsx'
 import { useComparing } from '../../../views/compare/compare-button.tsx'
 import {
   COMPARE_NEEDS,
@@ -48,24 +50,28 @@ export function Stage({ run }: SessionProps) {
   const { seen } = useSwipePages(row, isPaged, names, view, show)
   const two = wide && beside !== null
   const rowClass = two ? 'stage two' : 'stage'
+  const shown = two ? [view, beside] : [view]
   return (
-    <div className={isPaged ? 'stage pages' : rowClass} ref={row}>
-      {(comparing ? [...views, COMPARE_VIEW] : views).map((each) => {
-        const second = two && each.name === beside
-        const selected = each.name === view || second
-        const place = second ? 'second' : 'first'
-        return (
-          <Pane
-            key={each.name}
-            run={run}
-            view={each}
-            place={place}
-            selected={selected}
-            visible={selected || seen.has(each.name)}
-          />
-        )
-      })}
-    </div>
+    // Each run of a comparison has a caption of its own.
+    <Captioned run={run} views={comparing ? [] : shown}>
+      <div className={isPaged ? 'stage pages' : rowClass} ref={row}>
+        {(comparing ? [...views, COMPARE_VIEW] : views).map((each) => {
+          const second = two && each.name === beside
+          const selected = each.name === view || second
+          const place = second ? 'second' : 'first'
+          return (
+            <Pane
+              key={each.name}
+              run={run}
+              view={each}
+              place={place}
+              selected={selected}
+              visible={selected || seen.has(each.name)}
+            />
+          )
+        })}
+      </div>
+    </Captioned>
   )
 }
 
@@ -82,6 +88,7 @@ interface PaneProps extends SessionProps {
 function Pane({ run, view, place, selected, visible }: PaneProps) {
   const { views } = useOpeningMessages()
   const { name, Component, scrolls, keepMounted } = view
+  const toolSlot = useContext(ToolSlotContext)
   // Another kind of recording has other members, so a view starts afresh with it.
   const kind = useRun(run, () => run.kind)
   // A persistent view is not loaded or mounted until it is first shown.
@@ -99,7 +106,9 @@ function Pane({ run, view, place, selected, visible }: PaneProps) {
       tabIndex={scrolls ? 0 : undefined}
     >
       <VisibleContext value={visible}>
-        {(visible || (keepMounted && wasSeen)) && <Component key={kind} run={run} />}
+        <ToolSlotContext value={selected ? toolSlot : null}>
+          {(visible || (keepMounted && wasSeen)) && <Component key={kind} run={run} />}
+        </ToolSlotContext>
       </VisibleContext>
     </div>
   )

@@ -1,0 +1,56 @@
+/** Puts the run's caption under a view. The row also holds the view's own tools. */
+import './captioned.css'
+import { type ReactNode, useState } from 'react'
+import { useCluster } from '../../model/read.ts'
+import type { SessionProps } from '../../session/session.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
+import { StopFollowing } from '../follow/stop-following.tsx'
+import { pictureKey } from '../graph/picture-key.ts'
+import { ToolSlotContext } from './view-tools.tsx'
+
+interface Props extends SessionProps {
+  /** The names of the views that the caption stands under. Without any, there is no caption. */
+  readonly views: readonly string[]
+  readonly children: ReactNode
+}
+
+export function Captioned({ run, views, children }: Props) {
+  const [slot, setSlot] = useState<HTMLElement | null>(null)
+  return (
+    <div className="captioned">
+      <ToolSlotContext value={slot}>{children}</ToolSlotContext>
+      {views.length > 0 && (
+        <div className="caption-row">
+          <Caption run={run} hasGraph={views.includes('graph')} />
+          <div className="caption-tools">
+            <StopFollowing run={run} />
+            <div className="view-tools" ref={setSlot} />
+          </div>
+        </div>
+      )}
+    </div>
+  )
+}
+
+function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean }) {
+  const t = useOpeningMessages()
+  const cluster = useCluster(run)
+  // A replay of logs quotes its event below the stage. Its caption is only a note on the graph's arrows.
+  if (run.replay && !hasGraph) return null
+  const phase = cluster?.phase?.()
+  return (
+    <div className={cluster?.step || cluster?.spread ? 'caption-words long' : 'caption-words'}>
+      <p className="stage-caption">
+        {phase && <b>{t.narration.phases[phase]}</b>}
+        {phase && ' '}
+        <Names>{cluster?.caption() ?? t.later.loading}</Names>
+      </p>
+      {hasGraph && cluster && (
+        <p className="caption-hint">
+          <Names>{pictureKey(cluster, run.viewState.get().arrange, t)[0]}</Names>
+        </p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,51 @@
+/** The buttons that arrange and zoom the graph. */
+import type { Cluster } from '../../model/cluster.ts'
+import { useViewState } from '../../model/use-run.ts'
+import type { Session } from '../../session/session.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
+import { RoundButton } from '../../ui/round-button.tsx'
+import { ViewTools } from '../caption/view-tools.tsx'
+import { arrangeChoices } from './arrangements.ts'
+import type { GraphZoom } from './use-zoom.ts'
+import { ZOOM_STEP } from './zoom-requests.ts'
+
+interface Props {
+  readonly run: Session
+  readonly cluster: Cluster | null
+  readonly zoom: GraphZoom
+}
+
+export function GraphTools({ run, cluster, zoom }: Props) {
+  const t = useOpeningMessages()
+  return (
+    <ViewTools run={run} menuLabel={cluster?.hasAllPairs ? t.graph.tools : null}>
+      {cluster?.hasAllPairs && <ArrangeButtons run={run} cluster={cluster} />}
+      <div className={zoom.isZoomed ? 'zoom zoomed' : 'zoom'}>
+        {zoom.isZoomed && <RoundButton icon="zoomOut" label={t.graph.zoomOut} onClick={() => zoom.reset()} />}
+        <RoundButton icon="zoomIn" label={t.graph.zoomIn} onClick={() => zoom.by(ZOOM_STEP)} />
+      </div>
+    </ViewTools>
+  )
+}
+
+function ArrangeButtons({ run, cluster }: { readonly run: Session; readonly cluster: Cluster }) {
+  const t = useOpeningMessages()
+  const arrange = useViewState(run, (viewState) => viewState.arrange)
+  return (
+    <fieldset className="arrange">
+      <legend>{t.picture.arrange.label}</legend>
+      {arrangeChoices(cluster, arrange, t).map((choice) => (
+        <button
+          key={choice.name}
+          type="button"
+          className="quiet"
+          title={choice.title}
+          aria-pressed={choice.isPressed}
+          onClick={() => run.viewState.set({ arrange: choice.arrange })}
+        >
+          {choice.label}
+        </button>
+      ))}
+    </fieldset>
+  )
+}
