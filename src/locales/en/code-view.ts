@@ -18,6 +18,7 @@ export const enCodeView = ({ number }: Format) => ({
   reads: (node: number, from: number): string => `${nodeName(node)} reads a message from ${nodeName(from)}`,
   pause: 'Pause to step through the code',
   noLinesRan: 'None of these lines ran.',
+  notRead: 'No message is read, so no code runs',
   begin: 'Step through the first call',
   previousCall: 'Previous call (←)',
   nextCall: 'Next call (→)',

@@ -16,6 +16,7 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   reads: (node, from) => `${nodeName(node)} 读取来自 ${nodeName(from)} 的消息`,
   pause: '暂停并逐行查看',
   noLinesRan: '这些代码一行也没有运行。',
+  notRead: '消息未被读取，没有代码运行',
   begin: '查看第一次调用',
   previousCall: '上一次调用（←）',
   nextCall: '下一次调用（→）',

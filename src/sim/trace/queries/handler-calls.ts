@@ -33,7 +33,11 @@ export function lastCall(trace: Trace, position: number, node: number | null): C
 }
 
 /** Returns the call before another, or null. A null `node` means any node. */
-export function callBefore(trace: Trace, { position }: Call, node: number | null): Call | null {
+export function callBefore(
+  trace: Trace,
+  { position }: Pick<Call, 'position'>,
+  node: number | null,
+): Call | null {
   return lastCall(trace, position - EPSILON, node)
 }
 

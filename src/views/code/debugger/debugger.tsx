@@ -62,8 +62,14 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
   }
   /** Replaying a distant call takes a moment. */
   const isLoading = calls.call !== null && shown?.call.position !== calls.call.position
+  const subject = calls.call ? shown?.call : calls.step?.happenings.at(-1)
+  const stepNodes = subject && [subject.from, subject.node].filter((node) => node >= 0).join(' ')
   return (
-    <section className={withOriginal ? 'code with-original' : 'code'} aria-busy={isLoading}>
+    <section
+      className={withOriginal ? 'code with-original' : 'code'}
+      aria-busy={isLoading}
+      data-step-nodes={stepNodes}
+    >
       <CallBar run={run} calls={calls} shown={shown?.call ?? null} toLines={() => lines.current?.focus()}>
         <button type="button" className="quiet" onClick={() => edit(line)}>
           {hasDraft ? codeView.continueEditing : codeView.edit}

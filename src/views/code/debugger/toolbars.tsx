@@ -21,7 +21,13 @@ interface Props {
 }
 
 /** Shows the current call, with buttons for the previous and next one. */
-export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, toLines, children }: Props) {
+export function CallBar({
+  run,
+  calls: { call: current, step, isPlaying, go },
+  shown,
+  toLines,
+  children,
+}: Props) {
   const messages = useMessages()
   const { codeView, transport } = messages
   const call = current && (shown ?? current)
@@ -32,16 +38,27 @@ export function CallBar({ run, calls: { call: current, isPlaying, go }, shown, t
   }
   return (
     <div className="code-bar">
-      <RoundButton icon="back" label={codeView.previousCall} disabled={!call} onClick={() => void go(-1)} />
+      <RoundButton
+        icon="back"
+        label={codeView.previousCall}
+        disabled={!call && !step}
+        onClick={() => void go(-1)}
+      />
       <RoundButton icon="step" label={codeView.nextCall} disabled={isPlaying} onClick={() => void go(1)} />
-      {call ? (
+      {call && (
         <p>
           <strong>{describeCall(call, messages)}</strong>{' '}
           <span className="note">
             {transport.positionOf(roundOf(call.tick, runTimeBase(run)), clockAt(call.tick, runTimeBase(run)))}
           </span>
         </p>
-      ) : (
+      )}
+      {!call && step && (
+        <p>
+          <strong>{codeView.notRead}</strong>
+        </p>
+      )}
+      {!call && !step && (
         <p>
           <button type="button" onClick={() => (isPlaying ? run.player.pause() : begin())}>
             {isPlaying ? codeView.pause : codeView.begin}

@@ -2,9 +2,11 @@
  * Hooks that find the handler call at the cursor, move between calls, and replay a call to record its steps.
  */
 import { useEffect, useRef, useState } from 'react'
+import { stepAtCursor } from '../../../model/simulated/current-step.ts'
 import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import { type CallStepper, startCallStepper } from '../../../session/call-stepper.ts'
 import type { Run } from '../../../session/session.ts'
+import type { Step } from '../../../session/steps/steps.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import type { FollowedCall, ReplayedCall } from '../../../sim/script/replay-call.ts'
 import {
@@ -14,9 +16,15 @@ import {
   lastCall,
   nextCall,
 } from '../../../sim/trace/queries/handler-calls.ts'
+import { callOfStep } from './deciding-line.ts'
 
 export interface CallNavigation {
-  /** The last call completed at the cursor, on the selected node if there is one. Null during playback. */
+  /** The step that every view shows; null unless the cursor got here by single-stepping. */
+  readonly step: Step | null
+  /**
+   * That step's call. Without a step, it is the last call completed at the cursor, on the selected node if there is
+   * one. Null during playback, and if the step's message was not read.
+   */
   readonly call: Call | null
   readonly isPlaying: boolean
   /** The next call on any node, or null if it has not been simulated yet. */
@@ -38,12 +46,18 @@ export function useCall(run: Run): CallNavigation {
   // Re-render when more rounds settle or the scenario changes: either can change the next call.
   usePlayer(run, ({ playing, settledRounds }) => (playing ? null : settledRounds))
   useRun(run, ({ scenario }) => scenario)
-  const call = cursorTick === null ? null : lastCall(run.trace, cursorTick, selected)
-  const now = useRef(call)
-  now.current = call
+  // These decide which step ends at the cursor.
+  usePlayer(run, ({ lastMove }) => lastMove)
+  usePlayer(run, ({ followsFocus }) => followsFocus)
+  const step = cursorTick === null ? null : stepAtCursor(run)
+  const latest = cursorTick === null ? null : lastCall(run.trace, cursorTick, selected)
+  const call = step ? callOfStep(run.trace, step, selected) : latest
+  const position = call?.position ?? step?.after ?? -1
+  const now = useRef(position)
+  now.current = position
 
   const findNext = async (): Promise<Call | null> => {
-    const from = now.current?.position ?? -1
+    const from = now.current
     for (let rounds = 0; rounds < MAX_SEARCH_ROUNDS; rounds++) {
       const found = nextCall(run.trace, from, null)
       if (found) return found
@@ -56,12 +70,12 @@ export function useCall(run: Run): CallNavigation {
     run.viewState.set({ selected: node, step: step === null ? null : { position, step } })
   }
   return {
+    step,
     call,
     isPlaying,
-    next: cursorTick === null ? null : nextCall(run.trace, call?.position ?? -1, null),
+    next: cursorTick === null ? null : nextCall(run.trace, position, null),
     async go(direction) {
-      const from = now.current
-      const found = direction > 0 ? await findNext() : from && callBefore(run.trace, from, null)
+      const found = direction > 0 ? await findNext() : callBefore(run.trace, { position: now.current }, null)
       if (found) await seekTo(found, null)
     },
     async goTo(name, step) {

@@ -1,9 +1,11 @@
 /** The debugger's stepping commands and their keys. */
-import { type KeyboardEvent, useRef, useState } from 'react'
+import { type KeyboardEvent, useMemo, useRef, useState } from 'react'
+import { useCluster } from '../../../model/read.ts'
 import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import type { CallStep } from '../../../sim/trace/queries/handler-calls.ts'
+import { findDecidingLine } from './deciding-line.ts'
 import { findChangingStep } from './step-effects.ts'
 import type { CallNavigation, CallReplayState } from './use-call.ts'
 
@@ -49,11 +51,17 @@ export function useStepper(run: Run, { shown, find }: CallReplayState, calls: Ca
   const [missed, setMissed] = useState<{ readonly line: number; readonly from: SearchStart } | null>(null)
   /** Stepping backwards enters the previous call at its last step. */
   const [startsAtEnd, setStartsAtEnd] = useState(false)
-  const followed = shown?.followed ?? null
+  const followed = calls.call === null ? null : (shown?.followed ?? null)
   const steps = followed?.steps ?? []
   const last = Math.max(0, steps.length - 1)
   const position = shown?.call.position
-  const entry = startsAtEnd ? last : 0
+  const focus = useCluster(run)?.focus ?? 0
+  const deciding = useMemo(
+    () => (shown?.followed ? findDecidingLine(shown.text, shown.followed, shown.call, focus) : 0),
+    [shown, focus],
+  )
+  const edge = startsAtEnd ? last : 0
+  const entry = calls.step ? deciding : edge
   const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : entry
   const setAt = (step: number): void => {
     if (position !== undefined) run.viewState.set({ step: { position, step } })
