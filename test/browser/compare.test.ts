@@ -24,15 +24,14 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
   await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .* 0 believe it is alive/)
   await expect(page.locator('.compare-divergence')).toContainText(
-    /The runs diverge in round 4\.1 \(1\.025\ss\)\..* \d+ earlier events match\./,
+    /The runs diverge in round 4\.1 \(1\.025\ss\)\. Only on the right, /,
   )
-  await expect(page.locator('.compare-divergence')).toContainText(
-    /[1-9]\d* beliefs differ \(marked\), about n/,
-  )
+  const ownSide = page.getByRole('region', { name: 'Stale after (T_fail): 5,000 ms' })
+  await expect(ownSide.locator('.run-figures dd')).toHaveText(['0 of 11', '0', '45'])
   await expect(page.getByRole('columnheader').first()).toHaveText('Failures detected by all')
   for (const [heading, noticed] of Object.entries({
-    'This run': '0',
-    'Comparison run': '1',
+    '5,000 ms': '0',
+    '1,000 ms': '1',
     Difference: '+1',
   }))
     await expect(page.getByRole('row', { name: heading }).getByRole('cell').first()).toHaveText(noticed)
@@ -73,14 +72,14 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   // The round keeps its length. Timestamps send one push in it, and SWIM a ping and an ack.
   await expect(page.getByRole('columnheader', { name: 'Messages per node and round' })).toBeVisible()
   const messages = (row: string) => page.getByRole('row', { name: row }).getByRole('cell').nth(2)
-  await expect(messages('This run')).toHaveText('1')
-  await expect(messages('Comparison run')).toHaveText(/^2(\.\d+)?$/)
+  await expect(messages('Protocol: timestamps')).toHaveText('1')
+  await expect(messages('Protocol: SWIM')).toHaveText(/^2(\.\d+)?$/)
 
   // With SWIM's own round of one second, the rates are per second.
   await call(page, 'twin', { protocol: 'swim' })
   await expect(page.getByRole('columnheader', { name: 'Messages per node and second' })).toBeVisible()
-  await expect(messages('This run')).toHaveText('4')
-  await expect(messages('Comparison run')).toHaveText(/^2(\.\d+)?$/)
+  await expect(messages('Protocol: timestamps')).toHaveText('4')
+  await expect(messages('Protocol: SWIM')).toHaveText(/^2(\.\d+)?$/)
   await showView(page, 'spread')
   const sides = page.locator('.compare-picture')
   await expect(sides.first()).toContainText('a node sent 4 messages and 384 bytes per second')
@@ -115,20 +114,29 @@ test('clusters of up to 256 nodes can be compared, and larger ones say why not',
 for (const [mode, viewport] of [
   ['on a small laptop', { width: 1366, height: 650 }],
   ['on a laptop', { width: 1536, height: 730 }],
+  ['on a phone', { width: 390, height: 664 }],
   ['when presented', { width: 1280, height: 720 }],
 ] as const)
-  test(`the pictures stay in place while the summary above them grows ${mode}`, async ({ page }) => {
+  test(`both runs' figures are in view, and the pictures stay in place as they change ${mode}`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewport)
     await openPage(page)
     if (mode === 'when presented') await page.keyboard.press('p')
     await call(page, 'twin', { params: { tFailMs: 1000 } })
     const summary = page.locator('.compare-divergence')
-    const top = async () => (await page.locator('.compare-pair').boundingBox()).y
+    const picture = page.locator('.compare-picture').last()
     await expect(summary).toHaveText('The two runs are identical so far.')
-    const before = await top()
-    await call(page, 'step', 16)
-    await expect(summary).toContainText('beliefs differ')
-    expect(await top()).toBe(before)
+    await call(page, 'act', { kind: 'kill', node: 4, at: 80 })
+    await expect(summary).toHaveText('The two runs are identical so far.')
+    const before = await picture.boundingBox()
+    await call(page, 'step', 32)
+    await expect(summary).toContainText('The runs diverge')
+    const figures = page.locator('.run-figures dd')
+    await expect(figures).toHaveText([/^4\.8\ss$/, '0', '45', /^0\.8\ss$/, /^[1-9]\d+$/, '45'])
+    await expect(page.locator('.trade-off .value')).toHaveText([/^4\.8\ss$/, '0'])
+    for (const figure of await figures.all()) await expect(figure).toBeInViewport({ ratio: 1 })
+    expect(await picture.boundingBox()).toEqual(before)
   })
 
 test('runs that differ from the start are summarised in whole sentences', async ({ page }) => {
@@ -138,8 +146,6 @@ test('runs that differ from the start are summarised in whole sentences', async 
   // No message has been delivered yet.
   await call(page, 'seek', 1)
   await expect(summary).toHaveText(/^The two runs differ from the start\. \w[^.]+\.\s*$/)
-  await call(page, 'step', 2)
-  await expect(summary).toContainText(/\. \d+% of later deliveries match\./)
 })
 
 test('a phone shows a caption only while the slider shows one whole run', async ({ page }) => {

@@ -33,7 +33,7 @@ test("a run with and without a fault is set up from the fault's form and undone 
   await page.getByRole('button', { name: 'Kill n4, round 3 (0.75 s)' }).click()
   await page.getByRole('button', { name: 'Compare without this' }).click()
   await expect(divergence(page)).toContainText(
-    /The runs diverge in round 3 \(0\.75\ss\)\. Only in this run n4 goes down\./,
+    /The runs diverge in round 3 \(0\.75\ss\)\. Only on the left, n4 goes down\./,
   )
   await expect(page.getByRole('button', { name: /^n4, killed/ })).toHaveCount(1)
   await call(page, 'undo')

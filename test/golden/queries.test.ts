@@ -30,7 +30,6 @@ import { cutSides, isAnyCut } from '../../src/sim/trace/queries/partitions.ts'
 import { roundStatsBefore } from '../../src/sim/trace/queries/round-stats.ts'
 import { createRunEventReader } from '../../src/sim/trace/queries/run-events.ts'
 import { messagesSentBetween } from '../../src/sim/trace/queries/sent-messages.ts'
-import { sharedDeliveries } from '../../src/sim/trace/queries/shared-messages.ts'
 import { believedSidesOf, sideSizes } from '../../src/sim/trace/queries/sides.ts'
 import { silencesOf } from '../../src/sim/trace/queries/silences.ts'
 import { summarizeRun } from '../../src/sim/trace/queries/summary.ts'
@@ -116,10 +115,7 @@ const QUERIES: Readonly<Record<string, (input: QueryInput) => unknown>> = {
     ]
   },
   outages: ({ trace, at }) => outagesAt(trace, at),
-  divergence: ({ trace, other, at }) => [
-    findTraceDivergence(trace, other, at),
-    nodes.map((node) => sharedDeliveries(trace, other, node, at)),
-  ],
+  divergence: ({ trace, other, at }) => findTraceDivergence(trace, other, at),
   paths: ({ trace, at }) => nodes.map((observer) => pathTo(trace, observer, 0, at)),
   sides: ({ trace, at }) => [
     believedSidesOf(frameAt(trace, at)),

@@ -121,7 +121,8 @@ for (const [what, { difference, kinds }] of Object.entries(TOUCHED))
         expect(before(one), `scenario ${number}`).toEqual(before(other))
         if (divergence === null) continue
         const first = one?.findIndex(([, line], i) => line !== other?.[i]?.[1]) ?? -1
-        expect(divergence.alike, `scenario ${number}`).toBe(first < 0 ? one?.length : first)
+        const ticks = [one, other].flatMap((lines) => lines[first < 0 ? one.length : first]?.[0] ?? [])
+        expect(divergence.tick, `scenario ${number}`).toBe(Math.min(...ticks))
         const parted = [divergence.first?.kind, divergence.second?.kind]
         expect(
           kinds.some((kind) => parted.includes(kind)),

@@ -1,4 +1,5 @@
 /** Compare mode, in English. */
+import { nodeName } from '../node-name.ts'
 
 export const enCompare = {
   compare: {
@@ -19,12 +20,12 @@ export const enCompare = {
     custom: 'Change something else',
     what: 'What if this were different:',
     value: 'Value',
+    allFaults: 'With scheduled faults',
     noFaults: 'Without scheduled faults',
     start: 'Compare',
     end: 'Stop comparing',
     change: 'Change',
     here: 'This run',
-    there: 'Comparison run',
     difference: 'Difference',
     same: '=',
     nothing: 'The same run',
@@ -57,23 +58,22 @@ export const enCompare = {
       note: (node: string, other: string): string => `${node} updates its state for ${other}`,
     },
     instead: (node: string, there: string, here: string): string =>
-      `In the comparison run ${node} contacts ${there} instead of ${here}.`,
+      `On the right, ${node} contacts ${there} instead of ${here}.`,
     /** The same message has a different latency in the two runs. */
     takes: (node: string, other: string, isLonger: boolean): string =>
-      `In the comparison run the message from ${node} to ${other} takes ${isLonger ? 'longer' : 'less time'}.`,
+      `On the right, the message from ${node} to ${other} takes ${isLonger ? 'longer' : 'less time'}.`,
     otherwise: (event: string): string => `In both runs ${event}, but not in the same way.`,
-    onlyHere: (event: string): string => `Only in this run ${event}.`,
-    onlyThere: (event: string): string => `Only in the comparison run ${event}.`,
-    each: (here: string, there: string): string => `In this run ${here}; in the comparison run ${there}.`,
-    before: (count: string, isOne: boolean): string =>
-      `${count} earlier ${isOne ? 'event matches' : 'events match'}.`,
-    after: (share: string): string => `${share} of later deliveries match.`,
+    onlyHere: (event: string): string => `Only on the left, ${event}.`,
+    onlyThere: (event: string): string => `Only on the right, ${event}.`,
+    each: (here: string, there: string): string => `On the left, ${here}; on the right, ${there}.`,
     /** A badge on a node: how many beliefs about it differ between the runs. */
     sign: (count: number): string => `Δ${count}`,
-    /** How many beliefs are different now, and about whom; `more` says that there are others. */
-    differ: (count: number, nodes: readonly string[], more: boolean): string =>
-      `Now ${count === 1 ? '1 belief differs' : `${count} beliefs differ`} (marked), about ${nodes.join(', ')}${more ? ' and others' : ''}.`,
-    ringHint: 'Messages with a ring, and bold lines, are in only one of the two runs.',
+    marksHint:
+      'Δ counts the beliefs about a node that differ. Messages with a ring, and bold lines, are in only one of the two runs.',
+    detectionTime: 'Detection time',
+    timeToDetect: (node: number): string => `Time to detect ${nodeName(node)}`,
+    traffic: 'Messages/second',
+    trafficTitle: 'What all nodes together have sent per second, on average',
     rows: {
       noticed: 'Failures detected by all',
       firstDetection: 'Time to first detection',

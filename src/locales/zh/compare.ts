@@ -1,5 +1,6 @@
 /** Compare mode, in Chinese. */
 import type { enCompare } from '../en/compare.ts'
+import { nodeName } from '../node-name.ts'
 
 export const zhCompare: typeof enCompare = {
   compare: {
@@ -19,19 +20,19 @@ export const zhCompare: typeof enCompare = {
     custom: '更改其他条件',
     what: '如果改变这一项：',
     value: '取值',
+    allFaults: '保留计划的故障',
     noFaults: '去掉计划的故障',
     start: '对比',
     end: '结束对比',
     change: '更改',
     here: '本次运行',
-    there: '对照运行',
     difference: '差异',
     same: '=',
     nothing: '相同的运行',
     is: (name, value) => `${name}：${value}`,
     latency: (ends) => `延迟：${ends.join('至 ')}`,
-    with: (what) => `加上“${what}”`,
-    without: (what) => `去掉“${what}”`,
+    with: (what) => `有“${what}”`,
+    without: (what) => `没有“${what}”`,
     more: (count) => `另有 ${count} 项`,
     slider: '两次运行各显示多少',
     both: '同时作用于两边',
@@ -52,19 +53,19 @@ export const zhCompare: typeof enCompare = {
       learn: (node, other) => (node === other ? `${node} 更新自己的条目` : `${node} 得知 ${other} 的消息`),
       note: (node, other) => `${node} 更新关于 ${other} 的状态`,
     },
-    instead: (node, there, here) => `对照运行中 ${node} 联系的是 ${there}，而不是 ${here}。`,
+    instead: (node, there, here) => `右侧 ${node} 联系的是 ${there}，而不是 ${here}。`,
     takes: (node, other, isLonger) =>
-      `对照运行中，${node} 发给 ${other} 的消息在途时间更${isLonger ? '长' : '短'}。`,
+      `右侧，${node} 发给 ${other} 的消息在途时间更${isLonger ? '长' : '短'}。`,
     otherwise: (event) => `两次运行中都有：${event}，但内容不同。`,
-    onlyHere: (event) => `只有在本次运行中，${event}。`,
-    onlyThere: (event) => `只有在对照运行中，${event}。`,
-    each: (here, there) => `本次运行中 ${here}，对照运行中 ${there}。`,
-    before: (count) => `此前 ${count} 个事件相同。`,
-    after: (share) => `此后 ${share} 的送达相同。`,
+    onlyHere: (event) => `只有在左侧，${event}。`,
+    onlyThere: (event) => `只有在右侧，${event}。`,
+    each: (here, there) => `左侧 ${here}，右侧 ${there}。`,
     sign: (count) => `Δ${count}`,
-    differ: (count, nodes, more) =>
-      `此刻有 ${count} 个判断不同（已标出），涉及 ${nodes.join('、')}${more ? '等' : ''}。`,
-    ringHint: '带圈的消息和粗线只出现在其中一次运行中。',
+    marksHint: 'Δ 表示关于该节点有多少个判断不同。带圈的消息和粗线只出现在其中一次运行中。',
+    detectionTime: '检测时间',
+    timeToDetect: (node) => `${nodeName(node)} 的检测时间`,
+    traffic: '每秒消息数',
+    trafficTitle: '所有节点平均每秒发送的消息总数',
     rows: {
       noticed: '全体已检测到的故障',
       firstDetection: '首次检测到所需时间',

@@ -16,14 +16,7 @@ import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../fields/number-field.tsx'
 import { isTickDuration, nearestTick, roundsSpec } from '../fields/rounds-input.ts'
 import { compareWith } from './commands.ts'
-import {
-  describeDifference,
-  formatSettingValue,
-  PRESET,
-  PROTOCOL,
-  settingLabel,
-  unitOf,
-} from './describe-change.ts'
+import { formatSettingValue, nameRuns, PRESET, PROTOCOL, settingLabel, unitOf } from './describe-change.ts'
 import { changesFor } from './protocol-change.ts'
 import { activeParameters, suggestionsFor } from './suggestions.ts'
 
@@ -46,7 +39,7 @@ export function ChangePicker({ run, close }: Props) {
         {suggestions.map(({ kind, difference }) => (
           <li key={kind}>
             <button type="button" onClick={() => void compareWith(run, difference).then(close)}>
-              <strong>{describeDifference(difference, run, messages)}</strong>{' '}
+              <strong>{nameRuns(difference, run, messages).there}</strong>{' '}
               <span className="note">{compare.questions[kind]}</span>
             </button>
           </li>

@@ -10,15 +10,8 @@ import { extraMarks } from '../timeline/mark-layout.ts'
 import { ChangePicker } from './change-picker.tsx'
 import { stopComparing } from './compare-button.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
-import { describeDifference } from './describe-change.ts'
-import {
-  areInSync,
-  currentDivergence,
-  describeBeliefDifferences,
-  describeDivergence,
-  describeSimilarity,
-  haveSameTimeBase,
-} from './divergence.ts'
+import { nameRuns } from './describe-change.ts'
+import { areInSync, currentDivergence, describeDivergence, haveSameTimeBase } from './divergence.ts'
 import { MetricsTable } from './metrics-table.tsx'
 import { Side, SideBySide } from './side-by-side.tsx'
 import '../../ui/form.css'
@@ -35,6 +28,9 @@ export function CompareView({ run }: RunProps) {
   const view = useViewState(run, shownView)
   const wide = useMedia(WIDE)
   const [isChanging, setChanging] = useState(false)
+  // The first run's name follows its settings.
+  useRun(run, (state) => state.scenario)
+  const names = comparison && nameRuns(comparison, run, messages)
   const closePicker = (): void => setChanging(false)
   return (
     <div className="compare">
@@ -69,15 +65,10 @@ export function CompareView({ run }: RunProps) {
           </button>
         </div>
       </div>
-      {otherRun && comparison && !isChanging ? (
+      {otherRun && comparison && names && !isChanging ? (
         <>
-          <SideBySide
-            run={run}
-            otherRun={otherRun}
-            view={view}
-            heading={describeDifference(comparison, run, messages)}
-          />
-          <MetricsTable run={run} otherRun={otherRun} comparison={comparison} />
+          <SideBySide run={run} otherRun={otherRun} view={view} names={names} />
+          <MetricsTable run={run} otherRun={otherRun} comparison={comparison} names={names} />
         </>
       ) : (
         <div className={wide ? 'compare-pair' : undefined}>
@@ -116,11 +107,5 @@ function DivergenceSummary({ run, otherRun }: RunProps & { readonly otherRun: Ru
   // The comparison run is still catching up with the cursor.
   if (!areInSync(run, otherRun)) return <p className="compare-divergence">{transport.computing}</p>
   const fallback = haveSameTimeBase(run, otherRun) ? compare.alike : compare.otherPeriod
-  return (
-    <p className="compare-divergence">
-      <strong>{sentence ?? fallback}</strong>{' '}
-      {divergence && <span>{describeSimilarity(run, otherRun, divergence, messages)}</span>}{' '}
-      <span>{describeBeliefDifferences(run, otherRun, messages)}</span>
-    </p>
-  )
+  return <p className="compare-divergence">{sentence ?? fallback}</p>
 }

@@ -6,11 +6,12 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { comparisonScenario, type Difference, PRESET } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
-import type { Parameter, ParameterValue } from '../../sim/core/parameter.ts'
+import type { Parameter, ParameterValue, Params } from '../../sim/core/parameter.ts'
+import type { Action } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
-import { LOSS } from '../../sim/core/steady-loss.ts'
+import { LOSS, steadyLoss } from '../../sim/core/steady-loss.ts'
 import { isTickDuration } from '../fields/rounds-input.ts'
-import { ownLatencyOf, visibleChanges } from './protocol-change.ts'
+import { latencyMs, ownLatencyOf, visibleChanges } from './protocol-change.ts'
 
 /** Further differences are only counted. */
 const MAX_NAMED = 2
@@ -34,26 +35,52 @@ function describeChange({ name, value }: Variation, run: Run, messages: Messages
   return messages.compare.is(settingLabel(name, messages), `${formatted}\u00a0${unit}`.trim())
 }
 
-/** Describes all differences, for the comparison run's heading. */
-export function describeDifference(difference: Difference, run: Run, messages: Messages): string {
+export interface RunNames {
+  readonly here: string
+  readonly there: string
+}
+
+/** Names the main run and the comparison run by what each has and the other does not. */
+export function nameRuns(difference: Difference, run: Run, messages: Messages): RunNames {
   const { compare, faultMessages, format } = messages
   const { changes, without, also } = difference
   const { scenario } = run.store.get()
-  const { actions, params } = scenario
-  const isWithoutAll = without.length > 1 && without.length === actions.length
+  const { protocol, nodes, seed, actions, params } = scenario
+  const here: string[] = []
+  const there: string[] = []
+
+  const settings: Params = { ...params, protocol, nodes, seed, [LOSS.name]: steadyLoss(scenario) }
+  for (const change of visibleChanges(changes, scenario)) {
+    const value = settings[change.name]
+    if (value !== undefined && value !== change.value)
+      here.push(describeChange({ ...change, value }, run, messages))
+    there.push(describeChange(change, run, messages))
+  }
+
   const other = comparisonScenario(scenario, difference, run.registry)
   const latency = other.ok ? ownLatencyOf(other.value, scenario) : null
-  const named = [
-    ...visibleChanges(changes, scenario).map((change) => describeChange(change, run, messages)),
-    ...(latency ? [compare.latency([...new Set(latency)].map(format.duration))] : []),
-    ...(isWithoutAll
-      ? [compare.noFaults]
-      : without.map((action) => compare.without(actionLabel(faultMessages, action, params)))),
-    ...also.map((action) => compare.with(actionLabel(faultMessages, action, params))),
-  ]
-  if (named.length === 0) return compare.nothing
-  const rest = named.length - MAX_NAMED
-  return (rest > 1 ? [...named.slice(0, MAX_NAMED), compare.more(rest)] : named).join(' · ')
+  if (latency) {
+    const describe = (ends: readonly number[]): string =>
+      compare.latency([...new Set(ends)].map(format.duration))
+    here.push(describe(latencyMs(scenario)))
+    there.push(describe(latency))
+  }
+
+  const label = (action: Action): string => actionLabel(faultMessages, action, params)
+  const isWithoutAll = without.length > 1 && without.length === actions.length
+  const omitted = without.map(label)
+  const added = also.map(label)
+  const faultsHere = isWithoutAll ? [compare.allFaults] : omitted.map(compare.with)
+  const faultsThere = isWithoutAll ? [compare.noFaults] : omitted.map(compare.without)
+  return {
+    here: joinNames([...here, ...faultsHere, ...added.map(compare.without)], messages) || compare.here,
+    there: joinNames([...there, ...faultsThere, ...added.map(compare.with)], messages) || compare.nothing,
+  }
+}
+
+function joinNames(names: readonly string[], { compare }: Messages): string {
+  const rest = names.length - MAX_NAMED
+  return (rest > 1 ? [...names.slice(0, MAX_NAMED), compare.more(rest)] : names).join(' · ')
 }
 
 export { PRESET }

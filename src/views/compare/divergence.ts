@@ -3,7 +3,6 @@
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { countDifferingBeliefs } from '../../model/simulated/belief-diff.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
 import { BELIEFS, beliefName } from '../../sim/core/belief.ts'
@@ -13,10 +12,6 @@ import {
   type TraceDivergence,
 } from '../../sim/trace/queries/divergence.ts'
 import { withTies } from '../../sim/trace/queries/event-log.ts'
-import { sharedDeliveries } from '../../sim/trace/queries/shared-messages.ts'
-
-/** The maximum number of nodes to list by name. */
-const MAX_NAMED = 4
 
 /** Whether both runs show the same time. The comparison run may still be catching up. */
 export function areInSync(run: Run, otherRun: Run): boolean {
@@ -101,31 +96,4 @@ export function describePlainEvent(
   return kind === 'judge'
     ? views.believes[BELIEFS[detail] ?? 'unknown'](node, other)
     : compare.events[kind](nodeName(node), nodeName(other))
-}
-
-/** Describes what the runs share: events before the divergence, and deliveries after it. */
-export function describeSimilarity(
-  run: Run,
-  otherRun: Run,
-  divergence: TraceDivergence,
-  messages: Messages,
-): string {
-  const { compare, format } = messages
-  const position = Math.min(run.frame.tick, otherRun.frame.tick)
-  const share = sharedDeliveries(run.trace, otherRun.trace, divergence.tick, position)
-  const { alike, tick } = divergence
-  const parts: string[] = []
-  if (alike !== null && tick !== 0) parts.push(compare.before(format.number(alike), alike === 1))
-  if (share !== null) parts.push(compare.after(format.percent(share)))
-  return parts.join(' ')
-}
-
-/** Names the members about which beliefs differ at the cursor, matching the badges in both views. */
-export function describeBeliefDifferences(run: Run, otherRun: Run, { compare }: Messages): string {
-  const counts = Array.from(run.frame.up.keys(), (node) =>
-    countDifferingBeliefs(run.frame, otherRun.frame, node),
-  )
-  const nodes = counts.flatMap((count, node) => (count > 0 ? [nodeName(node)] : []))
-  const all = counts.reduce((sum, count) => sum + count, 0)
-  return all === 0 ? '' : compare.differ(all, nodes.slice(0, MAX_NAMED), nodes.length > MAX_NAMED)
 }

@@ -13,6 +13,7 @@ import { summarizeRun } from '../../sim/trace/queries/summary.ts'
 import { type Column, DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { experimentRequest } from '../requests/experiment-request.ts'
+import type { RunNames } from './describe-change.ts'
 import { areInSync } from './divergence.ts'
 import { soleChange } from './protocol-change.ts'
 
@@ -20,6 +21,7 @@ interface Props {
   readonly run: Run
   readonly otherRun: Run
   readonly comparison: Comparison
+  readonly names: RunNames
 }
 
 type RunMetric = keyof Messages['compare']['rows']
@@ -30,7 +32,7 @@ const TIMES: readonly RunMetric[] = ['firstDetection', 'detection']
  * Shows both runs' metrics, their signed difference, and a button that repeats the comparison over many
  * seeds.
  */
-export function MetricsTable({ run, otherRun, comparison }: Props) {
+export function MetricsTable({ run, otherRun, comparison, names }: Props) {
   useChanges(run)
   useChanges(otherRun)
   const { compare, format, time } = useMessages()
@@ -63,11 +65,11 @@ export function MetricsTable({ run, otherRun, comparison }: Props) {
   return (
     <div className="compare-figures">
       <DataTable
-        rows={[compare.here, compare.there, compare.difference]}
+        rows={[names.here, names.there, compare.difference]}
         columns={[['', (row) => row], ...columns]}
       />
       <p className="hint">
-        {compare.ringHint} {compare.oneSeed}{' '}
+        {compare.marksHint} {compare.oneSeed}{' '}
         <button
           type="button"
           className="small"

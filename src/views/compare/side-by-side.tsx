@@ -12,19 +12,20 @@ import { useMedia, WIDE } from '../../ui/use-media.ts'
 import { Captioned } from '../caption/captioned.tsx'
 import { type View, whyUnsupported } from '../registry.ts'
 import { OpenMenuContext, useOpenMenu } from '../requests/context-menu.ts'
+import type { RunNames } from './describe-change.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from './linked-views.ts'
+import { RunFigures } from './run-figures.tsx'
 
 interface Props {
   readonly run: Run
   readonly otherRun: Run
   readonly view: View
-  /** Describes how the comparison run differs. */
-  readonly heading: string
+  readonly names: RunNames
 }
 
 /** Shows both runs side by side or, on narrow screens, stacked with a slider. */
-export function SideBySide({ run, otherRun, view, heading }: Props) {
+export function SideBySide({ run, otherRun, view, names }: Props) {
   const { compare } = useMessages()
   const wide = useMedia(WIDE)
   const [share, setShare] = useState(50)
@@ -39,9 +40,9 @@ export function SideBySide({ run, otherRun, view, heading }: Props) {
   const showsBoth = share > 0 && share < 100
   return (
     <div className={wide ? 'compare-pair' : 'compare-pair layered'} data-shows-both={showsBoth}>
-      <Side heading={compare.here} view={view} run={run} other={otherRun} linked={here} />
+      <Side heading={names.here} view={view} run={run} other={otherRun} linked={here} />
       <OpenMenuContext value={openOtherMenu}>
-        <Side heading={heading} view={view} run={otherRun} other={run} linked={there} style={cut} />
+        <Side heading={names.there} view={view} run={otherRun} other={run} linked={there} style={cut} />
       </OpenMenuContext>
       {!wide && (
         <input
@@ -57,7 +58,8 @@ export function SideBySide({ run, otherRun, view, heading }: Props) {
   )
 }
 
-interface SideProps extends Omit<Props, 'otherRun'> {
+interface SideProps extends Pick<Props, 'run' | 'view'> {
+  readonly heading: string
   /** Absent until a comparison has been chosen. */
   readonly other?: Run
   readonly linked?: LinkedView
@@ -75,6 +77,7 @@ export function Side({ heading, view, run, other, linked, style }: SideProps) {
   return (
     <section className="compare-side" aria-label={heading}>
       <h2>{heading}</h2>
+      <RunFigures run={run} />
       <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
         <ComparedRunContext value={compared}>
           <LinkedViewContext value={linked ?? null}>

@@ -15,6 +15,6 @@ test('runs that diverge in a simultaneous timeout single out no node', async () 
   const [run, second] = [await runWithTimeout(5000), await runWithTimeout(4000)]
   const divergence = currentDivergence(run, second)
   expect(divergence && describeDivergence(run, second, divergence, enLazy)).toBe(
-    'The runs diverge in round 35.1 (8.775\u00a0s). Only in the comparison run 11 nodes mark n3 stale at the same moment.',
+    'The runs diverge in round 35.1 (8.775\u00a0s). Only on the right, 11 nodes mark n3 stale at the same moment.',
   )
 })

@@ -1,19 +1,12 @@
 /** The detection time and the false positives, each with its value before the last change of a setting. */
-import type { Messages } from '../../../locales/index.ts'
+import { describeCount, describeDetection, noteOn } from '../../../model/describe-trade-off.ts'
 import { type Detection, tradeOffOf } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { countAware, countGivenUp } from '../../../sim/trace/queries/detection.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { baselineOf } from './baseline.ts'
 import { describeBaseline } from './describe-baseline.ts'
 import './trade-off-figures.css'
-
-const NO_VALUE = '–'
-/** A longer number would not fit in large type. */
-const MAX_EXACT_COUNT = 99_999
-/** A shorter time would read as 0.0 s. */
-const MIN_ROUNDED_MS = 50
 
 export function TradeOffFigures({ run }: RunProps) {
   useChanges(run)
@@ -49,7 +42,7 @@ export function TradeOffFigures({ run }: RunProps) {
         <dt>{member === null ? figures.falsePositives : figures.falsePositivesAbout(member)}</dt>
         <dd className="reading">
           <span className={givenUp > 0 ? 'value wrong' : 'value'}>
-            {falsePositives ? describeCount(givenUp, t) : NO_VALUE}
+            {describeCount(falsePositives && givenUp, t)}
           </span>
           {latest && (
             <button
@@ -82,7 +75,7 @@ function DetectionFigure({ run, detection }: RunProps & { readonly detection: De
     return (
       <>
         <dt>{figures.noFailure}</dt>
-        <dd className="value">{NO_VALUE}</dd>
+        <dd className="value">{describeDetection(null, t)}</dd>
       </>
     )
   const { node, ms, last } = detection
@@ -107,27 +100,4 @@ function DetectionFigure({ run, detection }: RunProps & { readonly detection: De
       {note && <dd>{figures.notes[note]}</dd>}
     </>
   )
-}
-
-/** Picks the note without which the figure would mislead. */
-function noteOn({
-  ms,
-  counts,
-  wasPaused,
-  hasRestarted,
-}: Detection): keyof Messages['controls']['figures']['notes'] | null {
-  if (ms === 0) return 'already'
-  if (ms !== null) return wasPaused ? 'fromCrash' : null
-  if (hasRestarted) return countGivenUp(counts) === 0 ? 'restarted' : 'restartedMidway'
-  if (counts.observers === 0) return 'nobody'
-  return countAware(counts) === 0 ? 'unknown' : null
-}
-
-function describeCount(count: number, { format }: Messages): string {
-  return count > MAX_EXACT_COUNT ? format.brief(count) : format.number(count)
-}
-
-function describeDetection({ ms, counts }: Detection, { views, format }: Messages): string {
-  if (ms) return ms < MIN_ROUNDED_MS ? format.duration(ms) : format.roughly(ms)
-  return countAware(counts) === 0 ? NO_VALUE : views.truth.upOf(countGivenUp(counts), countAware(counts))
 }

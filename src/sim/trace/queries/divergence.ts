@@ -12,20 +12,18 @@ export interface TraceDivergence {
    */
   readonly first: PlainEvent | null
   readonly second: PlainEvent | null
-  /** The number of common events before it; null if some have been evicted. */
-  readonly alike: number | null
 }
 
 /** Returns the first divergence, or null if the runs are equal before `position`. */
 export function findTraceDivergence(one: Trace, other: Trace, position: number): TraceDivergence | null {
   const { ticksPerRound } = one
   // With different round lengths, ticks are not comparable.
-  if (other.ticksPerRound !== ticksPerRound) return { tick: 0, first: null, second: null, alike: 0 }
+  if (other.ticksPerRound !== ticksPerRound) return { tick: 0, first: null, second: null }
   const rounds = Math.min(Math.ceil(position / ticksPerRound), one.rounds, other.rounds)
   let round = firstDifferentRound(one, other, rounds)
   // Only the digest of an evicted round is known.
   if (round < rounds && !(one.holds(round) && other.holds(round)))
-    return { tick: round * ticksPerRound, first: null, second: null, alike: null }
+    return { tick: round * ticksPerRound, first: null, second: null }
   // The digests also differ if a node merely woke and did nothing, which does not count.
   while (round < rounds && fingerprints(one).of(round) === fingerprints(other).of(round)) round++
   return round < rounds ? divergenceInRound(one, other, round, position) : null
@@ -46,12 +44,10 @@ function divergenceInRound(
   }
   const tick = Math.min(here[index]?.tick ?? position, there[index]?.tick ?? position)
   if (tick >= position) return null
-  const earlier = one.heldFrom(round) === 0 ? counts(one).between(0, round - 1) : null
   return {
     tick,
     first: uniqueEventAt(tick, here.slice(index), there.slice(index)),
     second: uniqueEventAt(tick, there.slice(index), here.slice(index)),
-    alike: earlier?.reduce((sum, count) => sum + count, index) ?? null,
   }
 }
 
@@ -81,8 +77,6 @@ function firstDifferentRound(one: Trace, other: Trace, rounds: number): number {
   }
   return alike
 }
-
-const counts = perTrace((trace) => createRoundIndex(trace, countEvents))
 
 /** A fingerprint of each round's events. They are short, so all are cached. */
 const fingerprints = perTrace((trace) =>
@@ -122,18 +116,6 @@ function plainEventsOf(words: Uint32Array): readonly EncodedEvent[] {
       ? []
       : [{ kind, ...event, words: words.subarray(at, all[i + 1]?.at ?? words.length) }],
   )
-}
-
-/** Counts a round's events without building them. */
-function countEvents(words: Uint32Array): number {
-  let count = 0
-  readEvents(
-    words,
-    listenToAll((kind) => {
-      if (kind !== 'wake' && kind !== 'tick') count++
-    }),
-  )
-  return count
 }
 
 function isSameEvent(one: EncodedEvent, other: EncodedEvent): boolean {

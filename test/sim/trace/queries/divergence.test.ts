@@ -57,7 +57,6 @@ describe('where no event can be named', () => {
     const other = scenarioOf({ nodes: 6, seed: 7, params: { ticksPerRound: 20 } })
     expect(findTraceDivergence(traceIn(first, 4), traceIn(other, 4), 40)).toEqual({
       tick: 0,
-      alike: 0,
       ...nobody,
     })
   })
@@ -67,8 +66,8 @@ describe('where no event can be named', () => {
     expect(findTraceDivergence(traceIn(first, 40), traceIn(killed, 40), 400)).toMatchObject({ tick: 34 })
     const tight = traceIn(killed, 40, 5000)
     expect(tight.holds(3)).toBe(false)
-    expect(findTraceDivergence(traceIn(first, 40), tight, 400)).toEqual({ tick: 30, alike: null, ...nobody })
-    expect(findTraceDivergence(tight, traceIn(first, 40), 400)).toEqual({ tick: 30, alike: null, ...nobody })
+    expect(findTraceDivergence(traceIn(first, 40), tight, 400)).toEqual({ tick: 30, ...nobody })
+    expect(findTraceDivergence(tight, traceIn(first, 40), 400)).toEqual({ tick: 30, ...nobody })
   })
 })
 
@@ -90,25 +89,17 @@ describe('two runs that began with three events', () => {
   const idle: Write = (pen) => pen.tick(11).wake(0)
   const quiet: Write = () => undefined
 
-  test.each<[string, Write[], Write[], number, number, number | null, number]>([
-    ['each has an event of its own', [ends(12, 0, 1)], [ends(12, 0, 2)], 12, 1, 2, 4],
-    ['one has an event more at the end', [ends(12, 0, 1)], [ends(12, 0)], 12, 1, null, 4],
-    ['one has an event more before a common one', [ends(12, 0, 1)], [ends(12, 1)], 12, 0, null, 3],
-    ['one has an event sooner', [ends(12, 0)], [ends(13, 0)], 12, 0, null, 3],
-    [
-      'more differs than a turn in which nothing was done',
-      [idle, ends(22, 0)],
-      [quiet, quiet],
-      22,
-      0,
-      null,
-      3,
-    ],
-  ])('diverge where %s', (_, here, there, tick, node, itsNode, alike) => {
+  test.each<[string, Write[], Write[], number, number, number | null]>([
+    ['each has an event of its own', [ends(12, 0, 1)], [ends(12, 0, 2)], 12, 1, 2],
+    ['one has an event more at the end', [ends(12, 0, 1)], [ends(12, 0)], 12, 1, null],
+    ['one has an event more before a common one', [ends(12, 0, 1)], [ends(12, 1)], 12, 0, null],
+    ['one has an event sooner', [ends(12, 0)], [ends(13, 0)], 12, 0, null],
+    ['more differs than a turn in which nothing was done', [idle, ends(22, 0)], [quiet, quiet], 22, 0, null],
+  ])('diverge where %s', (_, here, there, tick, node, itsNode) => {
     const [one, other] = [written(...here), written(...there)]
     const [own, its] = [{ node }, itsNode === null ? null : { node: itsNode }]
-    expect(findTraceDivergence(one, other, tick + 1)).toMatchObject({ tick, first: own, second: its, alike })
-    expect(findTraceDivergence(other, one, 99)).toMatchObject({ tick, first: its, second: own, alike })
+    expect(findTraceDivergence(one, other, tick + 1)).toMatchObject({ tick, first: own, second: its })
+    expect(findTraceDivergence(other, one, 99)).toMatchObject({ tick, first: its, second: own })
     expect(findTraceDivergence(one, other, tick)).toBeNull()
   })
 
@@ -119,7 +110,7 @@ describe('two runs that began with three events', () => {
 })
 
 test.each([0, 1, 2, 3, 38])(
-  'runs that diverge in round %i report no count of common events once the first rounds are evicted',
+  'runs that diverge in round %i still report that round once the first rounds are evicted',
   (round) => {
     const [one, other] = [[], [{ at: 10 * round, kind: 'kill', node: 1 }]].map((actions) => {
       const scenario = scenarioOf({ nodes: 3, actions })
@@ -127,7 +118,6 @@ test.each([0, 1, 2, 3, 38])(
     })
     expect(one && other && findTraceDivergence(one, other, 400)).toMatchObject({
       tick: 10 * round,
-      alike: null,
     })
   },
 )

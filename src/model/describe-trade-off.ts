@@ -1,0 +1,36 @@
+/** Formats the detection time and the false positives, so that they read the same wherever they are shown. */
+import type { Messages } from '../locales/index.ts'
+import { countAware, countGivenUp } from '../sim/trace/queries/detection.ts'
+import type { Detection } from './trade-off.ts'
+
+const NO_VALUE = '–'
+/** A longer number would not fit in large type. */
+const MAX_EXACT_COUNT = 99_999
+/** A shorter time would read as 0.0 s. */
+const MIN_ROUNDED_MS = 50
+
+/** Picks the note without which the figure would mislead. */
+export function noteOn({
+  ms,
+  counts,
+  wasPaused,
+  hasRestarted,
+}: Detection): keyof Messages['controls']['figures']['notes'] | null {
+  if (ms === 0) return 'already'
+  if (ms !== null) return wasPaused ? 'fromCrash' : null
+  if (hasRestarted) return countGivenUp(counts) === 0 ? 'restarted' : 'restartedMidway'
+  if (counts.observers === 0) return 'nobody'
+  return countAware(counts) === 0 ? 'unknown' : null
+}
+
+export function describeCount(count: number | null, { format }: Messages): string {
+  if (count === null) return NO_VALUE
+  return count > MAX_EXACT_COUNT ? format.brief(count) : format.number(count)
+}
+
+export function describeDetection(detection: Detection | null, { views, format }: Messages): string {
+  if (detection === null) return NO_VALUE
+  const { ms, counts } = detection
+  if (ms) return ms < MIN_ROUNDED_MS ? format.duration(ms) : format.roughly(ms)
+  return countAware(counts) === 0 ? NO_VALUE : views.truth.upOf(countGivenUp(counts), countAware(counts))
+}

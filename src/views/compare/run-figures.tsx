@@ -1,0 +1,57 @@
+/** The results above one run's picture: its detection time, false positives and traffic. */
+import { describeCount, describeDetection, noteOn } from '../../model/describe-trade-off.ts'
+import { runTimeBase } from '../../model/simulated/actual-state.ts'
+import { tradeOffOf } from '../../model/trade-off.ts'
+import { useChanges } from '../../model/use-run.ts'
+import type { Run, RunProps } from '../../session/session.ts'
+import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
+import { useMessages } from '../../ui/messages.ts'
+
+export function RunFigures({ run }: RunProps) {
+  useChanges(run)
+  const t = useMessages()
+  const { figures } = t.controls
+  const tradeOff = tradeOffOf(run)
+  const { detection = null, falsePositives } = tradeOff ?? {}
+  const { givenUp = null, suspected = 0 } = falsePositives ?? {}
+  const detectionLabel = detection?.ms ? t.compare.timeToDetect : figures.detecting
+  const note = detection && noteOn(detection)
+  const notes = [note && figures.notes[note], suspected > 0 && figures.suspicions(t.format.number(suspected))]
+  return (
+    <div className="run-figures">
+      <dl>
+        {tradeOff && (
+          <>
+            <div>
+              <dt>{detection ? detectionLabel(detection.node) : t.compare.detectionTime}</dt>
+              <dd>{describeDetection(detection, t)}</dd>
+            </div>
+            <div title={figures.falsePositivesTitle}>
+              <dt>{t.compare.rows.falsePositives}</dt>
+              <dd className={givenUp ? 'wrong' : undefined}>{describeCount(givenUp, t)}</dd>
+            </div>
+          </>
+        )}
+        <div title={t.compare.trafficTitle}>
+          <dt>{t.compare.traffic}</dt>
+          <dd>{describeCount(messagesPerSecond(run), t)}</dd>
+        </div>
+      </dl>
+      {tradeOff && (
+        <p>
+          <span>{notes.filter(Boolean).join(' · ')}</span>
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** The whole cluster's mean over the completed rounds that are in memory; null if there are none. */
+function messagesPerSecond(run: Run): number | null {
+  const { ticksPerRound, roundMs } = runTimeBase(run)
+  const rounds = roundStatsBefore(run.trace, Math.floor(run.frame.tick / ticksPerRound))
+  if (rounds.length === 0) return null
+  const messages = rounds.reduce((sum, round) => sum + round.messages, 0)
+  const rate = (1000 * messages) / (rounds.length * roundMs)
+  return rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate)
+}

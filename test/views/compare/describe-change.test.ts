@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
+import { nameRuns } from '../../../src/views/compare/describe-change.ts'
+import { openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const scenario = scenarioOf({ actions: [3, 4].map((node) => ({ at: 10, kind: 'kill', node })) })
+
+test.each([
+  [{}, 'This run', 'The same run'],
+  [{ changes: [{ name: 'fanout', value: 2 }] }, 'Fanout: 1', 'Fanout: 2'],
+  [{ changes: [{ name: 'fanout', value: 1 }] }, 'This run', 'Fanout: 1'],
+  [{ without: scenario.actions.slice(1) }, 'With “Kill n4”', 'Without “Kill n4”'],
+  [{ without: scenario.actions }, 'With scheduled faults', 'Without scheduled faults'],
+])('runs that differ by %j are named “%s” and “%s”', (difference, here, there) => {
+  expect(nameRuns({ ...NO_DIFFERENCE, ...difference }, openLocalRun(scenario), enLazy)).toEqual({
+    here,
+    there,
+  })
+})
