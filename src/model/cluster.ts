@@ -237,6 +237,8 @@ export interface ShownStep {
   /** If the step is part of a probe, the messages of that probe that arrived in earlier steps. */
   readonly earlier: readonly Call[]
   readonly timeouts: readonly Timeout[]
+  /** What the step's one message carries, and the lists when it was sent. Null if it carries no entries. */
+  readonly copy: Pick<Merge, 'kind' | 'rows' | 'sent'> | null
   readonly changes: RowChanges
   /**
    * Returns the cluster as it was just before the step. The graph shows that until the step's animation takes

@@ -16,6 +16,7 @@ import {
   OBSERVER_DOWN,
 } from '../sim/core/round-sample.ts'
 import type { Cluster } from './cluster.ts'
+import type { MemberLists } from './lists/member-lists.ts'
 import { mutedOf } from './muted.ts'
 import { describeBeliefCounts } from './read-lists.ts'
 import { beliefDiffers } from './simulated/belief-diff.ts'
@@ -54,8 +55,8 @@ export interface Entries {
    * node.
    */
   sides(): Int32Array
-  /** The entries that hold the followed update. */
-  informed(): readonly Pair[]
+  /** Replaces `lead` where the cells have room for their numbers. */
+  readonly numbersLead: string
   /** Tests whether the other run has a different belief for a pair. Null outside a comparison. */
   readonly differs: ((pair: Pair) => boolean) | null
   describeBriefly(pair: Pair): string
@@ -90,16 +91,17 @@ const OLD_ROUNDS = 20
 
 function tracedPairs(run: Run, cluster: Cluster, t: Messages, other?: Run): Pairs {
   const { order, lists } = cluster
-  const { pair: selected, observer, followed, muted } = run.viewState.get()
+  const { pair: selected, observer, muted } = run.viewState.get()
   const { tFailMs, roundMs } = run.schedule.scenario.params
   const oldMs = typeof tFailMs === 'number' ? Math.max(1, tFailMs) : OLD_ROUNDS * roundMs
+  const followed = cluster.spread && (cluster.spread.isRumour ? t.matrix.rumour : t.matrix.followed)
   const stampOf = (observer: number, member: number): number => lists?.stamp(observer, member) ?? ABSENT
   const isSelected = (pair: Pair): boolean =>
     pair.observer === selected?.observer && pair.subject === selected.subject
   return {
     observers: order,
-    members: order,
-    lead: lists?.ageMs ? t.matrix.leadAges : t.matrix.lead,
+    members: lists?.members ?? order,
+    lead: [t.matrix.lead, lists?.ageMs && t.matrix.fading, followed].filter(Boolean).join(t.steps.space),
     hidden: mutedOf(muted, []).beliefs,
     describe: cluster.describePair,
     isSelected,
@@ -113,15 +115,20 @@ function tracedPairs(run: Run, cluster: Cluster, t: Messages, other?: Run): Pair
         return (lists?.ageMs?.(observer, member) ?? 0) / oldMs
       },
       sides: () => sidesShown(run),
-      informed() {
-        if (!followed) return []
-        const holders = order.filter((node) => stampOf(node, followed.member) >= followed.stamp)
-        return holders.map((node) => ({ observer: node, subject: followed.member }))
-      },
+      numbersLead: [lists && describeEntries(run, lists, t), followed].filter(Boolean).join(t.steps.space),
       differs: other ? (pair) => beliefDiffers(run.frame, other.frame, pair.observer, pair.subject) : null,
       describeBriefly: (pair) => describeBelief(run, pair, t),
     },
   }
+}
+
+/** Says what the number and the bar of an entry are. */
+function describeEntries({ protocol }: Run, { headings, drains, rule }: MemberLists, t: Messages): string {
+  const { matrix } = t
+  const showsStamp = headings.value === t.lists.stamps[protocol.stamp]
+  const value = showsStamp ? matrix.stamps[protocol.stamp] : matrix.value(headings.value)
+  if (!drains) return value
+  return value + t.steps.space + (rule === null ? matrix.headroom : matrix.timeLeft)
 }
 
 /**

@@ -9,6 +9,7 @@ const TARGET = 0.9
 const SLOWED = { slowdown: 4, sizes: [5, 12], target: 0.5 }
 const ROUNDS_PER_SECOND = 2
 const TICKS_PER_ROUND = 10
+const PAGE = { viewport: { width: 1440, height: 900 }, locale: 'en', serviceWorkers: 'block' } as const
 
 export interface GraphFigures {
   readonly nodes: number
@@ -34,11 +35,7 @@ export async function benchGraph(
     for (const { nodes, slowdown, target } of cases) {
       const [graph, bare]: [number[], number[]] = [[], []]
       for (let repeat = 0; repeat < repeats; repeat++) {
-        const page = await browser.newPage({
-          viewport: { width: 1440, height: 900 },
-          locale: 'en',
-          serviceWorkers: 'block',
-        })
+        const page = await browser.newPage(PAGE)
         const { perSecond, size } = await playPartition(page, url, nodes, slowdown)
         graph.push(perSecond)
         await page.goto('about:blank')
@@ -78,13 +75,46 @@ export async function benchGraph(
   return figures
 }
 
+/** Compares the other views' frame rates with the graph's, on the same partition. */
+export async function benchViews(url: string, repeats: number) {
+  const browser = await launchBrowser()
+  const figures = []
+  try {
+    for (const nodes of [12, 64]) {
+      const rates: Record<string, number[]> = { graph: [], matrix: [], 'space-time': [] }
+      for (let repeat = 0; repeat < repeats; repeat++)
+        for (const view of Object.keys(rates)) {
+          const page = await browser.newPage(PAGE)
+          rates[view].push((await playPartition(page, url, nodes, 1, view)).perSecond)
+          await page.close()
+        }
+      for (const view of Object.keys(rates)) {
+        const ratio = median(rates[view]) / median(rates.graph)
+        figures.push({ nodes, view, perSecond: median(rates[view]), ratio, passes: ratio >= TARGET })
+      }
+    }
+  } finally {
+    await browser.close()
+  }
+  console.log(`\nEach view against the graph while a partition plays, medians of ${repeats}\n`)
+  const rows = figures.map(({ nodes, view, perSecond, ratio, passes }) => [
+    String(nodes),
+    view,
+    perSecond.toFixed(1),
+    ratio.toFixed(2),
+    verdict(passes),
+  ])
+  console.log(formatTable([['nodes', 'view', 'frames a second', 'ratio', `at least ${TARGET}`], ...rows]))
+  return figures
+}
+
 async function slowDown(page: Page, rate: number): Promise<void> {
   const session = await page.context().newCDPSession(page)
   await session.send('Emulation.setCPUThrottlingRate', { rate })
 }
 
 /** Plays from the partition until both sides have given each other up and come to rest. */
-async function playPartition(page: Page, url: string, nodes: number, slowdown: number) {
+async function playPartition(page: Page, url: string, nodes: number, slowdown: number, view = 'graph') {
   const timeoutRounds = Math.ceil(Math.log2(nodes)) + 6
   const tick = (timeoutRounds + 2) * TICKS_PER_ROUND
   const scenario = {
@@ -99,6 +129,8 @@ async function playPartition(page: Page, url: string, nodes: number, slowdown: n
   await page.waitForLoadState('networkidle')
   await page.evaluate((raw) => window.playground.load(raw), scenario)
   await page.evaluate((to) => window.playground.seek(to), tick)
+  await page.locator(`#tab-${view}`).click()
+  await page.locator(`#view-${view} canvas`).first().waitFor()
   await slowDown(page, slowdown)
   const perSecond = await page.evaluate(
     async (forMs) => {

@@ -2,7 +2,7 @@
  * `npm run bench`: prints tables, then one line of JSON. A missed target is reported but does not fail the
  * command. A measurement that could not run does.
  *
- *     npm run bench -- --only advisor,engine,frames,graph,lab,large,limits,logs,recording,rerun,size,sweep,texts,compare   some parts; all when left out
+ *     npm run bench -- --only advisor,engine,frames,graph,views,lab,large,limits,logs,recording,rerun,size,sweep,texts,compare   some parts; all when left out
  *     npm run bench -- --only engine --nodes 12,64 --repeats 9
  *     npm run bench -- --only engine --nodes 256 --repeats 1 --brief    a quarter of the rounds, in a minute
  *     npm run bench -- --only engine --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
@@ -22,7 +22,7 @@ import { benchAdvisor } from './experiments/advisor.ts'
 import { benchSweep } from './experiments/sweep.ts'
 import { benchLab } from './experiments/trials.ts'
 import { benchFrames } from './frames.ts'
-import { benchGraph } from './graph.ts'
+import { benchGraph, benchViews } from './graph.ts'
 import { benchHalves, benchMergeLoop } from './large-cluster/lower-bounds.ts'
 import { benchLargePage } from './large-cluster/page.ts'
 import { benchRounds, NODES } from './large-cluster/rounds.ts'
@@ -41,7 +41,7 @@ const { values } = parseArgs({
   options: {
     only: {
       type: 'string',
-      default: 'size,limits,lab,sweep,advisor,large,engine,frames,graph,recording,rerun,texts,compare,logs',
+      default: 'size,limits,lab,sweep,advisor,large,engine,frames,graph,views,recording,rerun,texts,compare,logs',
     },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },
@@ -74,6 +74,7 @@ const parts: Readonly<Record<string, () => unknown>> = {
   frames: () => benchFrames(url, Number(values.repeats), values.views),
   graph: () =>
     benchGraph(url, (values.cases || '12,64,256,4096,10000').split(',').map(Number), Number(values.repeats)),
+  views: () => benchViews(url, Number(values.repeats)),
   lab: () => benchLab(Number(values.repeats)),
   limits: benchLimits,
   logs: () => benchLogs(url),

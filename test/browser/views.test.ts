@@ -139,7 +139,7 @@ test('the matrix is sorted, and a click inspects the cell under the pointer @smo
   await call(page, 'act', { kind: 'kill', node: 0 })
   await call(page, 'step', 40)
   await tab(page, 'Matrix').click()
-  await page.getByRole('radio', { name: 'age' }).check()
+  await page.getByRole('group', { name: 'Sort by' }).getByRole('button', { name: 'age' }).click()
   const grid = page.getByRole('grid', { name: /^Matrix/ })
   await grid.focus()
   await page.keyboard.press('Control+End')
@@ -341,11 +341,11 @@ test('the axis of an undetected failure extends to the present', async ({ page }
 test('the matrix offers to sort by age only where entries have ages', async ({ page }) => {
   await openPage(page)
   await showView(page, 'matrix')
-  const sorts = page.locator('.matrix-sort').getByRole('radio')
-  await page.getByRole('radio', { name: 'age' }).check()
+  const sorts = page.getByRole('group', { name: 'Sort by' }).getByRole('button')
+  await sorts.getByText('age').click()
   await call(page, 'load', { protocol: 'swim' })
   await expect(sorts).toHaveCount(2)
-  await expect(page.getByRole('radio', { name: 'id', exact: true })).toBeChecked()
+  await expect(sorts.getByText('id', { exact: true })).toHaveAttribute('aria-pressed', 'true')
 })
 
 test('the matrix is painted whenever the tick changes, and not while it rests', async ({ page }) => {

@@ -8,7 +8,7 @@ import { selectPair, setLegendItemHidden } from '../../src/session/view-state.ts
 import { sceneSvg } from '../../src/ui/draw/svg.ts'
 import { wholePicture } from '../../src/views/graph/scene.ts'
 import { positionOf } from '../../src/views/matrix/axes.ts'
-import { fittedLayout } from '../../src/views/matrix/geometry.ts'
+import { FIRST_CELL, fittedLayout } from '../../src/views/matrix/geometry.ts'
 import { matrixScene } from '../../src/views/matrix/picture.ts'
 import { pairPicture } from '../../src/views/matrix/scene.ts'
 import { drawGraph } from '../support/graph.ts'
@@ -92,7 +92,12 @@ function matrixOf(run: Run): string {
   const { nodes } = run.trace
   const matrix = readMatrix(run, 'side')
   const active = positionOf(matrix.axes, { observer: 1, subject: 2 })
-  const layout = fittedLayout(nodes, { ...size, scale: 1, textScale: 1, coarse: nodes > 12 }, active)
+  const layout = fittedLayout(
+    { rows: nodes, columns: matrix.axes.columns.length },
+    { ...size, scale: 1, textScale: 1, coarse: nodes > 12 },
+    active ?? FIRST_CELL,
+    true,
+  )
   return sceneSvg(matrixScene(pairPicture({ ...matrix, layout, active, isFocused: true })), palette, size)
 }
 

@@ -9,5 +9,5 @@ import { type MatrixSort, sortAxes } from '../../src/views/matrix/axes.ts'
 export function readMatrix(run: Run, sort: MatrixSort = 'id') {
   const cluster = readCluster(run, enLazy) as Cluster
   const pairs = readPairs(run, cluster, enLazy) as Pairs
-  return { cluster, pairs, axes: sortAxes(pairs, sort, (node) => isDown(cluster, node)) }
+  return { cluster, pairs, t: enLazy, axes: sortAxes(pairs, sort, (node) => isDown(cluster, node)) }
 }

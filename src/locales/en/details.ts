@@ -93,9 +93,26 @@ export const enNode = ({ number, plural }: Format) => ({
 export const enMatrix = ({ number, plural }: Format) => ({
   matrix: {
     label: 'Matrix: observers down, members across',
-    lead: 'Each row shows what one node believes about the others. Select a cell for details.',
-    leadAges:
-      'Each row shows what one node believes about the others. The paler a cell, the older its information. Select a cell for details.',
+    lead: 'Each row is one node’s list. Select a cell for numbers.',
+    fading: 'The fainter a cell, the older its entry.',
+    stamps: {
+      timestamp: 'Each row is one node’s list: its newest timestamp for each member, in seconds.',
+      heartbeat: 'Each row is one node’s list: its highest heartbeat count for each member.',
+      incarnation:
+        'Each row is one node’s list. The number is the incarnation, which a member raises to refute a suspicion.',
+      rumour: 'Each row is one node.',
+      age: 'Each row is one node’s partial view: the members that it knows, with each entry’s age.',
+    },
+    value: (name: string): string =>
+      `Each row is one node’s list. The number counts its ${name} on a member.`,
+    timeLeft: 'Bar: time left until stale.',
+    headroom: 'Bar: how far φ is below its threshold.',
+    followed: 'Purple cells have the followed update.',
+    rumour: 'Purple cells have the rumour.',
+    listOf: 'list of',
+    timeout: 'timeout at',
+    lost: (kind: string): string => `${kind}, lost`,
+    asSent: (kind: string, sender: number): string => `${kind} (${nodeName(sender)}’s row as sent)`,
     sort: 'Sort by',
     sorts: { id: 'id', age: 'age', side: 'side' },
   },

@@ -119,6 +119,7 @@ export function showStep(
     calls,
     earlier,
     timeouts,
+    copy: merge,
     changes: merge?.changes ?? changes,
   }
 }

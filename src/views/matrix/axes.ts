@@ -26,11 +26,12 @@ export function sortAxes(
 ): Axes {
   if (!entries || sort === 'id') return { rows: observers, columns: members, borders: [] }
   const running = observers.filter((node) => !isDown(node))
-  const keys = sort === 'side' ? sideKeys(entries) : members.map((node) => ageBand(entries, running, node))
+  const keys = sort === 'side' ? sideKeys(entries) : observers.map((node) => ageBand(entries, running, node))
   const keyOf = (node = 0): number => keys[node] ?? 0
-  const order = members.toSorted((a, b) => keyOf(a) - keyOf(b))
+  const order = observers.toSorted((a, b) => keyOf(a) - keyOf(b))
   const changes = [...order.keys()].filter((at) => at > 0 && keyOf(order[at]) !== keyOf(order[at - 1]))
-  return { rows: order, columns: order, borders: sort === 'side' ? changes : [] }
+  const columns = order.filter((node) => members.includes(node))
+  return { rows: order, columns, borders: sort === 'side' ? changes : [] }
 }
 
 /** Nodes that are down form a side too, the last. */

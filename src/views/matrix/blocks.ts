@@ -6,7 +6,7 @@ import { createPen } from '../../ui/draw/pen.ts'
 import { outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'
 import { cellStyle, EMPTY_CELL } from './cell-style.ts'
-import { boxOf, FIRST_CELL, type Grid, wholePixels } from './geometry.ts'
+import { boxOf, FIRST_CELL, type Grid, grown, squareCells, wholePixels } from './geometry.ts'
 import type { Cells, MatrixPicture } from './picture.ts'
 
 type Words = Messages['largeCluster']['blocks']
@@ -25,8 +25,7 @@ export function blockPicture(
   const everyone = blockRange(0, nodes, nodes)
   const observers = blockRange(sample.place.row, side, nodes)
   const members = blockRange(sample.place.column, side, nodes)
-  const { x, y } = boxOf(grid, sample.place)
-  const frame = { x: x - 1, y: y - 1, width: grid.cell + 2, height: grid.cell + 2 }
+  const frame = grown(boxOf(grid, sample.place), 1)
   const pairStyle = (row: number, column: number): number => {
     const kind = sample.pairs[row * side + column]
     const [observer, member] = [sample.place.row * side + row, sample.place.column * side + column]
@@ -82,7 +81,14 @@ function square(
   const cell = wholePixels(Math.min(roomAcross, roomDown) / cells, scale)
   const x = (isWide ? index * half.width : 0) + LABELS.left * textScale + (roomAcross - cells * cell) / 2
   const y = (isWide ? 0 : index * half.height) + LABELS.top * textScale
-  return { x: Math.round(x), y: Math.round(y), cell, first: FIRST_CELL, rows: cells, columns: cells }
+  return {
+    x: Math.round(x),
+    y: Math.round(y),
+    ...squareCells(cell),
+    first: FIRST_CELL,
+    rows: cells,
+    columns: cells,
+  }
 }
 
 interface SquareLabels {
@@ -100,7 +106,7 @@ function axisShapes(
 ): Scene {
   const shapes: Shape[] = []
   const pen = createPen(shapes, grid, textScale)
-  const length = (grid.rows * grid.cell) / textScale
+  const length = (grid.rows * grid.cell.width) / textScale
   const style = { size: 12, ink: 'soft' } as const
   pen.rect({ x: 0, y: 0, width: length, height: length }, { ink: 'line' })
   pen.text(title, length / 2, -30, { size: 13, bold: true, anchor: 'middle', maxWidth: length + LABELS.left })

@@ -1,5 +1,5 @@
 /**
- * Encodes a matrix cell's belief and age as one number, its style, and draws it. Live is filled and fades
+ * Encodes a heat map cell's belief and age as one number, its style, and draws it. Live is filled and fades
  * with age, stale is striped, suspect half filled, removed hollow, dead crossed and unknown a dot, so that
  * colour is never the only cue. A wrong verdict has its sign on top.
  */
@@ -10,7 +10,7 @@ import { disc } from '../graph/layers/body.ts'
 import { addWrongSymbol } from '../graph/node-symbols.ts'
 
 /** The number of distinguishable age steps. */
-export const SHADES = 6
+export const SHADES = 12
 /** The style of the diagonal, where a node is its own observer. */
 export const SELF_CELL = BELIEFS.length * SHADES
 /** The style of an empty cell: the observer is down, or the belief is hidden in the legend. */
@@ -34,9 +34,12 @@ export function isWrongStyle(style: number): boolean {
   return style >= WRONG
 }
 
-/** Returns a style's opacity, which falls with age. */
+/** Returns a style's opacity, which falls with age. A live cell fades almost away, and a verdict stays visible. */
 export function opacityOfStyle(style: number): number {
-  return 1 - 0.12 * (style % SHADES)
+  const faintest = beliefOfStyle(style) === LIVE ? 0.1 : 0.6
+  const freshness = 1 - (style % SHADES) / (SHADES - 1)
+  // The eye tells faint shades apart better than strong ones, so the first steps are larger.
+  return faintest + (1 - faintest) * freshness ** 1.5
 }
 
 const INKS: Readonly<Record<number, Ink>> = {

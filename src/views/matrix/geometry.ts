@@ -1,8 +1,8 @@
 /**
- * Lays out the matrix and its magnifying lens. Lengths are CSS pixels, and a cell is a whole number of device
- * pixels.
+ * Lays out the matrix and its magnifying lens. Lengths are CSS pixels, and a cell of the heat map is a
+ * square of whole device pixels.
  */
-import { type Box, clamp, type Point, type Size } from '../../ui/draw/geometry.ts'
+import { type Box, clamp, type Point, type Size, scaled } from '../../ui/draw/geometry.ts'
 import { widthInEms } from '../../ui/draw/text-width.ts'
 
 /** A cell's position in display order. */
@@ -13,7 +13,9 @@ export interface CellPosition {
 
 /** A rectangle of cells on screen, by its top-left corner: the matrix, its part in view, or the lens. */
 export interface Grid extends Point {
-  readonly cell: number
+  readonly cell: Size
+  /** How much the entries in the cells are enlarged. Null for a heat map, which has no room for them. */
+  readonly entryScale: number | null
   readonly first: CellPosition
   readonly rows: number
   readonly columns: number
@@ -22,9 +24,13 @@ export interface Grid extends Point {
 export interface MatrixLayout {
   readonly grid: Grid
   readonly textPx: number
-  /** The room for the names, left of a grid and above it. */
+  /** The room for the names, left of a grid. */
   readonly margin: number
-  /** Null if the cells are large enough to read and click. */
+  /** The room for a step's arrows, left of the names. */
+  readonly gutter: number
+  /** Where a step's labels fit. */
+  readonly labels: 'gutter' | 'below' | null
+  /** The close-up of a heat map, which has the numbers. */
   readonly lens: Grid | null
   /** The size of the whole matrix, if it scrolls. */
   readonly extent: Size | null
@@ -47,53 +53,114 @@ const LARGEST_CELL_PX = 56
 const EDGE_PX = 4
 const SCROLLBAR_PX = 16
 const LENS_GAP_PX = 16
-const LENS_CELL_PX = 22
-const LENS_TOUCH_PX = 26
-const MIN_LENS_CELLS = 5
-const LENS_CELLS = [11, 9, 7, MIN_LENS_CELLS]
+const TEXT_PX = 12
 
-/** Fits a square matrix into a viewport. If its cells are small, a lens shows those `around` one of them. */
+/** Sizes at scale 1. An entry is a number above a bar or a word, and a roomy one has its old number too. */
+const SMALLEST_ENTRY: Size = { width: 36, height: 24 }
+const ROOMY_ENTRY: Size = { width: 72, height: 32 }
+const LARGEST_ENTRY: Size = { width: 104, height: 44 }
+const PLAIN_ENTRY: Size = { width: 50, height: 28 }
+const MAX_ENLARGEMENT = 1.35
+/** The height of the column names, or of a label below the matrix. */
+export const TEXT_LINE = 20
+const ARROW_GUTTER = 18
+const LABEL_GUTTER = 76
+const MAX_LENS_CELLS = 9
+const MIN_LENS_CELLS = 4
+
+type Dimensions = Pick<Grid, 'rows' | 'columns'>
+
+/** Fits the matrix into a viewport: with all its numbers, or else as a heat map with a lens `around` one cell. */
 export function fittedLayout(
-  nodes: number,
+  dimensions: Dimensions,
   viewport: MatrixViewport,
-  around: CellPosition | null,
+  around: CellPosition,
+  isLensWanted = false,
 ): MatrixLayout {
-  const { width, height, scale, textScale, coarse } = viewport
-  const textPx = 12 * textScale
-  const margin = Math.ceil((`n${nodes - 1}`.length * 0.62 + 1.5) * textPx)
-  const available = Math.min(width, height) - margin - EDGE_PX
-  const cell = wholePixels(Math.min(available / nodes, LARGEST_CELL_PX * textScale), scale)
-  const side = cell * nodes
+  return entryLayout(dimensions, viewport) ?? heatMapLayout(dimensions, viewport, around, isLensWanted)
+}
+
+function nameWidth(nodes: number): number {
+  return Math.ceil((`n${nodes - 1}`.length * 0.68 + 1.6) * TEXT_PX)
+}
+
+/** Returns null if the numbers would be too small to read. */
+function entryLayout({ rows, columns }: Dimensions, viewport: MatrixViewport): MatrixLayout | null {
+  const { textScale } = viewport
+  const width = viewport.width - 2 * EDGE_PX
+  const height = viewport.height - EDGE_PX
+  const names = nameWidth(rows)
+  const scaleFor = (entry: Size, gutter: number): number =>
+    Math.min(width / (gutter + names + columns * entry.width), height / (TEXT_LINE + rows * entry.height))
+  if (scaleFor(SMALLEST_ENTRY, ARROW_GUTTER) < 1) return null
+  const roomy = clamp(scaleFor(ROOMY_ENTRY, LABEL_GUTTER), textScale, MAX_ENLARGEMENT * textScale)
+  const scale = Math.max(1, Math.min(scaleFor(PLAIN_ENTRY, ARROW_GUTTER), roomy))
+
+  let labels: MatrixLayout['labels'] = null
+  if (width / scale >= LABEL_GUTTER + names + columns * PLAIN_ENTRY.width) labels = 'gutter'
+  else if (height / scale >= 2 * TEXT_LINE + rows * SMALLEST_ENTRY.height) labels = 'below'
+  const gutter = scale * (labels === 'gutter' ? LABEL_GUTTER : ARROW_GUTTER)
+  const margin = scale * names
+  const linesHeight = scale * TEXT_LINE * (labels === 'below' ? 2 : 1)
+  const cell = {
+    width: Math.floor(Math.min((width - gutter - margin) / columns, scale * LARGEST_ENTRY.width)),
+    height: Math.floor(Math.min((height - linesHeight) / rows, scale * LARGEST_ENTRY.height)),
+  }
+  const x = Math.round(Math.max(gutter + margin, (width - columns * cell.width) / 2))
+  const y = Math.round(scale * TEXT_LINE + (height - linesHeight - rows * cell.height) / 3)
+  const grid = { x, y, cell, entryScale: scale, first: FIRST_CELL, rows, columns }
+  return { grid, textPx: scale * TEXT_PX, margin, gutter, labels, lens: null, extent: null }
+}
+
+function heatMapLayout(
+  { rows, columns }: Dimensions,
+  { width, height, scale, textScale, coarse }: MatrixViewport,
+  around: CellPosition,
+  isLensWanted: boolean,
+): MatrixLayout {
+  const textPx = TEXT_PX * textScale
+  const margin = nameWidth(rows) * textScale
+  const gutter = ARROW_GUTTER * textScale
+  const left = Math.ceil(gutter + margin)
+  const top = Math.ceil(2.3 * textPx)
+  const fitting = Math.min((width - left - EDGE_PX) / columns, (height - top - EDGE_PX) / rows)
+  const side = wholePixels(Math.min(fitting, LARGEST_CELL_PX), scale)
+  const free = width - left - columns * side - EDGE_PX
   /** Centres the matrix together with what stands to its right. */
   const centred = (beside: number): Grid => {
-    const x = margin + Math.max(0, Math.floor((width - margin - side - beside) / 2))
-    return { x, y: margin, cell, first: FIRST_CELL, rows: nodes, columns: nodes }
+    const x = left + Math.max(0, Math.floor((free - beside) / 2))
+    return { ...squareCells(side), x, y: top, first: FIRST_CELL, rows, columns }
   }
-  const plain = { grid: centred(EDGE_PX), textPx, margin, lens: null, extent: null }
-  if (cell >= (coarse ? TOUCHABLE_PX : READABLE_PX)) return plain
+  const plain = { grid: centred(0), textPx, margin, gutter, labels: null, lens: null, extent: null }
 
-  const lensCell = coarse ? LENS_TOUCH_PX : LENS_CELL_PX
-  const lensAt = (x: number, y: number, wanted: number): Grid => {
-    const cells = Math.min(wanted, nodes)
-    const start = (middle = 0): number => clamp(middle - Math.floor(cells / 2), 0, nodes - cells)
-    const first = { row: start(around?.row), column: start(around?.column) }
-    return { x, y, cell: lensCell, first, rows: cells, columns: cells }
+  const cell = scaled(PLAIN_ENTRY, textScale)
+  const lensIn = (room: number, maxCells: number): Omit<Grid, 'x' | 'y'> => {
+    const across = clamp(Math.floor((room - margin) / cell.width), 1, Math.min(maxCells, columns))
+    const down = clamp(Math.floor((height - top - EDGE_PX) / cell.height), 1, Math.min(maxCells, rows))
+    const first = {
+      row: clamp(around.row - Math.floor(down / 2), 0, rows - down),
+      column: clamp(around.column - Math.floor(across / 2), 0, columns - across),
+    }
+    return { cell, entryScale: textScale, first, rows: down, columns: across }
   }
-  const lensSpan = (cells: number): number => margin + cells * lensCell + EDGE_PX
-  const free = Math.min(width - margin - side - LENS_GAP_PX, height)
-  const fitting = LENS_CELLS.find((cells) => lensSpan(cells) <= free)
-  if (fitting !== undefined) {
-    const grid = centred(LENS_GAP_PX + lensSpan(fitting))
-    return { ...plain, grid, lens: lensAt(grid.x + side + LENS_GAP_PX + margin, margin, fitting) }
+  const room = free - LENS_GAP_PX
+  if (room >= margin + Math.min(MIN_LENS_CELLS, columns) * cell.width) {
+    const lens = lensIn(room, MAX_LENS_CELLS)
+    const grid = centred(LENS_GAP_PX + margin + lens.columns * cell.width)
+    return { ...plain, grid, lens: { ...lens, x: grid.x + columns * side + LENS_GAP_PX + margin, y: top } }
   }
 
-  // Without room beside the matrix, the lens covers the bottom corner that is further from its cell.
-  if (around === null) return plain
-  const span = Math.min(MIN_LENS_CELLS, nodes) * lensCell + EDGE_PX
-  const inset = Math.max(0, side - span)
-  const x = 2 * around.column < nodes ? plain.grid.x + inset : plain.grid.x
-  const lens = lensAt(clamp(x, 0, width - span), clamp(margin + inset, 0, height - span), MIN_LENS_CELLS)
-  return { ...plain, lens }
+  // Without room beside the matrix, the lens covers the corner that is furthest from its cell.
+  if (!isLensWanted || side >= (coarse ? TOUCHABLE_PX : READABLE_PX)) return plain
+  const lens = lensIn(width - EDGE_PX, MIN_LENS_CELLS)
+  const x = 2 * around.column < columns ? width - EDGE_PX - lens.columns * cell.width : margin
+  const y = 2 * around.row < rows ? height - EDGE_PX - lens.rows * cell.height : top
+  return { ...plain, lens: { ...lens, x, y } }
+}
+
+/** The cells of a heat map. */
+export function squareCells(side: number): Pick<Grid, 'cell' | 'entryScale'> {
+  return { cell: { width: side, height: side }, entryScale: null }
 }
 
 /** Long names need the room that a lens would, so the cells stay legible and scroll, a whole cell at a time. */
@@ -117,13 +184,13 @@ export function scrollingLayout(
   const grid = {
     x,
     y,
-    cell,
+    ...squareCells(cell),
     first,
     rows: clamp(Math.ceil((height - y) / cell), 0, rows - first.row),
     columns: clamp(Math.ceil((width - x) / cell), 0, columns - first.column),
   }
   const extent = { width: x + columns * cell + EDGE_PX, height: y + rows * cell + EDGE_PX }
-  return { grid, textPx, margin, lens: null, extent }
+  return { grid, textPx, margin, gutter: 0, labels: null, lens: null, extent }
 }
 
 export function wholePixels(length: number, scale: number): number {
@@ -139,8 +206,8 @@ export function isInGrid({ first, rows, columns }: Grid, { row, column }: CellPo
 /** Returns the cell at a point, or null outside the grid. */
 export function cellAt(grid: Grid, { x, y }: Point): CellPosition | null {
   const position = {
-    row: grid.first.row + Math.floor((y - grid.y) / grid.cell),
-    column: grid.first.column + Math.floor((x - grid.x) / grid.cell),
+    row: grid.first.row + Math.floor((y - grid.y) / grid.cell.height),
+    column: grid.first.column + Math.floor((x - grid.x) / grid.cell.width),
   }
   return isInGrid(grid, position) ? position : null
 }
@@ -149,11 +216,20 @@ export function cellAt(grid: Grid, { x, y }: Point): CellPosition | null {
 export function boxOf(grid: Grid, { row, column }: CellPosition, rows = 1, columns = 1): Box {
   const { x, y, cell, first } = grid
   return {
-    x: x + (column - first.column) * cell,
-    y: y + (row - first.row) * cell,
-    width: columns * cell,
-    height: rows * cell,
+    x: x + (column - first.column) * cell.width,
+    y: y + (row - first.row) * cell.height,
+    width: columns * cell.width,
+    height: rows * cell.height,
   }
+}
+
+/** Returns the box of a whole row. */
+export function rowBox(grid: Grid, row: number): Box {
+  return boxOf(grid, { ...grid.first, row }, 1, grid.columns)
+}
+
+export function grown({ x, y, width, height }: Box, by: number): Box {
+  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by }
 }
 
 /** Lists a grid's cells, row by row. */

@@ -1,4 +1,4 @@
-/** The belief matrix view: a row per observer, a column per member, and in each cell a belief. */
+/** The matrix view: the member lists, stacked. It has a row per observer and a column per member. */
 
 import { useContext, useEffect, useRef, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
@@ -9,7 +9,6 @@ import { readCluster, useCluster } from '../../model/read.ts'
 import { areSame } from '../../session/equality.ts'
 import type { Run, SessionProps } from '../../session/session.ts'
 import type { Pair } from '../../session/view-state.ts'
-import { Choices } from '../../ui/choices.tsx'
 import { clamp, type Point } from '../../ui/draw/geometry.ts'
 import { useSurface } from '../../ui/draw/use-surface.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -18,6 +17,7 @@ import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { type TooltipAnchor, ViewTooltip } from '../canvas/tooltip.tsx'
 import { usePictureSource } from '../canvas/use-picture-source.ts'
+import { ViewTools } from '../caption/view-tools.tsx'
 import { useViewOptions } from '../compare/linked-views.ts'
 import { pairAt, positionOf, SORTS, sortAxes } from './axes.ts'
 import { blockPicture } from './blocks.ts'
@@ -30,6 +30,7 @@ import {
   type Grid,
   scrollingLayout,
 } from './geometry.ts'
+import { actorsOf, subjectCell } from './input.ts'
 import { MatrixGrid } from './matrix-grid.tsx'
 import { type MatrixPicture, matrixScene, paintMatrix } from './picture.ts'
 import { pairPicture } from './scene.ts'
@@ -75,44 +76,54 @@ function Matrix({ run, other, cluster, pairs }: Props) {
     const cursor = positionOf(axes, reached) ?? pairs.blocks?.initial ?? FIRST_CELL
     const active = positionOf(axes, hovered) ?? (hasFocus ? cursor : null)
     const described = active ? pairAt(axes, active) : pairs.entries?.selected
-    const draw = (): MatrixPicture | null => {
-      if (!surface || !visible) return null
-      if (pairs.blocks) return blockPicture(pairs.blocks, pairs.hidden, surface, t.largeCluster.blocks)
-      if (!cluster) return null
-      const viewport = { ...surface, textScale: surface.palette.textScale, coarse }
-      const layout = cluster.hasShortNames
-        ? fittedLayout(cluster.size, viewport, positionOf(axes, magnified ?? described))
-        : scrollingLayout(axes.columns.map(cluster.name), axes.rows.length, viewport, scroll)
-      return pairPicture({ cluster, pairs, axes, layout, active, isFocused: hasFocus && !hovered })
+    if (!surface || !visible) return { axes, cursor, active, described }
+    if (pairs.blocks) {
+      const picture = blockPicture(pairs.blocks, pairs.hidden, surface, t.largeCluster.blocks)
+      return { axes, cursor, active, described, layout: picture, draw: () => picture }
     }
-    return { axes, cursor, active, described, picture: draw() }
+    if (!cluster) return { axes, cursor, active, described }
+    const viewport = { ...surface, textScale: surface.palette.textScale, coarse }
+    const dimensions = { rows: axes.rows.length, columns: axes.columns.length }
+    const picked = positionOf(axes, magnified ?? described)
+    const around = picked ?? positionOf(axes, subjectCell(cluster)) ?? FIRST_CELL
+    const layout = cluster.hasShortNames
+      ? fittedLayout(dimensions, viewport, around, picked !== null)
+      : scrollingLayout(axes.columns.map(cluster.name), axes.rows.length, viewport, scroll)
+    const draw = () =>
+      pairPicture({ cluster, pairs, axes, layout, t, active, isFocused: hasFocus && !hovered })
+    return { axes, cursor, active, described, layout, draw }
   }
-  const { axes, cursor, active, described, picture } = arrange(cluster, pairs)
+  const { axes, cursor, active, described, layout } = arrange(cluster, pairs)
+  const lead = entries && layout?.grid.entryScale ? entries.numbersLead : pairs.lead
   const cursorPair = pairAt(axes, cursor)
 
   // Renders are throttled and would skip rounds, so the canvas reads the cluster for itself.
-  const painted = useRef<{ sources: unknown[]; picture: MatrixPicture; lead: string }>(null)
+  const painted = useRef<{ sources: unknown[]; picture: MatrixPicture; cluster: Cluster | null }>(null)
   usePainter(() => {
     const now = readCluster(run, t)
     const moments = [now?.moment, other && readCluster(other, t)?.moment, blocks?.sample].flat()
-    const marked = [run.viewState.get(), now?.selected, hovered, reached, magnified, hasFocus]
+    const marked = [
+      run.viewState.get(),
+      now?.selected,
+      now?.step?.position,
+      hovered,
+      reached,
+      magnified,
+      hasFocus,
+    ]
     const sources = [...moments, ...marked, sort, scroll, coarse, surface, t]
     if (areSame(sources, painted.current?.sources ?? [])) return
     const pairs = readPairs(run, now, t, other)
-    const picture = pairs && arrange(now, pairs).picture
+    const picture = pairs && arrange(now, pairs).draw?.()
     if (!canvas.current || !picture || !surface) return
     paintMatrix(canvas.current, picture, surface)
-    painted.current = { sources, picture, lead: pairs.lead }
+    painted.current = { sources, picture, cluster: now }
   })
   usePictureSource(canvas, () => {
     if (!painted.current || !surface) return null
-    const caption = blocks && { caption: painted.current.lead }
-    return {
-      scene: matrixScene(painted.current.picture),
-      palette: surface.palette,
-      size: surface,
-      ...caption,
-    }
+    const { picture, cluster } = painted.current
+    const caption = [cluster?.caption(), lead].filter(Boolean).join(t.steps.space)
+    return { scene: matrixScene(picture), palette: surface.palette, size: surface, caption }
   })
 
   const selectBlock = blocks?.select
@@ -125,7 +136,8 @@ function Matrix({ run, other, cluster, pairs }: Props) {
   // A matrix that scrolls follows the marked member, and the writer of each event unless a member is selected.
   const markedColumn = axes.columns.indexOf((cluster && markedMember(cluster)) ?? -1)
   const markedRow = cluster?.selected === null ? axes.rows.indexOf(cluster.event?.observer ?? -1) : -1
-  const { x = 0, y = 0, cell = 0 } = picture?.grid ?? {}
+  const { x = 0, y = 0 } = layout?.grid ?? {}
+  const cell = layout?.grid.cell.height ?? 0
   useEffect(() => {
     reveal(scroller.current, { x, y, cell }, { row: markedRow, column: markedColumn })
   }, [x, y, cell, markedRow, markedColumn])
@@ -137,9 +149,11 @@ function Matrix({ run, other, cluster, pairs }: Props) {
     reveal(scroller.current, { x, y, cell }, position)
   }
   const point = (at: Point | null, isClick: boolean): void => {
-    const inLens = at && picture?.lens && cellAt(picture.lens, at)
-    const position = inLens ?? (at && picture && cellAt(picture.grid, at))
+    const inLens = at && layout?.lens && cellAt(layout.lens, at)
+    const position = inLens ?? (at && layout && cellAt(layout.grid, at))
     if (!position) {
+      // The lens returns to the step once the pointer has left.
+      if (!at) setMagnified(null)
       setHovered(null)
       return
     }
@@ -155,30 +169,32 @@ function Matrix({ run, other, cluster, pairs }: Props) {
   }
 
   return (
-    <div className={cluster?.hasShortNames === false ? 'matrix long-names' : 'matrix'}>
-      <div className="matrix-head">
-        {entries && (
-          <div className="matrix-sort">
-            <span className="word" aria-hidden="true">
-              {t.matrix.sort}
-            </span>
-            <Choices
-              aria-label={t.matrix.sort}
-              options={sorts}
-              value={sort}
-              labelOf={(each) => t.matrix.sorts[each]}
-              change={(next) => options.set({ sort: next })}
-            />
-          </div>
-        )}
-        <p className="matrix-caption">{described ? pairs.describe(described) : pairs.lead}</p>
-      </div>
+    <div className="matrix" data-step-nodes={cluster?.step ? actorsOf(cluster.step).join(' ') : undefined}>
+      <p className="matrix-caption">{described ? pairs.describe(described) : lead}</p>
+      {entries && (
+        <ViewTools run={run} menuLabel={t.matrix.sort}>
+          <fieldset className="arrange">
+            <legend>{t.matrix.sort}</legend>
+            {sorts.map((each) => (
+              <button
+                key={each}
+                type="button"
+                className="quiet"
+                aria-pressed={each === sort}
+                onClick={() => options.set({ sort: each })}
+              >
+                {t.matrix.sorts[each]}
+              </button>
+            ))}
+          </fieldset>
+        </ViewTools>
+      )}
       <div className="matrix-stage" ref={stage}>
         <canvas ref={canvas} />
         <MatrixGrid
           ref={scroller}
           axes={axes}
-          extent={picture?.extent ?? undefined}
+          extent={layout?.extent ?? undefined}
           cursor={cursor}
           rowName={(cluster?.fullName ?? nodeName)(cursorPair.observer)}
           text={pairs.describe(cursorPair)}
@@ -189,8 +205,8 @@ function Matrix({ run, other, cluster, pairs }: Props) {
           onPoint={point}
           onScroll={setScroll}
         />
-        {entries && active && picture && (
-          <ViewTooltip {...anchorOf(picture.grid, active)}>
+        {entries && active && layout && (
+          <ViewTooltip {...anchorOf(layout.grid, active)}>
             {entries.describeBriefly(pairAt(axes, active))}
           </ViewTooltip>
         )}
@@ -202,7 +218,7 @@ function Matrix({ run, other, cluster, pairs }: Props) {
 /** Scrolls as little as possible to show a cell. A row or a column of -1 leaves that axis alone. */
 function reveal(
   box: HTMLElement | null,
-  grid: Pick<Grid, 'x' | 'y' | 'cell'>,
+  grid: Point & { readonly cell: number },
   { row, column }: CellPosition,
 ): void {
   const { x, y, cell } = grid

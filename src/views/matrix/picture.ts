@@ -17,7 +17,7 @@ export interface Cells {
 
 export interface MatrixPicture extends Pick<MatrixLayout, 'grid' | 'lens' | 'extent'> {
   readonly cells: readonly Cells[]
-  /** What lies over the cells: margins, outlines and the lens. */
+  /** Everything but the heat map: entries, margins, outlines and the lens. */
   readonly marks: Scene
   /** Column names that are too long to lie flat. They run upwards from their place. */
   readonly uprightNames: readonly Label[]
@@ -48,7 +48,7 @@ function styleAtShare(styles: readonly number[], share: number): number {
 function paintCells(context: CanvasRenderingContext2D, { grid, styleAt }: Cells, surface: Surface): void {
   const { first, rows, columns } = grid
   if (rows * columns === 0) return
-  const size = Math.round(grid.cell * surface.scale)
+  const size = Math.round(grid.cell.width * surface.scale)
   const sprites: Uint32Array[] = []
   const spriteOf = (style: number): Uint32Array => (sprites[style] ??= cachedSprite(style, size, surface))
   const width = columns * size
@@ -111,12 +111,12 @@ export function matrixScene({ cells, marks }: MatrixPicture): Scene {
 }
 
 /** Draws each cell in its own shapes, and a block whose pairs differ as four quarters. */
-export function cellShapes({ grid, styleAt }: Cells): Scene {
+function cellShapes({ grid, styleAt }: Cells): Scene {
   return cellsIn(grid).flatMap((position) => {
     const style = styleAt(position.row, position.column)
     const { x, y } = boxOf(grid, position)
-    if (typeof style === 'number') return styleShapes(style, x, y, grid.cell)
-    const half = grid.cell / 2
+    if (typeof style === 'number') return styleShapes(style, x, y, grid.cell.width)
+    const half = grid.cell.width / 2
     return [
       ...styleShapes(styleAtShare(style, 1 / 8), x, y, half),
       ...styleShapes(styleAtShare(style, 3 / 8), x + half, y, half),

@@ -1,53 +1,63 @@
 /**
- * Draws the matrix pair by pair. Each cell shows an observer's belief about a member and its stamp's age; the
- * margins show the actual state.
+ * Draws the matrix pair by pair. A cell is an observer's entry for a member or, in a heat map, its belief and age.
+ * The margins show the actual state.
  */
 
-import { type Cluster, isDown, markedMember } from '../../model/cluster.ts'
-import type { Pairs } from '../../model/pairs.ts'
+import { isDown, markedMember } from '../../model/cluster.ts'
 import { LIVE } from '../../sim/core/belief.ts'
-import { type Box, centreOf } from '../../ui/draw/geometry.ts'
+import { centreOf } from '../../ui/draw/geometry.ts'
 import { filledRect, line, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import { addLeftSymbol } from '../graph/node-symbols.ts'
-import { type Axes, pairAt, positionOf } from './axes.ts'
+import { pairAt, positionOf } from './axes.ts'
 import { cellStyle, EMPTY_CELL, isTinyCell, SELF_CELL } from './cell-style.ts'
-import { boxOf, type CellPosition, cellsIn, type Grid, isInGrid, type MatrixLayout } from './geometry.ts'
+import { entryShapes } from './entries.ts'
+import {
+  boxOf,
+  type CellPosition,
+  cellsIn,
+  type Grid,
+  grown,
+  isInGrid,
+  rowBox,
+  TEXT_LINE,
+} from './geometry.ts'
+import { focusOf, litRows, type MatrixInput } from './input.ts'
 import { marginShapes, uprightNames } from './margins.ts'
-import { cellShapes, type MatrixPicture } from './picture.ts'
-
-interface MatrixInput {
-  readonly cluster: Cluster
-  readonly pairs: Pairs
-  readonly axes: Axes
-  readonly layout: MatrixLayout
-  /** The cell under the pointer or the keyboard's focus. */
-  readonly active: CellPosition | null
-  /** Whether it is the keyboard's. */
-  readonly isFocused: boolean
-}
+import type { MatrixPicture } from './picture.ts'
+import { stepArrows, stepOutlines } from './step.ts'
 
 export function pairPicture(input: MatrixInput): MatrixPicture {
   const { layout } = input
   const { grid, lens } = layout
+  const isHeatMap = grid.entryScale === null
   const marks = [
-    ...dimOtherRows(input),
-    ...marginShapes(input, grid),
+    ...(isHeatMap ? [...followedCells(input), ...leftSymbols(input), ...focusOutline(input)] : []),
+    ...gridShapes(input, grid),
     ...sideBorders(input),
-    ...followedDots(input),
-    ...differences(input),
-    ...leftSymbols(input),
-    ...nodeOutlines(input),
-    ...cellOutline(grid, selectedCell(input), 3),
+    ...rowOutline(input),
+    ...stepArrows(input),
     ...activeOutline(input),
     ...(lens ? lensShapes(input, lens) : []),
   ]
   return {
     ...layout,
-    cells: [{ grid, styleAt: cellStyles(input) }],
+    cells: isHeatMap ? [{ grid, styleAt: cellStyles(input) }] : [],
     marks,
     uprightNames: uprightNames(input),
   }
+}
+
+/** What the matrix and its lens both have. */
+function gridShapes(input: MatrixInput, grid: Grid): Scene {
+  return [
+    ...entryShapes(input, grid),
+    ...differences(input, grid),
+    ...dimOtherRows(input, grid),
+    ...marginShapes(input, grid),
+    ...stepOutlines(input, grid),
+    ...cellOutline(grid, selectedCell(input), 3),
+  ]
 }
 
 export function cellStyles({ cluster, pairs, axes }: Pick<MatrixInput, 'cluster' | 'pairs' | 'axes'>) {
@@ -71,49 +81,55 @@ function selectedCell({ cluster: { event }, pairs, axes }: MatrixInput): CellPos
   return positionOf(axes, { observer: event.observer, subject: event.subject })
 }
 
-function rowsBox(grid: Grid, row: number, rows = 1): Box {
-  return boxOf(grid, { ...grid.first, row }, rows, grid.columns)
-}
-
-function grown({ x, y, width, height }: Box, by: number): Box {
-  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by }
-}
-
-/** While the cluster is viewed as one node, only its row stays bright. */
-function dimOtherRows({ pairs, axes, layout: { grid } }: MatrixInput): Scene {
-  const row = axes.rows.indexOf(pairs.entries?.observer ?? -1)
-  if (row < 0) return []
-  const others = [rowsBox(grid, 0, row), rowsBox(grid, row + 1, grid.rows - row - 1)]
-  return others.map((box) => filledRect(box, 'paper', 0.78))
-}
-
-function sideBorders({ axes, layout: { grid } }: MatrixInput): Scene {
-  const side = grid.rows * grid.cell
-  return axes.borders.flatMap((border) => {
-    const { x, y } = boxOf(grid, { row: border, column: border })
-    return [line(grid.x, y, grid.x + side, y, 'soft', 1.5), line(x, grid.y, x, grid.y + side, 'soft', 1.5)]
+/** Dims the lists that take no part. The followed update's column stays bright, to show how far it has got. */
+function dimOtherRows(input: MatrixInput, grid: Grid): Scene {
+  const { cluster, axes } = input
+  const lit = litRows(input)
+  if (!lit) return []
+  const start = grid.first.column
+  const end = start + grid.columns
+  const followed = axes.columns.indexOf(cluster.spread?.origin ?? -1)
+  const gap = followed >= start && followed < end ? followed : end
+  return axes.rows.flatMap((node, row) => {
+    if (lit.includes(node) || isDown(cluster, node) || !isInGrid(grid, { row, column: start })) return []
+    const left = boxOf(grid, { row, column: start }, 1, gap - start)
+    const right = boxOf(grid, { row, column: gap + 1 }, 1, end - gap - 1)
+    return [left, right].filter(({ width }) => width > 0).map((box) => filledRect(box, 'paper', 0.62))
   })
 }
 
-/** A dot for each observer that has the followed update. */
-function followedDots({ pairs, axes, layout: { grid } }: MatrixInput): Scene {
-  const radius = Math.max(1.5, grid.cell * 0.22)
-  const edge = grid.cell >= 12 ? 1.5 : 0.5
-  const cells = pairs.entries?.informed().flatMap((pair) => positionOf(axes, pair) ?? []) ?? []
-  return cells.map((position) => disc(centreOf(boxOf(grid, position)), radius, 'follow', 'paper', edge))
+function sideBorders({ axes, layout: { grid } }: MatrixInput): Scene {
+  const { width, height } = boxOf(grid, grid.first, grid.rows, grid.columns)
+  return axes.borders.flatMap((border) => {
+    const { x, y } = boxOf(grid, { row: border, column: border })
+    const across = line(grid.x, y, grid.x + width, y, 'soft', 1.5)
+    return border < grid.columns ? [across, line(x, grid.y, x, grid.y + height, 'soft', 1.5)] : [across]
+  })
+}
+
+/** Fills the cell of each observer that has the followed update, and puts a dot in it. */
+function followedCells({ cluster, axes, layout: { grid } }: MatrixInput): Scene {
+  const { spread } = cluster
+  if (!spread) return []
+  const column = axes.columns.indexOf(spread.origin)
+  return axes.rows.flatMap((observer, row) => {
+    if (!spread.has(observer) || isDown(cluster, observer)) return []
+    const box = boxOf(grid, { row, column })
+    return [filledRect(box, 'follow'), disc(centreOf(box), 0.2 * box.width, 'paper', null, 0)]
+  })
 }
 
 /** A small square in the corner of each cell that differs in the other run. */
-function differences({ pairs, axes, layout: { grid } }: MatrixInput): Scene {
+function differences({ pairs, axes }: MatrixInput, grid: Grid): Scene {
   const differs = pairs.entries?.differs
   if (!differs) return []
-  const size = Math.max(2, grid.cell * 0.36)
+  const size = grid.entryScale === null ? Math.max(2, grid.cell.width * 0.36) : 7 * grid.entryScale
   return cellsIn(grid)
     .filter((position) => differs(pairAt(axes, position)))
     .map((position): Shape => {
       const { x, y, width } = boxOf(grid, position)
       const corner = { x: x + width - size, y, width: size, height: size }
-      return { ...outlinedRect(corner, 'paper', grid.cell >= 12 ? 1 : 0), fill: 'follow' }
+      return { ...outlinedRect(corner, 'paper', width >= 12 ? 1 : 0), fill: 'follow' }
     })
 }
 
@@ -124,26 +140,28 @@ function leftSymbols({ cluster: { holdsLeft }, axes, layout: { grid } }: MatrixI
   for (const position of cellsIn(grid)) {
     const { observer, subject } = pairAt(axes, position)
     const { x, y } = centreOf(boxOf(grid, position))
-    if (observer !== subject && holdsLeft(observer, subject)) addLeftSymbol(shapes, x, y, grid.cell * 0.6)
+    if (observer !== subject && holdsLeft(observer, subject))
+      addLeftSymbol(shapes, x, y, grid.cell.width * 0.6)
   }
   return shapes
 }
 
-/** Outlines the row of the node as which the cluster is viewed, or else the marked member's row and column. */
-function nodeOutlines({ cluster, pairs, axes, layout: { grid } }: MatrixInput): Scene {
-  const observer = pairs.entries?.observer ?? null
-  const node = observer ?? markedMember(cluster)
-  if (node === null) return []
-  const isTiny = isTinyCell(grid.cell)
-  const outline = (from: CellPosition, rows: number, columns: number, width: number): Scene => {
-    if (!isInGrid(grid, from)) return []
-    // The outline must not hide a thin row.
-    return [outlinedRect(grown(boxOf(grid, from, rows, columns), isTiny ? 1.5 : 0), 'ink', width)]
-  }
-  const row = { ...grid.first, row: axes.rows.indexOf(node) }
-  const column = { ...grid.first, column: axes.columns.indexOf(node) }
-  if (observer !== null) return outline(row, 1, grid.columns, 2)
-  return [...outline(row, 1, grid.columns, isTiny ? 1 : 1.5), ...outline(column, grid.rows, 1, 1)]
+/** An outline must not hide a thin row or column. */
+function outlineGap({ cell }: Grid): number {
+  return isTinyCell(cell.height) ? 1.5 : 0
+}
+
+function focusOutline({ cluster, axes, layout: { grid } }: MatrixInput): Scene {
+  const top = { ...grid.first, column: axes.columns.indexOf(focusOf(cluster) ?? -1) }
+  if (!isInGrid(grid, top)) return []
+  return [outlinedRect(grown(boxOf(grid, top, grid.rows), outlineGap(grid)), 'follow', 1.5)]
+}
+
+/** Outlines the list of the node as which the cluster is viewed, or else of the marked one. A step has its own outlines. */
+function rowOutline({ cluster, pairs, axes, layout: { grid } }: MatrixInput): Scene {
+  const row = axes.rows.indexOf(pairs.entries?.observer ?? markedMember(cluster) ?? -1)
+  if (cluster.step || !isInGrid(grid, { ...grid.first, row })) return []
+  return [outlinedRect(grown(rowBox(grid, row), outlineGap(grid)), 'ink', 1)]
 }
 
 function cellOutline(grid: Grid, position: CellPosition | null, width: number): Scene {
@@ -152,8 +170,7 @@ function cellOutline(grid: Grid, position: CellPosition | null, width: number): 
 
 function activeOutline({ active, isFocused, layout: { grid } }: MatrixInput): Scene {
   if (!active || !isInGrid(grid, active)) return []
-  const size = Math.max(grid.cell, 4)
-  const box = { ...boxOf(grid, active), width: size, height: size }
+  const box = grown(boxOf(grid, active), outlineGap(grid))
   return [isFocused ? outlinedRect(grown(box, 2), 'ink', 3) : outlinedRect(box, 'ink', 1.5)]
 }
 
@@ -161,14 +178,12 @@ function activeOutline({ active, isFocused, layout: { grid } }: MatrixInput): Sc
 function lensShapes(input: MatrixInput, lens: Grid): Scene {
   const { grid, margin } = input.layout
   const box = boxOf(lens, lens.first, lens.rows, lens.columns)
-  const side = box.width + margin
+  const head = TEXT_LINE * (lens.entryScale ?? 1)
+  const backing = { x: box.x - margin, y: box.y - head, width: box.width + margin, height: box.height + head }
   return [
-    outlinedRect(boxOf(grid, lens.first, lens.rows, lens.columns), 'ink', 1),
-    filledRect({ x: box.x - margin, y: box.y - margin, width: side, height: side }, 'paper', 0.94),
-    ...marginShapes(input, lens),
-    { ...outlinedRect(box, 'ink', 1.5), fill: 'paper' },
-    ...cellShapes({ grid: lens, styleAt: cellStyles(input) }),
-    ...cellOutline(lens, selectedCell(input), 3),
+    outlinedRect(boxOf(grid, lens.first, lens.rows, lens.columns), 'ink', 1.5),
+    { ...outlinedRect(grown(backing, 2), 'ink', 1.5), fill: 'paper' },
+    ...gridShapes(input, lens),
     ...cellOutline(lens, input.active, 2),
   ]
 }

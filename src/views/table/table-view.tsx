@@ -84,11 +84,15 @@ function TableRow({ run, cluster, lists: { table, ageMs }, node }: TableRowProps
   const kind = isUp ? 'kill' : 'restart'
   const fault = t.faults[kind] as string
   return (
-    <tr className={isUp ? undefined : 'down'} aria-selected={selected}>
+    <tr
+      className={isUp ? undefined : 'down'}
+      aria-selected={selected}
+      aria-current={cluster.step?.nodes.includes(node) ? 'step' : undefined}
+    >
       <th scope="row" translate="no">
         <button
           type="button"
-          className="member"
+          className={cluster.hasStamps && node === cluster.focus ? 'member focus' : 'member'}
           aria-pressed={selected}
           aria-label={t.tableView.select(node)}
           onClick={() => cluster.select(selected ? null : node)}

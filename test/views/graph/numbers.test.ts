@@ -274,7 +274,11 @@ describe('every number and bar on the graph is that of the frame, forwards and b
             const picture = await drawGraph(run, { area })
             const { level } = picture.input
             levels.add(level)
-            checkCards(picture, run)
+            const message = picture.input.messages.find(({ loss }) => loss === null)
+            if (message) {
+              const pointed = { kind: 'message', from: message.from, seq: message.seq, to: message.to }
+              checkCards(await drawGraph(run, { area }, undefined, { pointed }), run)
+            }
             for (let node = 0; node < scenario.nodes; node++) {
               if (frame.up[node] !== 1 || level === 'dot') continue
               const now = (member) => ({

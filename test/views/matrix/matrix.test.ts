@@ -16,6 +16,7 @@ import {
 import {
   boxOf,
   cellAt,
+  FIRST_CELL,
   fittedLayout,
   isInGrid,
   type MatrixViewport,
@@ -31,20 +32,23 @@ const rooms: fc.Arbitrary<MatrixViewport> = fc.record({
   coarse: fc.boolean(),
 })
 
+const layoutOf = (nodes, room, around?) =>
+  fittedLayout({ rows: nodes, columns: nodes }, room, around ?? FIRST_CELL, around !== undefined)
+
 describe('the geometry of the matrix', () => {
-  test('keeps all cells within bounds and aligned to device pixels', () => {
+  test('keeps all cells within bounds, and a heat map aligned to device pixels', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, (nodes, room) => {
-        const { grid, margin } = fittedLayout(nodes, room, null)
+        const { grid, margin } = layoutOf(nodes, room)
         const { cell, x: left, y: top } = grid
-        const side = cell * nodes
-        expect(Number.isInteger(Math.round(cell * room.scale * 1e6) / 1e6)).toBe(true)
+        if (grid.entryScale === null)
+          expect(Number.isInteger(Math.round(cell.width * room.scale * 1e6) / 1e6)).toBe(true)
         expect(left).toBeGreaterThanOrEqual(margin)
         expect([grid.rows, grid.columns]).toEqual([nodes, nodes])
         // A cell is at least one device pixel.
-        if (cell * room.scale > 1) {
-          expect(left + side).toBeLessThanOrEqual(room.width)
-          expect(top + side).toBeLessThanOrEqual(room.height)
+        if (cell.width * room.scale > 1) {
+          expect(left + nodes * cell.width).toBeLessThanOrEqual(room.width)
+          expect(top + nodes * cell.height).toBeLessThanOrEqual(room.height)
         }
       }),
     )
@@ -52,9 +56,8 @@ describe('the geometry of the matrix', () => {
 
   test('grows with the type of a presentation', () => {
     const room = { width: 1920, height: 780, scale: 1, coarse: false }
-    expect([1, 2].map((textScale) => fittedLayout(5, { ...room, textScale }, null).grid.cell)).toEqual([
-      56, 112,
-    ])
+    const [plain, presented] = [1, 2].map((textScale) => layoutOf(5, { ...room, textScale }).textPx)
+    expect(presented).toBe(2 * plain)
   })
 
   test('finds every cell at its centre, in the matrix and in the lens', () => {
@@ -62,13 +65,13 @@ describe('the geometry of the matrix', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 256 }), rooms, fc.nat(), fc.nat(), (nodes, room, a, b) => {
         const spot = { row: a % nodes, column: b % nodes }
-        const { grid, lens } = fittedLayout(nodes, room, spot)
+        const { grid, lens } = layoutOf(nodes, room, spot)
         expect(cellAt(grid, centreOf(boxOf(grid, spot)))).toEqual(spot)
         expect(cellAt(grid, { x: grid.x - 1, y: grid.y })).toBe(null)
         if (lens === null) return
         lenses++
-        expect(lens.x + lens.columns * lens.cell).toBeLessThanOrEqual(
-          Math.max(room.width, grid.x + nodes * grid.cell),
+        expect(lens.x + lens.columns * lens.cell.width).toBeLessThanOrEqual(
+          Math.max(room.width, grid.x + nodes * grid.cell.width),
         )
         expect(cellAt(lens, centreOf(boxOf(lens, spot))), 'it shows the cell that is looked at').toEqual(spot)
       }),
@@ -78,10 +81,10 @@ describe('the geometry of the matrix', () => {
 
   test('has a lens when cells are too small to read or to tap', () => {
     const room = { width: 1000, height: 560, scale: 1, textScale: 1, coarse: false }
-    expect(fittedLayout(12, room, null).lens).toBe(null)
-    expect(fittedLayout(256, room, null).lens).toMatchObject({ rows: 11 })
+    expect(layoutOf(12, room).lens).toBe(null)
+    expect(layoutOf(256, room).lens).toMatchObject({ rows: 9, entryScale: 1 })
     const phone = { ...room, width: 390, height: 200, coarse: true }
-    expect(fittedLayout(12, phone, { row: 0, column: 0 }).lens).not.toBe(null)
+    expect(layoutOf(12, phone, { row: 0, column: 0 }).lens).not.toBe(null)
   })
 
   test('shows the last cell whole when long names are scrolled to their end', () => {

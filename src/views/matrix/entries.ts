@@ -1,0 +1,166 @@
+/** Draws the member lists as rows of entries, in the marks of the graph's tables. Lengths are in pixels at scale 1. */
+import { type Cluster, isDown } from '../../model/cluster.ts'
+import type { MemberListRow, MemberLists } from '../../model/lists/member-lists.ts'
+import { WRONG_SIGN } from '../../model/verdicts.ts'
+import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { type Size, scaled } from '../../ui/draw/geometry.ts'
+import { createPen, type Pen, textWidth } from '../../ui/draw/pen.ts'
+import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
+import { drawTimeLeft, stateInk } from '../graph/tables/table.ts'
+import { boxOf, type Grid, grown, rowBox } from './geometry.ts'
+import { focusOf, type MatrixInput } from './input.ts'
+
+const VALUE_SIZE = 13
+const SMALL_SIZE = 11
+const BAR_HEIGHT = 4
+const MAX_BAR_WIDTH = 56
+/** The width and the height from which a cell has room for more than its number and its bar or word. */
+const WIDE_CELL = 64
+const TALL_CELL = 40
+const TINTS: Readonly<Record<number, Ink>> = { [STALE]: 'stale', [SUSPECT]: 'suspect', [DEAD]: 'dead' }
+
+interface Entry {
+  readonly row: MemberListRow
+  /** What the step has replaced. */
+  readonly old: MemberListRow | null
+  /** The word under the number, unless a bar says it. */
+  readonly state: string
+  readonly isSelf: boolean
+  readonly isFocus: boolean
+  readonly isWrong: boolean
+  readonly hasFollowed: boolean
+}
+
+/** Returns the lists as the step's sender had them, if its own has changed since and would not match the message. */
+export function listsAsSent(cluster: Cluster, node: number): MemberLists | null {
+  const { step, lists } = cluster
+  const sent = step?.copy?.sent
+  const call = step?.calls[0]
+  if (!sent || !lists || call?.from !== node || call.to === node) return null
+  const differs = (member: number): boolean =>
+    sent.belief(node, member) !== lists.belief(node, member) ||
+    sent.row(node, member).value !== lists.row(node, member).value
+  return isDown(cluster, node) || lists.members.some(differs) ? sent : null
+}
+
+export function entryShapes({ cluster, pairs, axes }: MatrixInput, grid: Grid): Scene {
+  const { entryScale, first } = grid
+  const { step, spread } = cluster
+  if (entryScale === null || cluster.lists === null) return []
+  const shapes: Shape[] = []
+  const size = scaled(grid.cell, 1 / entryScale)
+  // While an update is followed, only its holders are purple.
+  const focus = spread ? null : focusOf(cluster)
+  for (let at = first.row; at < first.row + grid.rows; at++) {
+    const observer = axes.rows[at] as number
+    const sent = listsAsSent(cluster, observer)
+    if (!sent && isDown(cluster, observer)) {
+      const box = rowBox(grid, at)
+      drawNote(createPen(shapes, box, entryScale), scaled(box, 1 / entryScale), cluster, observer)
+      continue
+    }
+    const lists = sent ?? cluster.lists
+    for (let column = first.column; column < first.column + grid.columns; column++) {
+      const member = axes.columns[column] as number
+      const row = lists.row(observer, member)
+      const isSelf = observer === member
+      if (!isSelf && pairs.hidden.has(row.belief)) continue
+      const hasState = isSelf || (lists.headings.state !== '' && row.belief !== UNKNOWN)
+      const holdsFollowed = spread?.origin === member && spread.has(observer)
+      drawEntry(createPen(shapes, boxOf(grid, { row: at, column }), entryScale), size, {
+        row,
+        old: step?.changes(observer, member) ?? null,
+        state: hasState ? row.state : '',
+        isSelf,
+        isFocus: member === focus || holdsFollowed,
+        isWrong: lists.checkVerdict(observer, member, row.belief) !== null,
+        hasFollowed: holdsFollowed && (!sent || sent.stamp(observer, member) >= (spread.stamp ?? 0)),
+      })
+    }
+  }
+  return shapes
+}
+
+/** A node that is down has no list, so its row says what happened to it. */
+function drawNote(pen: Pen, { width, height }: Size, cluster: Cluster, node: number): void {
+  pen.rect(grown({ x: 0, y: 0, width, height }, -1.5), { fill: 'mute', opacity: 0.6, radius: 4 })
+  const ink = cluster.state(node) === 'killed' ? 'alarmText' : 'soft'
+  pen.text(cluster.note(node), width / 2, height / 2, {
+    size: VALUE_SIZE,
+    ink,
+    anchor: 'middle',
+    maxWidth: width - 6,
+  })
+}
+
+function backgroundOf({ row, old, isSelf, isWrong, hasFollowed }: Entry): Parameters<Pen['rect']>[1] | null {
+  if (isWrong) return { fill: 'alarm', opacity: 0.12, ink: 'alarm' }
+  if (hasFollowed) return { fill: 'follow', opacity: 0.2, ink: 'follow', line: 1.5 }
+  const tint = TINTS[row.belief]
+  if (tint) return { fill: tint, opacity: 0.2 }
+  if (old) return { fill: 'changed' }
+  return isSelf ? { fill: 'mute' } : null
+}
+
+function drawEntry(pen: Pen, size: Size, entry: Entry): void {
+  const { row, old, state, isFocus } = entry
+  const background = backgroundOf(entry)
+  if (background) pen.rect(grown({ x: 0, y: 0, ...size }, -1.5), { ...background, radius: 4 })
+
+  const middle = size.height / 2
+  const offset = state === '' ? 0 : Math.min(7, size.height / 5)
+  const isNewValue = old !== null && old.value !== row.value
+  const value = {
+    text: row.value,
+    size: VALUE_SIZE,
+    bold: isNewValue,
+    ink: row.belief === UNKNOWN ? 'soft' : 'ink',
+  } as const
+  const hasOld = drawLine(pen, size.width, middle - offset, value, isNewValue ? old.value : null)
+  if (state === '') return
+
+  const y = middle + offset + 1
+  const barWidth = Math.min(MAX_BAR_WIDTH, size.width - 14)
+  const bar = { x: (size.width - barWidth) / 2, y: y - BAR_HEIGHT / 2, width: barWidth, height: BAR_HEIGHT }
+  const isNewState = old !== null && old.state !== row.state && old.belief !== UNKNOWN
+  if (row.belief !== LIVE || row.left === null || isNewState) {
+    const ink = entry.isWrong ? 'alarmText' : stateInk(row.belief)
+    const text = entry.isWrong ? `${state} ${WRONG_SIGN}` : state
+    const word = { text, size: SMALL_SIZE, bold: ink !== 'soft' || isNewState, ink }
+    drawLine(pen, size.width, y, word, isNewState ? old.state : null)
+    if (row.left !== null) drawTimeLeft(pen, { ...bar, y: size.height - 4, height: 2 }, row, isFocus)
+  } else if (isNewValue && !hasOld) {
+    drawStruck(pen, old.value, (size.width - textWidth(old.value, SMALL_SIZE)) / 2, y)
+  } else if (row.brief !== row.value && (size.width >= WIDE_CELL || size.height >= TALL_CELL)) {
+    // The bar depends on another number, such as φ.
+    drawLine(pen, size.width, y - 1, { text: row.brief, size: SMALL_SIZE, bold: false, ink: 'soft' }, null)
+    drawTimeLeft(pen, { ...bar, y: y + 5, height: 2 }, row, isFocus)
+  } else drawTimeLeft(pen, bar, row, isFocus)
+}
+
+interface Text {
+  readonly text: string
+  readonly size: number
+  readonly bold: boolean
+  readonly ink: Ink
+}
+
+/** Centres a text, as "old→new" if it has changed and both fit. Returns whether the old text was written. */
+function drawLine(pen: Pen, width: number, y: number, { text, ...style }: Text, old: string | null): boolean {
+  const before = `${old}→`
+  const oldWidth = textWidth(before, SMALL_SIZE - 1)
+  const both = oldWidth + textWidth(text, style.size, style.bold)
+  if (old === null || both > width - 3) {
+    pen.text(text, width / 2, y, { ...style, anchor: 'middle', maxWidth: width - 4 })
+    return false
+  }
+  const x = (width - both) / 2 + oldWidth
+  pen.text(before, x, y, { size: SMALL_SIZE - 1, ink: 'soft', anchor: 'end' })
+  pen.text(text, x + 1, y, style)
+  return true
+}
+
+function drawStruck(pen: Pen, text: string, x: number, y: number): void {
+  const width = pen.text(text, x, y, { size: SMALL_SIZE, ink: 'soft' })
+  pen.strokes([x, y, x + width, y], 'soft', 1)
+}

@@ -1,0 +1,46 @@
+/** Every view shows the stage's step. */
+import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
+import { showView, VIEW_NAMES } from './controls.ts'
+import { call, expect, openPage, test } from './fixture.ts'
+import { waitForLayout } from './frames.ts'
+
+/** The nodes that a view highlights. */
+async function nodesIn(page, view) {
+  const panel = page.locator(`#view-${view}`)
+  const text =
+    view === 'table'
+      ? (await panel.locator('[aria-current="step"] th').allTextContents()).join()
+      : await panel.locator('[data-step-nodes]').getAttribute('data-step-nodes')
+  return [...new Set(text.match(/\d+/g))].sort()
+}
+
+for (const { name, holds } of PROTOCOLS)
+  test(`every view shows the same steps of ${name}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await openPage(page)
+    await call(page, 'load', { protocol: name, nodes: 5 })
+    const caption = page.locator('.stage-caption')
+    const views = VIEW_NAMES.filter((view) => view !== 'matrix' || holds.kind !== 'table')
+    const expected = []
+    for (const view of views) {
+      await showView(page, view)
+      await call(page, 'seek', 0)
+      await call(page, 'step', 1)
+      for (const step of [0, 1]) {
+        const before = await caption.textContent()
+        await page.locator('footer').getByRole('button', { name: 'Next step' }).click()
+        if (view === 'graph') {
+          await expect(caption).not.toHaveText(before)
+          await waitForLayout(page)
+          const box = await page.locator('.caption-row').boundingBox()
+          expected.push({ text: await caption.textContent(), nodes: await nodesIn(page, view), box })
+        }
+        const { text, nodes, box } = expected[step]
+        await expect(caption, view).toHaveText(text)
+        expect(await page.locator('.caption-row').boundingBox(), view).toEqual(box)
+        expect(text).toMatch(new RegExp(`n[${nodes.join('')}]`))
+        // Spread has only charts of the whole cluster.
+        if (view !== 'spread') await expect.poll(() => nodesIn(page, view), view).toEqual(nodes)
+      }
+    }
+  })
