@@ -120,8 +120,10 @@ function generateCase(about: Scenario, number: number, hasTrueClocks: boolean): 
   const protocols = [{ ...declaration, parameters }]
   const faults = LOCAL_REGISTRY.faults.filter(({ category }) => !hasTrueClocks || category !== 'clock')
   const { scenario, rounds } = generateFuzzCase(SEED, number, { ...LOCAL_REGISTRY, protocols, faults })
+  // Relay is never drawn, so a script is checked with it only if its own scenario relays.
+  const relay = about.params.spread === 'relay' && { spread: 'relay' }
   // Turn off the features that the listings omit for readability.
-  const params = { ...about.params, ...scenario.params, ...protocolListingOf(protocol)?.without }
+  const params = { ...about.params, ...scenario.params, ...relay, ...protocolListingOf(protocol)?.without }
   return { rounds, scenario: { ...scenario, params, ...(code && { code: { ...code, members: '' } }) } }
 }
 

@@ -159,8 +159,11 @@ function randomValue(parameter: Parameter, rng: Rng): ParameterValue {
   switch (parameter.kind) {
     case 'switch':
       return rng.below(2) === 1
-    case 'choice':
-      return parameter.choices[rng.below(parameter.choices.length)] as string
+    case 'choice': {
+      // Relay is fuzzed separately, so that published seeds keep their cases.
+      const choices = parameter.choices.filter((choice) => choice !== 'relay')
+      return choices[rng.below(choices.length)] as string
+    }
     case 'members':
       return defaultOf(parameter, {})
     case 'number': {

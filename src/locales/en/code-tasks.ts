@@ -76,6 +76,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
     judged: 'A belief change uses the timestamp’s age at that moment.',
     mortal: 'No node believes a failed node is alive for longer than T_fail.',
     roused: 'A node that resumes checks its list before it reads queued messages.',
+    relayed: 'With relay, a node pushes its list to all exactly when a message has taught it something.',
     called: 'Each round a node contacts as many members as the fanout says.',
     linked: 'Every message is sent along a link of the topology.',
     partial: 'A partial view never exceeds its size, and never holds its owner.',

@@ -121,6 +121,8 @@ export const enErrors = (
       `The measure “${name}” does not apply to ${protocol}. Choose another protocol, or a measure that does: ${choices}.`,
     'too-large-for-script': ({ maximum }) =>
       `Your own code runs with at most ${figure(maximum)} nodes. Choose fewer, or a built-in protocol.`,
+    'relay-replaced': ({ maximum }) =>
+      `This cluster uses gossip. Relay runs with at most ${figure(maximum)} nodes, because twice the nodes send about eight times the messages.`,
     'too-large-for-relay': ({ maximum }) =>
       `Relay runs with at most ${figure(maximum)} nodes, because twice the nodes send about eight times the messages. Choose fewer, or gossip.`,
     'too-large-for-broadcast': ({ maximum }) =>

@@ -68,6 +68,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     judged: '节点改变判断时，依据的是时间戳距当时多久。',
     mortal: '没有节点把已失效的节点当作存活超过 T_fail。',
     roused: '暂停后恢复的节点先检查自己的列表，再处理积压的消息。',
+    relayed: '使用转发时，节点当且仅当从消息中得知新内容，才把列表推送给所有成员。',
     called: '节点每轮联系的成员数与扇出相同。',
     linked: '每条消息都沿拓扑中的连接发送。',
     partial: '局部视图不会超过规定的大小，也不会包含节点自己。',

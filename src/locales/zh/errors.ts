@@ -106,6 +106,8 @@ export const zhErrors = (
       `指标“${name}”不适用于 ${protocol}。请换一种协议，或改用适用的指标：${choices}。`,
     'too-large-for-script': ({ maximum }) =>
       `自定义代码最多运行 ${figure(maximum)} 个节点。请减少节点数，或选择内置协议。`,
+    'relay-replaced': ({ maximum }) =>
+      `此集群已改用 gossip。转发最多运行 ${figure(maximum)} 个节点，因为节点数加倍，消息数约增至八倍。`,
     'too-large-for-relay': ({ maximum }) =>
       `转发最多运行 ${figure(maximum)} 个节点，因为节点数加倍，消息数约增至八倍。请减少节点数，或选择 gossip。`,
     'too-large-for-broadcast': ({ maximum }) =>

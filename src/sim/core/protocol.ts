@@ -89,6 +89,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly measured?: Params
   /** Validates constraints between parameters. */
   check(params: SettingsOf<Parameters>): Result<SettingsOf<Parameters>>
+  /** Refuses a cluster that is too large for these settings. */
+  checkSize?(params: SettingsOf<Parameters>, nodes: number): Result<null>
   /** Returns the timing assumption that these settings violate, if any. It is only a warning. */
   checkTiming?(params: SettingsOf<Parameters>): InputError | null
   /**

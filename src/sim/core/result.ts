@@ -59,6 +59,7 @@ export type InputErrorCode =
   | 'too-large-for-protocol'
   | 'too-large-for-script'
   | 'needs-members'
+  | 'relay-replaced'
   | 'too-large-for-relay'
   | 'too-large-for-broadcast'
   | 'too-large-for-device'

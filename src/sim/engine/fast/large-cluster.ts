@@ -48,6 +48,8 @@ export function createLargeClusterEngine(
  */
 export function compactVariantOf(scenario: Scenario, inFlight: () => Iterable<unknown>, range?: NodeRange) {
   if (scenario.code !== undefined) return null
+  // Relay runs only in small clusters, so the compact variant does not implement it.
+  if (scenario.params.spread === 'relay') return null
   if (scenario.protocol === timestamps.name) return compactTimestamps(scenario, inFlight, range)
   return scenario.protocol === swim.name
     ? { protocol: createCompactSwim(scenario.nodes, range), transfer: undefined }
