@@ -6,7 +6,7 @@ import type { Fault } from '../sim/core/fault.ts'
 import { err, ok, type Result } from '../sim/core/result.ts'
 import {
   type Action,
-  checkCalls,
+  checkSupported,
   MAXIMUM_ACTIONS,
   type Registry,
   readAction,
@@ -53,8 +53,8 @@ export function withEdits(
   }
   if (next.actions.length > MAXIMUM_ACTIONS)
     return err('too-many-actions', { value: next.actions.length, maximum: MAXIMUM_ACTIONS })
-  const calls = checkCalls(next, registry)
-  if (!calls.ok) return calls
+  const supported = checkSupported(next, registry)
+  if (!supported.ok) return supported
   const pruned = pruneLateJoiners(scenario, next, faults)
   const error = checkLateJoiners(scenario, pruned, faults)
   return error ?? ok({ scenario: pruned, added })

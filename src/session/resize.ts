@@ -2,7 +2,8 @@
 import { UNKNOWN } from '../sim/core/belief.ts'
 import { carryOverActions } from '../sim/core/carry-over.ts'
 import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
-import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+import { err, type Result } from '../sim/core/result.ts'
+import { checkSupported, readScenario, type Scenario } from '../sim/core/scenario.ts'
 import { isRunning } from '../sim/trace/frame.ts'
 import { detectionCountsOf } from '../sim/trace/queries/detection.ts'
 import { openScenario } from './branch-commands.ts'
@@ -21,15 +22,27 @@ export function createResize(parts: CommandContext): (nodes: number) => Promise<
   let last: { readonly started: Scenario; readonly params: Scenario['params'] } | null = null
 
   /**
-   * A large cluster gets settings that suit it. The next size starts from the earlier settings again, unless the
-   * user has changed them since.
+   * A large cluster gets settings that suit it, and one that is too large for relay gets gossip and a notice. The next
+   * size starts from the earlier settings again, unless the user has changed them since.
    */
-  const withNodes = (scenario: Scenario, nodes: number): Scenario => {
+  const withNodes = (
+    scenario: Scenario,
+    nodes: number,
+  ): { resized: Scenario; notice: Result<null> | null } => {
     const { params } = last && sameScenario(last.started, { ...scenario, actions: [] }) ? last : scenario
-    const resized = { ...scenario, nodes, params, actions: [] }
+    const size = checkSupported({ ...scenario, nodes, params, actions: [] }, registry)
+    const notice =
+      !size.ok && size.error.code === 'too-large-for-relay' ? err('relay-replaced', size.error.values) : null
+    const resized = {
+      ...scenario,
+      nodes,
+      params: notice ? { ...params, spread: 'gossip' } : params,
+      actions: [],
+    }
     const started = nodes > registry.maximumNodes ? scaleUp(resized) : resized
     last = { started, params }
-    return { ...started, actions: carryOverActions(scenario, started, registry).retained }
+    const actions = carryOverActions(scenario, started, registry).retained
+    return { resized: { ...started, actions }, notice }
   }
 
   /** The round by which the nodes usually know each other, or the later one at which faults were being watched. */
@@ -46,10 +59,12 @@ export function createResize(parts: CommandContext): (nodes: number) => Promise<
 
   /** Resolves to the round at which the run has opened; null if it has not. */
   const open = async (nodes: number): Promise<number | null> => {
-    const read = reportError(readScenario(withNodes(wanted.scenario, nodes), loadRegistry))
+    const { resized, notice } = withNodes(wanted.scenario, nodes)
+    const read = reportError(readScenario(resized, loadRegistry))
     if (!read.ok) return null
     const round = firstRoundOf(read.value)
     const opened = await openScenario(parts, read.value, { tick: round * read.value.params.ticksPerRound })
+    if (opened.ok && notice) reportError(notice)
     return opened.ok ? round : null
   }
   const tickOf = (round: number): number => round * wanted.scenario.params.ticksPerRound

@@ -4,6 +4,7 @@ import { randomFaults } from '../../src/sim/core/random-faults.ts'
 import { createRng } from '../../src/sim/core/rng.ts'
 import type { Action, Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import { drawListingCase, PROTOCOL_LISTINGS } from '../support/listings.ts'
 import { drawScenario } from '../support/numbered-scenarios.ts'
 import { digestOf, endTick, play } from '../support/play.ts'
@@ -51,6 +52,17 @@ test('fuzzed scenarios of every protocol give the same digest', async ({ page })
     expect(await call(page, 'digest'), JSON.stringify({ number, rounds, scenario })).toBe(expected)
   }
   expect([...seen].sort()).toEqual(WORKER_REGISTRY.protocols.map(({ name }) => name).sort())
+})
+
+test('relay gives the same digest in workers, built in and as its listing', async ({ page }) => {
+  await openPage(page)
+  const actions = [{ at: 25, kind: 'kill', node: 3 }]
+  const scenario = scenarioOf({ nodes: 8, params: { spread: 'relay', tFailMs: 750 }, actions })
+  for (const script of [{}, { code: { text: TIMESTAMPS, members: '' } }]) {
+    await call(page, 'load', { ...scenario, ...script })
+    await call(page, 'step', 10)
+    expect(await call(page, 'digest')).toBe(digestOf(play(scenario, 10)))
+  }
 })
 
 test('fuzzed calls give the same digest', async ({ page }) => {

@@ -1,4 +1,5 @@
 /** Compact member lists for thousands of nodes behave like the ordinary ones. */
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Message } from '../../src/sim/core/protocol.ts'
 import { readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
@@ -56,6 +57,8 @@ describe('compact lists give the same result as full ones', () => {
     share(150),
     options,
     ({ scenario, rounds }) => {
+      // Relay has no compact variant.
+      fc.pre(scenario.params.spread !== 'relay')
       const messages = listen()
       const whole = createLocalEngine({ scenario, registry, recordOf: messages.recordOf })
       const compactMessages = listen()

@@ -205,9 +205,10 @@ describe('a bug is caught by one invariant alone:', () => {
 
   test('there is one for every invariant', () => {
     const covered = new Set(Object.values(BUGS).flatMap(({ invariants }) => invariants))
-    // The invariants about data, partial views, neighbours and real systems have their own planted bugs.
+    // The invariants about relay, data, partial views, neighbours and real systems have their own planted bugs.
     const all = INVARIANTS.filter(
       (invariant) =>
+        invariant.name !== 'relayed' &&
         ![
           ...DATA_INVARIANTS,
           ...PARTIAL_VIEW_INVARIANTS,

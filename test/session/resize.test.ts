@@ -93,3 +93,16 @@ test('a fault that is injected at once comes after the join', async () => {
   expect(await hasty.run.inject(kill)).toEqual(await calm.run.inject(kill))
   expect(hasty.scenario().actions).toMatchObject([{ at: 130 }])
 })
+
+test.each([64, 300])(
+  'relay gives way to gossip at %i nodes, says so, and returns at a small size',
+  async (nodes) => {
+    const { run, scenario } = open({ nodes: 5, params: { spread: 'relay' } })
+    await run.resize(nodes)
+    expect(scenario()).toMatchObject({ nodes, params: { spread: 'gossip' } })
+    expect(run.store.get().error).toEqual({ code: 'relay-replaced', values: { maximum: 24 } })
+    await run.resize(5)
+    expect(scenario().params.spread).toBe('relay')
+    expect(run.store.get().error).toBeNull()
+  },
+)

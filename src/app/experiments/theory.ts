@@ -102,7 +102,7 @@ function listTraffic({
   actions,
 }: Scenario): { messages: number; bytes: number } | null {
   if (!isEpidemic(protocol) || actions.length > 0) return null
-  if (params.topology !== 'full') return null
+  if (params.topology !== 'full' || params.spread === 'relay') return null
   const calls = (params.spread === 'broadcast' ? nodes - 1 : Number(params.fanout)) * (1000 / params.roundMs)
   const list = nodes * BYTES_PER_ENTRY
   if (params.exchange === 'pull') return { messages: 2 * calls, bytes: calls * (list + BYTES_PER_ENTRY) }

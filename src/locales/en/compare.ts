@@ -10,6 +10,7 @@ export const enCompare = {
       fault: 'What does this fault change?',
       faults: 'What would a healthy cluster do?',
       exchange: 'Does the direction change how fast updates spread?',
+      relay: 'What does it cost to tell everyone at once?',
       policy: 'Which forgets the dead sooner, and at what cost?',
       protocol: 'Which detects a failure sooner, and at what cost?',
       timeout: 'Half the timeout: faster detection, or false positives?',

@@ -63,6 +63,7 @@ export const enChoices: ByName<ByName<string>> = {
   spread: {
     gossip: 'gossip',
     broadcast: 'broadcast',
+    relay: 'relay',
   },
   exchange: {
     push: 'push',

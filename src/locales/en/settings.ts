@@ -80,8 +80,8 @@ export const enParameters: ByName<ParameterText> = {
     hint: 'How many members a new node knows at the start. A single seed node knows nobody itself.',
   },
   spread: {
-    label: 'Send to',
-    hint: 'Gossip sends to a few random members each round, broadcast to all that are believed alive.',
+    label: 'Spread by',
+    hint: 'Gossip sends to a few random members each round, broadcast to all that are believed alive. Relay gossips, and also sends to all whenever a node learns something.',
   },
   exchange: {
     label: 'Exchange',

@@ -10,6 +10,7 @@ export const zhCompare: typeof enCompare = {
       fault: '这个故障带来了什么变化？',
       faults: '没有故障的集群会怎样？',
       exchange: '交换方向会影响传播速度吗？',
+      relay: '一有更新就告诉所有成员，开销有多大？',
       policy: '哪种策略更快忘掉宕机节点？代价是什么？',
       protocol: '哪个协议更早检测到故障？开销多大？',
       timeout: '超时减半：检测更快，还是出现误报？',

@@ -63,6 +63,7 @@ export const zhChoices: ByName<ByName<string>> = {
   spread: {
     gossip: 'Gossip',
     broadcast: '广播',
+    relay: '转发',
   },
   exchange: {
     push: 'push',

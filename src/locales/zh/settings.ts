@@ -70,7 +70,10 @@ export const zhParameters: ByName<ParameterText> = {
     label: '种子节点数',
     hint: '新节点启动时已知的成员数。只有一个种子节点时，它自己不认识任何成员。',
   },
-  spread: { label: '传播方式', hint: 'Gossip 每轮发给几个随机成员，广播发给所有被认为存活的成员。' },
+  spread: {
+    label: '传播方式',
+    hint: 'Gossip 每轮发给几个随机成员，广播发给所有被认为存活的成员。转发则在 gossip 之外，一得知新内容就发给所有成员。',
+  },
   exchange: {
     label: '交换方式',
     hint: '数据的流向。',

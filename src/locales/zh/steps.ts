@@ -102,6 +102,11 @@ export const zhSteps = ({ number }: Format): OpeningMessages['steps'] => {
     refutes: (node, isSuspicion, incarnation) =>
       `${nodeName(node)} 用 incarnation 编号 ${incarnation} 反驳${isSuspicion ? '怀疑' : '关于自己的说法'}，这是只有它自己能提高的版本号。`,
     ackIsNotEnough: '仅凭 ack 不能消除怀疑，还需要更高的 incarnation 编号（版本号）。',
+    relay: {
+      purpose: (from, to, sources) =>
+        `${names(from)} 从 ${names(sources)} 得知了新内容，于是把列表转发给 ${names(to)}`,
+      onward: (nodes) => `这是新内容，所以 ${names(nodes)} 随即转发。`,
+    },
     stillCalled: {
       seed: (member) =>
         `${nodeName(member)} 虽被认为已失效，但它是种子节点（固定的联系对象），所以仍会被联系。`,

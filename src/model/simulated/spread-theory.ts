@@ -72,7 +72,7 @@ export function gossipModeOf({ params }: Scenario, nodes: number): GossipMode {
 
 /** Returns the assumption that the scenario's gossip settings violate, or null. */
 export function gossipModeMismatch({ protocol, params }: Scenario): TheoryMismatch | null {
-  if (!isEpidemic(protocol)) return 'protocol'
+  if (!isEpidemic(protocol) || params.spread === 'relay') return 'protocol'
   if (params.topology !== 'full') return 'topology'
   if (params.stagger === true) return 'stagger'
   const { ticksPerRound: round, latencyMinTicks: minLatency, latencyMaxTicks: maxLatency } = params

@@ -23,6 +23,7 @@ import type { Merge } from '../lists/member-lists.ts'
 import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
+import { relaySourceOf, relays } from './relay.ts'
 import { fateOf, type StepReading } from './step.ts'
 
 interface Context extends StepReading {
@@ -36,9 +37,15 @@ export function stepCaption(run: Run, t: OpeningMessages, reading: StepReading):
   if (merge?.caption && !merge.isLost) return merge.caption
   const [first] = step.happenings
   const sentences = isMessage(first)
-    ? [describeMessages, explainCall, describeMerge, describeChanges, explainAck, describeReunion].flatMap(
-        (describe) => describe(context),
-      )
+    ? [
+        describeMessages,
+        explainCall,
+        describeMerge,
+        describeChanges,
+        explainAck,
+        explainRelay,
+        describeReunion,
+      ].flatMap((describe) => describe(context))
     : [...describeRetries(context, first), ...describeChanges(context)]
   return sentences.join(t.steps.space)
 }
@@ -81,6 +88,8 @@ function describePurpose({ run, t, merge }: Context, messages: readonly Happenin
   const to = distinct(messages.map((message) => message.node))
   const { part, flight, changes } = messages[0] as Happening
   if (part) return t.steps.roles[part.role](from, to, part.probe.prober, part.probe.target)
+  const sources = messages.flatMap((message) => relaySourceOf(run, message) ?? [])
+  if (sources.length === messages.length) return t.steps.relay.purpose(from, to, distinct(sources))
   const kind = protocol.messageKinds[flight?.kind ?? -1]
   const name =
     kind && !kind.isOwn ? presenterFor(protocol).purposeOf(kind.name, schedule.scenario.params) : ''
@@ -102,6 +111,12 @@ function explainCall({ run, t, merge }: Context): string[] {
   const reason = whyStillCalled(beliefs[from * nodes + to] as number, params)
   if (reason === null || (reason === 'seed' && !seedsOf(schedule, from).includes(to))) return []
   return [t.steps.stillCalled[reason](to)]
+}
+
+/** Says that the receivers pass on what they have learned. */
+function explainRelay({ run, t, step }: Context): string[] {
+  const informed = step.happenings.filter(({ node, learned }) => learned.length > 0 && relays(run, node))
+  return informed.length === 0 ? [] : [t.steps.relay.onward(distinct(informed.map(({ node }) => node)))]
 }
 
 /** One would expect an ack from a suspect to clear it, so the caption says why it does not. */

@@ -6,7 +6,7 @@
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import {
   type Action,
-  checkCalls,
+  checkSupported,
   isRecord,
   MAXIMUM_ACTIONS,
   type Registry,
@@ -181,7 +181,7 @@ function withActionIfValid(scenario: Scenario, action: Action, registry: Registr
   const read = readAction(action, { faults, nodes: scenario.nodes, maxNodes: maximumNodes })
   if (!read.ok) return scenario
   const next = withAction(scenario, read.value)
-  return checkCalls(next, registry).ok ? next : scenario
+  return checkSupported(next, registry).ok ? next : scenario
 }
 
 /** Returns the difference that turns `scenario` into `second`, omitting values that follow from others. */

@@ -89,15 +89,17 @@ export function readScenario(raw: unknown, registry: Registry, rules?: number): 
     actions: actions.value,
     ...(code && { code: code.value }),
   }
-  const calls = checkCalls(scenario, registry)
-  if (!calls.ok) return calls
+  const supported = checkSupported(scenario, registry)
+  if (!supported.ok) return supported
   return registry.check?.(scenario) ?? ok(scenario)
 }
 
-/** Refuses a scenario with calls whose protocol, parameters or size does not allow them. */
-export function checkCalls(scenario: Scenario, registry: Registry): Result<null> {
-  if (!scenario.actions.some(isCall)) return ok(null)
-  return checkCallable(knownProtocol(scenario.protocol, scenario.code, registry), scenario)
+/** Refuses a size or calls that the protocol does not support with these parameters. Actions can change both. */
+export function checkSupported(scenario: Scenario, registry: Registry): Result<null> {
+  const protocol = knownProtocol(scenario.protocol, scenario.code, registry)
+  const size = protocol?.checkSize?.(scenario.params, scenario.nodes)
+  if (size?.ok === false) return size
+  return scenario.actions.some(isCall) ? checkCallable(protocol, scenario) : ok(null)
 }
 
 /** Validates the number of a rules edition. The defaults of a future one are not known. */

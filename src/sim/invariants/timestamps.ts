@@ -6,9 +6,10 @@ import { LINK_COPY } from '../core/event.ts'
 import type { NodeClock } from '../core/node-clock.ts'
 import { type ParameterValues, satisfiesParameters } from '../core/parameter.ts'
 import type { Slowdown } from '../core/schedule.ts'
-import { topologyOf } from '../core/topology.ts'
-import { timestamps } from '../protocols/timestamps.ts'
+import { neighboursOf, topologyOf } from '../core/topology.ts'
+import { PUSH, timestamps } from '../protocols/timestamps.ts'
 import { type Frame, foldFrame, isRunning } from '../trace/frame.ts'
+import type { EventListener } from '../trace/reader.ts'
 import {
   assertAt,
   endTickOf,
@@ -207,14 +208,63 @@ const called: Invariant = {
       send(_tick, from, seq, to, _due, kind) {
         if (from === caller && seq < LINK_COPY && messageKinds[kind]?.shape !== 'answer') calls.push(to)
       },
-      judge(_tick, observer, subject, _from, to) {
-        if (observer === subject) return
-        if (to === LIVE) live[observer]?.add(subject)
-        else live[observer]?.delete(subject)
-      },
+      judge: trackLive(live),
     })
     end()
   },
+}
+
+const relayed: Invariant = {
+  name: 'relayed',
+  sentence: 'with relay, a node pushes its list to all exactly when a message has taught it something',
+  protocols: PROTOCOLS,
+  check(run) {
+    const { spread, topology } = paramsOf(run)
+    if (spread !== 'relay') return
+    const links = topologyOf(run.scenario)
+    const live = Array.from({ length: run.scenario.nodes }, () => new Set<number>())
+    let delivery: { tick: number; node: number; hasLearned: boolean; pushes: number[] } | null = null
+    const end = (): void => {
+      if (delivery === null) return
+      const { tick, node, hasLearned, pushes } = delivery
+      delivery = null
+      assertAt(hasLearned || pushes.length === 0, tick, () => `${node} relays although it learned nothing`)
+      if (!hasLearned) return
+      for (const member of topology === 'full' ? (live[node] ?? []) : neighboursOf(links, node)) {
+        const count = pushes.filter((to) => to === member).length
+        assertAt(count === 1, tick, () => `${node} relays to ${member} ${count} times`)
+      }
+    }
+    visitEvents(run, {
+      wake: end,
+      up: end,
+      down(_tick, node) {
+        end()
+        live[node]?.clear()
+      },
+      deliver(tick, _from, _seq, node) {
+        end()
+        delivery = { tick, node, hasLearned: false, pushes: [] }
+      },
+      learn(_tick, observer) {
+        if (observer === delivery?.node) delivery.hasLearned = true
+      },
+      send(_tick, from, seq, to, _due, kind) {
+        if (from === delivery?.node && seq < LINK_COPY && kind === PUSH) delivery.pushes.push(to)
+      },
+      judge: trackLive(live),
+    })
+    end()
+  },
+}
+
+/** Returns a listener that updates, for each observer, the other members that it believes live. */
+function trackLive(live: readonly Set<number>[]): EventListener['judge'] {
+  return (_tick, observer, subject, _from, to) => {
+    if (observer === subject) return
+    if (to === LIVE) live[observer]?.add(subject)
+    else live[observer]?.delete(subject)
+  }
 }
 
 /** Returns the run's parameters, typed for the timestamps protocol. */
@@ -248,4 +298,4 @@ function eachTick(run: FinishedRun, visit: (frame: Frame, tick: number) => void)
   }
 }
 
-export const TIMESTAMP_INVARIANTS: readonly Invariant[] = [aged, judged, mortal, roused, called]
+export const TIMESTAMP_INVARIANTS: readonly Invariant[] = [aged, judged, mortal, roused, called, relayed]

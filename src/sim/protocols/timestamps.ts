@@ -5,8 +5,10 @@
  *
  * Each round a node writes its clock into its list, disregards entries older than T_fail, picks `fanout` random
  * live members (selectRandomNode), calls them (Call) and sends its list (Gossip); the receiver merges by maximum
- * (Receive; `merge` in this file). Broadcast (UpdateMemberList) sends the list to every live member. The reply,
- * empty in the original, carries the receiver's list in pull and push-pull (Demers et al. 1987).
+ * (Receive; `merge` in this file). Broadcast (UpdateMemberList) sends the list to every live member. Relay
+ * gossips, and also pushes the list to every live member whenever a merge has changed it; the original does so after
+ * every message, and never stops. The reply, empty in the original,
+ * carries the receiver's list in pull and push-pull (Demers et al. 1987).
  *
  * Three rules matter. "Older than" is strict. An entry that is stale by the observer's clock is neither sent
  * nor accepted (the implicit assumption of van Renesse, Minsky and Hayden 1998, section 2); otherwise slower
@@ -60,7 +62,10 @@ export const REQUEST = 1
 export const REPLY = 2
 export const BYTES_PER_ENTRY = 8
 
-export const SPREAD = choice('spread', ['gossip', 'broadcast'], { default: 'gossip' })
+/** Relay's messages grow about as n³. docs/protocols.md has the measurements. */
+const MAX_RELAY_NODES = 24
+
+export const SPREAD = choice('spread', ['gossip', 'broadcast', 'relay'], { default: 'gossip' })
 export const EXCHANGE = choice('exchange', ['push', 'pull', 'push-pull'], { default: 'push' })
 export const FANOUT = number('fanout', { unit: 'count', default: 1, minimum: 1, maximum: 64 })
 export const SNAPSHOT = onOrOff('snapshot', { default: false, rare: true })
@@ -110,8 +115,15 @@ export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
   },
 
   checkTiming: checkTimeoutAssumption,
-  kindsUnder: (params) => (params.exchange === 'push' ? [PUSH] : [REQUEST, REPLY]),
-  canReply: (params) => params.exchange !== 'push',
+  checkSize: ({ spread }, nodes) =>
+    spread === 'relay' && nodes > MAX_RELAY_NODES
+      ? err('too-large-for-relay', { maximum: MAX_RELAY_NODES })
+      : ok(null),
+  kindsUnder({ exchange, spread }) {
+    if (exchange === 'push') return [PUSH]
+    return spread === 'relay' ? [PUSH, REQUEST, REPLY] : [REQUEST, REPLY]
+  },
+  canReply: ({ exchange, spread }) => exchange !== 'push' || spread === 'relay',
 
   // A pushed timestamp spreads like a heartbeat counter and ages from when it was taken. Other modes and
   // topologies have no formula.
@@ -158,9 +170,9 @@ export const timestamps: Protocol<TimestampsState, typeof PARAMETERS> = {
 
   onMessage(state, message, env) {
     const settings = env.params
-    const reply = receive(state, message, settings, env)
+    const outgoing = receive(state, message, settings, env)
     scheduleWake(state, env)
-    return reply
+    return outgoing
   },
 
   members: (state) => state,
@@ -191,23 +203,28 @@ function sweep(state: TimestampsState, settings: TimestampsSettings, env: Env): 
   state.live = live
 }
 
-/** Merges a list by maximum, skipping entries that are stale or too far ahead by the receiver's clock. */
+/**
+ * Merges a list by maximum, skipping entries that are stale or too far ahead by the receiver's clock. Returns whether
+ * it took any.
+ */
 export function merge(
   state: TimestampsState,
   list: Float64Array,
   settings: TimestampsSettings,
   env: Env,
-): void {
+): boolean {
   const { stamps, beliefs } = state
   const { tFailMs } = settings
   const { self, clockMs } = env
   const oldestMs = clockMs - tFailMs
   const newestMs = maxAcceptedStamp(settings, env)
+  let hasLearned = false
   for (let member = 0; member < stamps.length; member++) {
     const stampMs = list[member] as number
     if (stampMs > (stamps[member] as number) && stampMs >= oldestMs && stampMs <= newestMs) {
       if (member === self) continue
       stamps[member] = stampMs
+      hasLearned = true
       // A live member's timeout only moves later, so the deadline stays valid.
       if (beliefs[member] === LIVE) continue
       beliefs[member] = LIVE
@@ -215,6 +232,7 @@ export function merge(
       state.deadlineMs = Math.min(state.deadlineMs, stampMs + tFailMs)
     }
   }
+  return hasLearned
 }
 
 function stampSelf(state: TimestampsState, env: Env): void {
@@ -238,7 +256,7 @@ export function neighboursToCall({ spread, fanout }: TimestampsSettings, env: En
 
 function chooseCalled(state: TimestampsState, settings: TimestampsSettings, env: Env): readonly number[] {
   if (settings.topology !== 'full') return neighboursToCall(settings, env)
-  if (state.live === env.nodes && settings.spread === 'gossip') return pickNeighbours(settings.fanout, env)
+  if (state.live === env.nodes && settings.spread !== 'broadcast') return pickNeighbours(settings.fanout, env)
   const candidates = gossipCandidates(state.beliefs, env)
   const everyone = settings.spread === 'broadcast' && candidates.length > 0
   return everyone ? candidates : pickPartners(candidates, settings.fanout, env)
@@ -254,10 +272,20 @@ function receive(
   // A pull request is not merged, unless the receiver does not believe its sender live: no one would ever
   // learn of that node otherwise.
   const isPull = message.kind === REQUEST && settings.exchange === 'pull'
-  if (!isPull || state.beliefs[message.from] !== LIVE) merge(state, list, settings, env)
-  if (message.kind !== REQUEST) return []
+  const isMerged = !isPull || state.beliefs[message.from] !== LIVE
+  const hasLearned = isMerged && merge(state, list, settings, env)
+  const relayed = hasLearned && settings.spread === 'relay' ? relay(state, settings, env) : []
+  if (message.kind !== REQUEST) return relayed
   const { body, bytes } = state.snapshot ?? liveList(state, settings, env)
-  return [{ to: message.from, kind: REPLY, body, bytes }]
+  return [...relayed, { to: message.from, kind: REPLY, body, bytes }]
+}
+
+/** Pushes the list to everyone whom a broadcast would call, whatever the direction of the round's gossip. */
+function relay(state: TimestampsState, settings: TimestampsSettings, env: Env): Outgoing[] {
+  const { body, bytes } = liveList(state, settings, env)
+  const receivers =
+    settings.topology === 'full' ? gossipCandidates(state.beliefs, env) : neighboursOf(env.topology, env.self)
+  return receivers.map((to) => ({ to, kind: PUSH, body, bytes }))
 }
 
 /** Returns the node's list without the entries that are stale by its clock. */

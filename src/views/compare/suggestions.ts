@@ -16,6 +16,7 @@ interface Suggestion {
     | 'fault'
     | 'faults'
     | 'exchange'
+    | 'relay'
     | 'policy'
     | 'protocol'
     | 'timeout'
@@ -62,6 +63,8 @@ export function suggestionsFor(scenario: Scenario, registry: Registry): readonly
     const other = params.exchange === 'push' ? exchange.choices.at(-1) : 'push'
     change('exchange', exchange.name, other)
   }
+  if (find('spread')?.kind === 'choice')
+    change('relay', 'spread', params.spread === 'relay' ? 'gossip' : 'relay')
   const declaration = findProtocol(scenario, registry)
   if (detectsFailures(declaration)) change('protocol', 'protocol', presenterFor(declaration).rival)
   if (timeout?.kind === 'number') change('timeout', timeout.name, Math.ceil(valueIn(params, timeout) / 2))

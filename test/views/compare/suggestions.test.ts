@@ -16,6 +16,7 @@ const suggested = (raw: object) =>
 test('the default run has one suggestion per setting that a class asks about', () => {
   expect(suggested({ seed: 7 })).toEqual({
     exchange: 'push-pull',
+    relay: 'relay',
     protocol: 'swim',
     timeout: 2500,
     loss: 20,
@@ -32,6 +33,7 @@ test('faults are left out only if there are any', () => {
 
 test('nothing is suggested that does not apply or changes nothing', () => {
   expect(suggested({ protocol: 'swim' })).not.toHaveProperty('exchange')
+  expect(suggested({ nodes: 64 })).not.toHaveProperty('relay')
   expect(suggested({ protocol: 'rumour' })).not.toHaveProperty('protocol')
   expect(suggested({ params: { fanout: 64 } })).not.toHaveProperty('fanout')
   expect(suggested({ actions: [{ at: 0, kind: 'loss', percent: 20 }] })).not.toHaveProperty('loss')

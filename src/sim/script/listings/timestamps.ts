@@ -40,7 +40,10 @@ function Gossip() {
 }
 
 function UpdateMemberList() {
-  for (const id of callable()) Call(id)
+  for (const id of callable()) {
+    if (spread === 'relay') send(id, 'push', liveMembers(false))
+    else Call(id)
+  }
 }
 
 function Call(id) {
@@ -49,6 +52,7 @@ function Call(id) {
 }
 
 function Receive(list) {
+  let hasLearned = false
   for (const id of range(nodes)) {
     const isNewer = list[id] > memberList[id]
     const isFresh = now() - list[id] <= tFailMs
@@ -56,7 +60,9 @@ function Receive(list) {
     memberList[id] = list[id]
     beliefs[id] = LIVE
     alarm = min(alarm, list[id] + tFailMs)
+    hasLearned = true
   }
+  if (hasLearned && spread === 'relay') UpdateMemberList()
 }
 
 function selectRandomNode(count) {
