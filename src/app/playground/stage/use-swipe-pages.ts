@@ -46,7 +46,8 @@ export function useSwipePages(
     const sizes = new ResizeObserver(align)
     const visibility = new IntersectionObserver(
       (entries) => setSeen((before) => withEntries(before, entries, names, box)),
-      { root: box },
+      // Without the margin, the next page would count as visible because it touches the edge.
+      { root: box, rootMargin: '0px -2px' },
     )
     for (const page of box.children) visibility.observe(page)
     sizes.observe(box)
