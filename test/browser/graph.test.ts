@@ -366,7 +366,7 @@ test('a presentation keeps the steps and Kill, and gives the graph three quarter
   for (const name of ['Next round', 'Next step'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 })
   await expect(page.locator('.graph-key')).toContainText('timestamp for n3')
-  expect((await page.locator('.graph').boundingBox()).height).toBeGreaterThanOrEqual(0.75 * HALL.height)
+  expect((await page.locator('.captioned').boundingBox()).height).toBeGreaterThanOrEqual(0.75 * HALL.height)
 })
 
 test('an exported picture has the numbers, the round and the legend', async ({ page }) => {

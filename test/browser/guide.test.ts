@@ -74,7 +74,7 @@ for (const [width, height] of [
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await openPage(page, '/')
     const root = page.locator('html')
-    const stage = await page.locator('.stage').boundingBox()
+    const stage = await page.locator('.captioned').boundingBox()
     for (const [step, selector, value] of STEPS)
       await test.step(step, async () => {
         const control = page.locator(selector)
@@ -88,7 +88,7 @@ for (const [width, height] of [
           await expect(control).toBeInViewport({ ratio: 0.99 })
           expect.soft(await coversOf(page, `.guide p, .graph-node, ${selector}`)).toEqual([])
           expect.soft(await textsUnderTools(page)).toEqual([])
-          expect.soft(await page.locator('.stage').boundingBox()).toEqual(stage)
+          expect.soft(await page.locator('.captioned').boundingBox()).toEqual(stage)
           // This prompt says to watch the lists.
           if (step === 'wait') await expect(page.locator('.graph-text .list').first()).toBeVisible()
           if (step === 'recovered' && width > 390)

@@ -6,8 +6,9 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const boxOf = (page: Page, selector: string) => page.locator(selector).boundingBox()
 
+/** The share of the window that the graph has, with its caption. */
 async function graphShare(page: Page): Promise<number> {
-  const graph = await boxOf(page, '#view-graph')
+  const graph = await boxOf(page, '.captioned')
   const window = page.viewportSize()
   return graph && window ? (graph.width * graph.height) / (window.width * window.height) : 0
 }

@@ -34,17 +34,6 @@ const roomForChoice = (page: Page, name: string) =>
     return select.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight) - width
   })
 
-/** Collects what is written on canvases, where the nodes' names are, in `window.paintedTexts`. */
-function recordPaintedTexts(): void {
-  const paintedTexts = new Set<string>()
-  Object.assign(window, { paintedTexts })
-  const { fillText } = CanvasRenderingContext2D.prototype
-  CanvasRenderingContext2D.prototype.fillText = function (text, x, y, maxWidth) {
-    paintedTexts.add(text)
-    fillText.call(this, text, x, y, maxWidth)
-  }
-}
-
 for (const [width, height, fontPercent] of [
   [750, 342, 100],
   [667, 375, 100],
@@ -59,13 +48,12 @@ for (const [width, height, fontPercent] of [
     page,
   }) => {
     await useScreen(page, width, height, fontPercent)
-    await page.addInitScript(recordPaintedTexts)
     await openPage(page, '/')
     await expect(page.locator('html')).toHaveCSS('font-size', `${0.16 * fontPercent}px`)
     await expect(page.locator('.guide')).toContainText('Press Next step')
     for (const node of [0, 1, 2, 3, 4]) await expectWhole(page, `.graph-node[data-node="${node}"]`)
     await expect
-      .poll(() => page.evaluate('[...paintedTexts]'))
+      .poll(() => page.locator('.graph-text text').allTextContents())
       .toEqual(expect.arrayContaining(['n0', 'n1', 'n2', 'n3', 'n4']))
     await expectWhole(page, '.guide p')
     await expectWhole(page, '.round.big')
