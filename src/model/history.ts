@@ -3,9 +3,9 @@
  * counted in ticks. For real logs, a tick is one millisecond on a time axis whose quiet periods are
  * shortened.
  */
-import type { CausalCone } from '../sim/trace/queries/causality.ts'
-import type { LocatedStep, NodeStep, StepId } from '../sim/trace/queries/lanes.ts'
-import type { Ink } from '../ui/draw/shape.ts'
+
+/** Which messages are drawn: those that concern the focus member, all, or all with the step's causal cone. */
+export type Scope = 'member' | 'all' | 'cone'
 
 export interface TickRange {
   readonly fromTick: number
@@ -18,8 +18,8 @@ export interface TickRange {
 export interface History {
   /** The accessible name of the space–time diagram. */
   readonly label: string
-  /** An introduction that explains the diagram. Used for real logs, which have no steps. */
-  readonly lead?: string
+  /** How to read the diagram, in a few sentences. */
+  key(): string
   cursor(): number
   seek(tick: number): void
   /**
@@ -39,17 +39,9 @@ export interface History {
    * cache.
    */
   window(range: TickRange): HistoryWindow
-  /**
-   * Whether `window` chooses an update to highlight by itself, provided the user has not asked to see all
-   * messages.
-   */
-  picksUpdate?(): boolean
   axis(range: TickRange, width: number, textScale: number): TimeAxis
-  /**
-   * Access to the nodes' individual steps. Defined only for a full trace, which records every message and
-   * timer.
-   */
-  readonly steps?: Steps
+  /** Defined only for a full trace, which records every message and timer. */
+  readonly story?: Story
 }
 
 interface RangeLimits {
@@ -70,17 +62,13 @@ export interface HistoryWindow {
   /** One lane per node, indexed by node. */
   readonly lanes: readonly Lane[]
   readonly arrows: readonly Arrow[]
-  /** The process and belief changes to mark on the lanes, in time order. */
-  readonly marks: readonly EventMark[]
-  /** The nodes' steps, in the order in which the trace records them. */
-  readonly steps: readonly LocatedStep[]
+  /** In order of position. */
+  readonly notes: readonly Note[]
   /**
    * Tests whether a message delivered the followed update to its receiver. Defined only while one is
    * followed.
    */
   readonly informs?: ((arrow: Arrow) => boolean) | undefined
-  /** The name of the highlighted update, if it was chosen automatically and not by the user. */
-  readonly picked?: string
   /** Tests whether a message is missing from the other run. Defined only in a comparison. */
   readonly isUnmatched?: ((arrow: Arrow) => boolean) | undefined
 }
@@ -93,10 +81,11 @@ export interface Lane {
 }
 
 /**
- * What a span on a lane shows: the state of the node's process, `informed` while the node has the followed
- * update, or, for real logs, the worst belief that any member holds about the node, as an index into BELIEFS.
+ * What a span on a lane shows: the state of the node's process (`focus` while the focus member runs), `informed` while
+ * it has the followed update, or an index into BELIEFS. That is the node's belief about the focus member or, for
+ * real logs, the worst belief that any member holds about the node.
  */
-export type SpanState = 'running' | 'paused' | 'informed' | number
+export type SpanState = 'running' | 'focus' | 'paused' | 'informed' | number
 
 interface Span {
   readonly state: SpanState
@@ -113,38 +102,83 @@ export interface Arrow {
   readonly endTick: number
   readonly isStream: boolean
   readonly isReply: boolean
-  /**
-   * The message's outcome: it updated its receiver, carried nothing new (`old`), or was lost. It is
-   * `under-way` if it has not arrived within the rounds simulated so far.
-   */
-  readonly end: 'update' | 'old' | 'lost' | 'under-way'
+  /** An index into the protocol's message kinds. */
+  readonly kind: number
+  /** It is `under-way` if it has not arrived within the rounds simulated so far. */
+  readonly end: 'arrived' | 'lost' | 'under-way'
+  /** The position just after its end, where that is known more exactly than by its tick. */
+  readonly position?: number
+  /** Why it concerns the focus member: it brought news of it, probed it, or was lost on the way to it. */
+  readonly topic?: 'news' | 'probe' | 'loss' | undefined
+  /** The probe of the focus member that it is part of. Such a message can also bring news. */
+  readonly probe?: { readonly prober: number; readonly startTick: number } | undefined
 }
 
-/** A process starting or stopping, or changing its belief about a member. */
-export interface EventMark {
+/** A point on a lane. For the end of a message, `from` and `seq` identify the message. */
+export interface LaneEvent {
   readonly node: number
   readonly tick: number
-  /** The mark's symbol, explained in the legend. */
-  readonly letter: string
-  readonly ink: Ink
-  /** For a belief change, the member that it is about. */
-  readonly subject: number | null
-  readonly isFalseAlarm: boolean
+  readonly from?: number
+  readonly seq?: number
 }
 
-/** Looks up the nodes' individual steps. Only steps before `History.horizon` can be navigated to. */
-export interface Steps {
-  /** Identifies the run's current branch. When it changes, stored step ids refer to different steps. */
-  branch(): string
-  /** Looks a step up by id. Null if it no longer exists, because its round was simulated again. */
-  find(id: StepId): LocatedStep | null
-  near(node: number, tick: number): LocatedStep | null
-  /** The previous or the next step of the same node. */
-  adjacent(id: StepId, direction: -1 | 1): LocatedStep | null
-  /** Returns a step's causal past and future within a range. The same object is returned until it changes. */
-  cone(id: StepId, range: TickRange): CausalCone | null
-  time(step: NodeStep): string
-  /** What a step did, without a final full stop. */
-  describe(step: NodeStep): string
-  legend(): readonly (readonly [symbol: string, meaning: string])[]
+/** A number or a few words on a lane. */
+export interface Note extends LaneEvent {
+  /** The position from which it is shown. */
+  readonly position: number
+  /**
+   * A `value` is a stamp, and `evidence` one that later times out. A `turn` is a refutation, a revival or the last
+   * news. `stop` is the end of a process, and `process` anything else that it does.
+   */
+  readonly kind: 'value' | 'evidence' | 'turn' | 'verdict' | 'stop' | 'process'
+  /** For a verdict, an index into BELIEFS. */
+  readonly belief?: number
+  /** False for what a node already held at the start of the range. */
+  readonly isChange: boolean
+  /** From the longest wording to the shortest. */
+  readonly texts: readonly string[]
+}
+
+/** The time that a node's timer measured before a verdict. */
+export interface Bracket {
+  readonly node: number
+  readonly fromTick: number
+  readonly toTick: number
+  readonly texts: Note['texts']
+}
+
+/** The cluster's step, with its times. */
+export interface DrawnStep {
+  readonly position: number
+  /** The sender and receiver of each message, or the nodes whose timers fired. */
+  readonly nodes: readonly number[]
+  readonly events: readonly LaneEvent[]
+  readonly arrows: readonly Arrow[]
+  /** The timeouts that the lanes do not show anyway. */
+  readonly notes: readonly Note[]
+}
+
+export interface Spotlight {
+  readonly step: DrawnStep | null
+  readonly brackets: readonly Bracket[]
+}
+
+/** What may have influenced the step, and what it may influence. */
+export interface Cone {
+  readonly past: readonly LaneEvent[]
+  readonly future: readonly LaneEvent[]
+  sideOf(arrow: Arrow): 'past' | 'future' | null
+}
+
+/** What a trace adds to a history. `spotlight` and `cone` return the same object until it changes. */
+export interface Story {
+  /** The member that the lanes and arrows are about; null if all messages are drawn instead. */
+  member(): number | null
+  hasVerdicts(): boolean
+  spotlight(): Spotlight
+  cone(range: TickRange): Cone | null
+  /** Moves the cursor to an event's step, or to the end of its tick if it has none. */
+  stepTo(event: LaneEvent): Promise<void>
+  time(tick: number): string
+  kindName(arrow: Arrow): string
 }

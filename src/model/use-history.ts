@@ -2,7 +2,7 @@ import { useContext, useMemo } from 'react'
 import type { Session } from '../session/session.ts'
 import { useMessages } from '../ui/messages.ts'
 import { ComparedRunContext } from './compared-run.ts'
-import type { History } from './history.ts'
+import type { History, Scope } from './history.ts'
 import { loggedHistory } from './logged/history.ts'
 import { tracedHistory } from './traced/history.ts'
 import { useShown } from './use-run.ts'
@@ -11,7 +11,7 @@ import { useShown } from './use-run.ts'
  * Returns the history for the space–time view, from a full trace or real logs. `isSecond` is true for the
  * second run of a comparison, which then shows the same time range as the first.
  */
-export function useHistory(run: Session, isSecond: boolean, showsAll = false): History {
+export function useHistory(run: Session, isSecond: boolean, scope: Scope): History {
   const t = useMessages()
   const { replay, simulation } = useShown(run)
   const compared = useContext(ComparedRunContext)
@@ -20,7 +20,7 @@ export function useHistory(run: Session, isSecond: boolean, showsAll = false): H
     () =>
       replay
         ? loggedHistory(replay, t)
-        : tracedHistory(simulation, t, primary ?? simulation, compared, showsAll),
-    [simulation, replay, t, primary, compared, showsAll],
+        : tracedHistory(simulation, t, primary ?? simulation, compared, scope),
+    [simulation, replay, t, primary, compared, scope],
   )
 }

@@ -128,8 +128,10 @@ test('space–time shows all of a short incident that opens while the end of a l
   await openPage(page)
   await dropLog(page, [...start, ...later].join('\n'))
   await showView(page, 'space-time')
+  await page.getByRole('button', { name: 'Diagram options' }).click()
   for (const name of ['Zoom in', 'Zoom in', 'Later', 'Later', 'Later'])
     await page.locator('.space-time-tools').getByRole('button', { name }).click()
+  await page.keyboard.press('Escape')
   const slider = page.getByRole('slider')
   const longEnd = await slider.getAttribute('max')
   await dropLog(page, start.join('\n'))
@@ -139,6 +141,7 @@ test('space–time shows all of a short incident that opens while the end of a l
     return page.locator('.space-time canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
   }
   const opened = await pixels()
+  await page.getByRole('button', { name: 'Diagram options' }).click()
   await page.getByRole('button', { name: 'Follow the cursor' }).click()
   expect((await pixels()) === opened).toBe(true)
 })

@@ -37,47 +37,37 @@ test('a node’s next timestamp is followed from its creation, also through a li
   await expect(panel).toHaveCount(0)
 })
 
-test('every step in the space-time view is reachable by keyboard, described, and can be jumped to', async ({
-  page,
-}) => {
+test('the table leads to a step by keyboard, which is cleared with its run', async ({ page }) => {
   await openPage(page)
   await call(page, 'act', { kind: 'kill', node: 3, at: 63 })
-  await call(page, 'step', 9)
-  await page.getByRole('tab', { name: 'Space–time' }).first().click()
-  const stage = page.getByRole('group', { name: /^Space–time diagram/ })
-  await stage.focus()
-  await page.keyboard.press('ArrowLeft')
-  const caption = page.locator('.space-time-caption')
-  await expect(caption).toContainText(/round 8.*n0/)
-  await expect(caption).toContainText(/Of the events in view, \d+ may have influenced it/)
-  for (let lane = 0; lane < 3; lane++) await page.keyboard.press('ArrowDown')
-  await expect(caption).toContainText('n3 was killed')
-  await expect(
-    page.getByRole('heading', { name: 'n3', exact: true }),
-    'the selection is shared by all views',
-  ).toBeVisible()
-  await page.keyboard.press('ArrowLeft')
-  await expect(caption).not.toContainText('n3 was killed')
-  await page.keyboard.press('Enter')
-  await expect.poll(async () => (await call(page, 'state')).tick).toBeLessThan(64)
-  await page.keyboard.press('Escape')
-  await expect(caption).toContainText('faint: nothing new')
-  expect((await call(page, 'state')).playing).toBe(false)
-})
-
-test('the selected step is cleared with its run, and the next run is drawn', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'step', 30)
-  await page.getByRole('tab', { name: 'Space–time' }).first().click()
-  const stage = page.getByRole('group', { name: /^Space–time diagram/ })
-  await stage.focus()
-  await page.keyboard.press('ArrowLeft')
-  await expect(page.locator('.space-time-caption')).toContainText(/n\d/)
+  await call(page, 'step', 12)
+  await showView(page, 'space-time')
+  await page.getByRole('button', { name: 'Diagram options' }).click()
+  await page.getByRole('button', { name: 'As a table' }).press('Enter')
+  const view = page.locator('.space-time')
+  await expect(view.getByRole('row', { name: /n3 killed/ })).toHaveCount(1)
+  await view.getByRole('row', { name: /lost/ }).first().getByRole('button').press('Enter')
+  await expect(view).toHaveAttribute('data-step-nodes', /^\d+ 3\b/)
+  await expect(page.locator('.stage-caption')).toContainText('n3 is down')
+  await page.getByRole('button', { name: 'As a table' }).press('Enter')
+  await page.getByRole('button', { name: 'Causal cone' }).press('Enter')
   await call(page, 'load', { nodes: 3 })
   await call(page, 'step', 2)
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
-  await expect(stage).toBeVisible()
+  await expect(view).not.toHaveAttribute('data-step-nodes')
+  await expect(view.locator('canvas')).toBeVisible()
   expect(await page.pageErrors()).toEqual([])
+})
+
+test('a plain wheel over an embedded space-time diagram scrolls the host page', async ({ page, baseURL }) => {
+  await openPage(page)
+  await showView(page, 'space-time')
+  const { hash } = new URL(await call(page, 'link'))
+  const body = `<body style="height: 300vh"><iframe width="900" height="600" src="${baseURL}?embed=1${hash}"></iframe>`
+  await page.goto('about:blank')
+  await page.setContent(body)
+  await page.frameLocator('iframe').locator('.space-time-stage').hover()
+  await page.mouse.wheel(0, 200)
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0)
 })
 
 test('the space-time diagram zooms, pans, follows the cursor again, and has an equivalent table', async ({
@@ -87,6 +77,7 @@ test('the space-time diagram zooms, pans, follows the cursor again, and has an e
   await call(page, 'load', { nodes: 60 })
   await call(page, 'step', 12)
   await page.getByRole('tab', { name: 'Space–time' }).first().click()
+  await page.getByRole('button', { name: 'Diagram options' }).click()
   const withCursor = page.getByRole('button', { name: 'Follow the cursor' })
   await expect(withCursor).toHaveAttribute('aria-pressed', 'true')
   await page.getByRole('button', { name: 'Zoom in' }).click()
@@ -102,11 +93,8 @@ test('the space-time diagram zooms, pans, follows the cursor again, and has an e
   await page.getByRole('button', { name: 'As a table' }).click()
   const rows = page.locator('.space-time-table tbody tr')
   await expect(rows).toHaveCount(120)
-  await call(page, 'select', 7)
-  await expect(page.locator('.space-time-table caption')).toContainText('of n7')
-  await expect(rows.last()).toContainText('n7')
   await rows.last().getByRole('button').click()
-  await expect(page.locator('.space-time-caption')).toContainText('n7')
+  await expect(page.locator('.space-time')).toHaveAttribute('data-step-nodes', /\d/)
 })
 
 for (const view of ['matrix', 'space-time'])

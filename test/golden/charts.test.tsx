@@ -4,34 +4,27 @@ import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
 import { enLazy } from '../../src/locales/en-lazy.ts'
-import { nodeName } from '../../src/locales/node-name.ts'
+import type { Scope } from '../../src/model/history.ts'
 import {
   describeAgainstTheory,
   describeApplicability,
   spreadCurve,
 } from '../../src/model/simulated/spread-curve.ts'
 import { theoryForSpread } from '../../src/model/simulated/spread-theory.ts'
-import { axisTicks } from '../../src/model/time-scale.ts'
-import { laneMarks } from '../../src/model/traced/marks.ts'
-import { traceWindow, withFollowed } from '../../src/model/traced/window.ts'
-import { scenarioDeclaration } from '../../src/sim/core/custom-protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { scheduleOf } from '../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { causalConeOf } from '../../src/sim/trace/queries/causality.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
-import { infectionIntervalsOf } from '../../src/sim/trace/queries/infection.ts'
-import { lanesOf } from '../../src/sim/trace/queries/lanes.ts'
 import { outagesAt } from '../../src/sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../src/sim/trace/queries/round-stats.ts'
 import { sceneSvg } from '../../src/ui/draw/svg.ts'
 import { MessagesContext } from '../../src/ui/messages.ts'
-import { diagramLayout, laneLayout } from '../../src/views/space-time/layout.ts'
-import { dynamicLayer, staticLayer } from '../../src/views/space-time/scene.ts'
 import { CurveChart } from '../../src/views/spread/curve-chart.tsx'
 import { BelievedSection, TrafficSection } from '../../src/views/spread/history-sections.tsx'
 import { OutagesSection } from '../../src/views/spread/outages-section.tsx'
+import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
+import { drawSpaceTime, LAPTOP } from '../support/space-time.ts'
 import { expectGolden } from './golden-file.ts'
 
 interface Sight {
@@ -97,7 +90,7 @@ const SIGHTS: Readonly<Record<string, Sight>> = {
 
 const palette = Object.assign(
   Object.fromEntries(
-    'ink soft line paper body bodyEdge live stale removed suspect dead alarm follow followSoft ok'
+    'ink soft line paper body bodyEdge live stale removed suspect dead alarm follow followSoft ok mute staleText alarmText'
       .split(' ')
       .map((ink) => [ink, ink]),
   ),
@@ -110,43 +103,15 @@ function playSight({ scenario, rounds }: Sight) {
   return { trace, events: clusterEventsOf(trace) }
 }
 
-function spaceTimeOf(sight: Sight): string {
-  const { scenario, cursorTick, rounds } = sight
-  const { trace, events } = playSight(sight)
-  const size = { width: 900, height: 320 }
-  const range = { fromTick: 0, spanTicks: rounds * trace.ticksPerRound }
-  const order = [...Array(scenario.nodes).keys()]
-  const lanes = laneLayout({ order, name: nodeName, size, textScale: 1, minLaneHeight: 13, scroll: 0 })
-  const { flightRounds } = scheduleOf(scenario, LOCAL_REGISTRY.faults)
-  const plain = traceWindow(
-    trace,
-    events,
-    range,
-    flightRounds,
-    scenarioDeclaration(scenario, LOCAL_REGISTRY).messageKinds,
-  )
-  const intervals = infectionIntervalsOf(trace, sight.member, sight.stamp, range.spanTicks)
-  const width = lanes.right - lanes.left
-  const labels = axisTicks(rounds, width, 140).map((round) => ({
-    x: (round / rounds) * width,
-    text: enLazy.time.axisLabel(round, scenario.params.roundMs),
-  }))
-  const round = Math.floor(rounds / 2)
-  const selected = { round, order: lanesOf(trace, round).steps.length >> 1 }
-  const pictures = [null, causalConeOf(trace, selected, { from: 0, to: rounds })].map((cone) => {
-    const diagram = {
-      layout: diagramLayout(lanes, range),
-      window: withFollowed({ ...plain, marks: laneMarks(trace, plain) }, intervals),
-      axis: { labels, gaps: [] },
-      hasGrid: false,
-      cursorTick,
-      horizonTick: cursorTick + 10,
-      marked: sight.member,
-      selectedStep: cone && selected,
-      cone,
-    }
-    return sceneSvg([...staticLayer(diagram), ...dynamicLayer(diagram)], palette, size)
-  })
+async function spaceTimeOf({ scenario, cursorTick, member, stamp }: Sight): Promise<string> {
+  const run = openLocalRun(scenario)
+  const draw = (scope: Scope): string => sceneSvg(drawSpaceTime(run, { scope }).scene, palette, LAPTOP)
+  run.viewState.set({ focus: member })
+  await drawAt(run, cursorTick)
+  const pictures = [draw('member')]
+  await run.player.stepMessage(-3)
+  run.viewState.set({ followed: { member, stamp } })
+  pictures.push(draw('cone'))
   return pictures.join('\n')
 }
 
@@ -211,9 +176,9 @@ function spreadOf(sight: Sight): string {
 for (const [view, draw] of Object.entries({ 'space-time': spaceTimeOf, spread: spreadOf }))
   describe(`the ${view} view`, () => {
     for (const [name, sight] of Object.entries(SIGHTS))
-      test(`draws “${name}” as in the golden file, and identically twice`, () => {
-        const picture = draw(sight)
-        expect(draw(sight)).toBe(picture)
+      test(`draws “${name}” as in the golden file, and identically twice`, async () => {
+        const picture = await draw(sight)
+        expect(await draw(sight)).toBe(picture)
         expectGolden(`${view} ${name}`.replaceAll(' ', '-'), picture)
       })
   })

@@ -1,25 +1,63 @@
 /** The space–time diagram, in English. */
 
 import type { Format } from '../format.ts'
+import { nodeName } from '../node-name.ts'
 
-export const enSpaceTime = ({ number, plural }: Format) => ({
+export const enSpaceTime = ({ number }: Format) => ({
   label: 'Space–time diagram: one lane per node, time runs to the right, arrows are messages',
-  keys: 'Arrow keys select an event, Enter goes to it, Escape deselects it. + and − zoom, 0 follows the cursor.',
-  starts: (name: string): string => `${name} starts`,
-  startsAgain: (name: string): string => `${name} restarts`,
-  wakes: (name: string): string => `${name}’s timer fires`,
-  reads: (name: string, kind: string, from: string, time: string): string =>
-    `${name} reads from ${from}: ${kind}, sent in ${time}`,
-  readsUnknown: (name: string, from: string): string => `${name} reads a message from ${from}`,
-  learns: (count: number): string =>
-    `receives updates about ${number(count)} ${plural(count, 'member', 'members')}`,
-  sends: (kind: string, to: string): string => `sends to ${to}: ${kind}`,
-  more: (count: number): string => `${number(count)} more`,
-  joined: (parts: readonly string[]): string => parts.join('; '),
-  cone: (past: number, future: number): string =>
-    `Of the events in view, ${number(past)} may have influenced it (●) and it may influence ${number(future)} (○).`,
-  clear: 'Deselect this event',
-  goTo: 'Go to this moment',
+  keys: 'Up and down arrows scroll the lanes, + and − zoom, 0 follows the cursor. The table leads to each event.',
+  key: {
+    stamps: (member: number, stamp: string): string => `Lines: each node’s ${stamp} for ${nodeName(member)}.`,
+    incarnations: (member: number): string =>
+      `Lines: what each node believes about ${nodeName(member)} (#: incarnation).`,
+    beliefs: (member: number): string => `Lines: what each node believes about ${nodeName(member)}.`,
+    news: (member: number): string => `Purple arrows: news of ${nodeName(member)}. ×: lost.`,
+    followed: (stamp: string): string => `Thick purple: the followed ${stamp}.`,
+    rumour: 'A thick line has the rumour, and a purple arrow brought it.',
+    hidden: 'Other messages are hidden.',
+    others: 'Other messages are faint.',
+    unmatched: 'Bold: only in this run.',
+    all: 'Each arrow is a message. Hollow head: a reply. ×: lost.',
+    cone: '● may have influenced this step, and it may influence ○. An unread message has neither.',
+    noStep: 'Press Next step or click an arrowhead to see that step’s causal past and future.',
+  },
+  /** Here and in `brackets`, a list has the longest wording first. */
+  notes: {
+    belief: (member: number, state: string): string => `${nodeName(member)} ${state}`,
+    wrong: (member: number, state: string, truth: string): string =>
+      `${nodeName(member)} ${state}, but it is ${truth}`,
+    aliveAgain: (stamp: string | null): string => (stamp === null ? 'alive again' : `${stamp}: alive again`),
+    heardLast: (stamp: string): string => `${stamp}, heard last`,
+    refutes: (stamp: string) => [`refutes with #${stamp}`, 'refutes'],
+    started: 'started',
+    paused: 'paused',
+    resumed: 'resumed',
+  },
+  brackets: {
+    timestamp: (_node: number, time: string, stamp: string) => [
+      `${time} timeout, counted from timestamp ${stamp}`,
+      `${time} timeout from ${stamp}`,
+    ],
+    skewed: (node: number, time: string, stamp: string) => [
+      `${time} timeout, counted from when ${nodeName(node)}’s wrong clock read ${stamp}`,
+      `${time} from ${stamp} on ${nodeName(node)}’s wrong clock`,
+    ],
+    counter: (node: number, time: string, stamp: string) => [
+      `${time} timeout, counted from when ${nodeName(node)} got heartbeat ${stamp}`,
+      `${time} timeout since ${nodeName(node)} got ${stamp}`,
+    ],
+    phi: (node: number, time: string, threshold: number) => [
+      `No new heartbeat at ${nodeName(node)} for ${time}: φ is past ${number(threshold)}`,
+      `${time} of silence: φ > ${number(threshold)}`,
+    ],
+    probe: (node: number, time: string) => [`${nodeName(node)}: no ack in ${time}`, 'no ack'],
+    suspicion: (node: number, time: string) => [
+      `${nodeName(node)}: suspicion not refuted in ${time}`,
+      `not refuted in ${time}`,
+    ],
+  },
+  shortKinds: { 'ping-req': 'ping-req', ack: 'ack', nack: 'nack' } as Readonly<Record<string, string>>,
+  options: 'Diagram options',
   earlier: 'Earlier',
   later: 'Later',
   closer: 'Zoom in',
@@ -27,22 +65,16 @@ export const enSpaceTime = ({ number, plural }: Format) => ({
   withCursor: 'Follow the cursor',
   allLanes: 'Show all lanes',
   allMessages: 'All messages',
-  path: (following: string): string => `${following}: its path is purple.`,
+  cone: 'Causal cone',
   asTable: 'As a table',
-  legend: {
-    call: 'call',
-    reply: 'reply',
-    old: 'faint: nothing new',
-    lost: 'lost',
-    up: 'started',
-    frozen: 'paused',
-    wrong: 'wrong verdict',
-    several: 'changes',
-  },
   table: {
-    caption: (name: string | null, shown: number, all: number): string =>
-      `Events in view${name === null ? '' : ` of ${name}`}${shown < all ? `: the last ${number(shown)} of ${number(all)}` : ''}`,
+    caption: (shown: number, all: number): string =>
+      `Events in view${shown < all ? `: the last ${number(shown)} of ${number(all)}` : ''}`,
     time: 'when',
-    what: 'what',
+    node: 'node',
+    message: 'message',
+    what: 'change',
+    arrival: (kind: string, from: number, isLost: boolean): string =>
+      `${kind} from ${nodeName(from)}${isLost ? ', lost' : ''}`,
   },
 })

@@ -11,7 +11,6 @@ export const enTables = ({ number, plural, list }: Format) => ({
     [`${nodeName(node)}, ${truth}`, ...rows.map(([name, text]) => `${name}: ${text}`)].join('; '),
   received: (from: number, to: number, kind: string, rows: readonly string[]): string =>
     `${nodeName(to)} receives ${nodeName(from)}’s ${kind}${rows.length > 0 ? ` and updates ${list(rows)}` : '. Its table does not change'}.`,
-  updates: 'updates its table',
   row: 'Row',
   keys: {
     about:

@@ -10,7 +10,6 @@ export const zhTables = ({ number }: Format): ReturnType<typeof enTables> => ({
     [`${nodeName(node)}，${truth}`, ...rows.map(([name, text]) => `${name}：${text}`)].join('；'),
   received: (from, to, kind, rows) =>
     `${nodeName(to)} 收到 ${nodeName(from)} 的${kind}，${rows.length > 0 ? `更新了：${rows.join('、')}` : '数据表没有变化'}。`,
-  updates: '更新数据表',
   row: '行',
   keys: {
     about: '每个键的最新版本已到达多少个节点。选中一个节点，即可在它上面写入或删除键。',

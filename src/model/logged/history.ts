@@ -23,10 +23,10 @@ export function loggedHistory(replay: Replay, t: Messages): History {
     const spans = starts.map((start, at) => ({ ...start, toTick: starts[at + 1]?.fromTick ?? length }))
     return { spans, signals: signals.map(tickOf) }
   })
-  const everything = { lanes, arrows: [], marks: [], steps: [] }
+  const everything = { lanes, arrows: [], notes: [] }
   return {
     label: t.replay.lanes.label,
-    lead: t.replay.lanes.lead,
+    key: () => t.replay.lanes.lead,
     cursor: () => replay.position,
     seek: replay.seek,
     horizon: () => null,

@@ -1,41 +1,27 @@
-/** Collects a trace's steps, messages and lifetimes within a range of ticks. */
-import { LIVE } from '../../sim/core/belief.ts'
+/** Collects a trace's messages and lifetimes within a range of ticks. */
 import type { MessageKind } from '../../sim/core/protocol.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { InfectionInterval } from '../../sim/trace/queries/infection.ts'
-import { type Lanes, lanesOf, type NodeStep } from '../../sim/trace/queries/lanes.ts'
+import { type Lanes, lanesOf } from '../../sim/trace/queries/lanes.ts'
 import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
 import type { Arrow, HistoryWindow, Lane, SpanState, TickRange } from '../history.ts'
 
 /**
- * Returns the lanes, arrows and steps in a range. `flightRounds` is the most rounds that a message can be in
+ * Returns every message in a range. `flightRounds` is the most rounds that a message can be in
  * flight.
  */
-export function traceWindow(
+export function allArrows(
   trace: Trace,
-  events: readonly ClusterEvent[],
   { fromTick, spanTicks }: TickRange,
   flightRounds: number,
   kinds: readonly MessageKind[],
-): Omit<HistoryWindow, 'marks'> {
+): Arrow[] {
   const toTick = fromTick + spanTicks
-  const roundsWithin = (reach: number): number[] => {
-    const first = Math.max(0, Math.floor(fromTick / trace.ticksPerRound) - reach)
-    const last = Math.min(trace.rounds - 1, Math.floor(toTick / trace.ticksPerRound) + reach)
-    return Array.from({ length: last - first + 1 }, (_, at) => first + at)
-  }
-  const arrows = arrowsIn(
-    roundsWithin(flightRounds).map((round) => lanesOf(trace, round)),
-    kinds,
-  )
-  return {
-    lanes: lifetimes(trace.firstFrame().up, events),
-    arrows: arrows.filter(({ sentTick, endTick }) => endTick >= fromTick && sentTick <= toTick),
-    steps: roundsWithin(0).flatMap((round) =>
-      lanesOf(trace, round).steps.map((step) => ({ round, order: step.order, step })),
-    ),
-  }
+  const first = Math.max(0, Math.floor(fromTick / trace.ticksPerRound) - flightRounds)
+  const last = Math.min(trace.rounds - 1, Math.floor(toTick / trace.ticksPerRound) + flightRounds)
+  const rounds = Array.from({ length: last - first + 1 }, (_, at) => lanesOf(trace, first + at))
+  return arrowsIn(rounds, kinds).filter(({ sentTick, endTick }) => endTick >= fromTick && sentTick <= toTick)
 }
 
 /** Returns the messages that were sent in some consecutive rounds, each with its last known fate. */
@@ -55,6 +41,7 @@ function arrowsIn(rounds: readonly Lanes[], kinds: readonly MessageKind[]): Arro
       endTick,
       isStream,
       isReply: sent.isReply,
+      kind: sent.kind,
       end,
     })
   }
@@ -70,28 +57,20 @@ function arrowsIn(rounds: readonly Lanes[], kinds: readonly MessageKind[]): Arro
           endTick,
           isStream,
           isReply,
+          kind,
           end: 'under-way',
         })
       }
     for (const { from, seq, to, dueTick } of diversions) update(from, seq, to, dueTick, 'under-way')
     for (const step of steps)
-      if (step.kind === 'deliver')
-        update(step.from, step.seq, step.node, step.tick, isUpdate(step) ? 'update' : 'old')
+      if (step.kind === 'deliver') update(step.from, step.seq, step.node, step.tick, 'arrived')
     for (const { from, seq, to, tick } of losses) update(from, seq, to, tick, 'lost')
   }
   return [...arrows.values()]
 }
 
-/**
- * Whether a delivery gave its receiver anything new: a newer stamp or, since partial views have no stamps, a
- * member.
- */
-function isUpdate({ learned, judged }: NodeStep): boolean {
-  return learned > 0 || judged.some(({ to }) => to === LIVE)
-}
-
 /** Derives from the events when each node's process existed, and when it was paused. */
-function lifetimes(up: Uint8Array, events: readonly ClusterEvent[]): Lane[] {
+export function lifetimes(up: Uint8Array, events: readonly ClusterEvent[]): Lane[] {
   const lanes = Array.from(up, () => [] as { state: SpanState; fromTick: number; toTick: number }[])
   const lasting = (node: number, state: SpanState) =>
     lanes[node]?.findLast((span) => span.state === state && span.toTick === Infinity)

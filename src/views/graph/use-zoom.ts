@@ -1,6 +1,8 @@
 /** Zooming and panning by wheel, pinch, drag and keys. */
+
 import { zoom as createZoom, select, type ZoomTransform, zoomIdentity, zoomTransform } from 'd3'
 import { type RefObject, useEffect, useMemo, useState } from 'react'
+import { canScroll } from '../../ui/can-scroll.ts'
 import { clamp, type Point } from '../../ui/draw/geometry.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { NO_ZOOM } from './layout/projection.ts'
@@ -112,17 +114,6 @@ function wheelDelta({ deltaY, deltaMode, ctrlKey }: WheelEvent): number {
   const perUnit = [0.002, 0.05, 1][deltaMode] as number
   const limit = Math.log2(ZOOM_STEP)
   return clamp(-deltaY * perUnit * (ctrlKey ? 10 : 1), -limit, limit)
-}
-
-/**
- * Whether the wheel could scroll something: an ancestor that overflows, or the host page of an embedded
- * graph.
- */
-function canScroll(element: HTMLElement | null): boolean {
-  if (element === null) return window.parent !== window
-  const isScroller =
-    element === document.scrollingElement || /auto|scroll/.test(getComputedStyle(element).overflowY)
-  return (isScroller && element.scrollHeight > element.clientHeight + 1) || canScroll(element.parentElement)
 }
 
 /**

@@ -1,10 +1,11 @@
 /** Draws messages as arrows between lanes, batched by style because there can be thousands. */
 
 import type { Arrow } from '../../model/history.ts'
+import { between, distance } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import type { DiagramLayout } from './layout.ts'
 
-export type ArrowStyle = 'faint' | 'plain' | 'lit' | 'follow' | 'past' | 'future'
+export type ArrowStyle = 'faint' | 'lost' | 'plain' | 'news' | 'step' | 'lit' | 'follow' | 'past' | 'future'
 
 interface Stroke {
   readonly ink: Ink
@@ -17,10 +18,13 @@ interface Stroke {
 const STROKES: Readonly<Record<ArrowStyle, Stroke>> = {
   faint: { ink: 'soft', width: 1, opacity: 0.22, dash: [] },
   plain: { ink: 'soft', width: 1, opacity: 0.7, dash: [] },
+  lost: { ink: 'soft', width: 1, opacity: 0.45, dash: [3, 3] },
+  news: { ink: 'follow', width: 1.2, opacity: 0.6, dash: [] },
   lit: { ink: 'ink', width: 2, opacity: 0.9, dash: [] },
   follow: { ink: 'follow', width: 2.5, opacity: 1, dash: [] },
   future: { ink: 'ok', width: 2, opacity: 1, dash: [6, 3] },
   past: { ink: 'live', width: 2, opacity: 1, dash: [] },
+  step: { ink: 'ink', width: 2.5, opacity: 1, dash: [] },
 }
 
 /** With more arrows than this, plain ones are drawn fainter to keep the diagram legible. */
@@ -36,18 +40,16 @@ function strokeFor(style: ArrowStyle, arrows: number): Stroke {
 const HEAD_LANE_PX = 7
 
 /**
- * Draws the visible arrows. As in the graph, a reply has a hollow head, and a cross marks a lost message.
+ * Draws the arrows to the lanes in view. As in the graph, a reply has a hollow head, and a cross marks a lost message.
  */
 export function arrowShapes(
   arrows: readonly Arrow[],
   layout: DiagramLayout,
   styleOf: (arrow: Arrow) => ArrowStyle,
 ): Scene {
-  const { top, bottom, laneHeight, yOf } = layout
-  const isAbove = (node: number): boolean => yOf(node) + laneHeight / 2 < top
-  const isBelow = (node: number): boolean => yOf(node) - laneHeight / 2 > bottom
+  const { shown, fromTick, spanTicks } = layout
   const visible = arrows.filter(
-    ({ from, to }) => !(isAbove(from) && isAbove(to)) && !(isBelow(from) && isBelow(to)),
+    ({ to, sentTick, endTick }) => shown.has(to) && endTick >= fromTick && sentTick <= fromTick + spanTicks,
   )
   const styles = visible.map(styleOf)
   const shapes: Shape[] = []
@@ -66,10 +68,16 @@ function addGroup(shapes: Shape[], arrows: readonly Arrow[], layout: DiagramLayo
   const crosses: number[] = []
   const head = layout.laneHeight < HEAD_LANE_PX ? 0 : Math.min(3, layout.laneHeight * 0.14) + stroke.width
   for (const { from, to, sentTick, endTick, isStream, isReply, end } of arrows) {
-    const [x1, y1, x2, y2] = [layout.xOf(sentTick), layout.yOf(from), layout.xOf(endTick), layout.yOf(to)]
+    const start = { x: layout.xOf(sentTick), y: layout.yOf(from) }
+    const target = { x: layout.xOf(endTick), y: layout.yOf(to) }
+    const cutOff = start.x < layout.left ? (layout.left - start.x) / (target.x - start.x) : 0
+    const { x: x1, y: y1 } = between(start, target, cutOff)
+    // A head stops short of the line, where a dot would cover it.
+    const short = end === 'arrived' ? Math.min(3, head) / (distance(start, target) || 1) : 0
+    const { x: x2, y: y2 } = between(target, start, short)
     if (isStream) addRails(lines, x1, y1, x2, y2, stroke.width + RAIL_PX)
     else lines.push(x1, y1, x2, y2)
-    if (end === 'lost') addCross(crosses, x2, y2, Math.max(2.5, head))
+    if (end === 'lost') addCross(crosses, x2, y2, Math.max(2.5, head - 1))
     else if (head > 0 && end !== 'under-way') addHead(isReply ? hollow : full, x1, y1, x2, y2, head)
   }
   shapes.push({ shape: 'strokes', points: lines, ...stroke })
@@ -78,7 +86,7 @@ function addGroup(shapes: Shape[], arrows: readonly Arrow[], layout: DiagramLayo
   if (hollow.length > 0)
     shapes.push({ shape: 'triangles', points: hollow, ink, opacity: Math.sqrt(opacity), hollow: true })
   if (crosses.length > 0)
-    shapes.push({ shape: 'strokes', points: crosses, ink: 'alarm', width: 2, opacity: 1, dash: [] })
+    shapes.push({ shape: 'strokes', points: crosses, ink, width: 1.5, opacity: 1, dash: [] })
 }
 
 /** A stream is a double line, whose strokes are their width plus this much apart. */

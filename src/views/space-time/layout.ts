@@ -2,7 +2,7 @@
 
 import type { TickRange } from '../../model/history.ts'
 import { clamp, type Size } from '../../ui/draw/geometry.ts'
-import { textWidth } from '../../ui/draw/pen.ts'
+import { textWidth, wrapText } from '../../ui/draw/pen.ts'
 
 export interface LaneOptions {
   /** The nodes from top to bottom. */
@@ -14,6 +14,11 @@ export interface LaneOptions {
   readonly minLaneHeight: number
   /** In pixels. */
   readonly scroll: number
+  /** The nodes that stay in view however far the lanes are scrolled, most important first. */
+  readonly pinned: readonly number[]
+  /** The text above the lanes. */
+  readonly key: string
+  readonly hasBrackets: boolean
 }
 
 export interface LaneLayout extends LaneOptions {
@@ -22,10 +27,13 @@ export interface LaneLayout extends LaneOptions {
   readonly right: number
   readonly top: number
   readonly bottom: number
+  readonly keyLines: readonly string[]
+  readonly bracketY: number
   readonly laneHeight: number
   readonly maxScroll: number
   /** The nodes whose lanes are in view. */
   readonly shown: ReadonlySet<number>
+  /** A lane that is out of view lies on the edge of the plot. */
   yOf(node: number): number
 }
 
@@ -36,36 +44,54 @@ export interface DiagramLayout extends LaneLayout, TickRange {
 
 export const NAME_PX = 13
 export const NAME_GAP_PX = 8
-const MIN_GUTTER_PX = 46
-const AXIS_PX = 30
-const TOP_PX = 8
-const RIGHT_PX = 10
-const MAX_LANE_PX = 64
+export const KEY_PX = 12
+export const KEY_LINE_PX = 15
+const AXIS_PX = 20
+const BRACKET_PX = 24
+const RIGHT_PX = 6
+const MAX_LANE_PX = 80
+/** A line lies low in its lane, because its labels are above it. */
+const LABEL_ROOM_PX = 16
 
 export function laneLayout(options: LaneOptions): LaneLayout {
   const { order, name, size, textScale } = options
   const widest = Math.max(0, ...order.map((node) => textWidth(name(node), NAME_PX, true)))
-  const left = Math.max(MIN_GUTTER_PX, widest + NAME_GAP_PX) * textScale
+  const left = (widest + NAME_GAP_PX + 2) * textScale
   const right = Math.max(left + 1, size.width - RIGHT_PX)
-  const height = Math.max(1, size.height - AXIS_PX * textScale - TOP_PX)
-  const laneHeight = Math.min(MAX_LANE_PX, Math.max(options.minLaneHeight * textScale, height / order.length))
-  const maxScroll = Math.max(0, laneHeight * order.length - height)
+  const keyLines = wrapText(options.key, KEY_PX * textScale, size.width)
+  const top = (keyLines.length * KEY_LINE_PX + (options.hasBrackets ? BRACKET_PX : 4)) * textScale
+  const height = Math.max(1, size.height - AXIS_PX * textScale - top)
+  const count = clamp(Math.floor(height / (options.minLaneHeight * textScale)), 1, order.length)
+  const laneHeight = Math.min(MAX_LANE_PX * textScale, height / count)
+  const maxScroll = (order.length - count) * laneHeight
   const scroll = clamp(options.scroll, 0, maxScroll)
-  const rows = new Map(order.map((node, row) => [node, row]))
+  const first = Math.round(scroll / laneHeight)
+  const shown = lanesInView(options, first, count)
+  const offset = Math.max(laneHeight / 2, Math.min(LABEL_ROOM_PX * textScale, laneHeight * 0.85))
+  const ys = new Map(order.map((node, row) => [node, row <= first ? top : top + height]))
+  for (const [row, node] of shown.entries()) ys.set(node, top + row * laneHeight + offset)
   return {
     ...options,
     left,
     right,
-    top: TOP_PX,
-    bottom: TOP_PX + height,
+    top,
+    bottom: top + height,
+    keyLines,
+    bracketY: top - 4 * textScale,
     laneHeight,
     scroll,
     maxScroll,
-    shown: new Set(
-      order.slice(Math.floor(scroll / laneHeight), Math.floor((scroll + height) / laneHeight) + 1),
-    ),
-    yOf: (node) => TOP_PX + ((rows.get(node) ?? 0) + 0.5) * laneHeight - scroll,
+    shown: new Set(shown),
+    yOf: (node) => ys.get(node) ?? top,
   }
+}
+
+/** The pinned nodes take the place of others, and the rest scroll past them. */
+function lanesInView({ order, pinned }: LaneOptions, first: number, count: number): number[] {
+  const fixed = [...new Set(pinned)].slice(0, count - 1)
+  const scrolled = order.filter((node) => !fixed.includes(node)).slice(first, first + count - fixed.length)
+  const shown = new Set([...fixed, ...scrolled])
+  return order.filter((node) => shown.has(node))
 }
 
 export function diagramLayout(lanes: LaneLayout, range: TickRange): DiagramLayout {

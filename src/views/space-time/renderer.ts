@@ -1,12 +1,14 @@
 /** Paints the space–time diagram. Lanes and arrows are cached on an offscreen canvas, which each frame copies. */
 
-import { areSame } from '../../session/equality.ts'
+import { lastValue } from '../../model/last-value.ts'
 import { paintScene } from '../../ui/draw/canvas.ts'
 import type { PaintedScene } from '../../ui/draw/picture-source.ts'
 import type { Scene } from '../../ui/draw/shape.ts'
 import { clearedContext, type Surface } from '../../ui/draw/use-surface.ts'
 import { requestPaint } from '../../ui/painters.ts'
-import { type Diagram, dynamicLayer, staticLayer } from './scene.ts'
+import { annotations } from './annotations.ts'
+import type { Diagram } from './diagram.ts'
+import { cursorLayer, staticLayer } from './scene.ts'
 
 interface DiagramRenderer {
   /** Does nothing if nothing has changed. */
@@ -16,35 +18,48 @@ interface DiagramRenderer {
 
 export function createDiagramRenderer(): DiagramRenderer {
   const background = document.createElement('canvas')
-  let last: { diagram: Diagram; surface: Surface; below: Scene; above: Scene } | null = null
+  let cachedBelow = lastValue<Scene>()
+  const cachedAbove = lastValue<Scene>()
+  const cachedFrame = lastValue<PaintedScene>()
+  let painted: PaintedScene | null = null
   background.addEventListener('contextrestored', () => {
-    last = null
+    cachedBelow = lastValue()
     requestPaint()
   })
   return {
     paint(canvas, diagram, surface) {
       const { palette, scale } = surface
-      const kept =
-        last?.surface === surface && areSame(staticSources(last.diagram), staticSources(diagram))
-          ? last
-          : null
-      if (kept && areSame(dynamicSources(kept.diagram), dynamicSources(diagram))) return
-      const context = clearedContext(canvas, surface)
-      last = { diagram, surface, below: kept?.below ?? staticLayer(diagram), above: dynamicLayer(diagram) }
-      if (!kept) paintScene(clearedContext(background, surface), last.below, palette, scale)
-      context.drawImage(background, 0, 0)
-      paintScene(context, last.above, palette, scale)
+      const { window, spotlight, position, horizonTick } = diagram
+      const below = cachedBelow([surface, ...staticSources(diagram)], () => {
+        const scene = staticLayer(diagram)
+        paintScene(clearedContext(background, surface), scene, palette, scale)
+        return scene
+      })
+      const lastNote = window.notes.findLast((note) => note.position <= position)
+      const above = cachedAbove([below, spotlight, lastNote, Math.ceil(position)], () => annotations(diagram))
+      painted = cachedFrame([above, position, horizonTick], () => {
+        const scene = [...cursorLayer(diagram), ...above]
+        const context = clearedContext(canvas, surface)
+        context.drawImage(background, 0, 0)
+        paintScene(context, scene, palette, scale)
+        return { scene: [...below, ...scene], palette, size: surface }
+      })
     },
-    painted: () =>
-      last && { scene: [...last.below, ...last.above], palette: last.surface.palette, size: last.surface },
+    painted: () => painted,
   }
 }
 
-function staticSources({ layout, window, marked, cone }: Diagram): readonly unknown[] {
-  const { fromTick, spanTicks, left, scroll, laneHeight, order } = layout
-  return [fromTick, spanTicks, left, scroll, laneHeight, order.length, window, marked, cone]
-}
-
-function dynamicSources({ cursorTick, horizonTick, axis }: Diagram): readonly unknown[] {
-  return [cursorTick, horizonTick, axis.labels.at(-1)?.text]
+function staticSources({
+  layout,
+  window,
+  marked,
+  cone,
+  spotlight,
+  story,
+  axis,
+}: Diagram): readonly unknown[] {
+  const { fromTick, spanTicks, left, laneHeight, shown, keyLines } = layout
+  // The times of a log depend on the chosen time zone.
+  const texts = [...shown, ...keyLines, story ? '' : axis().labels.at(-1)?.text].join()
+  return [fromTick, spanTicks, left, laneHeight, texts, window, marked, cone, spotlight?.step]
 }

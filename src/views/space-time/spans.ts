@@ -1,7 +1,7 @@
 /** Draws the lanes themselves: a stroke for each span of time in a state, and a triangle for each signal. */
 
 import type { Lane, SpanState } from '../../model/history.ts'
-import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene } from '../../ui/draw/shape.ts'
 import type { DiagramLayout } from './layout.ts'
@@ -11,13 +11,15 @@ type Stroke = readonly [ink: Ink, width: number, dash?: readonly number[], opaci
 /** From back to front, so that a short failure is not hidden by its neighbours. */
 const STROKES: readonly (readonly [state: SpanState, ...strokes: Stroke[]])[] = [
   ['running', ['line', 1.5]],
-  ['paused', ['soft', 8, [2, 3], 0.8]],
-  ['informed', ['follow', 4, [], 0.45]],
+  ['informed', ['follow', 9, [], 0.35]],
   [UNKNOWN, ['bodyEdge', 1.5, [1.5, 3]]],
-  [LIVE, ['live', 4]],
-  [SUSPECT, ['suspect', 10, [3, 2]]],
-  [REMOVED, ['removed', 10], ['paper', 7]],
-  [DEAD, ['dead', 10], ['paper', 8, [0, 7, 2, 0]]],
+  [LIVE, ['live', 2]],
+  ['focus', ['follow', 3.5]],
+  ['paused', ['paper', 4], ['soft', 8, [2, 3], 0.8]],
+  [STALE, ['stale', 8]],
+  [SUSPECT, ['suspect', 8, [3, 2]]],
+  [REMOVED, ['removed', 8], ['paper', 5]],
+  [DEAD, ['dead', 8], ['paper', 6, [0, 7, 2, 0]]],
 ]
 
 /** Draws line segments in a state's style: x1, y1, x2, y2 for each. */

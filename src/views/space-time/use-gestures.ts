@@ -1,5 +1,6 @@
 /** Drag, pinch and wheel gestures for the space–time diagram. */
 import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef } from 'react'
+import { canScroll } from '../../ui/can-scroll.ts'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
 import type { Viewport } from './use-viewport.ts'
 
@@ -22,12 +23,14 @@ export function useGestures(
   }
 
   const onWheel = useEffectEvent((event: WheelEvent): void => {
+    const { deltaX, deltaY, shiftKey, ctrlKey } = event
+    const isSideways = shiftKey || Math.abs(deltaX) > Math.abs(deltaY)
+    if (!isSideways && !ctrlKey && canScroll(stage.current)) return
     event.preventDefault()
-    const { deltaX, deltaY, shiftKey } = event
     const { x } = pointOf(event)
     const { left, tickAt } = viewport.layout()
     if (x < left) viewport.pan(0, deltaY)
-    else if (shiftKey || Math.abs(deltaX) > Math.abs(deltaY)) viewport.pan(deltaX || deltaY, 0)
+    else if (isSideways) viewport.pan(deltaX || deltaY, 0)
     else viewport.zoom(2 ** (-deltaY / WHEEL_PX), tickAt(x))
   })
   // React's listeners for these are passive, so they could not keep the page from scrolling or zooming.

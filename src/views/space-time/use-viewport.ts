@@ -1,13 +1,12 @@
 /** The part of the history that is in view, and the commands that pan and zoom it. */
-import { useEffect } from 'react'
-import { type Cluster, markedMember } from '../../model/cluster.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import type { History, TickRange } from '../../model/history.ts'
-import type { Store } from '../../session/store.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useViewOptions, type ViewOptions } from '../compare/linked-views.ts'
-import { type DiagramLayout, diagramLayout, laneLayout } from './layout.ts'
+import { useViewOptions } from '../compare/linked-views.ts'
+import { readLanes } from './diagram.ts'
+import { type DiagramLayout, diagramLayout } from './layout.ts'
 
 /** Its methods read the latest range, because the cursor and gestures move it between renders. */
 export interface Viewport {
@@ -22,41 +21,18 @@ export interface Viewport {
   pan(across: number, down: number): void
   /** A factor above 1 zooms in. */
   zoom(factor: number, aroundTick: number): void
-  /** Pans as little as possible to show a node's lane, and a tick with a margin. */
-  reveal(node: number, tick: number): void
 }
 
-/** The thinnest lane whose name is legible, and the thinnest with room for a belief's stroke and the signals. */
-const STEP_LANE_PX = 13
-const BELIEF_LANE_PX = 22
-
 export function useViewport(history: History, cluster: Cluster, surface: Surface | null): Viewport {
-  const { order, name } = cluster
   const options = useViewOptions()
   const { time, scroll, allLanes } = useStore(options, (all) => all)
   const size = surface ?? { width: 1, height: 1 }
   const textScale = surface?.palette.textScale ?? 1
-  const legibleHeight = history.steps ? STEP_LANE_PX : BELIEF_LANE_PX
-  const lanes = laneLayout({
-    order,
-    name,
-    size,
-    textScale,
-    scroll,
-    minLaneHeight: allLanes ? 0 : legibleHeight,
-  })
-
-  // The marked member's lane scrolls into view, whichever view marked it.
-  const markedRow = order.indexOf(markedMember(cluster) ?? -1)
-  const { laneHeight, top, bottom } = lanes
-  const height = bottom - top
-  useEffect(() => {
-    if (markedRow >= 0) revealRow(options, markedRow, laneHeight, height)
-  }, [options, markedRow, laneHeight, height])
+  const lanes = readLanes(history, cluster, { size, textScale, scroll, allLanes })
 
   const range = (): TickRange => {
     const chosen = options.get().time
-    if (!chosen) return history.following(size.width)
+    if (!chosen) return history.following(size.width / textScale)
     // It may have been chosen in a longer recording.
     return withinLimits(history, chosen.fromMs / history.msPerTick(), chosen.spanMs / history.msPerTick())
   }
@@ -83,13 +59,6 @@ export function useViewport(history: History, cluster: Cluster, surface: Surface
       const span = clamp(spanTicks / factor, minSpan, maxSpan)
       show(aroundTick - ((aroundTick - fromTick) / spanTicks) * span, span)
     },
-    reveal(node, tick) {
-      revealRow(options, order.indexOf(node), laneHeight, height)
-      const { fromTick, spanTicks } = range()
-      const margin = spanTicks * 0.06
-      const wanted = Math.max(0, clamp(fromTick, tick + margin - spanTicks, tick - margin))
-      if (wanted !== fromTick) show(wanted, spanTicks)
-    },
   }
 }
 
@@ -97,9 +66,4 @@ function withinLimits(history: History, fromTick: number, wantedSpan: number): T
   const { minSpan, maxSpan, endTick } = history.limits()
   const spanTicks = clamp(wantedSpan, minSpan, maxSpan)
   return { fromTick: clamp(fromTick, 0, Math.max(0, endTick - spanTicks)), spanTicks }
-}
-
-function revealRow(options: Store<ViewOptions>, row: number, laneHeight: number, height: number): void {
-  const y = row * laneHeight
-  options.set({ scroll: clamp(options.get().scroll, y + laneHeight - height, y) })
 }

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
-import { traceWindow } from '../../../src/model/traced/window.ts'
 import { NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { memberLists } from '../../../src/session/exports/member-lists.ts'
 import { inDegreesOf, viewOf } from '../../../src/sim/trace/queries/overlay.ts'
@@ -16,6 +15,7 @@ import { drawCluster, drawGraph, labelsAt, textsOf, viewportOf } from '../../sup
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { textsOf as textsIn } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
+import { drawSpaceTime } from '../../support/space-time.ts'
 
 const ROUND = 50
 
@@ -186,16 +186,9 @@ test.each(['blind', 'healer', 'swapper'])(
   },
 )
 
-test('space–time draws a message that adds a member as an update', async () => {
+test('space–time draws the messages of every node', async () => {
   const run = await open(12, 3 * ROUND, { viewSize: 4 })
-  const { arrows } = traceWindow(
-    run.trace,
-    run.events,
-    { fromTick: 0, spanTicks: 2 * ROUND },
-    1,
-    run.protocol.messageKinds,
-  )
-  expect(arrows.filter(({ end }) => end === 'update').length).toBeGreaterThan(arrows.length / 4)
+  expect(new Set(drawSpaceTime(run).window.arrows.map(({ from }) => from)).size).toBe(12)
 })
 
 test('the export of the member lists has the ages', async () => {

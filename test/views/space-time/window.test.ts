@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { traceWindow } from '../../../src/model/traced/window.ts'
+import { allArrows } from '../../../src/model/traced/window.ts'
 import { scenarioDeclaration } from '../../../src/sim/core/custom-protocol.ts'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
@@ -25,9 +25,8 @@ test('a window of a run shows every message in flight in it, however long a faul
     },
   })
   const { flightRounds } = scheduleOf(scenario, FAULTS)
-  const { arrows } = traceWindow(
+  const arrows = allArrows(
     traceOf(scenario, chunks),
-    [],
     { fromTick: FROM, spanTicks: TO - FROM },
     flightRounds,
     scenarioDeclaration(scenario, LOCAL_REGISTRY).messageKinds,
@@ -53,7 +52,7 @@ test('a delayed message and its duplicate are drawn to their new arrival times',
       ],
     })
     const trace = traceOf(scenario, play(scenario, 3))
-    const { arrows } = traceWindow(trace, [], { fromTick: 0, spanTicks: 30 }, 20, [])
+    const arrows = allArrows(trace, { fromTick: 0, spanTicks: 30 }, 20, [])
     return arrows.filter((one) => one.from === from && originalSeq(one.seq) === seq)
   }
   const delayed = { end: 'under-way', endTick: dueTick + 100 }

@@ -3,7 +3,7 @@
  * functions to move from step to step.
  */
 import { createRoundIndex, perTrace } from '../derived.ts'
-import { originalSeq, readEvents } from '../reader.ts'
+import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
 
 /** One action of a node. */
@@ -32,7 +32,7 @@ interface BeliefChange {
   readonly to: number
 }
 
-export interface Posted {
+interface Posted {
   readonly to: number
   readonly seq: number
   readonly dueTick: number
@@ -162,22 +162,4 @@ export function stepNear(trace: Trace, node: number, tick: number, beforeTick: n
           best = { round, order: step.order, step }
       }
   return best
-}
-
-/**
- * Finds the sending of the message that a step read, or of its original. Returns null if that is not in
- * memory.
- */
-export function sendingOf(
-  trace: Trace,
-  round: number,
-  { from, seq }: NodeStep,
-): { readonly tick: number; readonly posted: Posted } | null {
-  const original = originalSeq(seq)
-  for (let at = round; at >= Math.max(0, round - MAX_SEARCH_ROUNDS); at--)
-    for (const step of lanesOf(trace, at).steps) {
-      const posted = step.node === from ? step.sent.find((one) => one.seq === original) : undefined
-      if (posted) return { tick: step.tick, posted }
-    }
-  return null
 }

@@ -5,7 +5,6 @@ import {
   adjacentStep,
   type LocatedStep,
   lanesOf,
-  sendingOf,
   stepNear,
   stepOf,
 } from '../../../../src/sim/trace/queries/lanes.ts'
@@ -90,17 +89,5 @@ describe('moving along a lane finds', () => {
     expect(near(1, 25, 34)).toBe('1.0 deliver')
     expect(near(1, 0, 0)).toBeNull()
     expect(near(0, 29)).toBe('3.1 wake')
-  })
-
-  test('the sending of the message that was read, or of its original', () => {
-    const sending = {
-      tick: 0,
-      posted: { to: 1, seq: 0, dueTick: 3, kind: 2, bytes: WRITTEN_BYTES, isStream: false },
-    }
-    const [read] = lanesOf(trace, 1).steps
-    const [copy, woken] = lanesOf(trace, 3).steps
-    expect(read && sendingOf(trace, 1, read)).toEqual(sending)
-    expect(copy && sendingOf(trace, 3, copy)).toEqual(sending)
-    expect(woken && sendingOf(trace, 3, woken)).toBeNull()
   })
 })

@@ -1,0 +1,63 @@
+/** Finds the messages that concern one member: those with news of it, its probes, and those that it never read. */
+import { type Happening, happeningsOf, type StepSource } from '../../../session/steps/happenings.ts'
+import type { RoundSpan } from '../../../sim/trace/trace.ts'
+import type { Arrow } from '../../history.ts'
+
+/** Keyed by a round's words, which are replaced when the round is computed again. */
+const cache = new WeakMap<Uint32Array, { readonly member: number; readonly arrows: readonly Arrow[] }>()
+
+export function arrowKey({ from, seq }: Arrow): string {
+  return `${from} ${seq}`
+}
+
+/** Returns the arrows that end in some rounds. */
+export function arrowsAbout(source: StepSource, member: number, { from, to }: RoundSpan): Arrow[] {
+  const arrows = new Map<string, Arrow>()
+  for (let round = from; round < to; round++)
+    // A message that waits at a paused node ends where it arrives, unless it is news when it is read.
+    for (const arrow of arrowsInRound(source, member, round))
+      if (arrow.topic === 'news' || !arrows.has(arrowKey(arrow))) arrows.set(arrowKey(arrow), arrow)
+  return [...arrows.values()]
+}
+
+function arrowsInRound(source: StepSource, member: number, round: number): readonly Arrow[] {
+  const { trace } = source
+  if (!trace.holds(round) || trace.missing({ from: round, to: round + 1 }) !== null) return []
+  const words = trace.wordsOf(round)
+  const known = cache.get(words)
+  if (known?.member === member) return known.arrows
+  const arrows = happeningsOf(source, round).happenings.flatMap((happening) => {
+    const topic = topicOf(happening, member)
+    const arrow = topic && arrowOf(source, happening)
+    const probe = happening.part?.probe.target === member ? happening.part.probe : undefined
+    return arrow ? { ...arrow, topic, probe } : []
+  })
+  cache.set(words, { member, arrows })
+  return arrows
+}
+
+function topicOf({ kind, node, learned, changes, part }: Happening, member: number): Arrow['topic'] {
+  if (learned.includes(member) || changes.some((change) => change.member === member)) return 'news'
+  if (part?.probe.target === member) return 'probe'
+  return kind === 'drop' && node === member ? 'loss' : undefined
+}
+
+/** Returns null for a timer, and for a message whose sending is no longer in memory. */
+export function arrowOf({ protocol }: StepSource, happening: Happening): Arrow | null {
+  if (!happening.flight || happening.from < 0) return null
+  const { from, to, seq, kind, sentTick, isStream } = happening.flight
+  const isReply = protocol.messageKinds[kind]?.shape === 'answer'
+  const end = happening.kind === 'drop' ? 'lost' : 'arrived'
+  return {
+    from,
+    to,
+    seq,
+    kind,
+    sentTick,
+    endTick: happening.tick,
+    position: happening.after,
+    isStream,
+    isReply,
+    end,
+  }
+}

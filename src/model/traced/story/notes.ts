@@ -1,0 +1,102 @@
+/** Words what each node holds and believes about a member, and what happens to the processes. */
+import type { Messages } from '../../../locales/index.ts'
+import type { Run } from '../../../session/session.ts'
+import { ABSENT, isSuspectedOrFailed, LIVE } from '../../../sim/core/belief.ts'
+import { classifyBelief } from '../../../sim/core/truth.ts'
+import { changesBelief, type EntryChange } from '../../../sim/trace/queries/entry-changes.ts'
+import { truthDuring } from '../../../sim/trace/queries/outages.ts'
+import type { Note } from '../../history.ts'
+import { readMemberLists } from '../../lists/rows.ts'
+import { hasMeaningfulAge } from '../../presenters/stamps.ts'
+import { exitReasonKey } from '../../simulated/actual-state.ts'
+import { WRONG_SIGN } from '../../verdicts.ts'
+import { isExpiry } from './brackets.ts'
+
+/** Whether member lists show the protocol's stamp. Redis's never changes, so they show something else. */
+export function showsStamps(run: Run, t: Messages): boolean {
+  return readMemberLists(run, t).headings.value === t.lists.stamps[run.protocol.stamp]
+}
+
+export function entryNotes(run: Run, t: Messages, member: number, changes: readonly EntryChange[]): Note[] {
+  const { notes: words } = t.spaceTime
+  const { stampText, stateText, truthText } = readMemberLists(run, t)
+  const hasStamps = showsStamps(run, t)
+  const isIncarnation = run.protocol.stamp === 'incarnation'
+  const expired = new Set(changes.filter(isExpiry).map(({ previous }) => previous))
+  // Formatting is slow, and most nodes hold the same few stamps.
+  const values = new Map(
+    [...new Set(changes.map(({ stamp }) => stamp))].map((stamp) => [stamp, stampText(stamp)]),
+  )
+
+  const verdictTexts = ({ tick, belief }: EntryChange): string[] => {
+    const state = stateText(belief)
+    const truth = truthDuring(run.trace, member, tick)
+    if (classifyBelief(truth, belief) !== 'false-alarm') return [words.belief(member, state), state]
+    const actual = truthText(truth === 'frozen' ? 'paused' : 'running')
+    return [words.wrong(member, state, actual), `${state} ${WRONG_SIGN} ${actual}`, `${state} ${WRONG_SIGN}`]
+  }
+  const notesOf = (change: EntryChange): Note[] => {
+    const { node, tick, position, stamp, belief, previous, cause } = change
+    const at = { node, tick, position, isChange: previous !== null }
+    const value = hasStamps && stamp !== ABSENT ? (values.get(stamp) as string) : null
+    if (isSuspectedOrFailed(belief) && node !== member && belief !== previous?.belief)
+      return [{ ...at, kind: 'verdict', belief, texts: verdictTexts(change) }]
+    if (belief === LIVE && previous && isSuspectedOrFailed(previous.belief))
+      return [
+        {
+          ...at,
+          kind: 'turn',
+          texts: [words.aliveAgain(value && isIncarnation ? `#${value}` : value), value ?? stateText(LIVE)],
+        },
+      ]
+    if (value === null || stamp === previous?.stamp)
+      return belief === LIVE && node !== member && !previous
+        ? [{ ...at, kind: 'value', texts: [stateText(LIVE)] }]
+        : []
+    if (isIncarnation && node === member && cause === 'deliver')
+      return [{ ...at, kind: 'turn', texts: words.refutes(value) }]
+    const texts = isIncarnation ? [t.picture.incarnation(stateText(belief), value), `#${value}`] : [value]
+    return [{ ...at, kind: expired.has(change) && !isIncarnation ? 'evidence' : 'value', texts }]
+  }
+  const lastHeard = lastToHear(run, member, changes).map(({ node, tick, position, stamp }): Note => {
+    const value = stampText(stamp)
+    return { node, tick, position, isChange: true, kind: 'turn', texts: [words.heardLast(value), value] }
+  })
+  return [...changes.flatMap(notesOf), ...lastHeard]
+}
+
+/** Returns the last arrivals of news of a member that is down. They are known to be the last only at the verdict. */
+function lastToHear(
+  { protocol, trace }: Run,
+  member: number,
+  changes: readonly EntryChange[],
+): EntryChange[] {
+  const arrivals = changes.filter((change) => change.cause === 'deliver' && !changesBelief(change))
+  const lastTick = arrivals.at(-1)?.tick ?? Infinity
+  const verdict = changes.find(
+    (change) => isExpiry(change) && truthDuring(trace, member, change.tick) === 'down',
+  )
+  if (!hasMeaningfulAge(protocol) || !verdict || verdict.tick < lastTick) return []
+  const last = arrivals.filter(({ tick }) => tick === lastTick)
+  return last.length > MAX_TIED ? [] : last.map((arrival) => ({ ...arrival, position: verdict.position }))
+}
+
+/** If more nodes hear at the same moment, none of them stands out. */
+const MAX_TIED = 3
+
+export function processNotes({ events }: Run, t: Messages): Note[] {
+  const { notes: words } = t.spaceTime
+  return events.flatMap((event): Note[] => {
+    const { tick } = event
+    const note = (node: number, kind: Note['kind'], text: string): Note[] => [
+      { node, tick, position: tick + FIRST_ACT, isChange: true, kind, texts: [text] },
+    ]
+    if (event.kind === 'down') return note(event.node, 'stop', t.ends[exitReasonKey(event.reason)])
+    if (event.kind === 'froze') return note(event.node, 'process', words.paused)
+    if (event.kind === 'resumed') return note(event.node, 'process', words.resumed)
+    return event.kind === 'up' && tick > 0 ? note(event.node, 'process', words.started) : []
+  })
+}
+
+/** Faults come first in their tick, so they are shown as soon as it has begun. */
+const FIRST_ACT = 1e-6

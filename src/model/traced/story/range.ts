@@ -1,0 +1,67 @@
+/** Chooses the rounds that the diagram shows until the user pans or zooms. */
+import type { Run } from '../../../session/session.ts'
+import { isInTrouble } from '../../../session/steps/steps.ts'
+import { truthDuring } from '../../../sim/trace/queries/outages.ts'
+import type { RoundSpan } from '../../../sim/trace/trace.ts'
+import { observerInStep } from '../../simulated/current-step.ts'
+import { maxRounds, storyMember, type TracedSpotlight } from './spotlight.ts'
+
+/** About the width that a round needs for its labels. */
+const ROUND_PX = 80
+const MIN_ROUNDS = 4
+/** How long after its last verdict a failure stays in view. */
+const LINGER_ROUNDS = 32
+/** The room after the cursor, for the label of what has just happened. */
+const LABEL_PX = 70
+
+/** The range pages along with the cursor, but stretches to keep the start of a failure in view. */
+export function defaultRounds(run: Run, spotlight: TracedSpotlight, width: number): RoundSpan {
+  const { ticksPerRound } = run.trace
+  const now = (spotlight.step?.position ?? run.shownTick) / ticksPerRound
+  const usable = 1 - Math.min(0.25, LABEL_PX / width)
+  const fitting = Math.max(MIN_ROUNDS, Math.floor(width / ROUND_PX))
+  const page = Math.ceil(fitting / 4)
+  const paged = Math.max(0, Math.ceil((now - fitting * usable) / page) * page)
+
+  const starts = storyTicks(run, spotlight, paged * ticksPerRound)
+    .map((tick) => Math.max(0, Math.ceil(tick / ticksPerRound) - 1))
+    .filter((round) => now - round < maxRounds(run) * usable)
+  const sendings = spotlight.step?.arrows.map(({ sentTick }) => Math.floor(sentTick / ticksPerRound)) ?? []
+  const earliest = Math.ceil(now - maxRounds(run) * usable)
+  const from = Math.max(earliest, Math.min(...(starts.length > 0 ? starts : [paged]), ...sendings))
+  if (from === paged && paged > 0 && starts.length === 0) return { from, to: from + fitting }
+  // It grows in steps, so that the picture seldom moves.
+  let span = spotlight.step ? MIN_ROUNDS / 2 : MIN_ROUNDS
+  while (span * usable < now - from) span = Math.ceil(span * (spotlight.step ? 1.1 : 1.25))
+  return { from, to: from + Math.min(span, maxRounds(run)) }
+}
+
+/** Returns when the member stopped, and when the timeouts of the current verdict began. */
+function storyTicks(run: Run, { brackets, verdictTick, step }: TracedSpotlight, pagedTick: number): number[] {
+  const member = storyMember(run)
+  if (member === null) return []
+  const stopBefore = (tick: number): number[] => {
+    if (truthDuring(run.trace, member, tick) === 'up') return []
+    const stop = run.events.findLast(
+      (event) =>
+        (event.kind === 'down' || event.kind === 'froze') && event.node === member && event.tick <= tick,
+    )
+    return stop ? [stop.tick] : []
+  }
+  const stops = stopBefore(Math.max(0, Math.ceil(step?.position ?? run.shownTick) - 1))
+  if (verdictTick === null) return stops
+  if (run.shownTick - verdictTick > LINGER_ROUNDS * run.trace.ticksPerRound)
+    return stops.filter((tick) => tick > verdictTick)
+  // False positives can follow each other quickly, and would make a playing picture jump.
+  const isAtRest = !run.player.store.get().playing
+  const isCurrent =
+    stops.length > 0
+      ? stops.every((tick) => tick <= verdictTick)
+      : isAtRest &&
+        (verdictTick >= pagedTick ||
+          isInTrouble(run.frame, member) ||
+          observerInStep(run, member) !== undefined)
+  return isCurrent
+    ? [...stops, ...stopBefore(verdictTick), ...brackets.map(({ fromTick }) => fromTick)]
+    : stops
+}

@@ -1,0 +1,93 @@
+/** Draws what has happened up to the cursor on top of the lanes: marks, brackets, the step and all their labels. */
+import type { Arrow, Bracket, LaneEvent, Note } from '../../model/history.ts'
+import { boxOfLabel } from '../../ui/draw/pen.ts'
+import { filledRect, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { disc } from '../graph/layers/body.ts'
+import { arrowShapes } from './arrows.ts'
+import type { Diagram } from './diagram.ts'
+import { bracketLabels, laneLabels, type NamedArrow } from './labels.ts'
+import type { DiagramLayout } from './layout.ts'
+import { spanShapes } from './spans.ts'
+
+export function annotations(diagram: Diagram): Scene {
+  const { layout, window, story, spotlight, cone, position } = diagram
+  if (!story || !spotlight) return []
+  const { step } = spotlight
+  const { fromTick, spanTicks, shown, xOf, yOf } = layout
+  const isInView = ({ node, tick }: LaneEvent): boolean =>
+    shown.has(node) && tick >= fromTick && tick <= fromTick + spanTicks
+  const notes = [...notesUpTo(window.notes, position), ...(step?.notes ?? [])].filter(isInView)
+  const brackets = spotlight.brackets.filter(
+    (one) => one.toTick > fromTick && one.fromTick < fromTick + spanTicks,
+  )
+  const stepped = step?.arrows ?? []
+  const probes = window.arrows.filter(
+    ({ probe, from, to, seq, endTick }) =>
+      probe &&
+      endTick < position &&
+      shown.has(to) &&
+      !stepped.some((one) => one.from === from && one.seq === seq),
+  )
+  // Messages of one kind that leave together share a name.
+  const named = (arrows: readonly Arrow[]): NamedArrow[] =>
+    [...new Map(arrows.map((arrow) => [`${arrow.kind} ${arrow.sentTick}`, arrow])).values()].map((arrow) => ({
+      ...arrow,
+      name: story.kindName(arrow),
+    }))
+  const labels = laneLabels(layout, notes, step?.events.at(-1)?.tick ?? null, {
+    stepped: named(stepped),
+    others: cone ? [] : named(probes),
+  })
+  const ringRadius = Math.min(7, layout.laneHeight / 3)
+  return [
+    ...brackets.flatMap((bracket) => bracketShapes(layout, bracket)),
+    ...(cone ? [] : markShapes(layout, notes)),
+    ...arrowShapes(stepped, layout, () => 'step'),
+    ...labels.map((label) => filledRect(boxOfLabel(label), 'paper', 0.8)),
+    ...(step?.events ?? [])
+      .filter(isInView)
+      .map(({ node, tick }) => disc({ x: xOf(tick), y: yOf(node) }, ringRadius, null, 'ink', 2)),
+    ...labels,
+    ...bracketLabels(layout, brackets),
+  ]
+}
+
+/** Of several values that a node takes in one tick, only the last is kept. */
+export function notesUpTo(notes: readonly Note[], position: number): Note[] {
+  const slotOf = ({ kind }: Note): string => (kind === 'evidence' || kind === 'turn' ? 'value' : kind)
+  const past = notes.filter((note) => note.position <= position)
+  return [...new Map(past.map((note) => [`${note.node} ${note.tick} ${slotOf(note)}`, note])).values()]
+}
+
+function markShapes({ xOf, yOf, laneHeight }: DiagramLayout, notes: readonly Note[]): Scene {
+  const r = Math.min(3.5, laneHeight / 6)
+  const points: number[] = []
+  const shapes: Shape[] = [{ shape: 'dots', points, r, fill: 'follow', tint: 1 }]
+  for (const { node, tick, kind, belief } of notes.filter(({ isChange }) => isChange)) {
+    const [x, y] = [xOf(tick), yOf(node)]
+    // A verdict that has just been reached has no length yet.
+    if (belief !== undefined) shapes.push(...spanShapes(belief, [x - r, y, x + r, y], r / 3.5))
+    else if (kind === 'stop')
+      shapes.push({ shape: 'cross', x, y, size: r + 2, ink: 'alarm', width: 3, opacity: 1 })
+    else if (kind !== 'process') points.push(x, y)
+  }
+  return shapes
+}
+
+/** A dotted line leads from each end down to the lane of the node that counted. */
+function bracketShapes(
+  { xOf, yOf, left, right, top, bottom, bracketY: y }: DiagramLayout,
+  bracket: Bracket,
+): Scene {
+  const [from, to] = [xOf(bracket.fromTick), xOf(bracket.toTick)]
+  const laneY = Math.max(top, Math.min(bottom, yOf(bracket.node)))
+  return [
+    line(Math.max(left, from), y, Math.min(right, to), y, 'staleText', 2),
+    ...[from, to]
+      .filter((x) => x >= left && x <= right)
+      .flatMap((x) => [
+        line(x, y - 1, x, y + 6, 'staleText', 2),
+        { ...line(x, y, x, laneY, 'staleText', 1), dash: [2, 3] },
+      ]),
+  ]
+}

@@ -1,0 +1,60 @@
+/** Gathers all that a picture of the space–time diagram depends on. */
+import { type Cluster, markedMember } from '../../model/cluster.ts'
+import type { Cone, History, HistoryWindow, Spotlight, Story, TimeAxis } from '../../model/history.ts'
+import { type DiagramLayout, type LaneLayout, type LaneOptions, laneLayout } from './layout.ts'
+
+export interface Diagram {
+  readonly layout: DiagramLayout
+  readonly window: HistoryWindow
+  axis(): TimeAxis
+  readonly story: Story | undefined
+  readonly spotlight: Spotlight | undefined
+  readonly cone: Cone | null
+  /** The cursor's position, which may lie between two acts of a tick. */
+  readonly position: number
+  readonly horizonTick: number | null
+  /** The node whose lane stands out. */
+  readonly marked: number | null
+}
+
+function markedLane({ story }: History, cluster: Cluster): number | null {
+  return story?.member() ?? markedMember(cluster)
+}
+
+/** The thinnest lane with room for a line and its labels. */
+const MIN_LANE_PX = 19
+/** A step can involve every node. */
+const MAX_STEP_LANES = 4
+
+type Room = Pick<LaneOptions, 'size' | 'textScale' | 'scroll'> & { readonly allLanes: boolean }
+
+export function readLanes(history: History, cluster: Cluster, room: Room): LaneLayout {
+  const { order, name, motion } = cluster
+  const { step, brackets = [] } = history.story?.spotlight() ?? {}
+  const counting = motion === 'playing' ? [] : brackets.map(({ node }) => node)
+  return laneLayout({
+    ...room,
+    order,
+    name,
+    key: history.key(),
+    hasBrackets: history.story?.hasVerdicts() ?? false,
+    minLaneHeight: room.allLanes ? 0 : MIN_LANE_PX,
+    pinned: [markedLane(history, cluster) ?? [], step?.nodes.slice(-MAX_STEP_LANES) ?? [], counting].flat(),
+  })
+}
+
+export function readDiagram(history: History, cluster: Cluster, layout: DiagramLayout): Diagram {
+  const { story } = history
+  const spotlight = story?.spotlight()
+  return {
+    layout,
+    window: history.window(layout),
+    axis: () => history.axis(layout, layout.right - layout.left, layout.textScale),
+    story,
+    spotlight,
+    cone: story?.cone(layout) ?? null,
+    position: spotlight?.step?.position ?? history.cursor(),
+    horizonTick: history.horizon(),
+    marked: markedLane(history, cluster),
+  }
+}

@@ -1,0 +1,153 @@
+/** Places the diagram's words and numbers. The most telling go first, and one that finds no free place is left out. */
+import { sort } from 'd3'
+import type { Arrow, Bracket, Note } from '../../model/history.ts'
+import { DEAD, REMOVED } from '../../sim/core/belief.ts'
+import { type Box, between, clamp, encloses, overlaps, type Point } from '../../ui/draw/geometry.ts'
+import { boxOfLabel, textWidth } from '../../ui/draw/pen.ts'
+import type { Ink, Label } from '../../ui/draw/shape.ts'
+import type { DiagramLayout } from './layout.ts'
+
+export interface NamedArrow extends Arrow {
+  readonly name: string
+}
+
+interface Wanted {
+  /** From the longest wording to the shortest. */
+  readonly texts: readonly string[]
+  readonly ink: Ink
+  readonly weight: number
+  /** Where a text of this width may start, best first. */
+  places(width: number): readonly Point[]
+}
+
+/** Thinner lanes have no room for text. */
+const TEXT_LANE_PX = 17
+/** From this height on, text below a line cannot be taken for the next line's. */
+const TWO_ROWS_PX = 40
+const GAP_PX = 4
+const PRIORITY: readonly Note['kind'][] = ['stop', 'turn', 'process', 'verdict', 'evidence', 'value']
+
+function fontSize({ laneHeight, textScale }: DiagramLayout): number {
+  return clamp(laneHeight * 0.42, 11 * textScale, 13 * textScale)
+}
+
+/** `notes` are in time order, and those at `stepTick` come before all others. */
+export function laneLabels(
+  layout: DiagramLayout,
+  notes: readonly Note[],
+  stepTick: number | null,
+  arrows: { readonly stepped: readonly NamedArrow[]; readonly others: readonly NamedArrow[] },
+): Label[] {
+  const { left, top, bottom, size, laneHeight, textScale } = layout
+  if (laneHeight < TEXT_LANE_PX * textScale) return []
+  const latest = new Map(
+    notes.filter(({ kind }) => kind === 'value' || kind === 'evidence').map((note) => [note.node, note]),
+  )
+  const isMinor = (note: Note): boolean => note.kind === 'value' && latest.get(note.node) !== note
+  const major = sort(
+    notes.filter((note) => !isMinor(note)),
+    ({ kind }) => kind !== 'stop',
+    ({ tick }) => tick !== stepTick,
+    ({ kind }) => PRIORITY.indexOf(kind),
+  )
+  const isFirstOfKind = (arrow: NamedArrow): boolean =>
+    arrows.others.find(({ kind }) => kind === arrow.kind) === arrow
+  const wanted = [
+    ...major.filter(({ kind }) => kind !== 'value').map((note) => noteLabel(layout, note)),
+    ...arrows.stepped.map((arrow) => arrowLabel(layout, arrow, 'ink', 650)),
+    ...sort(arrows.others, (arrow) => !isFirstOfKind(arrow)).map((arrow) =>
+      arrowLabel(layout, arrow, 'soft', 400),
+    ),
+    ...major.filter(({ kind }) => kind === 'value').map((note) => noteLabel(layout, note)),
+    ...notes.filter(isMinor).map((note) => noteLabel(layout, note)),
+  ]
+  return place(wanted, fontSize(layout), {
+    x: left,
+    y: top - 2,
+    width: size.width - left,
+    height: bottom - top + 2,
+  })
+}
+
+function noteInk({ kind, belief }: Note): Ink {
+  if (kind === 'stop') return 'alarmText'
+  if (kind === 'process' || belief === DEAD) return 'ink'
+  if (belief === REMOVED) return 'soft'
+  return kind === 'verdict' ? 'staleText' : 'follow'
+}
+
+function noteLabel(layout: DiagramLayout, note: Note): Wanted {
+  const { node, tick, kind, texts } = note
+  const x = Math.max(layout.left, layout.xOf(tick))
+  const above = layout.yOf(node) - 7
+  const below = layout.yOf(node) + 5 + fontSize(layout)
+  const isNumber = kind === 'value' || kind === 'evidence'
+  let rows = [above]
+  if (layout.laneHeight >= TWO_ROWS_PX * layout.textScale && kind !== 'value')
+    rows = isNumber || kind === 'turn' ? [above, below] : [below, above]
+  return {
+    texts,
+    ink: noteInk(note),
+    weight: isNumber ? 400 : 650,
+    places(width) {
+      const after = Math.min(x + GAP_PX, layout.size.width - width - 1)
+      const starts = kind === 'value' ? [after] : [after, Math.min(after, x - width / 2), x - width - GAP_PX]
+      return starts.flatMap((x) => rows.map((y) => ({ x, y })))
+    },
+  }
+}
+
+/** The name lies beside the arrow, or else on it, between two lanes. */
+function arrowLabel(layout: DiagramLayout, arrow: NamedArrow, ink: Ink, weight: number): Wanted {
+  const { xOf, yOf, laneHeight } = layout
+  const start = { x: xOf(arrow.sentTick), y: yOf(arrow.from) }
+  const end = { x: xOf(arrow.endTick), y: yOf(arrow.to) }
+  const gaps = Math.max(1, Math.round(Math.abs(end.y - start.y) / laneHeight))
+  const shares = laneHeight < TWO_ROWS_PX * layout.textScale ? [0.5] : [0.5, 0.75, 0.25]
+  const points = shares.flatMap((share) =>
+    Array.from({ length: gaps }, (_, gap) => between(start, end, (gap + share) / gaps)),
+  )
+  const places = (width: number): Point[] =>
+    [width + GAP_PX, -GAP_PX, width / 2].flatMap((shift) =>
+      points.map(({ x, y }) => ({ x: x - shift, y: y + fontSize(layout) * 0.3 })),
+    )
+  return { texts: [arrow.name], ink, weight, places }
+}
+
+/** Labels the brackets above the lanes, in the longest wording with which all of them fit. */
+export function bracketLabels(layout: DiagramLayout, brackets: readonly Bracket[]): Label[] {
+  const { xOf, left, right, size, bracketY, textScale } = layout
+  const inWording = (wording: number): Label[] => {
+    const wanted = sort(brackets, ({ fromTick }) => fromTick).map(({ fromTick, toTick, texts }): Wanted => {
+      const [from, to] = [Math.max(left, xOf(fromTick)), Math.min(right, xOf(toTick))]
+      const places = (width: number): Point[] =>
+        [(from + to - width) / 2, to - width, from].map((x) => ({
+          x: clamp(x, 0, size.width - width - 1),
+          y: bracketY - 5,
+        }))
+      return {
+        texts: texts.slice(Math.min(wording, texts.length - 1)).slice(0, 1),
+        ink: 'staleText',
+        weight: 650,
+        places,
+      }
+    })
+    return place(wanted, 12 * textScale, { x: 0, y: 0, ...size })
+  }
+  return [0, 1].map(inWording).find((labels) => labels.length === brackets.length) ?? inWording(2)
+}
+
+function place(all: readonly Wanted[], size: number, area: Box): Label[] {
+  const taken: Box[] = []
+  return all.flatMap(({ texts, ink, weight, places }) => {
+    for (const text of texts)
+      for (const { x, y } of places(textWidth(text, size, weight > 400))) {
+        const label: Label = { shape: 'label', x, y, text, size, weight, ink, anchor: 'start' }
+        const box = boxOfLabel(label)
+        if (!encloses(area, box) || taken.some((other) => overlaps(box, other))) continue
+        taken.push({ ...box, x: box.x - GAP_PX, width: box.width + 2 * GAP_PX })
+        return label
+      }
+    return []
+  })
+}

@@ -1,0 +1,179 @@
+import { describe, expect, test } from 'vitest'
+import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import type { Run } from '../../../src/session/session.ts'
+import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { frameAt } from '../../../src/sim/trace/derived.ts'
+import { entryChangesOf } from '../../../src/sim/trace/queries/entry-changes.ts'
+import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
+import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
+import { eventsInView } from '../../../src/views/space-time/events.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+import { some } from '../../support/some.ts'
+import { drawSpaceTime, LAPTOP, PHONE } from '../../support/space-time.ts'
+
+const KILL = { at: 49, kind: 'kill', node: 3 }
+const QUICK = { exchange: 'push-pull', tFailMs: 2000 }
+
+/** Steps to the first event of a kind after the kill's tick, or to a message if there is none. */
+async function openAt(kind: string, raw: object, member = 3): Promise<Run> {
+  const run = openLocalRun(scenarioOf({ nodes: 5, actions: [KILL], ...raw }))
+  await drawAt(run, 450)
+  const event = run.events.find(
+    (one) => one.kind === kind && one.tick > KILL.at && 'node' in one && one.node === member,
+  )
+  await run.player.showStep(event ?? { tick: 10, position: 10 })
+  return run
+}
+
+describe.each([LAPTOP, PHONE])('at a width of $width', (size) => {
+  const textOf = (run: Run): string => drawSpaceTime(run, { size }).texts.join('\n')
+
+  test('a detection shows the kill, the last news, the timeout and every verdict', async () => {
+    const text = textOf(await openAt('all-noticed', { params: QUICK }))
+    expect(text).toContain('killed')
+    expect(text).toContain('1.00, heard last')
+    expect(text).toMatch(/2\ss timeout.* from .*1\.00/)
+    expect(text.match(/^n3 stale$/gm)).toHaveLength(4)
+  })
+
+  test('a false positive shows who was wrong, and what ended it', async () => {
+    const text = textOf(await openAt('recovered', { params: { ...QUICK, tFailMs: 750 }, actions: [] }))
+    expect(text).toContain('n3 stale, but it is up')
+    expect(text).toMatch(/\d\.\d\d: alive again/)
+  })
+
+  test('SWIM shows the probe, the suspicion and its timeout', async () => {
+    const text = textOf(await openAt('declared', { protocol: 'swim' }))
+    for (const word of [/killed/, /^ping$/m, /ping-req/, /suspect/, /n3 dead/, /no ack/, /not refuted/])
+      expect(text).toMatch(word)
+  })
+
+  test('SWIM shows a refutation', async () => {
+    const text = textOf(
+      await openAt('recovered', { protocol: 'swim', actions: [{ ...KILL, kind: 'freeze', forTicks: 30 }] }),
+    )
+    for (const word of [/^paused/m, /suspect(, but| ≠)/, /refutes/, /alive again/]) expect(text).toMatch(word)
+  })
+
+  test('the focus member and the verdict are in view among 64 nodes', async () => {
+    const text = textOf(
+      await openAt('first-noticed', { nodes: 64, actions: [{ ...KILL, at: 149, node: 43 }] }, 43),
+    )
+    for (const word of [/^n43$/m, /killed/, /n43 stale/, /timeout/]) expect(text).toMatch(word)
+  })
+})
+
+describe.each(DECLARATIONS.map(({ name }) => name))('under %s', (protocol) => {
+  test.each([5, 12])(
+    '%i nodes have the step’s messages, and no label collides or is clipped',
+    async (nodes) => {
+      const run = await openAt('first-noticed', { protocol, nodes })
+      const screens = [
+        { size: LAPTOP },
+        { size: PHONE },
+        { size: PHONE, t: zhLazy },
+        { size: LAPTOP, textScale: 1.5 },
+      ]
+      for (let step = 0; step < 3; step++) {
+        for (const screen of screens) {
+          const { labels, cluster, spotlight } = drawSpaceTime(run, screen)
+          const boxes = labels.map((label) => ({ ...boxOfLabel(label), text: label.text }))
+          expect(boxes.filter((box) => !encloses({ x: 0, y: 0, ...screen.size }, box))).toEqual([])
+          expect(boxes.filter((box) => boxes.some((other) => other !== box && overlaps(box, other)))).toEqual(
+            [],
+          )
+          expect(spotlight?.step?.arrows.map(({ from, to }) => [from, to])).toEqual(
+            cluster.step?.calls.map(({ from, to }) => [from, to]),
+          )
+        }
+        await run.player.stepMessage(1)
+      }
+    },
+  )
+
+  test('every entry is what the frame holds at its position', async () => {
+    const { trace } = await openAt('up', { protocol, actions: [KILL, { at: 300, kind: 'restart', node: 3 }] })
+    for (const { node, position, stamp, belief } of some(entryChangesOf(trace, 3, { from: 2, to: 40 }))) {
+      const { stamps, beliefs } = frameAt(trace, position)
+      expect([stamp, belief]).toEqual([stamps[node * 5 + 3], beliefs[node * 5 + 3]])
+    }
+  })
+})
+
+describe('a bracket', () => {
+  const bracketsOf = (run: Run) => drawSpaceTime(run).spotlight?.brackets ?? []
+  const withClock = async (fault: object) =>
+    bracketsOf(await openAt('first-noticed', { params: QUICK, actions: [KILL, { node: 1, ...fault }] }))
+
+  test('starts at the timestamp, not at its arrival', async () => {
+    expect(bracketsOf(await openAt('all-noticed', { params: QUICK }))).toMatchObject([
+      { fromTick: 40, toTick: 120 },
+    ])
+  })
+
+  test('starts earlier on a clock that is ahead, and says so', async () => {
+    const brackets = await withClock({ at: 0, kind: 'offset', aheadMs: 500 })
+    expect(brackets).toMatchObject([{ node: 1, fromTick: 20, toTick: 100 }])
+    expect(brackets[0]?.texts[0]).toContain('n1’s wrong clock')
+  })
+
+  test('is absent if the clock jumped or drifted meanwhile', async () => {
+    expect(await withClock({ at: 80, kind: 'offset', aheadMs: 500 })).toEqual([])
+    expect(await withClock({ at: 0, kind: 'drift', ppt: 200 })).toEqual([])
+  })
+
+  test.each(['heartbeats', 'all-to-all', 'central', 'ring', 'phi'])(
+    'starts at the last arrival under %s',
+    async (protocol) => {
+      const run = await openAt('first-noticed', { protocol })
+      const { window, layout, position } = drawSpaceTime(run)
+      for (const { node, fromTick, toTick } of some(bracketsOf(run))) {
+        const last = window.arrows.findLast(
+          ({ to, topic, endTick }) => to === node && topic === 'news' && endTick < toTick,
+        )
+        expect(fromTick).toBe(last?.endTick)
+        expect(position - toTick).toBeLessThanOrEqual(2)
+        expect(layout.fromTick).toBeLessThan(Math.min(fromTick, KILL.at))
+      }
+    },
+  )
+
+  test('is absent under Redis, whose timer the trace does not show', async () => {
+    const run = await openAt('first-noticed', { protocol: 'redis' })
+    expect(drawSpaceTime(run).texts).toContain('n3 PFAIL')
+    expect(bracketsOf(run)).toEqual([])
+  })
+})
+
+test('a verdict across a partition is marked wrong, as in the other views', async () => {
+  const run = await openAt('false-alarm', {
+    params: QUICK,
+    actions: [{ at: 50, kind: 'partition', members: '0-1' }],
+  })
+  expect(drawSpaceTime(run).texts).toContain('n3 stale, but it is up')
+})
+
+test('other messages are hidden until all are asked for', async () => {
+  const run = await openAt('all-noticed', { params: QUICK })
+  const [few, all] = [drawSpaceTime(run), drawSpaceTime(run, { scope: 'all' })]
+  expect(few.layout.key).toContain('Other messages are hidden')
+  expect(all.layout.key).not.toContain('hidden')
+  expect(all.window.arrows.length).toBeGreaterThan(2 * few.window.arrows.length)
+})
+
+test('a followed update reaches each other node once, and each arrow leads to its step', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 6, params: QUICK }))
+  await drawAt(run, 180)
+  run.viewState.set({ followed: { member: 0, stamp: 3000 } })
+  const diagram = drawSpaceTime(run)
+  const deliveries = eventsInView(diagram).filter(({ arrow }) => arrow && diagram.window.informs?.(arrow))
+  expect(deliveries.map(({ node }) => node).sort()).toEqual([1, 2, 3, 4, 5])
+  for (const delivery of deliveries) {
+    await diagram.story?.stepTo(delivery)
+    const { cluster, spotlight, cone } = drawSpaceTime(run, { scope: 'cone' })
+    expect(spotlight?.step?.nodes).toEqual([delivery.from, delivery.node])
+    expect(cluster.step?.isDelivery).toBe(true)
+    expect(delivery.arrow && cone?.sideOf(delivery.arrow)).toBe('past')
+  }
+})
