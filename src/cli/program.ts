@@ -1,5 +1,6 @@
 /** Assembles the subcommands into one program, and runs a command line. */
 import { Command, CommanderError } from 'commander'
+import { readStorm } from '../sim/core/message-storm.ts'
 import { adviseCommand } from './commands/advise.ts'
 import { checkCommand } from './commands/check.ts'
 import { decodeCommand } from './commands/decode.ts'
@@ -20,7 +21,7 @@ import { stormCommand } from './commands/storm.ts'
 import { sweepCommand } from './commands/sweep.ts'
 import { theoryCommand } from './commands/theory.ts'
 import type { Context } from './context.ts'
-import { CliError, EXIT_USAGE } from './errors.ts'
+import { CliError, EXIT_FAILURE, EXIT_USAGE } from './errors.ts'
 import { examples, withVisibleControls } from './output.ts'
 import { VERSION } from './package-info.ts'
 
@@ -67,9 +68,9 @@ export async function runCli(args: readonly string[], host: Context): Promise<nu
   } catch (error) {
     // Commander has already printed its message, or the help.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT_USAGE
-    if (!(error instanceof CliError)) throw error
-    context.stderr(`error: ${error.message}\n`)
-    return error.exitCode
+    if (!(error instanceof CliError) && !readStorm(error)) throw error
+    context.stderr(`error: ${(error as Error).message}\n`)
+    return error instanceof CliError ? error.exitCode : EXIT_FAILURE
   }
 }
 

@@ -191,12 +191,8 @@ export function detectInLargeCluster(
   for (let block = 1; found.length < trials; block++) {
     onProgress?.(found.length, trials)
     const seed = createRng(scenario.seed, block, 0, 'block').next()
-    found.push(
-      ...createConvergedCluster({ ...scenario, seed }).kill(
-        Math.min(trials - found.length, maxPerRun),
-        rounds,
-      ),
-    )
+    const count = Math.min(trials - found.length, maxPerRun)
+    for (const trial of createConvergedCluster({ ...scenario, seed }).kill(count, rounds)) found.push(trial)
   }
   return { found, quiet }
 }

@@ -27,6 +27,7 @@ export function adaptProtocol(definition: AnyDefinition): Protocol<AdaptedState>
     stamp: 'heartbeat',
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
     messageKinds: [{ name: 'message', shape: 'letter', letter: 'M', isOwn: true }],
+    isUserCode: true,
     check: ok,
     canReply: () => true,
     // The engine cannot tell where a body keeps its timestamps.

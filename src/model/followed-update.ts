@@ -3,6 +3,7 @@
  * samples.
  */
 
+import { max } from 'd3'
 import type { Messages } from '../locales/index.ts'
 import { followedIn } from '../session/followed.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'
@@ -59,7 +60,11 @@ function tracedCurve({ trace, frame, events, schedule }: Run, followed: Followed
   const madeTick = curve.first.tick
   const tick = full === null ? frame.tick : Math.min(frame.tick, madeTick + full * trace.ticksPerRound)
   const applicability = theoryForSpread({ scenario, activeFaults, trace, events, madeTick, tick })
-  return { ...curve, nodes: applicability.theory?.nodes ?? Math.max(up, ...curve.counts), applicability }
+  return {
+    ...curve,
+    nodes: applicability.theory?.nodes ?? Math.max(up, max(curve.counts) ?? 0),
+    applicability,
+  }
 }
 
 function sampledCurve(
@@ -74,7 +79,7 @@ function sampledCurve(
   return {
     counts,
     now,
-    nodes: full === null ? Math.max(countUp(frame), ...counts) : (counts[full] as number),
+    nodes: full === null ? Math.max(countUp(frame), max(counts) ?? 0) : (counts[full] as number),
     applicability: theoryForSamples(schedule, samples, start, full ?? now.rounds),
     infections: null,
   }

@@ -172,7 +172,7 @@ export function createRecorder({
     }
     if (trace.rounds > rounds)
       await recording.ensureInMemory(Math.floor(tick / trace.ticksPerRound), isWanted)
-    if (!isWanted() || trace.rounds < rounds) return false
+    if (!isWanted() || (trace.rounds < rounds && !recording.storm)) return false
 
     // A stamp means nothing in another protocol.
     if (scenario.protocol !== store.get().scenario.protocol) viewState.set({ followed: null })

@@ -5,6 +5,7 @@
  */
 
 import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
+import type { MessageStorm } from '../sim/core/message-storm.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import { scheduleOf } from '../sim/core/schedule.ts'
 import type { Engine, EngineListener } from '../sim/engine/engine.ts'
@@ -34,6 +35,8 @@ export interface Recording {
   readonly details: Details
   /** The events so far. */
   readonly events: readonly ClusterEvent[]
+  /** Why no round follows the trace's last, if messages multiplied in it. */
+  readonly storm?: MessageStorm | null
   /** Starts the nodes, so that the first position can be drawn. */
   start(): Promise<void>
   /**
@@ -114,6 +117,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
     },
   })
 
+  let storm: MessageStorm | null = null
   const append = (chunks: readonly TraceChunk[]): void => {
     for (const chunk of chunks) trace.append(chunk)
     onChange()
@@ -123,11 +127,12 @@ export function createTraceRecording(options: RecordingOptions): Recording {
     wanted: () => boolean = () => true,
     inBackground = false,
   ): Promise<void> => {
-    while (!signal.aborted && trace.rounds < round && wanted()) {
+    while (!signal.aborted && !storm && trace.rounds < round && wanted()) {
       const until = Math.min(round, trace.rounds + BATCH_ROUNDS)
       const chunks = await unlessAborted(engine.advance(until, inBackground), signal)
       if (chunks === null) return
       append(chunks)
+      if (trace.rounds < until && engine.storm) storm = await unlessAborted(engine.storm(), signal)
     }
   }
 
@@ -154,6 +159,9 @@ export function createTraceRecording(options: RecordingOptions): Recording {
     get events() {
       return readRunEvents(schedule)
     },
+    get storm() {
+      return storm
+    },
     start: () => settle(1),
     settle: (round, wanted) => settle(round, wanted),
     settleInBackground: (round) => settle(round, undefined, true),
@@ -168,6 +176,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
       // Recompute the shown rounds before cutting the trace, so that there is always something to draw.
       const chunks = await unlessAborted(engine.advance(Math.max(round, from)), signal)
       if (chunks === null) return
+      storm = null
       trace.cut(from)
       details.cut(from)
       append(chunks)

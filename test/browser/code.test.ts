@@ -27,13 +27,26 @@ test("stepping through a message line by line produces the node's actual member 
   const lit = page.locator('.code-text [aria-current=step]')
   for (let line = 0; line < 6 && !(await lit.innerText()).includes('for (const id of range'); line++)
     await page.keyboard.press('ArrowDown')
-  await expect(said).toContainText(`Line ${lineOf('function Receive') + 1}, in Receive`)
+  await expect(said).toContainText(`Line ${lineOf('const isNewer') - 1}, in Receive`)
   await expect(said).toContainText(`Called from line ${lineOf('Receive(list)')}, in onMessage`)
   await page.keyboard.press('End')
   const node = Number(/^n(\d+)/.exec((await caption.textContent()) ?? '')?.[1])
   const cells = page.locator('.code-values tbody td:nth-child(2)')
   const { timestamps } = await call(page, 'frame')
   expect((await cells.allInnerTexts()).map((cell) => Number(cell.replace(',', '')))).toEqual(timestamps[node])
+})
+
+test('a detection opens on its verdict, and a lost message on no line', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { nodes: 5, actions: [{ at: 50, kind: 'kill', node: 2 }] })
+  await call(page, 'seek', 235)
+  await showView(page, 'code')
+  const next = page.getByRole('button', { name: 'Next step' })
+  await next.click()
+  await expect(page.locator('.code-bar')).toContainText('no code runs')
+  await expect(page.locator('.code')).toHaveAttribute('data-step-nodes', '0 2')
+  await next.click()
+  await expect(page.locator('.code-step-summary')).toContainText('beliefs[2] = STALE')
 })
 
 test('after following the first call by keyboard, the keys step from line to line', async ({ page }) => {
@@ -124,15 +137,12 @@ test('the notice that a line does not run soon appears only where the search was
   await expect(missed, 'while playback continues').toBeHidden()
 })
 
-test('the original code and its bugs are shown beside the script, with no axe violations', async ({
-  page,
-}) => {
+test('the notes on the original are shown beside the script, with no axe violations', async ({ page }) => {
   await openCode(page)
   expect(await violations(page)).toEqual([])
-  await page.getByRole('button', { name: 'The original in Go' }).click()
-  const original = page.locator('.code-original', { hasText: 'Receive(list MemberList)' })
-  await expect(original.locator('.buggy')).toContainText('delete(members, n.ID)')
-  await expect(original.locator('.buggy')).toContainText('deletes itself')
+  await page.getByRole('button', { name: 'The original' }).click()
+  const block = page.locator('.code-block', { hasText: 'function selectRandomNode' })
+  await expect(block.getByRole('note')).toContainText('deletes by the timestamp instead of the id')
   expect(await violations(page)).toEqual([])
   await call(page, 'load', { params: { snapshot: true } })
   await expect(page.getByText('matches only runs with these settings: Snapshot replies: off')).toBeVisible()

@@ -57,6 +57,12 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     if (status === 'failed') await unwrap(failure ? { ok: false, error: failure } : err('no-cluster'))
     return answer
   }
+  /** Also rejects a move to a tick that a message storm keeps the run from reaching. */
+  const requireArrival = async (move: Promise<void>, tick: number): Promise<void> => {
+    await requireCluster(move)
+    const { storm, end } = run.player
+    if (storm && tick > end) await unwrap({ ok: false, error: storm })
+  }
   /** Uses a valid argument at once, so that calls keep their order even if the caller does not await them. */
   const withValid = async <T, Answer>(
     read: Result<T>,
@@ -84,7 +90,10 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
       const { ticksPerRound } = run.trace
       const maxRounds = Math.floor((FURTHEST_TICK - cursorTick) / ticksPerRound)
       const read = readInteger('rounds', rounds, -FURTHEST_TICK, maxRounds)
-      await withValid(read, (count) => requireCluster(run.player.step(count)))
+      const round = Math.floor(cursorTick / ticksPerRound)
+      await withValid(read, (count) =>
+        requireArrival(run.player.step(count), (round + count) * ticksPerRound),
+      )
     },
     play: async () => requireCluster(Promise.resolve(run.player.play())),
     async pause() {
@@ -93,7 +102,7 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
       if (run.samples) await run.player.step(0)
     },
     seek: (tick) =>
-      withValid(readInteger('tick', tick, 0, FURTHEST_TICK), (to) => requireCluster(run.player.seek(to))),
+      withValid(readInteger('tick', tick, 0, FURTHEST_TICK), (to) => requireArrival(run.player.seek(to), to)),
     act: (action) => withAction(action, run.act),
     // A getter, because the index counts the actions at the time of the call, which may then wait for its turn.
     get edit(): Playground['edit'] {

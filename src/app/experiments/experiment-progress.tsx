@@ -14,8 +14,8 @@ interface Props {
 }
 
 /** Shows the progress and the time left. Every button keeps its place from the first run to the last. */
-export function ExperimentProgress({ progress: { plan, text, found, done, state, leftMs } }: Props) {
-  const { measure } = useMessages()
+export function ExperimentProgress({ progress: { plan, text, found, done, state, storm, leftMs } }: Props) {
+  const { measure, errors } = useMessages()
   const all = runsOf(plan)
   const isRunning = state === 'running'
   const count = state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)
@@ -62,7 +62,7 @@ export function ExperimentProgress({ progress: { plan, text, found, done, state,
       )}
       {state === 'failed' && (
         <p className="refused" role="alert">
-          {measure.failed}
+          {storm ? errors[storm.code](storm.values) : measure.failed}
         </p>
       )}
     </div>

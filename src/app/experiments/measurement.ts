@@ -15,6 +15,7 @@ import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { editionOf } from '../../experiments/sweep/table.ts'
 import { createStore, type Watched } from '../../session/store.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { type MessageStorm, readStorm } from '../../sim/core/message-storm.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { updateRoute } from '../route.ts'
 import { planRoute } from './links.ts'
@@ -29,6 +30,8 @@ export interface MeasurementProgress {
   /** The number of finished runs. */
   readonly done: number
   readonly state: 'running' | 'paused' | 'cancelled' | 'done' | 'failed'
+  /** Why it has failed, if a script's messages multiplied. */
+  readonly storm?: MessageStorm | null
   /** The estimated time left; null if unknown. */
   readonly leftMs: number | null
 }
@@ -104,7 +107,7 @@ function createMeasurement(): Measurement {
   const measure = ({ text, plan }: MeasurementProgress, { has }: TrialCollector): void => {
     measuring = startSweepPool(text, pendingBatches(plan, has), {
       tried: onTrial,
-      failed: () => change({ state: 'failed', leftMs: null }),
+      failed: (message) => change({ state: 'failed', storm: readStorm(message), leftMs: null }),
     })
   }
   const persist = (): void => {

@@ -1,6 +1,7 @@
-/** The notices for an input error, a large cluster that has stopped, and one that needs much memory. */
-import type { Run } from '../../session/session.ts'
+/** The notices for an input error, a message storm, a large cluster that has stopped, and one that needs much memory. */
+import type { Run, SessionProps } from '../../session/session.ts'
 import type { MemoryQuestion } from '../../session/state.ts'
+import { showView } from '../../session/view-state.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
@@ -14,6 +15,22 @@ interface Props {
 export function ErrorNotice({ error, dismiss }: Props) {
   const t = useMessages()
   return <Notice text={t.errors[error.code](error.values)} label={t.dismiss} act={dismiss} />
+}
+
+/** Says that a script's messages have multiplied, and leads to the script. */
+export function StormNotice({ run, storm }: SessionProps & { readonly storm: InputError }) {
+  const t = useMessages()
+  const showScript = (): void => {
+    run.dismiss()
+    showView(run.viewState, 'code')
+  }
+  return (
+    <Notice text={t.errors[storm.code](storm.values)} label={t.codeView.showScript} act={showScript}>
+      <button type="button" className="quiet" onClick={() => run.dismiss()}>
+        {t.dismiss}
+      </button>
+    </Notice>
+  )
 }
 
 /** Says why a large cluster has stopped. Trying again replays it and runs the next round. */

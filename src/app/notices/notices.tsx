@@ -12,6 +12,7 @@ import { useStore } from '../../ui/use-store.ts'
 import './notices.css'
 
 const ErrorNotice = lazy(async () => (await import('./error-notice.tsx')).ErrorNotice)
+const StormNotice = lazy(async () => (await import('./error-notice.tsx')).StormNotice)
 const MemoryNotice = lazy(async () => (await import('./error-notice.tsx')).MemoryNotice)
 const FailureNotice = lazy(async () => (await import('./error-notice.tsx')).FailureNotice)
 
@@ -22,6 +23,7 @@ export function Notices({ run }: SessionProps) {
   const [read, setRead] = useState<typeof crashes>([])
   const crash = read === crashes ? undefined : crashes.at(-1)
   const diagnostic = crash && unpackDiagnostic(crash.message)
+  const isStorm = error?.code === 'message-storm'
   return (
     <div className="notices-stack">
       <CustomScriptNotice run={run} />
@@ -41,7 +43,8 @@ export function Notices({ run }: SessionProps) {
           act={() => setRead(crashes)}
         />
       )}
-      {error && <ErrorNotice error={error} dismiss={() => run.dismiss()} />}
+      {isStorm && <StormNotice run={run} storm={error} />}
+      {error && !isStorm && <ErrorNotice error={error} dismiss={() => run.dismiss()} />}
     </div>
   )
 }

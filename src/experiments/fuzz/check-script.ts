@@ -6,6 +6,7 @@
 import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import { CRASHED } from '../../sim/core/event.ts'
 import { LATER_PARAMETERS } from '../../sim/core/later-parameters.ts'
+import { readStorm } from '../../sim/core/message-storm.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { followRun } from '../../sim/engine/traced/call-replay.ts'
@@ -25,7 +26,7 @@ import { findTraceDivergence, type TraceDivergence } from '../../sim/trace/queri
 import { type CallStep, callBefore, lastCall } from '../../sim/trace/queries/handler-calls.ts'
 import { createTrace, type Trace } from '../../sim/trace/trace.ts'
 import { type Difference, differencesAt } from './differences.ts'
-import { type FuzzCase, generateFuzzCase, runFuzzCase, shrink } from './fuzz-case.ts'
+import { type FuzzCase, generateFuzzCase, NO_STORM, runFuzzCase, shrink } from './fuzz-case.ts'
 
 /** An invariant that some runs violate. */
 interface ScriptViolation {
@@ -106,7 +107,14 @@ const same: Invariant = {
   },
 }
 
-export const SCRIPT_INVARIANTS: readonly Invariant[] = [alive, ...INVARIANTS, same]
+/** The engine stops a run that violates this, so a finished run leaves nothing to check. */
+const noStorm: Invariant = {
+  name: NO_STORM,
+  sentence: 'messages do not multiply without end',
+  check: () => undefined,
+}
+
+export const SCRIPT_INVARIANTS: readonly Invariant[] = [noStorm, alive, ...INVARIANTS, same]
 
 /** Fixed, so that everyone gets the same cases and can discuss them. */
 const SEED = 1
@@ -134,19 +142,21 @@ export function* checkScriptInvariants({
   hasTrueClocks,
 }: ScriptCheckRequest): Generator<ScriptCheckResult> {
   const failing = new Map<string, FailingCase[]>()
-  /** The simplest invariant comes first. */
+  /** The simplest invariant comes first. A storm is reported alone. */
   const report = (exampleOf: (cases: readonly FailingCase[], invariant: Invariant) => Example) =>
-    SCRIPT_INVARIANTS.flatMap((invariant) => {
+    (failing.has(NO_STORM) ? [noStorm] : SCRIPT_INVARIANTS).flatMap((invariant) => {
       const cases = failing.get(invariant.name)
       return cases ? [{ invariant: invariant.name, runs: cases.length, ...exampleOf(cases, invariant) }] : []
     })
-  for (let number = 0; number < runs; number++) {
-    const schedule = generateCase(scenario, number, hasTrueClocks)
+  let done = 0
+  // A storm is slow to run, so the first one ends the check.
+  while (done < runs && !failing.has(NO_STORM)) {
+    const schedule = generateCase(scenario, done++, hasTrueClocks)
     for (const [invariant, tick] of findViolations(schedule))
       failing.set(invariant, [...(failing.get(invariant) ?? []), { ...schedule, tick }])
-    yield { runs: number + 1, broken: report(([first]) => unexplained(first as FailingCase)), isOver: false }
+    yield { runs: done, broken: report(([first]) => unexplained(first as FailingCase)), isOver: false }
   }
-  yield { runs, broken: report(smallestExample), isOver: true }
+  yield { runs: done, broken: report(smallestExample), isOver: true }
 }
 
 type Example = Omit<ScriptViolation, 'invariant' | 'runs'>
@@ -189,7 +199,9 @@ function minimise(failing: FailingCase, invariant: Invariant): FailingCase {
 function explain(failing: FailingCase): Example {
   const { scenario, tick } = failing
   if (scenario.code?.declares) return unexplained(failing)
-  const run = runFuzzCase(failing, LOCAL_REGISTRY)
+  const whole = runUnlessStorm(failing)
+  const rounds = Math.floor(tick / scenario.params.ticksPerRound)
+  const run = 'stormTick' in whole ? runFuzzCase({ scenario, rounds }, LOCAL_REGISTRY) : whole
   const [trace, expected] = [traceOf(run), traceOf(runBuiltIn(failing))]
   const divergence = findTraceDivergence(trace, expected, endTickOf(run))
   if (divergence === null) return unexplained(failing)
@@ -200,6 +212,16 @@ function explain(failing: FailingCase): Example {
     divergence,
     line: findDivergentLine(scenario, trace, divergence),
     differences: differencesAt(expected, trace, divergence.tick, node),
+  }
+}
+
+function runUnlessStorm(fuzzCase: FuzzCase): FinishedRun | { readonly stormTick: number } {
+  try {
+    return runFuzzCase(fuzzCase, LOCAL_REGISTRY)
+  } catch (error) {
+    const storm = readStorm(error)
+    if (storm === null) throw error
+    return { stormTick: storm.values.tick }
   }
 }
 
@@ -217,7 +239,8 @@ function traceOf(run: FinishedRun): Trace {
 
 /** Returns the invariants that a case violates, each with the tick of its violation. */
 function findViolations(schedule: FuzzCase, invariants = SCRIPT_INVARIANTS): ReadonlyMap<string, number> {
-  const run = runFuzzCase(schedule, LOCAL_REGISTRY)
+  const run = runUnlessStorm(schedule)
+  if ('stormTick' in run) return new Map([[NO_STORM, run.stormTick]])
   const broken = new Map<string, number>()
   for (const { name, protocols, check } of invariants) {
     if (protocols && !protocols.includes(schedule.scenario.protocol)) continue

@@ -2,6 +2,7 @@
 
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
 import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
+import { readStorm } from '../../sim/core/message-storm.ts'
 import { defaultOf, type Parameter, type ParameterValue } from '../../sim/core/parameter.ts'
 import { randomFaults } from '../../sim/core/random-faults.ts'
 import { createRng, type Rng } from '../../sim/core/rng.ts'
@@ -21,6 +22,9 @@ export interface Violation {
 
 /** The name of the implicit invariant that no run throws. */
 const EXCEPTION = 'exception'
+
+/** The name of the invariant that the engine itself checks: messages do not multiply. */
+export const NO_STORM = 'storm'
 
 /** Runs a fuzz case. */
 export function runFuzzCase({ scenario, rounds }: FuzzCase, registry: EngineRegistry): FinishedRun {
@@ -58,6 +62,8 @@ export function checkFuzzCase(
     return { played, violation: null }
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
+    const storm = readStorm(error)
+    if (storm) return { played: null, violation: { law: NO_STORM, message, tick: storm.values.tick } }
     return {
       played: null,
       violation: { law, message, tick: error instanceof InvariantViolation ? error.tick : 0 },

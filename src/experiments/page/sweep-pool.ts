@@ -14,7 +14,7 @@ export interface SweepPool {
 export interface SweepListener {
   tried(tried: TrialResult): void
   /** Called when a worker fails. No more results follow. */
-  failed(): void
+  failed(message: string): void
 }
 
 const MAX_THREADS = 16
@@ -29,9 +29,9 @@ export function startSweepPool(
   const end = (): void => {
     for (const client of clients) client.dispose()
   }
-  const onLost = (): void => {
+  const onLost = (message: string): void => {
     end()
-    failed()
+    failed(message)
   }
   const clients = Array.from({ length: threads }, (_, at) =>
     connectWorker<SweepCalls, TrialResult>(startWorker(sweepScript, `sweep ${at}`), {

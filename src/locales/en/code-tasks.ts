@@ -58,6 +58,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
   lost: 'The worker that ran the tests has stopped.',
   /** By invariant name. */
   invariants: {
+    storm: 'Messages do not multiply without end.',
     alive: 'No node crashes.',
     accounted: 'Every message arrives, is lost, or is still in flight.',
     obeyed: 'Only a fault keeps a message from arriving.',

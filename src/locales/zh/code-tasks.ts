@@ -50,6 +50,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
   show: '查看',
   lost: '运行测试的 Worker 已停止。',
   invariants: {
+    storm: '消息不会无休止地成倍增加。',
     alive: '没有节点崩溃。',
     accounted: '每条消息要么到达，要么丢失，要么仍在途中。',
     obeyed: '只有故障才会阻止消息到达。',

@@ -44,8 +44,6 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   nodeState: (node) => `${nodeName(node)} 的状态`,
   inFunction: (routine) => `在 ${routine} 中`,
   next: (call) => `接下来：${call}。`,
-  original: 'Go 原版',
-  originalNote: '本项目源自一个小型 Go 系统。这里按其描述重写，保留了其中的错误。',
   edit: '修改代码',
   tasks: '十道小题',
   editorHeading: '修改协议',
@@ -121,9 +119,65 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   customScriptNotice: '本次运行中，节点执行的是自定义代码，而非内置协议。',
   showScript: '查看代码',
   truncated: (steps) => `调用还在继续，但只保留前 ${number(steps)} 步。`,
-  bugs: {
-    neverStamped: '它从不把自己的时钟写进列表。它的时间戳不再更新，其他节点很快都会认为它已失效。',
-    wrongKey: '它遍历成员并找到过期的一个，删除的却是自己：这里应使用该成员的键。',
-    nobodyAlive: '没有存活节点时列表为空。Intn(0) 会 panic，节点随即崩溃。',
+  original: {
+    show: '原版说明',
+    source: '本项目实现的是短文《golang实现gossip协议》。文中的代码只是草稿，无法编译。',
+    there: '原版：',
+    here: '这里：',
+    run: '在 5 个节点上运行原版规则',
+    notes: {
+      variables: {
+        there: '节点有 id、地址、端口和成员列表，列表记录每个成员最后活跃的时间，单位是秒。',
+        here: '时间以毫秒计。增加了 `beliefs` 和 `alarm`，以便看到超时发生的时刻。',
+      },
+      start: {
+        there: '没有说明节点如何得知第一个成员。',
+        here: '节点先列出自己，并知道几个可以联系的种子节点。',
+      },
+      onRound: {
+        there: '没有任何地方调用 `Gossip`，也没有任何地方写入时间戳。',
+        here: '每轮各做一次，否则所有条目都会过期。',
+      },
+      onAlarm: {
+        there: '只有一个 5 秒的超时，在 `selectRandomNode` 中检查。条目要么存活，要么被删除。',
+        here: '条目在 T_fail 后标记为过期，在 T_cleanup 后移除，从而把检测故障和遗忘成员分成两步。',
+      },
+      onMessage: {
+        there: '每次 `Receive` 都调用 `UpdateMemberList`，所以每条消息都会引出发给所有成员的消息，永不停止。',
+        here: '节点等到下一轮再发送。选择转发时，它会立即通知所有成员，但前提是得知了新内容。',
+      },
+      Gossip: {
+        there: '把整个列表发给一个随机成员。',
+        here: '成员个数由 `fanout` 决定，便于比较。',
+      },
+      UpdateMemberList: {
+        there: '把列表发给节点知道的每个成员。',
+        here: '因为消息太多，只有广播和转发才使用它。',
+      },
+      Call: {
+        there: '建立 RPC 连接的占位函数。回复从未被填写或读取，所以这是推模式。',
+        here: '通过模拟网络发送。增加了拉和推拉，用于比较。',
+      },
+      Receive: {
+        there: '文章说收到的信息会存到本地，但没有给出合并两个列表的规则。',
+        here: '取较新的时间戳。已过期的时间戳会被忽略，否则失效的成员会重新出现。',
+      },
+      selectRandomNode: {
+        there: '本意是删除过期条目并从其余条目中选一个，但删除时用的是时间戳而不是 id。',
+        here: '只负责选择。条目由 `onAlarm` 按 id 移除。',
+      },
+      callable: {
+        there: '`selectRandomNode` 可能选中节点自己，没有存活条目时还会崩溃。',
+        here: '节点不会联系自己。没有存活成员时它联系种子节点，以便重新加入。',
+      },
+      FindNodeByID: {
+        there: '查找成员的占位函数。',
+        here: '有 id 就无需地址，所以这里只判断能否联系该成员。',
+      },
+      liveMembers: {
+        there: '发送整个列表。',
+        here: '不发送过期条目，因为它们不能证明成员存活。',
+      },
+    },
   },
 })

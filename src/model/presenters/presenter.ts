@@ -59,7 +59,7 @@ export interface Presenter {
   retell?(merge: Merge, t: Source['t']): Merge
   /** Returns a status line for a running node, shown below its action buttons; null if there is none. */
   describeHealth?(source: Source, node: number): string | null
-  /** Whether the Code view offers the original Go program on which the protocol is based. */
+  /** Whether the Code view has notes on the original Go program on which the protocol is based. */
   readonly hasGoOriginal?: true
   /** Returns extra, protocol-specific metrics for the table that compares two runs. */
   compared?(frame: Source['frame']): Readonly<Record<string, number>>

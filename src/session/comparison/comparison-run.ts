@@ -82,7 +82,13 @@ export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: 
     follow() {
       if (run.store.get().status === 'failed') return
       const scale = scaleNow()
-      const tick = first.shownTick * scale
+      const { storm, end } = run.player
+      const tick = Math.min(first.shownTick * scale, storm ? end : NEVER)
+      const { playing, backward } = first.player.store.get()
+      if (storm && first.shownTick >= end / scale && playing && !backward) {
+        first.player.pause()
+        first.reportError({ ok: false, error: storm })
+      }
       if (!playTo(tick)) goTo(scale === 1 ? tick : besideMessages(tick))
       // The main run waits for the comparison run, so that both always show the same time.
       const { trace } = run

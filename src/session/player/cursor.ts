@@ -86,13 +86,23 @@ export function createCursor(
     // Stop in the same update as the arrival, so that a watcher that lifts the limit still finds playback
     // paused.
     const isHeld = !backward && cursorTick >= store.get().lastTick
-    store.set({ cursorTick, shownTick: Math.floor(shown), playing: playing && !isHeld, backward })
+    const { storm, trace } = recording
+    const hitsStorm = storm && playing && !backward && !cursor.isBehind && roundAt(cursorTick) >= trace.rounds
+    store.set({
+      cursorTick,
+      shownTick: Math.floor(shown),
+      playing: playing && !isHeld && !hitsStorm,
+      backward,
+    })
+    if (hitsStorm) onError(storm)
     if (frame.tick !== drawnTick) onMove()
   }
   const prepare = async (tick: number, isWanted: () => boolean): Promise<number | null> => {
     const { trace, settle, ensureInMemory } = recording
     store.set({ destinationTick: tick === store.get().cursorTick ? null : tick })
     await settle(Math.ceil(tick / trace.ticksPerRound), isWanted)
+    const { storm } = recording
+    if (storm && tick > trace.rounds * trace.ticksPerRound && isWanted()) onError(storm)
     const reached = Math.min(tick, trace.rounds * trace.ticksPerRound, store.get().lastTick)
     if (!(await ensureInMemory(roundAt(reached), isWanted))) {
       onError({ code: 'other-digest', values: {} })

@@ -1,6 +1,7 @@
 /** The player moves the cursor: by steps, to a position, to the next event, or continuously. */
 
 import { NEVER } from '../../sim/core/clock.ts'
+import type { MessageStorm } from '../../sim/core/message-storm.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { CommandContext } from '../reconciler.ts'
@@ -18,6 +19,8 @@ import { findNextEvent, findPreviousEvent, nextStep } from './search.ts'
 /** A simulated run's positions are ticks, and its steps are rounds. */
 export interface Player extends Controls {
   readonly store: Watched<PlayerState>
+  /** Why the run cannot go past `end`, if its messages multiplied there. */
+  readonly storm: MessageStorm | null
   /** Moves by whole rounds, backward if negative. Resolves when the cursor has arrived. */
   step(rounds: number): Promise<void>
   /** Advances by one round, animated slowly enough to follow. */
@@ -100,6 +103,9 @@ export function createPlayer(
     get end() {
       const { rounds, ticksPerRound } = cursor.recording.trace
       return rounds * ticksPerRound
+    },
+    get storm() {
+      return cursor.recording.storm ?? null
     },
     get isMoving() {
       const { playing, cursorTick, computing } = store.get()

@@ -36,7 +36,8 @@ export function findNextEvent(
     const { cursorTick, eventFilter } = cursor.store.get()
     const found = await nextEvent(cursor.recording, cursorTick, eventFilter, isActive)
     if (!isActive()) return null
-    if (found === null) onError({ code: 'no-news', values: { rounds: MAX_EVENT_SEARCH_ROUNDS } })
+    if (found === null)
+      onError(cursor.recording.storm ?? { code: 'no-news', values: { rounds: MAX_EVENT_SEARCH_ROUNDS } })
     return found
   })
 }
@@ -77,6 +78,9 @@ export async function nextStep(
     await recording.settle(round + 1)
     await recording.ensureInMemory(round, isWanted)
     if (!isWanted()) return cursorTick
+    // Moving past the end stops there and says why.
+    if (recording.storm && direction > 0 && round >= source.trace.rounds)
+      return (round + 1) * source.trace.ticksPerRound
     const steps = stepsOf(source, round, followed)
     const next =
       direction > 0

@@ -145,6 +145,8 @@ export function detectsFailures({ beliefs }: Pick<Declaration, 'beliefs'>): bool
  */
 export interface Protocol<State extends NodeState, Parameters extends AnyParameters = AnyParameters>
   extends Declaration<Parameters> {
+  /** Set if a user of the library wrote it. Its messages in flight are then limited, like a script's. */
+  readonly isUserCode?: true
   start(env: Env<SettingsOf<Parameters>>): State
   /**
    * Returns the state of a process restarted with its memory: what persists, without anything in flight. By

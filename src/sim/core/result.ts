@@ -65,6 +65,7 @@ export type InputErrorCode =
   | 'too-large-for-device'
   | 'out-of-memory'
   | 'worker-lost'
+  | 'message-storm'
 
 /** The errors and warnings of the file reader. */
 export type FileErrorCode =

@@ -1,4 +1,6 @@
 /** The interface through which a session drives the traced engine. */
+
+import type { MessageStorm } from '../core/message-storm.ts'
 import type { RoundDetails } from '../core/round-details.ts'
 import type { Scenario } from '../core/scenario.ts'
 import type { Chunk } from './traced/trace-writer.ts'
@@ -10,6 +12,8 @@ export interface Engine {
    * thread time to draw, for rounds that nobody is waiting for.
    */
   advance(round: number, inBackground?: boolean): Promise<readonly Chunk[]>
+  /** Returns the storm that ended the run, if `advance` has returned fewer rounds than it was asked for. */
+  storm?(): Promise<MessageStorm | null>
   /**
    * Switches to a scenario that agrees with the old one before `tick`. Returns the first round to be
    * recomputed; earlier results from that round on are invalid.

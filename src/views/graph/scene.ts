@@ -56,7 +56,7 @@ export function graphScene(input: SceneInput): GraphScene {
     if (ends.includes(node)) continue
     const own = [...(spreadLabelShapes(input, node) ?? listShapes(input, tables, node)), ...body]
     const texts = own.filter(isLabel)
-    shapes.push(...own.filter((shape) => !isLabel(shape)))
+    for (const shape of own) if (!isLabel(shape)) shapes.push(shape)
     if (texts.length > 0) groups.push({ kind: 'list', label: titleOf?.(node) ?? null, shapes: texts })
   }
   const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))

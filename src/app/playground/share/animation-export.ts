@@ -109,6 +109,7 @@ async function playTo(run: Run, position: number, signal: AbortSignal): Promise<
     player.draw(STEP_MS, true)
     // A position at the end of the computed rounds would lack the messages that are sent there.
     if (run.shownTick >= position && run.trace.rounds * run.trace.ticksPerRound > position) return true
+    if (player.storm && run.shownTick >= player.end) return run.shownTick >= position
     await new Promise((resolve) => setTimeout(resolve))
   }
   return false

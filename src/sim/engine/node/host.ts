@@ -4,6 +4,7 @@
  */
 import type { Members } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
+import { LINK_COPY } from '../../core/event.ts'
 import type { ClaimedIdentity, Fault } from '../../core/fault.ts'
 import { nodeScheduleOf } from '../../core/node-schedule.ts'
 import type { MemberSummary, Message, NodeState, Protocol } from '../../core/protocol.ts'
@@ -11,6 +12,7 @@ import type { Scenario } from '../../core/scenario.ts'
 import { scheduleOf } from '../../core/schedule.ts'
 import type { NodeOpening, StartOrder, TickWindow, WindowReport } from '../tick-window.ts'
 import { createNodeEnvironment } from './environment.ts'
+import { countSent, emptyFlightCount, type FlightCount } from './flight-limit.ts'
 import { createInbox, createOutbox, type OutboxOptions } from './mailbox.ts'
 import { createNodeRecorder, type NodeRecorder } from './node-recorder.ts'
 import { createProcess, type Process } from './process.ts'
@@ -56,6 +58,7 @@ export interface HostSnapshot {
   readonly nextSeq: number
   readonly seeds: readonly number[]
   readonly identity: ClaimedIdentity
+  readonly flights: FlightCount | null
 }
 
 export interface HostOptions extends Pick<OutboxOptions, 'onTransmit'> {
@@ -77,13 +80,25 @@ export function createHost(options: HostOptions): Host {
   const world = createNodeEnvironment(scenario, node, nodeScheduleOf(scheduleOf(scenario, faults), node))
   const { env, setTick, setSeeds, setIdentity } = world
   const record = options.record ?? (records ? createNodeRecorder(node, nodes) : null)
-  const outbox = createOutbox({ protocol, node, nodes, world, record, onTransmit })
+  // The messages of a built-in protocol cannot multiply without end, so they are not counted.
+  let flights = scenario.code || protocol.isUserCode ? emptyFlightCount() : null
+  const outbox = createOutbox({
+    protocol,
+    node,
+    nodes,
+    world,
+    record,
+    onTransmit(message, isLost) {
+      if (flights && message.seq < LINK_COPY) countSent(flights, message, scenario)
+      onTransmit?.(message, isLost)
+    },
+  })
   let inbox = createInbox()
   let process: Process | null = null
 
   /** Creates the process at the environment's current tick. */
   const host = (state: NodeState): Process => {
-    process = createProcess({ protocol, node, world, inbox, outbox, record }, state)
+    process = createProcess({ protocol, node, world, inbox, outbox, record, flights }, state)
     return process
   }
   const running = (): Process => {
@@ -96,6 +111,7 @@ export function createHost(options: HostOptions): Host {
     receive: (message) => inbox.put(message),
     start({ tick, firstSeq, through, identity }, memory) {
       outbox.restart(firstSeq)
+      flights &&= emptyFlightCount()
       if (identity && protocol.names?.(scenario.params)) setIdentity(identity)
       setSeeds(through === undefined ? world.schedule.seeds : [through])
       // A node that starts on its phase begins its first round at once.
@@ -126,6 +142,7 @@ export function createHost(options: HostOptions): Host {
         state,
         inbox: inbox.all(),
         nextSeq,
+        flights,
         seeds: env.seeds,
         identity: { name: env.self, address: env.advertisedNode },
       }
@@ -136,6 +153,7 @@ export function createHost(options: HostOptions): Host {
       setIdentity(identity)
       setTick(tick, tick + 1)
       inbox = createInbox(held)
+      flights &&= structuredClone(snapshot.flights)
       outbox.restart(nextSeq)
       host(state)
       record?.restart(protocol.members(state, env))

@@ -3,6 +3,7 @@ import type { NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
 import type { InboxEdit, NodeOpening, TickWindow } from '../tick-window.ts'
 import { corruptStamp } from './dispatch.ts'
 import type { NodeEnvironment } from './environment.ts'
+import { type FlightCount, noteDelay } from './flight-limit.ts'
 import type { Inbox, Outbox } from './mailbox.ts'
 import type { NodeRecorder } from './node-recorder.ts'
 
@@ -24,11 +25,12 @@ export interface ProcessParts {
   readonly inbox: Inbox
   readonly outbox: Outbox
   readonly record: NodeRecorder | null
+  readonly flights?: FlightCount | null
 }
 
 /** Creates a process at the environment's current tick. */
 export function createProcess(parts: ProcessParts, state: NodeState): Process {
-  const { protocol, node, world, inbox, outbox, record } = parts
+  const { protocol, node, world, inbox, outbox, record, flights } = parts
   const { env, setTick } = world
   /** Ticks before this one are settled and cannot be run again. */
   let openTick = env.tick
@@ -45,6 +47,7 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     for (let message = inbox.takeDue(tick); message !== undefined; message = inbox.takeDue(tick)) {
       if (message.dueTick < tick && !late)
         throw new Error(`node ${node} missed a message due at tick ${message.dueTick}`)
+      if (flights) noteDelay(flights, tick - message.sentTick)
       const outgoing = protocol.onMessage(state, message, env)
       record?.read(tick, message, protocol.members(state, env))
       post(outgoing)

@@ -5,6 +5,7 @@
 
 import type { CallId } from '../../core/call-id.ts'
 import { scenarioDeclaration } from '../../core/custom-protocol.ts'
+import { catchStorm } from '../../core/message-storm.ts'
 import type { Env } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import {
@@ -98,7 +99,9 @@ export function createCallReplay(scenario: Scenario, { compile, ...registry }: E
         else if (predicate(call, state, env)) found = callIdOf(call, env)
       }
       // Advance one tick at a time, or a node could run ahead of the others between messages.
-      while (found === null && now < beforeTick) runTo(now + 1)
+      catchStorm(() => {
+        while (found === null && now < beforeTick) runTo(now + 1)
+      })
       listener = null
       return found
     },

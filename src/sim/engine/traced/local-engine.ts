@@ -1,5 +1,6 @@
 /** The traced engine on one thread: for tests, the command line and runtimes without workers. */
 import { unpackDiagnostic } from '../../core/diagnostic.ts'
+import { catchStorm, firstStorm, type MessageStorm, stormError } from '../../core/message-storm.ts'
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Crash } from '../engine.ts'
@@ -13,7 +14,10 @@ import { createShard, type ShardOptions } from './shard.ts'
 import type { Chunk } from './trace-writer.ts'
 
 export interface LocalEngine {
-  /** Settles all ticks before `tick` and returns the completed rounds. */
+  /**
+   * Settles all ticks before `tick` and returns the completed rounds.
+   * @throws a `stormError` if messages multiply, and again on every later call.
+   */
   run(tick: number): Chunk[]
   /** The hosts by node; null where the node is down. */
   readonly hosts: readonly (Host | null)[]
@@ -75,7 +79,9 @@ export function createLocalEngine(options: LocalOptions): LocalEngine {
 
   /** The current window's reports, whose messages have not been delivered yet. */
   let reports: HostReport[] = []
+  let storm: MessageStorm | null = null
   const settleWindow = (limit: number): boolean => {
+    if (storm) throw stormError(storm.values)
     const window = coordinator.plan(limit)
     if (window === null) return false
     for (const { node } of window.downs) end(node)
@@ -84,9 +90,14 @@ export function createLocalEngine(options: LocalOptions): LocalEngine {
       guarded(start.node, () => shard.start(start, start.memory ? (memories[start.node] ?? null) : null))
     const lost = new Set(crashes.slice(crashCount).flatMap(({ nodes }) => nodes))
     for (const opening of window.opens) {
-      const report = lost.has(opening.node) ? null : guarded(opening.node, () => shard.open(window, opening))
-      if (report) reports.push(report)
+      if (lost.has(opening.node)) continue
+      const own = catchStorm(() => {
+        const report = guarded(opening.node, () => shard.open(window, opening))
+        if (report) reports.push(report)
+      })
+      if (own) storm = firstStorm([storm, own])
     }
+    if (storm) throw stormError(storm.values)
     for (const { node, leaves } of window.opens) if (leaves) end(node)
     for (const { messages } of reports) for (const message of messages) shard.receive(message)
     coordinator.settle(window, reports)

@@ -1,4 +1,6 @@
 /** Wraps the single-threaded engine in the same asynchronous interface as the worker engine. */
+
+import { catchStorm, type MessageStorm } from '../../core/message-storm.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Engine } from '../engine.ts'
 import type { EngineRegistry } from '../registry.ts'
@@ -14,19 +16,22 @@ export function createLocalRun(scenario: Scenario, registry: EngineRegistry): En
   let current = scenario
   let engine = createLocalEngine({ scenario, registry })
   let settled = 0
+  let storm: MessageStorm | null = null
   return {
     async advance(round) {
       const chunks: Chunk[] = []
-      while (settled < round) {
+      while (settled < round && !storm) {
         if (settled % CHECKPOINT_ROUNDS === 0) checkpoints.add(engine.checkpoint())
-        settled++
-        chunks.push(...engine.run(settled * ticksPerRound))
+        storm = catchStorm(() => chunks.push(...engine.run((settled + 1) * ticksPerRound)))
+        if (!storm) settled++
       }
       return chunks
     },
+    storm: async () => storm,
     async fork(next, tick) {
       current = next
-      const from = tick >= settled * ticksPerRound ? engine.checkpoint() : checkpoints.nearest(tick)
+      const from = tick >= settled * ticksPerRound && !storm ? engine.checkpoint() : checkpoints.nearest(tick)
+      storm = null
       if (from === undefined) engine = createLocalEngine({ scenario: next, registry })
       else engine = createLocalEngine({ scenario: next, registry, from })
       settled = (from?.coordinator.now ?? 0) / ticksPerRound

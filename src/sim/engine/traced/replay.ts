@@ -5,10 +5,12 @@
 
 import { scriptForNode } from '../../core/custom-protocol.ts'
 import { tableOf } from '../../core/holding.ts'
+import { catchStorm } from '../../core/message-storm.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import {
   type MessageEntry,
   type MessageVersion,
+  NO_DETAILS,
   packEntries,
   type RoundDetails,
   stampEntries,
@@ -49,7 +51,7 @@ export function createInspector(registry: EngineRegistry, checkpoints: Checkpoin
     return replay.engine
   }
 
-  return (scenario, round) => {
+  const inspect: Inspector = (scenario, round) => {
     const startTick = round * scenario.params.ticksPerRound
     const endTick = startTick + scenario.params.ticksPerRound
     const engine = seek(scenario, startTick, endTick)
@@ -71,6 +73,15 @@ export function createInspector(registry: EngineRegistry, checkpoints: Checkpoin
     }
     onSend = null
     return { messages, timers: timers.versions }
+  }
+
+  // A view may prefetch a round that the run never completes.
+  return (scenario, round) => {
+    let details = NO_DETAILS
+    catchStorm(() => {
+      details = inspect(scenario, round)
+    })
+    return details
   }
 }
 

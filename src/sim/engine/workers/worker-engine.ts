@@ -70,6 +70,7 @@ export function createWorkerEngine(scenario: Scenario, listener: EngineListener,
   void call('begin', scenario, absoluteScript(shardScriptOf(scenario)), shards)
   return {
     advance: async (round, inBackground = false) => (await call('advance', round, inBackground)) ?? [],
+    storm: () => call('storm'),
     replay: async (from, to) => (await call('replay', from, to)) ?? [],
     inspect: async (round) => (await call('inspect', round)) ?? NO_DETAILS,
     fork: async (next, tick) => (await call('fork', next, tick)) ?? 0,

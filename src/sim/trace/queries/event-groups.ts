@@ -42,7 +42,7 @@ export function groupEvents(
     // Sort by index, since many events can share a tick.
     const indexOf = ([first]: MinorLine): number => minor.indexOf(first)
     const grouped = [apart, alarms, recoveries].flatMap(group)
-    lines.push(...grouped.sort((a, b) => indexOf(a) - indexOf(b)))
+    for (const line of grouped.sort((a, b) => indexOf(a) - indexOf(b))) lines.push(line)
     minor = []
   }
   for (const item of items) {

@@ -11,8 +11,8 @@ export function messagesSentBetween(trace: Trace, first: number, last: number): 
   const flights: InFlightMessage[] = []
   const changes: MessageChange[] = []
   for (const round of traffic(trace).between(first, last)) {
-    flights.push(...round.flights)
-    changes.push(...round.mishaps)
+    for (const flight of round.flights) flights.push(flight)
+    for (const mishap of round.mishaps) changes.push(mishap)
   }
   return changes.length === 0 ? flights : applyChanges(flights, changes, trace.nodes)
 }

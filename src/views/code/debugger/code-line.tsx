@@ -36,7 +36,7 @@ export const CodeLine = memo(function CodeLine(props: Props) {
 })
 
 /** Renders code with syntax highlighting. */
-export function HighlightedCode({ text }: { readonly text: string }) {
+function HighlightedCode({ text }: { readonly text: string }) {
   return tokenizeLine(text).map(({ kind, text: piece }, i) =>
     kind === 'plain' ? (
       piece

@@ -14,8 +14,8 @@ import { InlineCode } from '../inline-code.tsx'
 import { TasksButton } from '../tasks-button.tsx'
 import { LineGlossary } from '../token-help.tsx'
 import { describeCall, formatScriptValue } from './format-value.ts'
-import { ORIGINAL } from './go-original.ts'
 import { Listing } from './listing.tsx'
+import { OriginalNote } from './original-note.tsx'
 import { scrollIntoView } from './scroll-into-view.ts'
 import { stepEffects } from './step-effects.ts'
 import { CallBar, StepBar } from './toolbars.tsx'
@@ -40,7 +40,7 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
   const { shown } = replay
   const stepper = useStepper(run, replay, calls)
   const scenario = useRun(run, (state) => state.scenario)
-  // Next to an edited script, the Go would look like a target to reach.
+  // The notes may not be true of an edited script.
   const hasOriginal = presenterFor(run.protocol).hasGoOriginal === true && !scenario.code
   const [showsOriginal, showOriginal] = useState(false)
   const followed = calls.call === null ? null : (shown?.followed ?? null)
@@ -57,26 +57,23 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
   }, [step])
   const toggleOriginal = (): void => {
     showOriginal(!showsOriginal)
-    // The Go functions move the current line once they are rendered.
-    requestAnimationFrame(() => scrollIntoView(lines.current, '[aria-current]'))
+    // The notes are read from the top. Closing them returns to the current line.
+    const target = showsOriginal ? '[aria-current]' : '[data-line]'
+    requestAnimationFrame(() => scrollIntoView(lines.current, target))
   }
   /** Replaying a distant call takes a moment. */
   const isLoading = calls.call !== null && shown?.call.position !== calls.call.position
   const subject = calls.call ? shown?.call : calls.step?.happenings.at(-1)
   const stepNodes = subject && [subject.from, subject.node].filter((node) => node >= 0).join(' ')
   return (
-    <section
-      className={withOriginal ? 'code with-original' : 'code'}
-      aria-busy={isLoading}
-      data-step-nodes={stepNodes}
-    >
+    <section className="code" aria-busy={isLoading} data-step-nodes={stepNodes}>
       <CallBar run={run} calls={calls} shown={shown?.call ?? null} toLines={() => lines.current?.focus()}>
         <button type="button" className="quiet" onClick={() => edit(line)}>
           {hasDraft ? codeView.continueEditing : codeView.edit}
         </button>
         {hasOriginal && (
           <button type="button" className="quiet" aria-pressed={showsOriginal} onClick={toggleOriginal}>
-            {codeView.original}
+            {codeView.original.show}
           </button>
         )}
         <TasksButton />
@@ -92,15 +89,15 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
         stepper={stepper}
         params={scenario.params}
         rule={protocolListingOf(scenario.protocol)?.rule}
-        original={withOriginal ? ORIGINAL : []}
+        noteFor={(name) => withOriginal && <OriginalNote run={run} name={name} />}
         ref={lines}
       />
-      {shown && followed && steps.length > 0 && (
+      {!withOriginal && shown && followed && steps.length > 0 && (
         <>
           <div className="code-aside" ref={aside}>
             <StepSummary text={text} followed={followed} at={stepper.at} next={calls.next} />
             <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={scenario.params} />
-            {!withOriginal && <Variables followed={followed} at={stepper.at} node={shown.call.node} />}
+            <Variables followed={followed} at={stepper.at} node={shown.call.node} />
           </div>
           <StepBar stepper={stepper} steps={steps.length} />
         </>

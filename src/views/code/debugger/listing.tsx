@@ -1,15 +1,21 @@
 /**
- * The debugger's listing: the script with its current line highlighted, optionally next to the original Go.
+ * The debugger's listing: the script with its current line highlighted, optionally with a note beside each function.
  */
-import { type KeyboardEvent, type MouseEvent, type RefObject, useId, useMemo, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  useId,
+  useMemo,
+  useState,
+} from 'react'
 import type { Params } from '../../../sim/core/parameter.ts'
 import type { LineStep } from '../../../sim/script/line-recorder.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useTokenTooltip } from '../token-help.tsx'
-import { CodeLine, HighlightedCode } from './code-line.tsx'
-import type { OriginalPart } from './go-original.ts'
+import { CodeLine } from './code-line.tsx'
 import type { Stepper } from './use-stepper.ts'
-import './go-original.css'
 
 interface Props {
   readonly text: string
@@ -20,14 +26,14 @@ interface Props {
   readonly stepper: Stepper
   /** The protocol's main functions. The others start folded. If undefined, none are folded. */
   readonly rule: readonly string[] | undefined
-  /** The Go functions to show alongside. Empty unless requested. */
-  readonly original: readonly OriginalPart[]
+  /** Returns what to show beside a function, or beside top-level code if the name is empty. */
+  noteFor(name: string): ReactNode
   /** The listing's element. While it has the focus, the keys step through the lines. */
   readonly ref: RefObject<HTMLDivElement | null>
 }
 
 /** Renders the script function by function, highlighting the current line. */
-export function Listing({ text, params, steps, stepper, rule, original, ref }: Props) {
+export function Listing({ text, params, steps, stepper, rule, noteFor, ref }: Props) {
   const { codeView } = useMessages()
   const keys = useId()
   const { handlers, tip } = useTokenTooltip(params)
@@ -55,7 +61,7 @@ export function Listing({ text, params, steps, stepper, rule, original, ref }: P
       <p className="unseen" id={keys}>
         {codeView.keys}
       </p>
-      {blocks.map((block, i) => (
+      {blocks.map((block) => (
         <div className="code-block" key={block.lines[0]?.number}>
           <Lines
             block={block}
@@ -63,13 +69,7 @@ export function Listing({ text, params, steps, stepper, rule, original, ref }: P
             ran={ran}
             isFolded={rule !== undefined && isHelperBlock(block, rule)}
           />
-          {original
-            .filter(
-              ({ scriptFunction }) => scriptFunction === block.name && (scriptFunction !== '' || i === 0),
-            )
-            .map((part) => (
-              <GoListing key={part.scriptFunction} part={part} />
-            ))}
+          {noteFor(block.name)}
         </div>
       ))}
       {tip}
@@ -147,29 +147,7 @@ function Lines({ block: { lines }, isFolded, step, ran }: LinesProps) {
   )
 }
 
-/** A function of the original Go program, with each bug explained below its line. */
-function GoListing({ part: { scriptFunction, lines, bugs } }: { readonly part: OriginalPart }) {
-  const { codeView } = useMessages()
-  return (
-    <ol className="code-original">
-      {scriptFunction === '' && <li className="note">{codeView.originalNote}</li>}
-      {lines.map((text, line) => {
-        const bug = bugs.find((one) => one.line === line)
-        return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change.
-          <li key={line} className={bug ? 'buggy' : undefined}>
-            <code translate="no">
-              <HighlightedCode text={text} />
-            </code>
-            {bug && <p>{codeView.bugs[bug.what]}</p>}
-          </li>
-        )
-      })}
-    </ol>
-  )
-}
-
-/** Splits a script into top-level blocks, so that the Go listing can be aligned with each function. */
+/** A top-level block of a script. */
 interface TextBlock {
   /** The function's name, or empty for top-level code. */
   readonly name: string

@@ -29,8 +29,8 @@ export interface CallNavigation {
   readonly isPlaying: boolean
   /** The next call on any node, or null if it has not been simulated yet. */
   readonly next: Call | null
-  /** Moves the cursor to the next (1) or previous (−1) call and selects its node. */
-  go(direction: -1 | 1): Promise<void>
+  /** Moves the cursor to the next (1) or previous (−1) call and selects its node. Resolves to that call. */
+  go(direction: -1 | 1): Promise<Call | null>
   /** Moves the cursor to a step of a call, simulating up to it if necessary. */
   goTo(name: Omit<Call, 'position'>, step: number): Promise<void>
 }
@@ -77,6 +77,7 @@ export function useCall(run: Run): CallNavigation {
     async go(direction) {
       const found = direction > 0 ? await findNext() : callBefore(run.trace, { position: now.current }, null)
       if (found) await seekTo(found, null)
+      return found
     },
     async goTo(name, step) {
       await run.player.seek(name.tick + 1)

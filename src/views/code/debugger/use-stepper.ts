@@ -49,8 +49,8 @@ export function useStepper(run: Run, { shown, find }: CallReplayState, calls: Ca
   const now = useRef(here)
   now.current = here
   const [missed, setMissed] = useState<{ readonly line: number; readonly from: SearchStart } | null>(null)
-  /** Stepping backwards enters the previous call at its last step. */
-  const [startsAtEnd, setStartsAtEnd] = useState(false)
+  /** The call that was entered by stepping line by line, which must skip no line. */
+  const [entered, setEntered] = useState<{ readonly position: number; readonly atEnd: boolean } | null>(null)
   const followed = calls.call === null ? null : (shown?.followed ?? null)
   const steps = followed?.steps ?? []
   const last = Math.max(0, steps.length - 1)
@@ -60,19 +60,19 @@ export function useStepper(run: Run, { shown, find }: CallReplayState, calls: Ca
     () => (shown?.followed ? findDecidingLine(shown.text, shown.followed, shown.call, focus) : 0),
     [shown, focus],
   )
-  const edge = startsAtEnd ? last : 0
-  const entry = calls.step ? deciding : edge
+  let entry = calls.step ? deciding : 0
+  if (entered && entered.position === position) entry = entered.atEnd ? last : 0
   const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : entry
   const setAt = (step: number): void => {
     if (position !== undefined) run.viewState.set({ step: { position, step } })
   }
 
-  const leave = (direction: -1 | 1, toItsEnd = direction < 0): void => {
-    setStartsAtEnd(toItsEnd)
-    void calls.go(direction)
+  const leave = async (direction: -1 | 1): Promise<void> => {
+    const call = await calls.go(direction)
+    setEntered(call && { position: call.position, atEnd: direction < 0 })
   }
   const goTo = (step: number | null, direction: -1 | 1): void => {
-    if (step === null || step < 0 || step > last || followed === null) leave(direction)
+    if (step === null || step < 0 || step > last || followed === null) void leave(direction)
     else setAt(step)
   }
   const line = (direction: -1 | 1): void => goTo(at + direction, direction)
@@ -101,8 +101,8 @@ export function useStepper(run: Run, { shown, find }: CallReplayState, calls: Ca
     ArrowUp: () => line(-1),
     'Shift ArrowDown': () => change(1),
     'Shift ArrowUp': () => change(-1),
-    ArrowRight: () => leave(1),
-    ArrowLeft: () => leave(-1, false),
+    ArrowRight: () => void calls.go(1),
+    ArrowLeft: () => void calls.go(-1),
     Home: () => setAt(0),
     End: () => setAt(last),
   }

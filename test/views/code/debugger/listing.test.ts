@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { enCodeView } from '../../../../src/locales/en/code-view.ts'
+import { createFormat } from '../../../../src/locales/format.ts'
 import { PROTOCOL_LISTINGS } from '../../../../src/sim/script/listings/registry.ts'
-import { ORIGINAL } from '../../../../src/views/code/debugger/go-original.ts'
 import { isHelperBlock, splitIntoBlocks } from '../../../../src/views/code/debugger/listing.tsx'
 import { tokenizeLine } from '../../../../src/views/code/tokens.ts'
 
@@ -32,15 +33,15 @@ test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as cons
   },
 )
 
-test("each function of the original is shown beside the script's function of the same name", () => {
+test('each function of the timestamps listing has a note on the original', () => {
   const names = splitIntoBlocks(PROTOCOL_LISTINGS[0]?.text ?? '').map(({ name }) => name)
-  for (const { scriptFunction } of ORIGINAL) expect(names).toContain(scriptFunction)
+  const { notes } = enCodeView(createFormat('en')).original
+  expect(Object.keys(notes)).toEqual(names.map((name) => name || 'variables'))
 })
 
 test('the tokens of any line concatenate to that line', () => {
   const lines = [
     ...texts.flatMap(([, text]) => text.split('\n')),
-    ...ORIGINAL.flatMap((part) => part.lines),
     "send('never closed",
     'a /b/ c // and so on',
     '€ 1_000.5 `x` $y(',

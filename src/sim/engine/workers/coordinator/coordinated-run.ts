@@ -1,5 +1,6 @@
 /** A run whose nodes live in workers: advances it, forks it and recovers from lost workers. */
 import { unpackDiagnostic } from '../../../core/diagnostic.ts'
+import { firstStorm, type MessageStorm, readStorm } from '../../../core/message-storm.ts'
 import { type Scenario, withAction } from '../../../core/scenario.ts'
 import type { Crash, Engine } from '../../engine.ts'
 import { canReplyIn } from '../../node/select-protocol.ts'
@@ -27,12 +28,16 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
   let coordinator = coordinate(scenario)
   /** The end of the last window sent to the nodes. */
   let windowEnd = 0
+  /** Once set, the coordinator and the nodes are stuck in the middle of a round, until a fork restores them. */
+  let storm: MessageStorm | null = null
   const checkpoints = createCheckpoints(scenario.nodes)
   const inspect = createInspector(registry, checkpoints)
   const mesh = createMesh({ ...options, crashed: recordCrashes })
 
   /** Adds unscheduled crashes to the scenario. */
   function recordCrashes(lost: readonly NodeLoss[]): void {
+    storm ??= firstStorm(lost.map(({ message }) => readStorm(message)))
+    if (storm) return
     const tick = coordinator.now
     const crashes = lost.map((loss) => crashOf(loss, tick))
     // Add all of them before replaying, or a node that threw would throw again.
@@ -56,17 +61,19 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
   async function settle(tick: number, inBackground: boolean): Promise<void> {
     for (let window = coordinator.plan(tick); window !== null; window = coordinator.plan(tick)) {
       windowEnd = window.until
-      const reports = mesh.settle(window, inBackground)
+      const running = mesh.settle(window, inBackground)
       // Write the previous window while the nodes run this one.
       coordinator.write()
-      coordinator.settle(window, await reports)
+      const reports = await running
+      if (storm) return
+      coordinator.settle(window, reports)
     }
   }
 
   return {
     async advance(round, inBackground = false) {
       const chunks: Chunk[] = []
-      while (coordinator.now < round * ticksPerRound) {
+      while (coordinator.now < round * ticksPerRound && !storm) {
         const settled = coordinator.now / ticksPerRound
         if (settled > 0 && settled % CHECKPOINT_ROUNDS === 0) checkpoints.add(await checkpoint())
         const nextCheckpoint = (Math.floor(settled / CHECKPOINT_ROUNDS) + 1) * CHECKPOINT_ROUNDS
@@ -76,6 +83,8 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
       return chunks
     },
 
+    storm: async () => storm,
+
     async replay(from, to) {
       return replayRounds(scenario, registry, checkpoints.nearest(from * ticksPerRound), from, to)
     },
@@ -84,9 +93,10 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
 
     async fork(next, tick) {
       let round = coordinator.now / ticksPerRound
-      let from = coordinator.now > 0 ? coordinator.snapshot() : undefined
-      if (tick < coordinator.now) {
-        round = Math.floor(tick / ticksPerRound)
+      let from = coordinator.now > 0 && !storm ? coordinator.snapshot() : undefined
+      if (tick < coordinator.now || storm) {
+        round = Math.floor(Math.min(tick, coordinator.now) / ticksPerRound)
+        storm = null
         const began = round * ticksPerRound
         const found = replayToCheckpoint(scenario, registry, checkpoints.nearest(began), round)
         checkpoints.cut(began - 1)

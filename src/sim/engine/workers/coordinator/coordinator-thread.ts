@@ -21,6 +21,7 @@ export function runCoordinator(thread: Thread<RpcRequest, RpcMessage<Crash>>): v
       run = createCoordinatedRun({ scenario, registry, shards, launch: shardLauncher(script), crashed })
     },
     advance: (round, inBackground = false) => run.advance(round, inBackground),
+    storm: async () => run.storm?.() ?? null,
     replay: (from, to) => run.replay(from, to),
     inspect: (round) => run.inspect(round),
     fork: (scenario, tick) => run.fork(scenario, tick),
