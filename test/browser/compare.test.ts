@@ -162,18 +162,22 @@ test('a phone shows a caption only while the slider shows one whole run', async 
   await expect(captions.last()).toHaveCSS('opacity', '1')
 })
 
-test('the relay suggestion shows what gossip saves, without scrolling', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 })
-  await openPage(page)
-  await call(page, 'step', 40)
-  await startComparing(page)
-  await page.getByRole('button', { name: /^Spread by: relay/ }).click()
-  for (const [spread, rate] of Object.entries({ gossip: '48', relay: '4,890' })) {
-    const figure = page
-      .getByRole('region', { name: `Spread by: ${spread}` })
-      .locator('.run-figures dd')
-      .last()
-    await expect(figure).toHaveText(rate)
-    await expect(figure).toBeInViewport({ ratio: 1 })
-  }
-})
+for (const width of [1366, 390])
+  test(`the relay suggestion shows what gossip saves, without scrolling, at ${width} px`, async ({
+    page,
+  }) => {
+    await openPage(page)
+    await call(page, 'step', 40)
+    await startComparing(page)
+    await page.setViewportSize({ width, height: 650 })
+    await page.getByText('Change something else').scrollIntoViewIfNeeded()
+    await page.getByRole('button', { name: /^Spread by: relay/ }).click()
+    for (const [spread, rate] of Object.entries({ gossip: '48', relay: '4,890' })) {
+      const figure = page
+        .getByRole('region', { name: `Spread by: ${spread}` })
+        .locator('.run-figures dd')
+        .last()
+      await expect(figure).toHaveText(rate)
+      await expect(figure).toBeInViewport({ ratio: 1 })
+    }
+  })

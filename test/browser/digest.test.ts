@@ -7,7 +7,7 @@ import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import { drawListingCase, PROTOCOL_LISTINGS } from '../support/listings.ts'
 import { drawScenario } from '../support/numbered-scenarios.ts'
-import { digestOf, endTick, play } from '../support/play.ts'
+import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 import { IS_NIGHTLY, share } from '../support/sample.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 

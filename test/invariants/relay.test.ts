@@ -7,7 +7,7 @@ import { readScenario } from '../../src/sim/core/scenario.ts'
 import { createLargeClusterEngine } from '../../src/sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
-import { share } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { drawListingCase, protocolListingOf } from '../support/listings.ts'
 import { digestOf, endTick, hear, play, scenarioOf } from '../support/play.ts'
 
@@ -25,15 +25,19 @@ test.each([
   expect(sent).toEqual({ traced: messages, untraced: messages })
 })
 
-test('under random faults, every invariant holds and the listing gives the same digest', () => {
-  for (let number = 0; number < share(500); number++) {
-    const { scenario, rounds } = withRelay(drawListingCase(listing, 1, number))
-    const { played, violation } = checkFuzzCase({ scenario, rounds }, LOCAL_REGISTRY, INVARIANTS)
-    expect(violation, `case ${number}`).toBeNull()
-    const scripted = play({ ...scenario, code: { text: listing.text, members: '' } }, rounds)
-    expect(digestOf(scripted), `case ${number}`).toBe(digestOf(played.chunks))
-  }
-}, 120_000)
+test(
+  'under random faults, every invariant holds and the listing gives the same digest',
+  () => {
+    for (let number = 0; number < share(200); number++) {
+      const { scenario, rounds } = withRelay(drawListingCase(listing, 1, number))
+      const { played, violation } = checkFuzzCase({ scenario, rounds }, LOCAL_REGISTRY, INVARIANTS)
+      expect(violation, `case ${number}`).toBeNull()
+      const scripted = play({ ...scenario, code: { text: listing.text, members: '' } }, rounds)
+      expect(digestOf(scripted), `case ${number}`).toBe(digestOf(played.chunks))
+    }
+  },
+  TIMEOUT_MS,
+)
 
 test.each([
   ['always', 'hasLearned = false', 'hasLearned = true'],

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
+import { drawGraph } from '../support/graph.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import { stepUntil } from '../support/steps.ts'
@@ -19,4 +20,10 @@ test('a caption says why a node relays, and does not say so of its usual gossip'
       "n2 learned something from n0, so it relays its list to n1. n1 takes 2 newer entries. n1 adds n0 and n2 as alive. That is news, so n1 relays it.",
     ]
   `)
+})
+
+test('the graph draws one call per link when relay sends too many to draw', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 12, params: { spread: 'relay' } }))
+  await drawAt(run, 60)
+  expect((await drawGraph(run)).input.calls).toHaveLength(12 * 11)
 })

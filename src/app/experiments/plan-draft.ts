@@ -10,7 +10,7 @@ import { safeTimeoutRounds } from '../../sim/core/main-parameter.ts'
 import { parseNumberList } from '../../sim/core/number-list.ts'
 import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../sim/core/parameter.ts'
 import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
-import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
+import { checkSupported, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/steady-loss.ts'
 import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
@@ -58,21 +58,24 @@ export function applicableMeasures({ scenario, registry }: PageCluster): readonl
 }
 
 /** Suggests an axis's values: around the current one, or powers of two. */
-export function suggestAxisValues(parameter: Parameter, { scenario }: PageCluster): string {
-  if (parameter.name === NODES) return nodesAround(scenario.nodes)
+export function suggestAxisValues(parameter: Parameter, cluster: PageCluster): string {
+  if (parameter.name === NODES) return nodesAround(cluster)
   if (parameter.name === LOSS.name) return '0 10 30'
   if (parameter.kind !== 'number') return ''
   const { minimum, maximum } = parameter
-  const set = valueIn(scenario.params, parameter)
+  const set = valueIn(cluster.scenario.params, parameter)
   const tried = [set / 2, set, set * 2].map((value) =>
     Math.min(Math.max(Math.round(value), minimum), maximum),
   )
   return [...new Set(tried)].join(' ')
 }
 
-/** Returns some powers of two and the current node count. */
-function nodesAround(nodes: number): string {
-  return [...new Set([8, 16, 32, 64, nodes])].sort((a, b) => a - b).join(' ')
+/** Returns some powers of two at which the cluster can run, and the current node count. */
+function nodesAround({ scenario, registry }: PageCluster): string {
+  const sizes = [8, 16, 32, 64].filter(
+    (nodes) => checkSupported({ ...scenario, nodes, actions: [] }, registry).ok,
+  )
+  return [...new Set([...sizes, scenario.nodes])].sort((a, b) => a - b).join(' ')
 }
 
 /** Parses an axis's values; null if the input is invalid. */
@@ -89,7 +92,7 @@ function parseAxisValues(parameter: Parameter, typed: string): readonly Paramete
 /** Returns the default draft for a cluster. */
 export function defaultPlanDraft(cluster: PageCluster): PlanDraft {
   const measure = applicableMeasures(cluster)[0]?.name ?? ''
-  const acrossValues = nodesAround(cluster.scenario.nodes)
+  const acrossValues = nodesAround(cluster)
   return { measure, across: NODES, acrossValues, lines: '', lineValues: '', trials: 20 }
 }
 
@@ -133,7 +136,26 @@ function planIn(draft: PlanDraft, cluster: PageCluster): object | null {
   const { seed, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
   const base = { ...rest, actions: withLoss([], steadyLoss(scenario)) }
   const { measure, trials } = draft
-  return { version: 1, measure, scenario: base, across, ...(lines ? { lines } : {}), trials, seed }
+  const sizes = [across, lines].find((axis) => axis?.name === NODES)?.values ?? [scenario.nodes]
+  const largest = { ...scenario, nodes: Number(sizes.at(-1)), actions: [] }
+  const axes = {
+    across: withSupportedChoices(across, largest, registry),
+    ...(lines && { lines: withSupportedChoices(lines, largest, registry) }),
+  }
+  return { version: 1, measure, scenario: base, ...axes, trials, seed }
+}
+
+interface Axis {
+  readonly name: string
+  readonly values: readonly ParameterValue[]
+}
+
+/** The form cannot deselect a choice, so one that is limited to small clusters must not block the others. */
+function withSupportedChoices({ name, values }: Axis, scenario: Scenario, registry: Registry): Axis {
+  const supported = values.filter(
+    (value) => checkSupported({ ...scenario, params: { ...scenario.params, [name]: value } }, registry).ok,
+  )
+  return { name, values: supported.length > 0 ? supported : values }
 }
 
 /** The protocols that get a line each. */
@@ -150,11 +172,7 @@ function presetsOf({ protocol }: Scenario): readonly string[] {
   return presets.map(({ name }) => name).slice(0, MAX_LINES)
 }
 
-function axisOf(
-  name: string,
-  typed: string,
-  cluster: PageCluster,
-): { readonly name: string; readonly values: readonly ParameterValue[] } | null {
+function axisOf(name: string, typed: string, cluster: PageCluster): Axis | null {
   if (name === PROTOCOL) return { name, values: DETECTORS.map((protocol) => protocol.name) }
   if (name === PRESET) return { name, values: presetsOf(cluster.scenario) }
   const parameter = sweepAxesOf(cluster).find((one) => one.name === name)

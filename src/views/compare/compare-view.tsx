@@ -1,5 +1,5 @@
 /** Compare mode: the run next to a comparison run that differs in some way. */
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -32,8 +32,14 @@ export function CompareView({ run }: RunProps) {
   useRun(run, (state) => state.scenario)
   const names = comparison && nameRuns(comparison, run, messages)
   const closePicker = (): void => setChanging(false)
+  const showsBoth = otherRun !== null && comparison !== null && names !== null && !isChanging
+  const ref = useRef<HTMLDivElement>(null)
+  // The user may have scrolled down to a suggestion, and the results are at the top.
+  useEffect(() => {
+    if (showsBoth) ref.current?.parentElement?.scrollTo({ top: 0 })
+  }, [showsBoth])
   return (
-    <div className="compare">
+    <div className="compare" ref={ref}>
       <div className="compare-bar">
         {error && (
           <p className="refused" role="alert">
@@ -65,7 +71,7 @@ export function CompareView({ run }: RunProps) {
           </button>
         </div>
       </div>
-      {otherRun && comparison && names && !isChanging ? (
+      {showsBoth ? (
         <>
           <SideBySide run={run} otherRun={otherRun} view={view} names={names} />
           <MetricsTable run={run} otherRun={otherRun} comparison={comparison} names={names} />

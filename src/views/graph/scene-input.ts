@@ -1,4 +1,5 @@
 /** Collects the input of the graph's layers: the cluster, the geometry and the user's selections. */
+import { groups } from 'd3'
 import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Call, Cluster, ShownMessage } from '../../model/cluster.ts'
@@ -83,6 +84,9 @@ export function sceneInputOf(
   const shown = <Item extends Call | ShownMessage>(items: readonly Item[]): readonly Item[] => {
     const visible = items.filter(({ kind }) => !muted.kinds.has(kind ?? -1))
     if (showsAll && visible.length <= MAX_MESSAGES) return visible
+    // With relay, each link carries many messages. Without one for each, the busiest cluster would look idle.
+    const links = showsAll ? groups(visible, ({ from, to }) => from * cluster.size + to) : null
+    if (links && links.length <= MAX_MESSAGES) return links.map(([, [oldest]]) => oldest as Item)
     const matters = (item: Item): boolean =>
       item.from === own || item.to === own || ('isNews' in item && item.isNews)
     return visible.filter(matters).slice(0, MAX_MESSAGES)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import {
+  defaultPlanDraft,
   measuredScenario,
   type PageCluster,
   type PlanDraft,
@@ -8,6 +9,7 @@ import {
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { scenarioOf } from '../../support/play.ts'
 
 const NEWS: PlanDraft = {
   measure: 'spreading',
@@ -62,4 +64,21 @@ test('the timeout is unchanged if it is the swept parameter', () => {
   expect(measuredScenario({ ...NEWS, lines: 'protocol' }, page), 'each protocol has its own').toBe(
     page.scenario,
   )
+})
+
+test.each([
+  ['8 24', ['gossip', 'broadcast', 'relay']],
+  ['64 8', ['gossip', 'broadcast']],
+])('with %s nodes, the ways to spread are %j', (acrossValues, values) => {
+  expect(planOfDraft({ ...NEWS, acrossValues, lines: 'spread' }, pageWith('push'))).toMatchObject({
+    lines: { values },
+  })
+})
+
+test('relay is offered sizes that it can run, and refuses larger ones', () => {
+  const cluster = { scenario: scenarioOf({ params: { spread: 'relay' } }), registry: LOCAL_REGISTRY }
+  expect(defaultPlanDraft(cluster).acrossValues).toBe('8 12 16')
+  expect(readPlan(planOfDraft(NEWS, cluster), LOCAL_REGISTRY)).toMatchObject({
+    error: { code: 'too-large-for-relay' },
+  })
 })
