@@ -26,7 +26,7 @@ export function Notices({ run }: SessionProps) {
   const isStorm = error?.code === 'message-storm'
   return (
     <div className="notices-stack">
-      <CustomScriptNotice run={run} />
+      <CustomScriptNotice run={run} isHidden={isStorm} />
       {question && <MemoryNotice question={question} />}
       {failure && run.simulation && <FailureNotice run={run.simulation} failure={failure} />}
       {status === 'failed' && !failure && (
@@ -50,13 +50,13 @@ export function Notices({ run }: SessionProps) {
 }
 
 /** Points out that the run uses a custom script, until the user has viewed it. */
-function CustomScriptNotice({ run }: SessionProps) {
+function CustomScriptNotice({ run, isHidden }: SessionProps & { readonly isHidden: boolean }) {
   const { codeView } = useMessages()
   const text = useRun(run, ({ scenario, replay }) => (replay ? undefined : scenario.code?.text))
   const isShown = useViewState(run, ({ view, beside }) => view === 'code' || beside === 'code')
   const [seen, setSeen] = useState<string | undefined>()
   if (isShown && seen !== text) setSeen(text)
-  if (text === undefined || isShown || seen === text) return null
+  if (text === undefined || isHidden || isShown || seen === text) return null
   return (
     <Notice
       text={codeView.customScriptNotice}
