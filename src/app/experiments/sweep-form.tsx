@@ -2,6 +2,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { NumberSpec } from '../../sim/core/number-text.ts'
+import type { InputError } from '../../sim/core/result.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { NumberListField } from '../../views/fields/number-field.tsx'
@@ -35,9 +36,9 @@ export function SweepForm({ cluster, start }: Props) {
   const measures = applicableMeasures(cluster)
   const typed = useStore(formState, ({ draft }) => draft)
   const draft = typed !== null && draftFitsCluster(typed, cluster) ? typed : defaultPlanDraft(cluster)
-  const [isInvalid, setInvalid] = useState(false)
+  const [error, setError] = useState<InputError | 'wrong-values' | null>(null)
   const change = (part: Partial<PlanDraft>): void => {
-    setInvalid(false)
+    setError(null)
     formState.set({ draft: { ...draft, ...part } })
   }
   const firstOf = (name: string): string => {
@@ -61,7 +62,7 @@ export function SweepForm({ cluster, start }: Props) {
         const raw = planOfDraft(draft, cluster)
         const plan = raw && readPlan(raw, cluster.registry)
         if (raw && plan?.ok) start(planText(raw), plan.value)
-        else setInvalid(true)
+        else setError(plan?.ok === false ? plan.error : 'wrong-values')
       }}
     >
       <LabelledSelect label={measure.what} value={draft.measure} change={(name) => change({ measure: name })}>
@@ -124,9 +125,9 @@ export function SweepForm({ cluster, start }: Props) {
       <button type="submit" className="prime">
         {measure.start}
       </button>
-      {isInvalid && (
+      {error && (
         <p className="refused" role="alert">
-          {measure.wrongValues}
+          {error === 'wrong-values' ? measure.wrongValues : t.errors[error.code](error.values)}
         </p>
       )}
       <p className="hint">

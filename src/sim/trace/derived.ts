@@ -90,7 +90,7 @@ export interface RoundIndex<Entry> extends Derived {
 }
 
 /** Decoded rounds are larger than their words, so the cache is bounded. */
-export const INDEXED_ROUNDS = 256
+const INDEXED_ROUNDS = 256
 
 /** Creates an index that decodes each round on first use. */
 export function createRoundIndex<Entry>(
