@@ -72,6 +72,8 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
   'not-there-yet': ({ node }) => `Node ${node} has not joined by then.`,
   'call-unsupported': () =>
     'This protocol takes no calls. A partner can be chosen in timestamp gossip, heartbeat counters, rumour mongering, anti-entropy, push-sum and SWIM.',
+  'call-only-unsupported': () =>
+    'SWIM and relay send updates without drawing a partner, so a call cannot be the only one. Leave out “only”.',
   'call-without-draw': () =>
     'A call replaces a random choice of partner. Broadcast and round-robin probing make no such choice.',
   'call-too-large': ({ maximum }) => `A partner can be chosen only in a cluster of up to ${maximum} nodes.`,

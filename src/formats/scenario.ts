@@ -167,8 +167,9 @@ export function checkScenario(
   const actions: readonly unknown[] = Array.isArray(clean.actions) ? clean.actions : []
   const context = { faults: registry.faults, nodes: bare.value.nodes }
   const results = actions.map((action) => readAction(action, context))
+  const isAboutOnly = read.error.code === 'call-only-unsupported'
   const index = read.error.code.startsWith('call-')
-    ? results.findIndex((action) => action.ok && isCall(action.value))
+    ? results.findIndex((action) => action.ok && isCall(action.value) && (!isAboutOnly || action.value.only))
     : results.findIndex((action) => !action.ok)
   const list = childOf(field, 'actions')
   return rejectInside(index < 0 ? list : childOf(list, index), read.error)

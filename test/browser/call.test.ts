@@ -1,3 +1,4 @@
+import { expectOpening } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 const nodeOf = (page, node) => page.locator(`.graph-node[data-node="${node}"]`)
@@ -39,6 +40,35 @@ test('a partner is picked by keyboard, and Escape cancels', async ({ page }) => 
   await expect(tooltip).toBeHidden()
 })
 
+test('the arrow keys pick a partner after a click on Call, too', async ({ page }) => {
+  await nodeOf(page, 3).click()
+  await buttonOf(page, 'Call…').click()
+  await expect(nodeOf(page, 0)).toBeFocused()
+  await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.stage-caption')).toContainText('round 12, starting now: n3 calls n1')
+})
+
+test('with only my calls, a timestamp takes one hop a round and reaches nobody else', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await buttonOf(page, 'Start over').click()
+  await expectOpening(page)
+  const path = [0, 2, 4, 1]
+  for (const hop of [1, 2, 3]) {
+    await nodeOf(page, path[hop - 1]).click()
+    if (hop === 1) await page.keyboard.press('f')
+    await buttonOf(page, 'Call…').click()
+    if (hop === 1) await page.getByLabel('Only my calls').check()
+    await nodeOf(page, path[hop]).click()
+    await expect(page.locator('.stage-caption')).toContainText('Nobody else calls')
+    await page.getByRole('button', { name: /^Next round/ }).click()
+    await expect(page.locator('.stage-caption')).toContainText(`${hop + 1} of 5`)
+    const { timestamps } = await call(page, 'frame', { subject: 0 })
+    const holders = [...timestamps.keys()].filter((node) => timestamps[node] >= 1000)
+    expect(holders).toEqual(path.slice(0, hop + 1).sort())
+  }
+})
+
 test('a presenter goes from a false positive to its observer, and back a round by mouse', async ({
   page,
 }) => {
@@ -48,6 +78,8 @@ test('a presenter goes from a false positive to its observer, and back a round b
   await buttonOf(page, 'Show one').click()
   const observer = await page.locator('.graph-node[aria-pressed="true"]').getAttribute('data-node')
   await expect(caption).toContainText(new RegExp(`n${observer}.* stale`))
+  await nodeOf(page, observer).click()
+  await expect(page.locator('.presenter-actions h2')).toHaveText(`n${observer}`)
   await buttonOf(page, 'More controls').click()
   await page.locator('.more-menu').getByRole('button', { name: 'Back one round' }).click()
   await buttonOf(page, 'Call…').click()

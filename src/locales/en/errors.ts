@@ -77,6 +77,8 @@ export const enErrors = (
     'no-such-action': () => 'This is no longer scheduled.',
     'call-unsupported': () =>
       'This protocol takes no calls. A partner can be chosen in timestamp gossip, heartbeat counters, rumour mongering, anti-entropy, push-sum and SWIM.',
+    'call-only-unsupported': () =>
+      'SWIM and relay send updates without drawing a partner, so a call cannot be the only one. Leave out “only”.',
     'call-without-draw': () =>
       'A call replaces a random choice of partner. Broadcast and round-robin probing make no such choice.',
     'call-too-large': ({ maximum }) => `A partner can be chosen only in a cluster of up to ${maximum} nodes.`,

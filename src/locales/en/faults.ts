@@ -286,6 +286,10 @@ export const enFaultFields: ByName<ParameterText> = {
     hint: 'How much too fast the clock runs, in parts per thousand. Negative: too slowly.',
   },
   from: { label: 'From', hint: 'Senders. Empty: all.' },
+  only: {
+    label: 'Only my calls',
+    hint: 'In that round the other nodes call nobody. They still stamp and reply.',
+  },
   to: { label: 'To', hint: 'Receivers. Empty: all.' },
   transport: { label: 'Affects', hint: 'TCP resends what is lost, but needs both directions.' },
   percent: { label: 'Share', hint: 'Percentage of the messages.' },

@@ -62,6 +62,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
     calls: {
       button: 'Call…',
       cancel: 'Cancel call',
+      nobodyElse: 'Nobody else calls.',
       about: (node: number) => `Choose ${nodeName(node)}’s partner for its next round`,
       pick: (node: number) =>
         `Whom should ${nodeName(node)} call in its next round? Pick a dashed ring, or use the arrow keys and Enter.`,

@@ -70,6 +70,8 @@ export const zhErrors = (
     'no-such-action': () => '该计划已不存在。',
     'call-unsupported': () =>
       '此协议不能指定通信对象。只有时间戳 gossip、心跳计数器、谣言传播、反熵、push-sum 和 SWIM 可以指定。',
+    'call-only-unsupported': () =>
+      'SWIM 和转发不经随机选择也会发送更新，因此无法只保留指定的联系。请去掉“only”。',
     'call-without-draw': () => '指定通信对象是代替一次随机选择，而广播和轮询探测不做这种选择。',
     'call-too-large': ({ maximum }) => `只有不超过 ${maximum} 个节点的集群才能指定通信对象。`,
     'too-many-actions': ({ value, maximum }) =>

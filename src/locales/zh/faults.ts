@@ -262,6 +262,7 @@ export const zhFaultFields: ByName<ParameterText> = {
   aheadMs: { label: '超前', hint: '负数表示落后。' },
   ppt: { label: '漂移', hint: '时钟走快的千分比；负数表示走慢。' },
   from: { label: '发送方', hint: '留空表示全部节点。' },
+  only: { label: '仅我指定的联系', hint: '该轮中其他节点不发起联系，但仍会更新自己的条目并回复。' },
   to: { label: '接收方', hint: '留空表示全部节点。' },
   transport: { label: '影响对象', hint: 'TCP 会重传丢失的内容，但需要双向连通。' },
   percent: { label: '比例', hint: '受影响消息的百分比。' },

@@ -22,6 +22,7 @@ export const zhSteps = ({ number }: Format): OpeningMessages['steps'] => {
   return {
     rumourStart: (origin) => `${nodeName(origin)} 即将发起一条谣言。`,
     calls: {
+      nobodyElse: '其他节点不发起联系。',
       button: '联系…',
       cancel: '取消联系',
       about: (node) => `指定 ${nodeName(node)} 下一轮的通信对象`,

@@ -6,7 +6,7 @@ import { callsUnderWay, openingMessage } from '../../session/steps/chosen-exchan
 import type { Step } from '../../session/steps/steps.ts'
 import { LIVE, STALE, SUSPECT } from '../../sim/core/belief.ts'
 import { gossipCandidates } from '../../sim/core/candidates.ts'
-import type { ChosenCall } from '../../sim/core/chosen-calls.ts'
+import { allowsOnlyCalls, type ChosenCall } from '../../sim/core/chosen-calls.ts'
 import { roundOf } from '../../sim/core/clock.ts'
 import { seedsOf } from '../../sim/core/node-schedule.ts'
 import { neighboursOf, topologyOf } from '../../sim/core/topology.ts'
@@ -76,7 +76,9 @@ export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick
       if (to === null) return
       // The steps then go on to show what comes of calling a node that cannot answer.
       if (!isRunning(run.frame, to)) run.viewState.set({ focus: to })
-      void run.act({ kind: 'call', node: caller, to })
+      const only =
+        run.player.store.get().onlyMyCalls && allowsOnlyCalls(run.protocol, run.schedule.scenario.params)
+      void run.act({ kind: 'call', node: caller, to, only })
     },
   }
 }
@@ -138,6 +140,7 @@ export function withChoices(run: Run, { steps }: OpeningMessages, caption: strin
   const { tick } = run.frame
   const pending = pendingCalls(run)
   const plan = describePlan(run, pending, steps)
+  if (pending.some(({ action }) => action.only)) plan.push(calls.nobodyElse)
   const justChosen = pending.filter(({ action }) => action.at >= tick)
   if (justChosen.some((call) => missesThisRound(run, call))) return [...plan, calls.late].join(space)
   // A step has its own story, which gives way only to a choice that is made during it.

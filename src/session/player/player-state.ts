@@ -25,6 +25,8 @@ export interface PlayerState {
   readonly followsFocus: boolean
   /** The node for which the user is picking a partner, or null. */
   readonly caller: number | null
+  /** Whether the calls that the user chooses are to be the only ones in their round. */
+  readonly onlyMyCalls: boolean
   /** How many rounds are computed. */
   readonly settledRounds: number
   /** A hard limit for the cursor. */
@@ -69,6 +71,7 @@ export const PLAYER_RESET = {
   destinationTick: null,
   followsFocus: true,
   caller: null,
+  onlyMyCalls: false,
   settledRounds: 0,
   lastTick: NEVER,
   awaitedTick: NEVER,

@@ -31,6 +31,7 @@ export interface Player extends Controls {
   setFollowsFocus(followsFocus: boolean): void
   /** Starts picking a partner for a node, or stops with null. */
   setCaller(caller: number | null): void
+  setOnlyMyCalls(onlyMyCalls: boolean): void
   /** Moves to a position: a tick, or a point between two of its messages. */
   seek(tick: number): Promise<void>
   /** Shows a change of belief as Next step would, and focuses its member. A large cluster shows its round. */
@@ -138,6 +139,7 @@ export function createPlayer(
       })
     },
     setCaller: (caller) => store.set({ caller }),
+    setOnlyMyCalls: (onlyMyCalls) => store.set({ onlyMyCalls }),
     setFollowsFocus: (followsFocus) => store.set({ followsFocus }),
     seek: (tick) => move(() => tick),
     setEventFilter: (eventFilter) => store.set({ eventFilter }),

@@ -1,6 +1,6 @@
 /** Carries a scenario's actions over to another cluster size, protocol or time base. */
 
-import { checkCallable, isCall } from './chosen-calls.ts'
+import { checkCall, isCall } from './chosen-calls.ts'
 import { TICKS_PER_ROUND } from './cluster-parameters.ts'
 import { type Action, type Fault, suitsProtocol } from './fault.ts'
 import { firstHalf, formatMembers, parseMembers } from './member-set.ts'
@@ -25,11 +25,12 @@ export function carryOverActions(
 ): CarriedActions {
   const protocol = protocols.find(({ name }) => name === to.protocol)
   const scale = valueIn(to.params, TICKS_PER_ROUND) / from.params.ticksPerRound
-  const takesCalls = checkCallable(protocol, { nodes: to.nodes, params: { ...from.params, ...to.params } }).ok
+  const cluster = { nodes: to.nodes, params: { ...from.params, ...to.params } }
   const carry = (action: Action): Action | null => {
     const fault = faults.find(({ kind }) => kind === action.kind)
     if (!fault || fault.targetKind === 'message') return null
-    if (isCall(action) ? !takesCalls : !suitsProtocol(fault, protocol)) return null
+    if (isCall(action) ? !checkCall(action, protocol, cluster).ok : !suitsProtocol(fault, protocol))
+      return null
     const resized = resizeMemberSets(rescaleAction(action, fault, scale), fault, from.nodes, to.nodes)
     const read = resized && readAction(resized, { faults, nodes: to.nodes })
     return read?.ok ? read.value : null

@@ -1,10 +1,11 @@
 /**
  * The `call` action, by which the user makes a node's random choice of partner for one round. It only fixes the
- * outcome of a draw, so the run is still one that the protocol could have produced by itself.
+ * outcome of a draw, so the run is still one that the protocol could have produced by itself. With `only`, the
+ * round's other draws pick nobody, so that an update takes no path but the chosen one.
  */
 import type { ScenarioParams } from './cluster-parameters.ts'
 import type { Action } from './fault.ts'
-import type { Declaration } from './protocol.ts'
+import type { Declaration, Env } from './protocol.ts'
 import { err, ok, type Result } from './result.ts'
 import { roundPhaseOf } from './round-phase.ts'
 
@@ -40,6 +41,28 @@ export function checkCallable(
   return nodes > MAX_NODES ? err('call-too-large', { maximum: MAX_NODES }) : ok(null)
 }
 
+/** Whether calls can be a round's only ones. SWIM and relay also send updates without drawing a partner. */
+export function allowsOnlyCalls(protocol: Declaration | undefined, params: ScenarioParams): boolean {
+  return protocol?.partnerPool?.(params) !== 'probed' && params.spread !== 'relay'
+}
+
+/** Checks that a cluster can make a call. */
+export function checkCall(
+  call: Action,
+  protocol: Declaration | undefined,
+  cluster: Omit<Cluster, 'seed'>,
+): Result<null> {
+  const callable = checkCallable(protocol, cluster)
+  if (callable.ok && call.only && !allowsOnlyCalls(protocol, cluster.params))
+    return err('call-only-unsupported')
+  return callable
+}
+
+/** Whether only the chosen calls are made at a tick. That holds from the choice on, because rounds may be staggered. */
+export function hasOnlyChosenCalls(calls: readonly ChosenCall[], tick: number): boolean {
+  return calls.some(({ action, until }) => action.only && action.at <= tick && tick < until)
+}
+
 /** Resolves each call to its round. Of a node's calls for one round, the last counts. */
 export function chosenCallsOf(cluster: Cluster, actions: readonly Action[]): readonly ChosenCall[] {
   const { ticksPerRound } = cluster.params
@@ -55,10 +78,12 @@ export function chosenCallsOf(cluster: Cluster, actions: readonly Action[]): rea
 
 /** Puts the chosen partner in place of the first one drawn, unless it was drawn anyway or could not have been. */
 export function withChosenPartner<Item>(
-  drawn: Item[],
-  chosen: Item | undefined,
-  isCandidate: (partner: Item) => boolean,
-): Item[] {
-  if (chosen === undefined || drawn.length === 0 || drawn.includes(chosen)) return drawn
-  return isCandidate(chosen) ? [chosen, ...drawn.slice(1)] : drawn
+  drawn: (Item | number)[],
+  env: Env,
+  isCandidate: (partner: number) => boolean,
+): (Item | number)[] {
+  const chosen = env.chosenPartner?.()
+  const isPossible = chosen !== undefined && drawn.length > 0 && isCandidate(chosen)
+  if (env.hasOnlyChosenCalls?.()) return isPossible ? [chosen] : []
+  return isPossible && !drawn.includes(chosen) ? [chosen, ...drawn.slice(1)] : drawn
 }

@@ -11,6 +11,8 @@ export interface NodeSchedule {
   readonly slowdown: Slowdown | null
   readonly network: Network
   readonly calls: readonly ChosenCall[]
+  /** The calls of any node that switch off the random ones. */
+  readonly onlyCalls: readonly ChosenCall[]
   /** The node's initial contacts: the first few other nodes that are present from the start. */
   readonly seeds: readonly number[]
   /** The nodes that are absent at the start. */
@@ -26,6 +28,7 @@ export function nodeScheduleOf(schedule: FaultSchedule, node: number): NodeSched
     slowdown: schedule.slowdownOf(node),
     network: createNetwork(scenario, activeFaults),
     calls: schedule.calls.filter((call) => call.node === node),
+    onlyCalls: schedule.calls.filter(({ action }) => action.only),
     seeds: seedsOf(schedule, node),
     absent,
   }

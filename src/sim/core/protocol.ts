@@ -281,6 +281,8 @@ export interface Env<Settings = ScenarioParams> {
   rng(purpose: string): Rng
   /** The partner that a `call` action has chosen for the current round, if any. */
   chosenPartner?(): number | undefined
+  /** Whether a `call` action has switched off this round's random calls. */
+  hasOnlyChosenCalls?(): boolean
   /** Copies a list for sending. Provided only if it is faster than `slice`. */
   copyOf?(list: Float64Array): Float64Array
 }

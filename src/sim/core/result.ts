@@ -31,6 +31,7 @@ export type InputErrorCode =
   | 'missing'
   | 'too-many-actions'
   | 'call-unsupported'
+  | 'call-only-unsupported'
   | 'call-without-draw'
   | 'call-too-large'
   | 'no-such-action'

@@ -1,6 +1,6 @@
 /** The scenario type, and its validation from untrusted input. */
 
-import { checkCallable, isCall } from './chosen-calls.ts'
+import { checkCall, isCall } from './chosen-calls.ts'
 import { NEVER } from './clock.ts'
 import { parametersOf, type ScenarioParams } from './cluster-parameters.ts'
 import { type Code, CUSTOM_PROTOCOL, customDeclarationOf, readCode } from './custom-protocol.ts'
@@ -99,7 +99,8 @@ export function checkSupported(scenario: Scenario, registry: Registry): Result<n
   const protocol = knownProtocol(scenario.protocol, scenario.code, registry)
   const size = protocol?.checkSize?.(scenario.params, scenario.nodes)
   if (size?.ok === false) return size
-  return scenario.actions.some(isCall) ? checkCallable(protocol, scenario) : ok(null)
+  const calls = scenario.actions.filter(isCall).map((call) => checkCall(call, protocol, scenario))
+  return calls.find((result) => !result.ok) ?? ok(null)
 }
 
 /** Validates the number of a rules edition. The defaults of a future one are not known. */
@@ -136,7 +137,9 @@ export function readAction(raw: unknown, context: ActionContext): Result<Action>
   const [low, high] = fault.ordered ?? []
   if (low && high && Number(params.value[low]) > Number(params.value[high]))
     return err('out-of-order', { low, high })
-  return ok({ ...params.value, at: at.value, kind: fault.kind })
+  // Older releases refuse a call's `only`, so it is left out unless it is set.
+  const { only, ...values } = params.value
+  return ok({ ...values, ...(only && { only }), at: at.value, kind: fault.kind })
 }
 
 /** Returns the scenario with the action added after those of the same tick. The action may add a node. */

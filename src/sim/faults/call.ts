@@ -1,10 +1,11 @@
 /** Declares the `call` action. Its effect is in core/chosen-calls.ts. */
 import { type Fault, fault, memberField, NODE_FIELD } from '../core/fault.ts'
+import { onOrOff } from '../core/parameter.ts'
 
 export const CALL: Fault = fault({
   kind: 'call',
   targetKind: 'node',
-  fields: [NODE_FIELD, memberField('to')],
+  fields: [NODE_FIELD, memberField('to'), onOrOff('only', { default: false })],
   apart: ['to', 'node'],
   category: 'choice',
 })

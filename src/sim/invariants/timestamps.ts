@@ -1,7 +1,9 @@
 /**
  * Invariants of the timestamps protocol: a belief follows from the timestamp's age on the observer's clock.
  */
+
 import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
+import { chosenCallsOf, hasOnlyChosenCalls } from '../core/chosen-calls.ts'
 import { LINK_COPY } from '../core/event.ts'
 import type { NodeClock } from '../core/node-clock.ts'
 import { type ParameterValues, satisfiesParameters } from '../core/parameter.ts'
@@ -178,12 +180,20 @@ const called: Invariant = {
     const { degree } = topologyOf(run.scenario)
     const { messageKinds } = run.protocol
     const live = Array.from({ length: nodes }, () => new Set<number>())
+    const chosen = chosenCallsOf(run.scenario, run.scenario.actions)
     let caller = -1
     let calls: number[] = []
     let tick = 0
     const end = (): void => {
       const known = topology === 'full' ? (live[caller]?.size ?? 0) : degree(caller)
-      if (calls.length > 0) {
+      if (hasOnlyChosenCalls(chosen, tick)) {
+        const own = chosen.find(({ node, from, until }) => node === caller && from <= tick && tick < until)
+        assertAt(
+          calls.length <= 1 && calls.every((to) => to === own?.to),
+          tick,
+          () => `${caller} calls ${calls.join()}, which was not chosen`,
+        )
+      } else if (calls.length > 0) {
         const minCalls = spread === 'broadcast' ? known : Math.min(fanout, known)
         assertAt(calls.length >= minCalls, tick, () => `${caller} calls ${calls.join()} of ${known}`)
         if (spread !== 'broadcast')

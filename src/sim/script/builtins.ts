@@ -212,8 +212,8 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
       spend(machine, DRAW_STEPS * Math.min(size, from.length), at)
       const name = expectString(purpose, at)
       const drawn = pickSome(from, size, rngFor(machine, name))
-      const chosen = picksPartner(name, machine) ? machine.env.chosenPartner?.() : undefined
-      return withChosenPartner(drawn, chosen, (partner) => from.includes(partner))
+      if (!picksPartner(name, machine)) return drawn
+      return withChosenPartner(drawn, machine.env, (partner) => from.includes(partner))
     },
   },
 }

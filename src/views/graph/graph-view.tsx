@@ -100,6 +100,8 @@ export function GraphView({ run }: SessionProps) {
         ref={stage}
         role="group"
         aria-label={cluster?.label ?? t.graph.label}
+        // While a partner is being picked, the arrow keys belong to the graph even after a click.
+        data-walked={cluster?.choices?.offered.length ? true : undefined}
         onKeyDown={walk}
         {...pointer}
       >

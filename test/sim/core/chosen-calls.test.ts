@@ -1,3 +1,4 @@
+import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
 import { checkFuzzCase, withRandomCalls } from '../../../src/experiments/fuzz/fuzz-case.ts'
 import { carryOverActions } from '../../../src/sim/core/carry-over.ts'
@@ -52,6 +53,50 @@ describe.each(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum',
     })
   },
 )
+
+describe.each(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum'])(
+  'only my calls in %s',
+  (protocol) => {
+    test('silence the other nodes for one round', () => {
+      const { ticksPerRound } = scenarioOf({ protocol }).params
+      const round = protocol === 'rumour' ? 2 : 12
+      const at = round * ticksPerRound
+      const sent = []
+      hear(play(scenarioOf({ protocol, nodes: 6, actions: [{ ...call(at, 4), only: true }] }), round + 2), {
+        send: (tick, from, _seq, to) => void sent.push({ tick, from, to }),
+      })
+      expect(sent.filter(({ tick }) => tick === at)).toEqual([{ tick: at, from: 0, to: 4 }])
+      expect(sent.some(({ tick, from }) => tick === at + ticksPerRound && from !== 0)).toBe(true)
+    })
+
+    test('keep the invariants, and the listing gives the same digest', () => {
+      const listing = protocolListingOf(protocol)
+      const cases = range(share(40, 5)).flatMap(
+        (number) => withRandomCalls(drawListingCase(listing, 5, number), LOCAL_REGISTRY) ?? [],
+      )
+      expect(cases).not.toEqual([])
+      for (const called of cases) {
+        const actions = called.scenario.actions.map((one) =>
+          one.kind === 'call' ? { ...one, only: true } : one,
+        )
+        const scenario = scenarioOf({ ...called.scenario, actions })
+        const { played, violation } = checkFuzzCase({ ...called, scenario }, LOCAL_REGISTRY, INVARIANTS)
+        expect(violation).toBeNull()
+        const scripted = scenarioOf({ ...scenario, code: { text: listing.text, members: '' } })
+        expect(digestOf(play(scripted, called.rounds))).toBe(digestOf(played.chunks))
+      }
+    })
+  },
+)
+
+test.each([{ protocol: 'swim' }, { params: { spread: 'relay' } }])('%o refuses `only`', (raw) => {
+  const actions = [{ ...call(0, 1), only: true }]
+  expect(readScenario({ ...raw, actions }, LOCAL_REGISTRY).error.code).toBe('call-only-unsupported')
+})
+
+test('a plain call is stored without `only`', () => {
+  expect(scenarioOf({ actions: [call(0, 1)] }).actions).toEqual([call(0, 1)])
+})
 
 test('with a larger fanout, the last call fixes one partner', () => {
   const params = { fanout: 3, ticksPerRound: 10 }

@@ -35,8 +35,8 @@ export function defaultFaultDraft({ fault, given }: FaultChoice, context: FaultC
 /** Converts an existing action to a draft. */
 export function faultDraftOf(fault: Fault, action: Params): FaultDraft {
   return Object.fromEntries(
-    fault.fields.map(({ name }) => {
-      const value = action[name] as ParameterValue
+    fault.fields.map(({ name, default: fallback }) => {
+      const value = (action[name] ?? fallback) as ParameterValue
       return [name, typeof value === 'number' ? String(value) : value]
     }),
   )

@@ -2,8 +2,9 @@
 import { type MouseEvent, useEffect, useRef } from 'react'
 import { pendingCalls, possiblePartners } from '../../../model/traced/chosen-calls.ts'
 import { type NodeProps, useChanges, usePlayer } from '../../../model/use-run.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
-import { checkCallable } from '../../../sim/core/chosen-calls.ts'
+import { allowsOnlyCalls, checkCallable } from '../../../sim/core/chosen-calls.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
@@ -72,5 +73,30 @@ function OfferedCall({ run, node }: NodeProps) {
     >
       {cancels ? t.cancel : t.button}
     </button>
+  )
+}
+
+/** Offered while a partner is being picked or has been. It stays set for later calls, so that a path takes no more clicks. */
+export function OnlyMyCalls({ run }: RunProps) {
+  useChanges(run)
+  const { only: text } = useMessages().faultFields
+  const isPicking = usePlayer(run, ({ caller }) => caller !== null)
+  const isWanted = usePlayer(run, ({ onlyMyCalls }) => onlyMyCalls)
+  const pending = pendingCalls(run).map(({ action }) => action)
+  if (!allowsOnlyCalls(run.protocol, run.schedule.scenario.params) || (!isPicking && pending.length === 0))
+    return null
+  const change = (only: boolean): void => {
+    run.player.setOnlyMyCalls(only)
+    if (pending.length > 0) void run.revise(pending.map((old) => ({ old, next: { ...old, only } })))
+  }
+  return (
+    <label className="only-my-calls" title={text?.hint}>
+      <input
+        type="checkbox"
+        checked={pending.length > 0 ? pending.some(({ only }) => only) : isWanted}
+        onChange={({ target }) => change(target.checked)}
+      />
+      {text?.label}
+    </label>
   )
 }

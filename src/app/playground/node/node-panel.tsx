@@ -28,7 +28,7 @@ import { elementCentre, useOpenMenu } from '../../../views/requests/context-menu
 import { toggleFollow } from '../commands.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
 import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
-import { CallButton } from './call-button.tsx'
+import { CallButton, OnlyMyCalls } from './call-button.tsx'
 import './node-panel.css'
 import '../../../views/panel/panel-head.css'
 
@@ -168,6 +168,7 @@ function NodeActions({ run, node, children }: NodeProps & { readonly children?: 
           point({ target: { kind: 'node', node }, ...elementCentre(currentTarget) })
         }
       />
+      <OnlyMyCalls run={run} />
     </div>
   )
 }

@@ -1,5 +1,6 @@
 /** Sets up an engine for thousands of nodes, using protocol variants with compact member lists. */
 
+import { isCall } from '../../core/chosen-calls.ts'
 import { clockAt } from '../../core/clock.ts'
 import { roundPhaseOf } from '../../core/round-phase.ts'
 import type { Scenario } from '../../core/scenario.ts'
@@ -48,8 +49,8 @@ export function createLargeClusterEngine(
  */
 export function compactVariantOf(scenario: Scenario, inFlight: () => Iterable<unknown>, range?: NodeRange) {
   if (scenario.code !== undefined) return null
-  // Relay runs only in small clusters, so the compact variant does not implement it.
-  if (scenario.params.spread === 'relay') return null
+  // Relay and chosen calls exist only in small clusters, so the compact variants do not implement them.
+  if (scenario.params.spread === 'relay' || scenario.actions.some(isCall)) return null
   if (scenario.protocol === timestamps.name) return compactTimestamps(scenario, inFlight, range)
   return scenario.protocol === swim.name
     ? { protocol: createCompactSwim(scenario.nodes, range), transfer: undefined }

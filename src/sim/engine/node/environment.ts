@@ -1,6 +1,6 @@
 /** Builds the `Env` that a protocol sees (identity, clocks and RNG) and lets the host advance it. */
 
-import type { ChosenCall } from '../../core/chosen-calls.ts'
+import { type ChosenCall, hasOnlyChosenCalls } from '../../core/chosen-calls.ts'
 import type { ClaimedIdentity } from '../../core/fault.ts'
 import type { NodeSchedule } from '../../core/node-schedule.ts'
 import type { Env } from '../../core/protocol.ts'
@@ -51,6 +51,7 @@ export function createNodeEnvironment(
     tickAfterMonotonic: (ms: number) => world.schedule.monotonic.tickAfter(ms, env.tick),
     generation: () => world.schedule.clock.latest(env.tick),
     chosenPartner: () => world.schedule.calls.find(isCurrent)?.to,
+    hasOnlyChosenCalls: (): boolean => hasOnlyChosenCalls(world.schedule.onlyCalls, env.tick),
     rng: (purpose: string) => createRng(seed, env.nodeIndex, env.tick, purpose),
   }
   const world: NodeEnvironment = {

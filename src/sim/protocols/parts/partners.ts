@@ -10,7 +10,7 @@ export function pickPartners(candidates: readonly number[], count: number, env: 
   const isAlone = candidates.length === 0
   const pool = isAlone ? env.seeds : candidates
   const picked = isAlone ? pickSome(pool, 1, env.rng('seed')) : pickSome(pool, count, env.rng('target'))
-  return withChosenPartner(picked, env.chosenPartner?.(), (partner) => pool.includes(partner))
+  return withChosenPartner(picked, env, (partner) => pool.includes(partner))
 }
 
 /**
@@ -21,7 +21,5 @@ export function pickNeighbours(count: number, env: Env, purpose = 'target'): rea
   const { topology, self } = env
   const picked = pickIndexes(topology.degree(self), count, env.rng(purpose))
   for (let at = 0; at < picked.length; at++) picked[at] = topology.neighbour(self, picked[at] as number)
-  return withChosenPartner(picked, env.chosenPartner?.(), (partner) =>
-    neighboursOf(topology, self).includes(partner),
-  )
+  return withChosenPartner(picked, env, (partner) => neighboursOf(topology, self).includes(partner))
 }

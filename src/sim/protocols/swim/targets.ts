@@ -20,7 +20,7 @@ export function nextTarget(state: SwimState, settings: SwimSettings, env: Env): 
     const drawn = pickRandomMembers(state, 1, 'target', isAliveOrSuspect, env)
     const isTarget = (member: number): boolean =>
       member !== env.self && isAliveOrSuspect(at(state.statuses, member))
-    const [target = NOBODY] = withChosenPartner(drawn, env.chosenPartner?.(), isTarget)
+    const [target = NOBODY] = withChosenPartner(drawn, env, isTarget)
     return target
   }
   const { order } = state
