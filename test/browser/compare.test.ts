@@ -11,9 +11,9 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await startComparing(page)
   await page.getByText('Change something else').click()
   await page.getByLabel('What if this were different').selectOption('tFailMs')
-  await page.getByLabel('Value').fill('1000')
+  await page.getByLabel('Value').fill('1')
   await page.getByLabel('Value').press('Enter')
-  const otherSide = page.getByRole('region', { name: 'Stale after (T_fail): 1,000 ms' })
+  const otherSide = page.getByRole('region', { name: 'Timeout (T_fail): 1 s' })
   await expect(otherSide.locator('.graph-node')).toHaveCount(12)
   await expect(page.locator('.compare-divergence')).toHaveText('The two runs are identical so far.')
   // An action on the run also applies to the comparison run.
@@ -26,12 +26,12 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect(page.locator('.compare-divergence')).toContainText(
     /The runs diverge in round 4\.1 \(1\.025\ss\)\. Only on the right, /,
   )
-  const ownSide = page.getByRole('region', { name: 'Stale after (T_fail): 5,000 ms' })
+  const ownSide = page.getByRole('region', { name: 'Timeout (T_fail): 5 s' })
   await expect(ownSide.locator('.run-figures dd')).toHaveText(['0 of 11', '0', '45'])
   await expect(page.getByRole('columnheader').first()).toHaveText('Failures detected by all')
   for (const [heading, noticed] of Object.entries({
-    '5,000 ms': '0',
-    '1,000 ms': '1',
+    '5 s': '0',
+    '1 s': '1',
     Difference: '+1',
   }))
     await expect(page.getByRole('row', { name: heading }).getByRole('cell').first()).toHaveText(noticed)
@@ -43,7 +43,7 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   // Both are in the link.
   const other = await page.context().newPage()
   await openPage(other, await call(page, 'link'))
-  await expect(other.getByRole('region', { name: 'Stale after (T_fail): 1,000 ms' })).toBeVisible()
+  await expect(other.getByRole('region', { name: 'Timeout (T_fail): 1 s' })).toBeVisible()
   await expect(other.getByRole('button', { name: /^n4, killed/ })).toHaveCount(2)
   await other.close()
 

@@ -32,7 +32,7 @@ test('the settings state the memory, offer a longer timeout and refuse what cann
   await form.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
   await expect(form.getByRole('checkbox', { name: /^Start with all nodes knowing/ })).toBeChecked()
   await form.getByRole('combobox', { name: 'Protocol' }).selectOption('timestamps')
-  await expect(form.getByRole('checkbox', { name: /^Raise T_fail from 20 to 30 rounds/ })).toBeChecked()
+  await expect(form.getByRole('checkbox', { name: /^Raise the timeout from 20 to 30 rounds/ })).toBeChecked()
   await start.click()
   await expect(form).toBeHidden(SLOW)
   expect(sharedIn(await call(page, 'link')).scenario).toMatchObject({

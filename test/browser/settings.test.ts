@@ -48,7 +48,7 @@ test("parameters use the real system's names and show the derived values", async
   for (const name of ['probe_interval', 'probe_timeout', 'suspicion_mult', 'gossip_nodes'])
     await expect(fieldOf(name)).toHaveCount(1)
   await expect(fieldOf('suspicion_mult')).toContainText('4 × 1.08 × 1 s = 4.3 s with 12 nodes')
-  await expect(dialog.getByLabel('probe_timeout'), 'the default is the real one').toHaveValue('500')
+  await expect(dialog.getByLabel('probe_timeout'), 'the default is the real one').toHaveValue('0.5')
   await dialog.getByText('What the presets model').click()
   await expect(dialog.locator('.preset-models')).toContainText('memberlistVersion 0.6.')
 })

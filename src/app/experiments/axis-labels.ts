@@ -22,7 +22,7 @@ function isDuration(name: string): boolean {
   return (parameter?.kind === 'number' && parameter.unit === 'ms') || isTickDuration(parameter)
 }
 
-/** Returns a parameter's label with the unit in which its values are typed and stored. */
+/** Returns a parameter's label with the unit in which its values are typed. */
 export function axisLabel(name: string, messages: Messages): string {
   if (name === 'cluster') return messages.settings.cluster
   const unit = unitOf(parameterOf(name), messages)

@@ -1,4 +1,5 @@
 /** The form that defines a sweep. */
+
 import { type ReactNode, useId, useState } from 'react'
 import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { NumberSpec } from '../../sim/core/number-text.ts'
@@ -6,6 +7,7 @@ import type { InputError } from '../../sim/core/result.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { NumberListField } from '../../views/fields/number-field.tsx'
+import { inShownUnit } from '../../views/fields/shown-units.ts'
 import { axisLabel } from './axis-labels.ts'
 import { formState } from './form-state.ts'
 import {
@@ -170,7 +172,7 @@ function Values({ spec, typed, change }: ValuesProps) {
   return (
     <div>
       <label htmlFor={id}>{measure.values}</label>
-      <NumberListField id={id} spec={spec} value={typed} change={change} />
+      <NumberListField id={id} spec={inShownUnit(spec)} value={typed} change={change} />
     </div>
   )
 }

@@ -132,7 +132,7 @@ const FAULTS: ByName<FaultEntry> = {
     name: 'Make the clock drift',
     does: 'Its clock runs too fast or too slowly.',
     expect: 'No effect at first. With timestamps, once the error reaches T_fail, the same as a skewed clock.',
-    of: ({ node, ppt }, { number }) => `${nodeLabel(node)}’s clock drifts ${number(Number(ppt))} ‰`,
+    of: ({ node, ppt }, { number }) => `${nodeLabel(node)}’s clock drifts ${number(Number(ppt) / 10)}%`,
   },
   sync: {
     name: 'Correct the clock',
@@ -283,7 +283,7 @@ export const enFaultFields: ByName<ParameterText> = {
   aheadMs: { label: 'Ahead by', hint: 'Negative: the clock is behind.' },
   ppt: {
     label: 'Drift',
-    hint: 'How much too fast the clock runs, in parts per thousand. Negative: too slowly.',
+    hint: 'How much too fast the clock runs. Negative: too slowly.',
   },
   from: { label: 'From', hint: 'Senders. Empty: all.' },
   only: {

@@ -67,7 +67,7 @@ export const enLargeCluster = ({ number, duration }: Format) => ({
     at: (round: number, alive: number, failed: number): string =>
       `Round ${number(round)}: ${number(alive)} list it as alive, ${number(failed)} suspect it or believe it has failed.`,
     failure: 'down',
-    timeout: 'T_fail',
+    timeout: 'timeout',
     healed: 'partition ended',
   },
 })

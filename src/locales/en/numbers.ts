@@ -23,5 +23,7 @@ export const enNumbers = {
   wrongUnit: (unit: string, remedy: string): string => `“${unit}” is not a unit of this field. ${remedy}`,
   tooSmall: (given: string, minimum: string): string => `${given} is too small. The minimum is ${minimum}.`,
   tooLarge: (given: string, maximum: string): string => `${given} is too large. The maximum is ${maximum}.`,
+  tooFine: (given: string, step: string): string =>
+    `${given} has too many decimals. The smallest step is ${step}.`,
   notWhole: (given: string): string => `${given} is not a whole number. Round it up or down.`,
 }

@@ -27,9 +27,9 @@ export const enSettings = ({ number, plural }: Format) => ({
     memory: (megabytes: number): string => `Needs about ${number(megabytes)} MB of memory.`,
     large: 'Above 256 nodes the page records what all nodes believe about one member, once a round.',
     raiseTimeout: (rounds: number, now: number): string =>
-      `Raise T_fail from ${number(now)} to ${number(rounds)} rounds. With this many nodes, a shorter timeout causes false positives.`,
+      `Raise the timeout from ${number(now)} to ${number(rounds)} rounds. With this many nodes, a shorter timeout causes false positives.`,
     slowTopology: (ms: number, rounds: number): string =>
-      `Updates cross this topology slowly, so healthy nodes may be marked stale. A T_fail of ${number(ms)} ms (${number(rounds)} rounds) makes that rare.`,
+      `Updates cross this topology slowly, so healthy nodes may be marked stale. A timeout of ${number(ms / 1000)} s (${number(rounds)} rounds) makes that rare.`,
     smallView: (minimum: number): string =>
       `An offer holds only its sender, so the views never mix. Choose ${number(minimum)} or more.`,
     startAcquainted:
@@ -52,11 +52,11 @@ export const enSettings = ({ number, plural }: Format) => ({
   },
   units: {
     count: '',
-    ms: 'ms',
+    ms: 's',
     ticks: 'ticks',
     member: '',
     percent: '%',
-    ppt: '‰',
+    ppt: '%',
     bit: '',
     message: '',
   } as Readonly<Record<string, string>>,
@@ -128,16 +128,16 @@ export const enParameters: ByName<ParameterText> = {
   },
   overlay: { label: 'Starting overlay', hint: 'Who knows whom before the first round.' },
   tombstoneMs: {
-    label: 'Keep tombstones for',
+    label: 'Tombstone lifetime',
     hint: 'Counted from the delete. A replica that is out of reach for longer brings the key back.',
   },
   nodeTimeoutMs: {
-    label: 'Node timeout (cluster-node-timeout)',
+    label: 'Timeout (cluster-node-timeout)',
     hint: 'A member that does not answer a ping for this long is suspected.',
   },
   tFailMs: {
-    label: 'Stale after (T_fail)',
-    hint: 'The failure timeout: a member not heard from for this long is marked stale. With ring heartbeats or a central monitor it is declared dead.',
+    label: 'Timeout (T_fail)',
+    hint: 'A member not heard from for this long is marked stale. With ring heartbeats or a central monitor it is declared dead.',
   },
   tCleanupMs: {
     label: 'Removed after (T_cleanup)',

@@ -123,7 +123,7 @@ const FAULTS: ByName<FaultEntry> = {
     name: '时钟漂移',
     does: '它的时钟走得太快或太慢。',
     expect: '起初没有影响；在时间戳协议中，偏差累积到 T_fail 后，效果与时钟偏差相同。',
-    of: ({ node, ppt }, { number }) => `${nodeLabel(node)} 的时钟漂移 ${number(Number(ppt))} ‰`,
+    of: ({ node, ppt }, { number }) => `${nodeLabel(node)} 的时钟漂移 ${number(Number(ppt) / 10)}%`,
   },
   sync: {
     name: '校准时钟',
@@ -260,7 +260,7 @@ export const zhFaultFields: ByName<ParameterText> = {
   shared: { label: '冲突项', hint: '名称必须唯一，地址也是。' },
   running: { label: '已在运行', hint: '节点已在运行，由运维人员让它加入。' },
   aheadMs: { label: '超前', hint: '负数表示落后。' },
-  ppt: { label: '漂移', hint: '时钟走快的千分比；负数表示走慢。' },
+  ppt: { label: '漂移', hint: '时钟走快的百分比；负数表示走慢。' },
   from: { label: '发送方', hint: '留空表示全部节点。' },
   only: { label: '仅我指定的联系', hint: '该轮中其他节点不发起联系，但仍会更新自己的条目并回复。' },
   to: { label: '接收方', hint: '留空表示全部节点。' },

@@ -57,7 +57,7 @@ export const zhLargeCluster = ({ number, duration }: Format): ReturnType<typeof 
     at: (round, alive, failed) =>
       `第 ${number(round)} 轮：${number(alive)} 个认为它存活，${number(failed)} 个怀疑它或认为它已失效。`,
     failure: '停止',
-    timeout: 'T_fail',
+    timeout: '超时',
     healed: '分区结束',
   },
 })

@@ -23,5 +23,6 @@ export const zhNumbers: typeof enNumbers = {
   wrongUnit: (unit, remedy) => `此处不能使用单位“${unit}”。${remedy}`,
   tooSmall: (given, minimum) => `${given} 太小，最小为 ${minimum}。`,
   tooLarge: (given, maximum) => `${given} 太大，最大为 ${maximum}。`,
+  tooFine: (given, step) => `${given} 的小数位数过多，最小单位是 ${step}。`,
   notWhole: (given) => `${given} 不是整数，请取整。`,
 }

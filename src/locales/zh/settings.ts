@@ -26,9 +26,9 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     memory: (megabytes) => `约需 ${number(megabytes)} MB 内存。`,
     large: '超过 256 个节点时，页面每轮只记录所有节点对一个成员的判断。',
     raiseTimeout: (rounds, now) =>
-      `将 T_fail 从 ${number(now)} 轮提高到 ${number(rounds)} 轮。节点这么多时，更短的超时会导致误报。`,
+      `将超时从 ${number(now)} 轮提高到 ${number(rounds)} 轮。节点这么多时，更短的超时会导致误报。`,
     slowTopology: (ms, rounds) =>
-      `更新在这种拓扑上传播较慢，正常节点可能被标记为过期。T_fail 取 ${number(ms)} ms（${number(rounds)} 轮）时很少误报。`,
+      `更新在这种拓扑上传播较慢，正常节点可能被标记为过期。超时取 ${number(ms / 1000)} 秒（${number(rounds)} 轮）时很少误报。`,
     smallView: (minimum) =>
       `提议中只有发送方自己，因此各节点的视图永远不会混合。请选择 ${number(minimum)} 或更大的值。`,
     startAcquainted: '启动时所有节点已互相认识。否则数千个节点会同时加入，可能耗尽内存。',
@@ -47,11 +47,11 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
   },
   units: {
     count: '',
-    ms: 'ms',
+    ms: '秒',
     ticks: 'tick',
     member: '',
     percent: '%',
-    ppt: '‰',
+    ppt: '%',
     bit: '',
     message: '',
   },
@@ -109,7 +109,7 @@ export const zhParameters: ByName<ParameterText> = {
     hint: '超过这段时间未应答 ping 的成员标记为主观下线 (PFAIL)。',
   },
   tFailMs: {
-    label: '过期超时（T_fail）',
+    label: '超时（T_fail）',
     hint: '超过这段时间没有收到其消息的成员标记为过期；在环形心跳和集中式监控中则判定为失效。',
   },
   tCleanupMs: {
@@ -138,7 +138,7 @@ export const zhParameters: ByName<ParameterText> = {
     label: '每个成员的监控者数',
     hint: '与 Pekko 相同：每个节点向这么多个成员请求心跳，并通过 Gossip 传播不可达的成员。设为 0 时，每个节点向所有节点发送心跳。',
   },
-  threshold: { label: 'φ 的阈值', hint: 'φ 达到此值时，成员标记为过期。' },
+  threshold: { label: 'φ 阈值', hint: 'φ 达到此值时，成员标记为过期。' },
   window: { label: '窗口', hint: '计算 φ 所用的最近间隔数。' },
   estimateMs: { label: '初始估计', hint: '尚无测量值时假定的间隔；chitchat 将它计为五个。' },
   maxIntervalMs: { label: '最长间隔', hint: '忽略更长的间隔；仅用于 Cassandra 与 chitchat。' },

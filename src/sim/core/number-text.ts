@@ -9,6 +9,8 @@ import type { Unit } from './parameter.ts'
 export interface NumberSpec {
   /** The unit of the result. Defaults to `count`. */
   readonly unit?: NumberUnit | undefined
+  /** The unit of a number that is written without one, such as `s`. Defaults to the unit of the result. */
+  readonly bareUnit?: string | undefined
   /** Lets times be converted to and from rounds and ticks. */
   readonly timeBase?: TimeBase | undefined
   /** Whether the number may have decimals. Like the bounds, this only rules out readings. */
@@ -71,7 +73,7 @@ export function parseNumber(text: string, spec: NumberSpec = {}): Reading<number
   for (const { digits, unit } of terms) {
     const values = readDigits(digits)
     if (values === null) return INVALID
-    const size = unitSize(unit, spec)
+    const size = unitSize(unit || (spec.bareUnit ?? ''), spec)
     if (size === null) return terms.length > 1 ? INVALID : { kind: 'wrong-unit', unit }
     // Only a duration has several terms, from the largest unit down.
     if (terms.length > 1 && (amountOf(unit)?.[1] !== 'ms' || size >= lastSize)) return INVALID

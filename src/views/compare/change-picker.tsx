@@ -15,6 +15,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../fields/number-field.tsx'
 import { isTickDuration, nearestTick, roundsSpec } from '../fields/rounds-input.ts'
+import { inShownUnit } from '../fields/shown-units.ts'
 import { compareWith } from './commands.ts'
 import { formatSettingValue, nameRuns, PRESET, PROTOCOL, settingLabel, unitOf } from './describe-change.ts'
 import { changesFor } from './protocol-change.ts'
@@ -98,7 +99,9 @@ function ChangeForm({ run, close }: Props) {
           key={name}
           aria-label={compare.value}
           spec={
-            inRounds ? roundsSpec(parameter, scenario.params) : { ...parameter, timeBase: scenario.params }
+            inRounds
+              ? roundsSpec(parameter, scenario.params)
+              : inShownUnit({ ...parameter, timeBase: scenario.params })
           }
           value={Number(value)}
           change={setInput}

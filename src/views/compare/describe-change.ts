@@ -26,6 +26,8 @@ function describeChange({ name, value }: Variation, run: Run, messages: Messages
       messages.time.duration(value / ticksPerRound, roundMs),
     )
   }
+  if (parameter?.kind === 'number' && parameter.unit === 'ms')
+    return messages.compare.is(settingLabel(name, messages), messages.format.exactSeconds(Number(value)))
   const unit = unitOf(parameter, messages)
   // A seed is an identifier, so it has no thousands separators.
   const formatted =

@@ -5,6 +5,7 @@ import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/
 import { useMessages } from '../../ui/messages.ts'
 import { type InputAttributes, NumberInput, type Verdict } from '../../ui/number-input.tsx'
 import { formatRounds, nearestTick } from './rounds-input.ts'
+import { shownSize } from './shown-units.ts'
 
 interface Props extends InputAttributes {
   readonly spec: NumberSpec
@@ -25,7 +26,9 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
   const ticksPerRound = spec.unit === 'rounds' && spec.fractional ? spec.timeBase?.ticksPerRound : undefined
   const onTick = (number: number): number =>
     ticksPerRound ? nearestTick(number, ticksPerRound) / ticksPerRound : number
-  const plain = (number: number): string => (ticksPerRound ? formatRounds(number) : String(number))
+  const size = shownSize(spec)
+  const rounded = (number: number): number => (ticksPerRound ? Number(formatRounds(number)) : number)
+  const plain = (number: number): string => String(rounded(number) / size)
   const judge = (typed: string | null): Verdict<number> => {
     const reading: Reading<number> = typed === null ? { kind: 'value', value } : parseNumber(typed, spec)
     if (typed === null ? Number.isNaN(value) : optional && reading.kind === 'empty')
@@ -42,13 +45,13 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
     const sign = plain(number) === plain(reading.value) ? '=' : '≈'
     // A form's own error names the value too, and the note would cover it.
     const isQuiet = isPlain || (checkedByForm && !fitsSpec(number, spec))
-    const note = isQuiet ? '' : `${sign} ${describe([Number(plain(number))], spec, t)}`
-    const error = checkedByForm ? null : misfit(Number(plain(number)), number, spec, t)
+    const note = isQuiet ? '' : `${sign} ${describe([rounded(number)], spec, t)}`
+    const error = checkedByForm ? null : misfit(rounded(number), number, spec, t)
     return error
       ? { value: Number.NaN, note: error, isInvalid: true }
       : { value: number, note, isInvalid: false }
   }
-  const finite = (number: number): number | undefined => (Number.isFinite(number) ? number : undefined)
+  const finite = (number: number): number | undefined => (Number.isFinite(number) ? number / size : undefined)
   return (
     <NumberInput
       role="spinbutton"
@@ -63,7 +66,8 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
       text={Number.isNaN(value) ? '' : plain(value)}
       judge={judge}
       stepped={(direction) => {
-        const next = direction > 0 ? Math.floor(value || 0) + 1 : Math.ceil(value || 0) - 1
+        const shown = (value || 0) / size
+        const next = size * (direction > 0 ? Math.floor(shown) + 1 : Math.ceil(shown) - 1)
         return Math.min(Math.max(next, minimum), maximum)
       }}
       change={(next, typed) => change(next, typed?.trim() === '')}
@@ -82,6 +86,8 @@ interface ListProps extends InputAttributes {
 /** A field for a list of numbers. */
 export function NumberListField({ spec, value, change, ...attributes }: ListProps) {
   const t = useMessages()
+  const textOf = (list: string): string =>
+    list.replace(/\S+/g, (one) => String(Number(one) / shownSize(spec)))
   const judge = (typed: string | null): Verdict<string> => {
     if (typed === null) return { value, note: '', isInvalid: false }
     const reading = parseNumberList(typed, spec)
@@ -95,7 +101,7 @@ export function NumberListField({ spec, value, change, ...attributes }: ListProp
     const error = reading.value.map((one) => misfit(one, one, spec, t)).find(Boolean)
     if (error) return { value: '', note: error, isInvalid: true }
     const plain = reading.value.join(' ')
-    const note = typed.trim() === plain ? '' : `= ${describe(reading.value, spec, t)}`
+    const note = typed.trim() === textOf(plain) ? '' : `= ${describe(reading.value, spec, t)}`
     return { value: plain, note, isInvalid: false }
   }
   return (
@@ -103,7 +109,7 @@ export function NumberListField({ spec, value, change, ...attributes }: ListProp
       required
       {...attributes}
       value={value}
-      text={value}
+      text={textOf(value)}
       judge={judge}
       change={(next) => change(next)}
     />
@@ -131,17 +137,21 @@ function misfit(shown: number, exact: number, spec: NumberSpec, t: Messages): st
   const { minimum = exact, maximum = exact } = spec
   const text = (number: number): string => describe([number], spec, t)
   if (exact < minimum) return t.numbers.tooSmall(text(shown), text(minimum))
-  return exact > maximum ? t.numbers.tooLarge(text(shown), text(maximum)) : t.numbers.notWhole(text(shown))
+  if (exact > maximum) return t.numbers.tooLarge(text(shown), text(maximum))
+  return spec.bareUnit ? t.numbers.tooFine(text(shown), text(1)) : t.numbers.notWhole(text(shown))
 }
 
 /** A longer list is shown by its start and its end. */
 const MAX_SHOWN = 12
 
-function describe(values: readonly number[], { unit }: NumberSpec, t: Messages, grouped = true): string {
+function describe(values: readonly number[], spec: NumberSpec, t: Messages, grouped = true): string {
   // The locale's format would round a fraction to three decimals.
-  const texts = values.map((one) => (grouped && Number.isInteger(one) ? t.format.number(one) : String(one)))
+  const texts = values
+    .map((one) => one / shownSize(spec))
+    .map((one) => (grouped && Number.isInteger(one) ? t.format.number(one) : String(one)))
   if (texts.length > MAX_SHOWN) texts.splice(MAX_SHOWN - 1, texts.length - MAX_SHOWN, '…')
-  return t.numbers.withUnit(texts.join('; '), unit)
+  const text = texts.join('; ')
+  return spec.bareUnit ? `${text}\u00a0${t.units[spec.unit ?? 'count']}` : t.numbers.withUnit(text, spec.unit)
 }
 
 /** Without digit groups, which are what the question is about. */

@@ -34,11 +34,8 @@ export function fieldHint(
   }
   const roundMs = valueIn(values, ROUND_MS)
   if (parameter.kind !== 'number' || typeof value !== 'number' || !(value > 0)) return undefined
-  if (parameter.unit !== 'ms') return undefined
-  // Below a second, the field's own value in ms is clear enough.
-  const time = value < 1000 ? [] : [t.format.duration(value)]
-  if (parameter.name === 'roundMs') return time[0]
-  const spans = [...time, t.settings.rounds(value / roundMs)].join(' · ')
+  if (parameter.unit !== 'ms' || parameter.name === 'roundMs') return undefined
+  const spans = t.settings.rounds(value / roundMs)
   const mistake = parameter.name === 'tFailMs' ? falsePositiveHint(draft, values, t) : undefined
   return mistake === undefined ? spans : `${spans}\n${mistake}`
 }

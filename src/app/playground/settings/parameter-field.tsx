@@ -12,6 +12,7 @@ import { Explained } from '../../../ui/explained.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { nearestTick, roundsSpec } from '../../../views/fields/rounds-input.ts'
+import { inShownUnit } from '../../../views/fields/shown-units.ts'
 import { type DraftValue, parseDraftNumber } from './settings-draft.ts'
 import '../../../ui/form.css'
 
@@ -55,8 +56,9 @@ export function ParameterField(props: Props) {
           <span className="entry">
             <NumberField
               id={id}
-              spec={{ ...parameter, ...spec }}
-              checkedByForm
+              spec={inShownUnit({ ...parameter, ...spec })}
+              // The form's errors state the range in the stored unit.
+              checkedByForm={inShownUnit(parameter).bareUnit === undefined}
               value={parseDraftNumber(value)}
               change={(next) => change(String(next))}
               {...described}
