@@ -96,6 +96,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'ui',
     'locales',
     'react',
+    'react-dom',
     'd3',
     '@codemirror',
     '@lezer',
