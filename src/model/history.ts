@@ -19,7 +19,7 @@ export interface History {
   /** The accessible name of the space–time diagram. */
   readonly label: string
   /** How to read the diagram, in a few sentences. */
-  key(): string
+  key(hidesLanes?: boolean): string
   cursor(): number
   seek(tick: number): void
   /**
@@ -161,6 +161,8 @@ export interface DrawnStep {
 export interface Spotlight {
   readonly step: DrawnStep | null
   readonly brackets: readonly Bracket[]
+  /** The nodes whose lanes explain the latest verdict: those whose timers ran out, and those that heard last. */
+  readonly witnesses: readonly number[]
 }
 
 /** What may have influenced the step, and what it may influence. */

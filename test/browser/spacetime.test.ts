@@ -1,4 +1,7 @@
 /** Information flow: following a timestamp, lanes and causal cones, and the measured and expected curves. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
@@ -63,8 +66,10 @@ test('a plain wheel over an embedded space-time diagram scrolls the host page', 
   await showView(page, 'space-time')
   const { hash } = new URL(await call(page, 'link'))
   const body = `<body style="height: 300vh"><iframe width="900" height="600" src="${baseURL}?embed=1${hash}"></iframe>`
-  await page.goto('about:blank')
-  await page.setContent(body)
+  const host = createServer((_request, response) => response.setHeader('content-type', 'text/html').end(body))
+  await once(host.listen(0, '127.0.0.1'), 'listening')
+  page.once('close', () => host.close())
+  await page.goto(`http://127.0.0.1:${(host.address() as AddressInfo).port}`)
   await page.frameLocator('iframe').locator('.space-time-stage').hover()
   await page.mouse.wheel(0, 200)
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0)
@@ -91,6 +96,7 @@ test('the space-time diagram zooms, pans, follows the cursor again, and has an e
   await page.getByRole('button', { name: 'Show all lanes' }).click()
   await withCursor.click()
   await page.getByRole('button', { name: 'As a table' }).click()
+  await page.getByRole('button', { name: 'All messages' }).click()
   const rows = page.locator('.space-time-table tbody tr')
   await expect(rows).toHaveCount(120)
   await rows.last().getByRole('button').click()

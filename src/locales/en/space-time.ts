@@ -12,10 +12,11 @@ export const enSpaceTime = ({ number }: Format) => ({
       `Lines: what each node believes about ${nodeName(member)} (#: incarnation).`,
     beliefs: (member: number): string => `Lines: what each node believes about ${nodeName(member)}.`,
     news: (member: number): string => `Purple arrows: news of ${nodeName(member)}. ×: lost.`,
-    followed: (stamp: string): string => `Thick purple: the followed ${stamp}.`,
+    followed: (stamp: string): string => `Thick purple: the followed ${stamp}. Faint: others.`,
     rumour: 'A thick line has the rumour, and a purple arrow brought it.',
+    stubs: 'Short arrows come from nodes out of view.',
     hidden: 'Other messages are hidden.',
-    others: 'Other messages are faint.',
+    others: 'All messages are shown.',
     unmatched: 'Bold: only in this run.',
     all: 'Each arrow is a message. Hollow head: a reply. ×: lost.',
     cone: '● may have influenced this step, and it may influence ○. An unread message has neither.',
@@ -73,7 +74,8 @@ export const enSpaceTime = ({ number }: Format) => ({
     time: 'when',
     node: 'node',
     message: 'message',
-    what: 'change',
+    what: (member: number | null): string =>
+      member === null ? 'event' : `event, or new entry for ${nodeName(member)}`,
     arrival: (kind: string, from: number, isLost: boolean): string =>
       `${kind} from ${nodeName(from)}${isLost ? ', lost' : ''}`,
   },

@@ -37,7 +37,8 @@ export function tracedHistory(
   const time = (tick: number): string => t.format.exactSeconds(tick * tickMs(run))
   return {
     label: t.spaceTime.label,
-    key: () => keyOf(run, t, scope, compared !== null),
+    key: (hidesLanes) =>
+      keyOf(run, t, scope, compared !== null) + (hidesLanes ? t.steps.space + t.spaceTime.key.stubs : ''),
     cursor: () => run.shownTick,
     seek: (tick) => void run.player.seek(tick),
     horizon: () => furthestTickShown(run),
@@ -50,7 +51,10 @@ export function tracedHistory(
     following(width) {
       const { from, to } = defaultRounds(primary, primarySpotlight(), width)
       const round = ownTicks(primary.trace.ticksPerRound)
-      return { fromTick: from * round, spanTicks: (to - from) * round }
+      // A cone needs room for the step's future, as far as that has been seen.
+      const seen = Math.ceil(furthestTickShown(primary) / primary.trace.ticksPerRound)
+      const end = scope === 'cone' ? Math.max(to, Math.min(seen, 2 * to - from)) : to
+      return { fromTick: from * round, spanTicks: (end - from) * round }
     },
     window(range) {
       const other = scope === 'all' ? compared : null

@@ -25,6 +25,7 @@ export function annotations(diagram: Diagram): Scene {
     ({ probe, from, to, seq, endTick }) =>
       probe &&
       endTick < position &&
+      shown.has(from) &&
       shown.has(to) &&
       !stepped.some((one) => one.from === from && one.seq === seq),
   )

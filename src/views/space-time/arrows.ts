@@ -1,7 +1,7 @@
 /** Draws messages as arrows between lanes, batched by style because there can be thousands. */
 
 import type { Arrow } from '../../model/history.ts'
-import { between, distance } from '../../ui/draw/geometry.ts'
+import { between, clamp, distance } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import type { DiagramLayout } from './layout.ts'
 
@@ -68,8 +68,11 @@ function addGroup(shapes: Shape[], arrows: readonly Arrow[], layout: DiagramLayo
   const crosses: number[] = []
   const head = layout.laneHeight < HEAD_LANE_PX ? 0 : Math.min(3, layout.laneHeight * 0.14) + stroke.width
   for (const { from, to, sentTick, endTick, isStream, isReply, end } of arrows) {
-    const start = { x: layout.xOf(sentTick), y: layout.yOf(from) }
     const target = { x: layout.xOf(endTick), y: layout.yOf(to) }
+    // From a lane that is out of view, only the end is drawn, or it would seem to come from another node.
+    const stubY = target.y + Math.sign(from - to) * layout.laneHeight * 0.7
+    const stub = { x: target.x - 3, y: clamp(stubY, layout.top, layout.bottom) }
+    const start = layout.shown.has(from) ? { x: layout.xOf(sentTick), y: layout.yOf(from) } : stub
     const cutOff = start.x < layout.left ? (layout.left - start.x) / (target.x - start.x) : 0
     const { x: x1, y: y1 } = between(start, target, cutOff)
     // A head stops short of the line, where a dot would cover it.

@@ -30,17 +30,18 @@ type Room = Pick<LaneOptions, 'size' | 'textScale' | 'scroll'> & { readonly allL
 
 export function readLanes(history: History, cluster: Cluster, room: Room): LaneLayout {
   const { order, name, motion } = cluster
-  const { step, brackets = [] } = history.story?.spotlight() ?? {}
-  const counting = motion === 'playing' ? [] : brackets.map(({ node }) => node)
-  return laneLayout({
+  const { step, witnesses = [] } = history.story?.spotlight() ?? {}
+  const explaining = motion === 'playing' ? [] : witnesses
+  const lanes = laneLayout({
     ...room,
     order,
     name,
     key: history.key(),
     hasBrackets: history.story?.hasVerdicts() ?? false,
     minLaneHeight: room.allLanes ? 0 : MIN_LANE_PX,
-    pinned: [markedLane(history, cluster) ?? [], step?.nodes.slice(-MAX_STEP_LANES) ?? [], counting].flat(),
+    pinned: [markedLane(history, cluster) ?? [], step?.nodes.slice(-MAX_STEP_LANES) ?? [], explaining].flat(),
   })
+  return lanes.maxScroll > 0 ? laneLayout({ ...lanes, scroll: room.scroll, key: history.key(true) }) : lanes
 }
 
 export function readDiagram(history: History, cluster: Cluster, layout: DiagramLayout): Diagram {

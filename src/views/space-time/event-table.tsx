@@ -18,18 +18,19 @@ interface Props {
 export function EventTable({ story, cluster: { name }, diagram }: Props) {
   const { table } = useMessages().spaceTime
   const all = eventsInView(diagram)
+  const timeouts = story.spotlight().brackets.map(({ texts }) => texts[0])
   const rows = all.slice(-MAX_ROWS)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
     <div className="space-time-table" tabIndex={0}>
       <table className="data-table">
-        <caption>{table.caption(rows.length, all.length)}</caption>
+        <caption>{[table.caption(rows.length, all.length), ...timeouts].join(' · ')}</caption>
         <thead>
           <tr>
             <th scope="col">{table.time}</th>
             <th scope="col">{table.node}</th>
             <th scope="col">{table.message}</th>
-            <th scope="col">{table.what}</th>
+            <th scope="col">{table.what(story.member())}</th>
           </tr>
         </thead>
         <tbody>

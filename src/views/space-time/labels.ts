@@ -59,7 +59,7 @@ export function laneLabels(
       arrowLabel(layout, arrow, 'soft', 400),
     ),
     ...major.filter(({ kind }) => kind === 'value').map((note) => noteLabel(layout, note)),
-    ...notes.filter(isMinor).map((note) => noteLabel(layout, note)),
+    ...notes.filter(isMinor).map((note) => noteLabel(layout, note, true)),
   ]
   return place(wanted, fontSize(layout), {
     x: left,
@@ -76,7 +76,7 @@ function noteInk({ kind, belief }: Note): Ink {
   return kind === 'verdict' ? 'staleText' : 'follow'
 }
 
-function noteLabel(layout: DiagramLayout, note: Note): Wanted {
+function noteLabel(layout: DiagramLayout, note: Note, isMinor = false): Wanted {
   const { node, tick, kind, texts } = note
   const x = Math.max(layout.left, layout.xOf(tick))
   const above = layout.yOf(node) - 7
@@ -91,7 +91,7 @@ function noteLabel(layout: DiagramLayout, note: Note): Wanted {
     weight: isNumber ? 400 : 650,
     places(width) {
       const after = Math.min(x + GAP_PX, layout.size.width - width - 1)
-      const starts = kind === 'value' ? [after] : [after, Math.min(after, x - width / 2), x - width - GAP_PX]
+      const starts = isMinor ? [after] : [after, Math.min(after, x - width / 2), x - width - GAP_PX]
       return starts.flatMap((x) => rows.map((y) => ({ x, y })))
     },
   }

@@ -78,7 +78,14 @@ test('a comparison has the overlay’s measures, and none of failure detection',
   const [run, otherRun] = await Promise.all(
     ['healer', 'blind'].map((policy) => open(16, 9 * ROUND, { policy }, killOdd(16, ROUND))),
   )
-  const table = <MetricsTable run={run} otherRun={otherRun} comparison={NO_DIFFERENCE} />
+  const table = (
+    <MetricsTable
+      run={run}
+      otherRun={otherRun}
+      comparison={NO_DIFFERENCE}
+      names={{ here: 'healer', there: 'blind' }}
+    />
+  )
   expect(textsIn(table, enLazy, /<th scope="col">(.+?)<\/th>/g)).toEqual([
     'Links to dead nodes',
     'In-degree, std. dev.',

@@ -60,7 +60,7 @@ describe.each([LAPTOP, PHONE])('at a width of $width', (size) => {
     const text = textOf(
       await openAt('first-noticed', { nodes: 64, actions: [{ ...KILL, at: 149, node: 43 }] }, 43),
     )
-    for (const word of [/^n43$/m, /killed/, /n43 stale/, /timeout/]) expect(text).toMatch(word)
+    for (const word of [/^n43$/m, /killed/, /n43 stale/, /heard last/, /timeout/]) expect(text).toMatch(word)
   })
 })
 

@@ -27,7 +27,7 @@ function arrowsInRound(source: StepSource, member: number, round: number): reado
   const known = cache.get(words)
   if (known?.member === member) return known.arrows
   const arrows = happeningsOf(source, round).happenings.flatMap((happening) => {
-    const topic = topicOf(happening, member)
+    const topic = topicOf(source, happening, member)
     const arrow = topic && arrowOf(source, happening)
     const probe = happening.part?.probe.target === member ? happening.part.probe : undefined
     return arrow ? { ...arrow, topic, probe } : []
@@ -36,10 +36,14 @@ function arrowsInRound(source: StepSource, member: number, round: number): reado
   return arrows
 }
 
-function topicOf({ kind, node, learned, changes, part }: Happening, member: number): Arrow['topic'] {
+function topicOf({ protocol }: StepSource, happening: Happening, member: number): Arrow['topic'] {
+  const { kind, node, from, learned, changes, part, flight } = happening
   if (learned.includes(member) || changes.some((change) => change.member === member)) return 'news'
   if (part?.probe.target === member) return 'probe'
-  return kind === 'drop' && node === member ? 'loss' : undefined
+  if (kind === 'drop' && node === member) return 'loss'
+  // In Redis, a pong changes no entry, but it is how a node knows that the member is alive.
+  const name = protocol.messageKinds[flight?.kind ?? -1]?.name
+  return !part && kind === 'deliver' && from === member && name === 'ack' ? 'news' : undefined
 }
 
 /** Returns null for a timer, and for a message whose sending is no longer in memory. */

@@ -66,7 +66,7 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
 }
 
 /** Returns the last arrivals of news of a member that is down. They are known to be the last only at the verdict. */
-function lastToHear(
+export function lastToHear(
   { protocol, trace }: Run,
   member: number,
   changes: readonly EntryChange[],

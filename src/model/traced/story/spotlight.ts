@@ -6,7 +6,7 @@ import type { Run } from '../../../session/session.ts'
 import { isMessage, type Step } from '../../../session/steps/steps.ts'
 import { LIVE, REMOVED, SUSPECT } from '../../../sim/core/belief.ts'
 import { detectsFailures } from '../../../sim/core/protocol.ts'
-import { entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'
+import { type EntryChange, entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'
 import { clamp } from '../../../ui/draw/geometry.ts'
 import type { DrawnStep, Note, Spotlight } from '../../history.ts'
 import { lastValue } from '../../last-value.ts'
@@ -14,6 +14,7 @@ import { stepAtCursor } from '../../simulated/current-step.ts'
 import { readStep, showStep } from '../step.ts'
 import { arrowOf } from './arrows.ts'
 import { bracketOf, type Expiry, isExpiry } from './brackets.ts'
+import { lastToHear } from './notes.ts'
 
 /** The member whose story is told; null if the nodes hold nothing about members, and no update is followed. */
 export function storyMember(run: Run): number | null {
@@ -37,18 +38,18 @@ export interface TracedSpotlight extends Spotlight {
 }
 
 export function createSpotlight(run: Run, t: Messages): () => TracedSpotlight {
-  const cachedExpiries = lastValue<readonly Expiry[]>()
+  const cachedExpiries = lastValue<{ all: readonly Expiry[]; lastHeard: readonly EntryChange[] }>()
   const cached = lastValue<TracedSpotlight>()
   return () => {
     const member = storyMember(run)
     const step = stepAtCursor(run)
     const position = step?.after ?? run.shownTick
     const to = Math.floor(position / run.trace.ticksPerRound) + 1
-    const all = cachedExpiries([member, ...traceKey(run, to)], () =>
-      member === null
-        ? []
-        : entryChangesOf(run.trace, member, { from: to - maxRounds(run), to }).filter(isExpiry),
-    )
+    const { all, lastHeard } = cachedExpiries([member, ...traceKey(run, to)], () => {
+      if (member === null) return { all: [], lastHeard: [] }
+      const changes = entryChangesOf(run.trace, member, { from: to - maxRounds(run), to })
+      return { all: changes.filter(isExpiry), lastHeard: lastToHear(run, member, changes) }
+    })
     const count = all.findLastIndex((expiry) => expiry.position <= position) + 1
     return cached([all, count, step], () => {
       const explained = expiriesToExplain(all.slice(0, count), step, member)
@@ -56,6 +57,9 @@ export function createSpotlight(run: Run, t: Messages): () => TracedSpotlight {
         step: step && drawnStep(run, t, step, member),
         brackets:
           member === null ? [] : explained.flatMap((expiry) => bracketOf(run, t, member, expiry) ?? []),
+        witnesses: [...explained, ...lastHeard]
+          .filter((change) => change.position <= position)
+          .map(({ node }) => node),
         verdictTick: explained[0]?.tick ?? null,
       }
     })
