@@ -16,8 +16,8 @@ export function timelineSpan(rounds: number): number {
 }
 
 /** Returns whole-number tick values, about one per `spacing` pixels. */
-export function axisTicks(spanRounds: number, width: number, spacing: number, from = 0): readonly number[] {
-  return ticks(from, from + spanRounds, Math.max(2, Math.floor(width / spacing))).filter(Number.isInteger)
+function axisTicks(spanRounds: number, width: number, spacing: number): readonly number[] {
+  return ticks(0, spanRounds, Math.max(2, Math.floor(width / spacing))).filter(Number.isInteger)
 }
 
 export interface AxisLabel {

@@ -61,7 +61,10 @@ function SpaceTime({ run, cluster, history, display, setDisplay }: Props) {
   usePainter(() => {
     if (canvas.current && surface) renderer.paint(canvas.current, diagram(), surface)
   })
-  usePictureSource(canvas, renderer.painted)
+  usePictureSource(canvas, () => {
+    const painted = renderer.painted()
+    return painted && story ? { ...painted, caption: cluster.caption() } : painted
+  })
 
   return (
     <section className="space-time" data-step-nodes={story?.spotlight().step?.nodes.join(' ')}>
