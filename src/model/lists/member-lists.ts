@@ -113,6 +113,8 @@ export interface MessageRow {
   readonly isLowerNewer?: true
   /** Set if the row carries no value, and instead requests the receiver's entry. */
   readonly isRequest?: true
+  /** Set if the row names the state that the receiver already believes. Struck out, it would read as denied. */
+  readonly isAgreed?: true
 }
 
 /** Looks a row up and returns its previous contents if it has changed; otherwise null. */
