@@ -87,7 +87,7 @@ function marksIn(input: SceneInput): string[] {
     bar: hasLists || (input.sizes?.row !== undefined && !spread),
     symbol: hasLists,
     changed: hasLists && (step ? !step.isDelivery : calls.length > 0 && !spread),
-    struck: merge !== null && !merge.isLost && Boolean(merge.rows?.some(({ isNew }) => !isNew)),
+    struck: merge?.isLost === false && Boolean(merge.rows?.some((row) => !row.isNew && !row.isAgreed)),
     new: level === 'table' && messages.length > 0 && !input.isRoundOver && lists !== null,
     news: messages.some(({ isNews }) => isNews),
     message: messages.length > 0,

@@ -52,12 +52,12 @@ function turnsOf(tables: TableInput, merge: Merge, members: readonly number[]) {
     eased(merged, startOf(member) + 0.2, startOf(member) + 0.55)
   return {
     stepOf,
-    fateOf({ member, isNew, isRequest }: MessageRow, merged: number): Fate {
+    fateOf({ member, isNew, isRequest, isAgreed }: MessageRow, merged: number): Fate {
       if (isLost || merged <= startOf(member)) return 'plain'
       // Use the trace and not `isNew` to tell whether an entry was accepted, because a receiver may ignore a
       // newer entry.
       if (changed.includes(member)) return 'taken'
-      if (isRequest) return 'plain'
+      if (isRequest || isAgreed) return 'plain'
       return isNew ? 'new' : 'refused'
     },
     /** Returns the receiver's list with only the rows merged whose animation has finished. */
