@@ -19,7 +19,7 @@ import { PROTOCOL_LISTINGS, scriptOf } from '../../../src/sim/script/listings/re
 import { measured } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
-import { scenarioOf } from '../../support/play.ts'
+import { hear, play, scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
 
 const input = { nodes: 5, code: { text: ALWAYS_RELAY } }
@@ -38,6 +38,19 @@ test('the stop does not depend on checkpoints or on how far the engine is asked 
   const resumed = createLocalEngine({ scenario, registry, from: first.checkpoint() })
   for (let until = 10 * rounds; until <= tick; until++) resumed.run(until)
   expect(catchStorm(() => resumed.run(tick + 1))).toEqual(storm)
+})
+
+test('steady traffic above the limit is no storm', () => {
+  const text = `
+    let memberList = perMember(ABSENT)
+    let beliefs = perMember(UNKNOWN)
+    function onRound() { if (self === 0) for (const i of range(900)) send(1, 'request', null, 8) }
+    function onMessage(from, kind, list) { if (kind === 'request') send(from, 'reply', null, 8) }`
+  const heavy = scenarioOf({ nodes: 40, params: { latencyMinTicks: 1, latencyMaxTicks: 1 }, code: { text } })
+  let sent = 0
+  hear(play(heavy, 2), { send: () => void sent++ })
+  expect(flightLimit(heavy, 1)).toBeLessThan(900)
+  expect(sent).toBe(4 * 900)
 })
 
 measured.each([2, 5])('%i workers stop there too, and go on once the storm is prevented', async (shards) => {

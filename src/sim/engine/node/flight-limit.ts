@@ -15,10 +15,12 @@ export interface FlightCount {
   atRoundStart: number
   /** The longest that any message from or to the process has taken, including a wait during a pause. */
   longestTicks: number
+  /** How many messages the one being handled has caused; null outside a message's handler. */
+  caused: number | null
 }
 
 export function emptyFlightCount(): FlightCount {
-  return { byDueTick: new Map(), total: 0, tick: -1, atRoundStart: 0, longestTicks: 0 }
+  return { byDueTick: new Map(), total: 0, tick: -1, atRoundStart: 0, longestTicks: 0, caused: null }
 }
 
 /** The nodes share this allowance equally. */
@@ -47,7 +49,7 @@ export function noteDelay(count: FlightCount, ticks: number): void {
 
 /**
  * Counts a message as in flight until it is due.
- * @throws a `stormError` if that exceeds the limit.
+ * @throws a `stormError` if that exceeds the limit while one message is causing several. Heavy traffic alone is no storm.
  */
 export function countSent(
   count: FlightCount,
@@ -65,8 +67,11 @@ export function countSent(
   count.byDueTick.set(dueTick, (count.byDueTick.get(dueTick) ?? 0) + 1)
   count.total++
   noteDelay(count, dueTick - sentTick)
+  if (count.caused === null) return
+  count.caused++
   const limit = flightLimit(scenario, count.longestTicks)
-  if (count.total > limit) throw stormError({ tick: sentTick, node: from, before: count.atRoundStart, limit })
+  if (count.caused > 1 && count.total > limit)
+    throw stormError({ tick: sentTick, node: from, before: count.atRoundStart, limit })
 }
 
 function forgetBefore(count: FlightCount, tick: number): void {

@@ -50,7 +50,9 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
       if (flights) noteDelay(flights, tick - message.sentTick)
       const outgoing = protocol.onMessage(state, message, env)
       record?.read(tick, message, protocol.members(state, env))
+      if (flights) flights.caused = 0
       post(outgoing)
+      if (flights) flights.caused = null
     }
   }
   /** Records and sends the result of a step that no message triggered. */
