@@ -98,7 +98,7 @@ test('a fault is injected into a node by keyboard alone, and Escape restores the
   expect(await focusedName(page)).toMatch(/^n5’s clock 6\ss ahead$/)
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
-  await page.getByRole('spinbutton', { name: 'Ahead by' }).fill('-6000')
+  await page.getByRole('spinbutton', { name: 'Ahead by' }).fill('-6')
   await page.keyboard.press('Enter')
   await expect(menu(page)).toHaveCount(0)
   await expect(nodeButton(page, 5)).toHaveAccessibleName(/clock off by −6\.0\ss/)

@@ -50,7 +50,7 @@ test('a number field shows its reading, asks when there are two, and never guess
   await expect(timeout).toHaveAccessibleDescription(/^= 5\ss/)
   expect(await below.boundingBox(), 'nothing moves').toEqual(box)
   await timeout.press('ArrowUp')
-  await expect(timeout).toHaveValue('6')
+  await expect(timeout).toHaveValue('5.05')
   await timeout.fill('1,5 ms')
   await expect(timeout).toHaveAccessibleDescription(/0\.0015\ss has too many decimals/)
   await timeout.fill('6.000 ms')

@@ -100,13 +100,13 @@ export const enErrors = (
     'other-rules': () =>
       'This run differs from when it was shared, because the rules of its protocol or of a fault were corrected since.',
     'silence-too-short': ({ name, neededMs }) =>
-      `${label(name)} must be longer than a round and a message together, ${figure(neededMs)} ms. Otherwise there will be false positives.`,
+      `${label(name)} must be longer than a round and a message together, ${figure(Number(neededMs) / 1000)} s. Otherwise there will be false positives.`,
     'answer-too-late': ({ name, neededMs }) =>
-      `A ping and its ack can take ${figure(neededMs)} ms, and ${label(name)} is shorter. Healthy nodes will seem not to answer.`,
+      `A ping and its ack can take ${figure(Number(neededMs) / 1000)} s, and ${label(name)} is shorter. Healthy nodes will seem not to answer.`,
     'help-too-late': ({ name, neededMs }) =>
-      `Indirect probes can take ${figure(neededMs)} ms, and ${label(name)} is shorter. Their acks arrive after the probe has ended.`,
+      `Indirect probes can take ${figure(Number(neededMs) / 1000)} s, and ${label(name)} is shorter. Their acks arrive after the probe has ended.`,
     'intervals-too-long': ({ name, neededMs }) =>
-      `A heartbeat comes every ${figure(neededMs)} ms, and ${label(name)} is shorter. No interval will be recorded.`,
+      `A heartbeat comes every ${figure(Number(neededMs) / 1000)} s, and ${label(name)} is shorter. No interval will be recorded.`,
     'too-many-branches': ({ maximum }) =>
       `The page keeps at most ${figure(maximum)} branches. Save the run as a file, then reload the page to start again.`,
     'no-news': ({ rounds }) =>

@@ -87,13 +87,13 @@ export const zhErrors = (
     'other-digest': () => '本次运行与原运行不一致：摘要不匹配。它可能来自其他版本的页面。',
     'other-rules': () => '本次运行与分享时不同：之后修正了其协议或某种故障的规则。',
     'silence-too-short': ({ name, neededMs }) =>
-      `${label(name)}必须大于一轮与一次消息传输的时间之和（${figure(neededMs)} 毫秒），否则会出现误报。`,
+      `${label(name)}必须大于一轮与一次消息传输的时间之和（${figure(Number(neededMs) / 1000)} 秒），否则会出现误报。`,
     'answer-too-late': ({ name, neededMs }) =>
-      `ping 与 ack 往返最多需要 ${figure(neededMs)} 毫秒，而${label(name)}更短：正常的成员也会显得没有应答。`,
+      `ping 与 ack 往返最多需要 ${figure(Number(neededMs) / 1000)} 秒，而${label(name)}更短：正常的成员也会显得没有应答。`,
     'help-too-late': ({ name, neededMs }) =>
-      `间接探测最多需要 ${figure(neededMs)} 毫秒，而${label(name)}更短：应答到达时，本次探测已经结束。`,
+      `间接探测最多需要 ${figure(Number(neededMs) / 1000)} 秒，而${label(name)}更短：应答到达时，本次探测已经结束。`,
     'intervals-too-long': ({ name, neededMs }) =>
-      `每 ${figure(neededMs)} 毫秒才有一次心跳，而${label(name)}更短：不会记录任何心跳间隔。`,
+      `每 ${figure(Number(neededMs) / 1000)} 秒才有一次心跳，而${label(name)}更短：不会记录任何心跳间隔。`,
     'too-many-branches': ({ maximum }) =>
       `页面最多保留 ${figure(maximum)} 个分支。请将运行保存为文件，然后刷新页面重新开始。`,
     'no-news': ({ rounds }) => `${rounds} 轮内没有发生此类事件。请终止一个节点，或选择其他事件。`,

@@ -19,6 +19,8 @@ interface Props extends InputAttributes {
   change(value: number, isEmpty: boolean): void
 }
 
+const STEP_MS = 50
+
 /** A field for one number. Rounds with a time base go to the nearest tick, and the note says so. */
 export function NumberField({ spec, value, optional, checkedByForm, change, ...attributes }: Props) {
   const t = useMessages()
@@ -66,8 +68,10 @@ export function NumberField({ spec, value, optional, checkedByForm, change, ...a
       text={Number.isNaN(value) ? '' : plain(value)}
       judge={judge}
       stepped={(direction) => {
-        const shown = (value || 0) / size
-        const next = size * (direction > 0 ? Math.floor(shown) + 1 : Math.ceil(shown) - 1)
+        // A whole second would be too coarse for a round or a probe.
+        const step = spec.bareUnit === 's' ? STEP_MS : size
+        const steps = (value || 0) / step
+        const next = step * (direction > 0 ? Math.floor(steps) + 1 : Math.ceil(steps) - 1)
         return Math.min(Math.max(next, minimum), maximum)
       }}
       change={(next, typed) => change(next, typed?.trim() === '')}
