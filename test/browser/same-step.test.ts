@@ -44,3 +44,33 @@ for (const { name, holds } of PROTOCOLS)
       }
     }
   })
+
+for (const [protocol, tick, last] of [
+  ['timestamps', 260, /stale/],
+  ['swim', 100, /suspect/],
+])
+  test(`every view shows the same losses and timeouts of ${protocol}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await openPage(page)
+    await call(page, 'load', { protocol, nodes: 5, actions: [{ at: 80, kind: 'kill', node: 3 }] })
+    await call(page, 'seek', tick)
+    const caption = page.locator('.stage-caption')
+    let text = await caption.textContent()
+    for (let steps = 0; steps < 15 && !last.test(text); steps++) {
+      await page.locator('footer').getByRole('button', { name: 'Next step' }).click()
+      await expect(caption).not.toHaveText(text)
+      await waitForLayout(page)
+      text = await caption.textContent()
+      // The graph also lights the silent member, and the nodes of a probe's earlier messages.
+      const involved = await nodesIn(page, 'graph')
+      await showView(page, 'matrix')
+      await expect(caption).toContainText(text)
+      const actors = await nodesIn(page, 'matrix')
+      expect(involved).toEqual(expect.arrayContaining(actors))
+      await showView(page, 'space-time')
+      await expect(caption).toContainText(text)
+      await expect.poll(() => nodesIn(page, 'space-time')).toEqual(actors)
+      await showView(page, 'graph')
+    }
+    expect(text).toMatch(last)
+  })

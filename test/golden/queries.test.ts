@@ -22,7 +22,7 @@ import {
   spreadOf,
   withinRounds,
 } from '../../src/sim/trace/queries/infection.ts'
-import { adjacentStep, lanesOf, stepNear } from '../../src/sim/trace/queries/lanes.ts'
+import { lanesOf } from '../../src/sim/trace/queries/lanes.ts'
 import { nodeStepsOf } from '../../src/sim/trace/queries/look-back.ts'
 import { informedIn, lastUnknownPair, metricsOf, oldestTrusted } from '../../src/sim/trace/queries/metrics.ts'
 import { outagesAt } from '../../src/sim/trace/queries/outages.ts'
@@ -137,10 +137,7 @@ const QUERIES: Readonly<Record<string, (input: QueryInput) => unknown>> = {
         intervals.map(({ infection, untilTick }) => [bare(infection), untilTick]),
       ]
     }),
-  steps: ({ trace, round, at }) => [
-    ...nodes.map((node) => [nodeStepsOf(trace, round, node), stepNear(trace, node, at, at + 30)]),
-    ...([-1, 1] as const).map((way) => adjacentStep(trace, { round, order: 0 }, way)),
-  ],
+  steps: ({ trace, round }) => nodes.map((node) => nodeStepsOf(trace, round, node)),
   summary: ({ trace, at }) => summarizeRun(trace, at),
 }
 

@@ -20,7 +20,7 @@ const WRONG = 3
 const SKEW_TICK = 200
 const END_TICK = 400
 const KILLED_TICK = 240
-/** The round's messages have arrived by then. In flight, their cards would crowd the tables. */
+/** The round's messages have arrived by then. */
 const ASK_AFTER_TICKS = 9
 
 const NOBODY = 0

@@ -28,7 +28,7 @@ const crashes = (nodes: readonly number[]): object[] =>
   nodes.map((node) => ({ at: FAULT_TICK, kind: 'kill', node }))
 
 const afterFault: Pick<Question, 'askedTick' | 'lastRound' | 'end' | 'figures'> = {
-  // The round's heartbeats have arrived by then. In flight, their cards would hide the ring.
+  // The round's heartbeats have arrived by then.
   askedTick: FAULT_TICK + 9,
   lastRound: LAST_TICK / 10,
   end: endAtTick(LAST_TICK),

@@ -20,7 +20,7 @@ import { zh } from './zh.ts'
 
 const DEAD = 5
 const KILLED_TICK = 200
-/** The round's messages have arrived by then. In flight, their cards would crowd the tables. */
+/** The round's messages have arrived by then. */
 const ASK_AFTER_TICKS = 9
 const BEHIND = 1
 const AHEAD = 3

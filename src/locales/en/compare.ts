@@ -70,7 +70,7 @@ export const enCompare = {
     /** A badge on a node: how many beliefs about it differ between the runs. */
     sign: (count: number): string => `Δ${count}`,
     marksHint:
-      'Δ counts the beliefs about a node that differ. Messages with a ring, and bold lines, are in only one of the two runs.',
+      'Δ counts the beliefs about a node that differ. Messages with a ring are in only one of the two runs.',
     detectionTime: 'Detection time',
     timeToDetect: (node: number): string => `Time to detect ${nodeName(node)}`,
     traffic: 'Messages/second',

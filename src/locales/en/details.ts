@@ -110,7 +110,7 @@ export const enMatrix = ({ number, plural }: Format) => ({
     followed: 'Purple cells have the followed update.',
     rumour: 'Purple cells have the rumour.',
     listOf: 'list of',
-    timeout: 'timeout at',
+    timeout: 'timer fires at',
     lost: (kind: string): string => `${kind}, lost`,
     asSent: (kind: string, sender: number): string => `${kind} (${nodeName(sender)}’s row as sent)`,
     sort: 'Sort by',

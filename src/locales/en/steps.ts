@@ -125,12 +125,12 @@ export const enSteps = ({ number, plural, list }: Format) => {
     refutes: (node: number, isSuspicion: boolean, incarnation: string): string =>
       `${nodeName(node)} refutes ${isSuspicion ? 'the suspicion' : 'what is said of it'} with incarnation ${incarnation}, a version number that only it may raise.`,
     ackIsNotEnough: 'That alone does not end the suspicion: it takes a higher incarnation (version number).',
-    /** Why a node calls a member that it has given up. */
     relay: {
       purpose: (from: Nodes, to: Nodes, sources: Nodes): string =>
         `${names(from)} learned something from ${names(sources)}, so ${by(from, 'it relays its', 'they relay their')} list to ${names(to)}`,
       onward: (nodes: Nodes): string => `That is news, so ${does(nodes, 'relays')} it.`,
     },
+    /** Why a node calls a member that it has given up. */
     stillCalled: {
       seed: (member: number): string =>
         `${nodeName(member)} is believed to have failed, but is a seed node: a fixed contact that is still called.`,

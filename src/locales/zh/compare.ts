@@ -62,7 +62,7 @@ export const zhCompare: typeof enCompare = {
     onlyThere: (event) => `只有在右侧，${event}。`,
     each: (here, there) => `左侧 ${here}，右侧 ${there}。`,
     sign: (count) => `Δ${count}`,
-    marksHint: 'Δ 表示关于该节点有多少个判断不同。带圈的消息和粗线只出现在其中一次运行中。',
+    marksHint: 'Δ 表示关于该节点有多少个判断不同。带圈的消息只出现在其中一次运行中。',
     detectionTime: '检测时间',
     timeToDetect: (node) => `${nodeName(node)} 的检测时间`,
     traffic: '每秒消息数',

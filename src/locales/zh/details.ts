@@ -94,7 +94,7 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
     followed: '紫色单元格已有所跟踪的更新。',
     rumour: '紫色单元格已听到谣言。',
     listOf: '持有者',
-    timeout: '超时发生在',
+    timeout: '计时器到期',
     lost: (kind) => `${kind}，已丢失`,
     asSent: (kind, sender) => `${kind}（${nodeName(sender)} 行为发送时的内容）`,
     sort: '排序',

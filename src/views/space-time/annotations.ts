@@ -4,7 +4,7 @@ import { boxOfLabel } from '../../ui/draw/pen.ts'
 import { filledRect, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import { arrowShapes } from './arrows.ts'
-import type { Diagram } from './diagram.ts'
+import { type Diagram, isOtherProbe } from './diagram.ts'
 import { bracketLabels, laneLabels, type NamedArrow } from './labels.ts'
 import type { DiagramLayout } from './layout.ts'
 import { spanShapes } from './spans.ts'
@@ -37,7 +37,7 @@ export function annotations(diagram: Diagram): Scene {
     }))
   const labels = laneLabels(layout, notes, step?.events.at(-1)?.tick ?? null, {
     stepped: named(stepped),
-    others: cone ? [] : named(probes),
+    others: cone ? [] : named(probes.filter((arrow) => !isOtherProbe(diagram, arrow))),
   })
   const ringRadius = Math.min(7, layout.laneHeight / 3)
   return [

@@ -20,7 +20,7 @@ const STROKES: Readonly<Record<ArrowStyle, Stroke>> = {
   plain: { ink: 'soft', width: 1, opacity: 0.7, dash: [] },
   lost: { ink: 'soft', width: 1, opacity: 0.45, dash: [3, 3] },
   news: { ink: 'follow', width: 1.2, opacity: 0.6, dash: [] },
-  lit: { ink: 'ink', width: 2, opacity: 0.9, dash: [] },
+  lit: { ink: 'ink', width: 1.5, opacity: 0.9, dash: [] },
   follow: { ink: 'follow', width: 2.5, opacity: 1, dash: [] },
   future: { ink: 'ok', width: 2, opacity: 1, dash: [6, 3] },
   past: { ink: 'live', width: 2, opacity: 1, dash: [] },

@@ -1,6 +1,6 @@
 /** Gathers all that a picture of the space–time diagram depends on. */
 import { type Cluster, markedMember } from '../../model/cluster.ts'
-import type { Cone, History, HistoryWindow, Spotlight, Story, TimeAxis } from '../../model/history.ts'
+import type { Arrow, Cone, History, HistoryWindow, Spotlight, Story, TimeAxis } from '../../model/history.ts'
 import { type DiagramLayout, type LaneLayout, type LaneOptions, laneLayout } from './layout.ts'
 
 export interface Diagram {
@@ -58,4 +58,11 @@ export function readDiagram(history: History, cluster: Cluster, layout: DiagramL
     horizonTick: history.horizon(),
     marked: markedLane(history, cluster),
   }
+}
+
+/** Whether an arrow belongs to a probe that runs alongside the one under a bracket. Drawn alike, the two would be a tangle. */
+export function isOtherProbe({ spotlight }: Diagram, { probe, topic }: Arrow): boolean {
+  if (!probe || topic === 'news') return false
+  const explained = spotlight?.brackets.at(-1)
+  return explained?.fromTick === probe.startTick && explained.node !== probe.prober
 }

@@ -56,7 +56,7 @@ export function laneLabels(
     ...major.filter(({ kind }) => kind !== 'value').map((note) => noteLabel(layout, note)),
     ...arrows.stepped.map((arrow) => arrowLabel(layout, arrow, 'ink', 650)),
     ...sort(arrows.others, (arrow) => !isFirstOfKind(arrow)).map((arrow) =>
-      arrowLabel(layout, arrow, 'soft', 400),
+      arrowLabel(layout, arrow, 'soft', 400, arrows.others),
     ),
     ...major.filter(({ kind }) => kind === 'value').map((note) => noteLabel(layout, note)),
     ...notes.filter(isMinor).map((note) => noteLabel(layout, note, true)),
@@ -98,7 +98,13 @@ function noteLabel(layout: DiagramLayout, note: Note, isMinor = false): Wanted {
 }
 
 /** The name lies beside the arrow, or else on it, between two lanes. */
-function arrowLabel(layout: DiagramLayout, arrow: NamedArrow, ink: Ink, weight: number): Wanted {
+function arrowLabel(
+  layout: DiagramLayout,
+  arrow: NamedArrow,
+  ink: Ink,
+  weight: number,
+  others: readonly NamedArrow[] = [],
+): Wanted {
   const { xOf, yOf, laneHeight } = layout
   const start = { x: xOf(arrow.sentTick), y: yOf(arrow.from) }
   const end = { x: xOf(arrow.endTick), y: yOf(arrow.to) }
@@ -111,7 +117,19 @@ function arrowLabel(layout: DiagramLayout, arrow: NamedArrow, ink: Ink, weight: 
     [width + GAP_PX, -GAP_PX, width / 2].flatMap((shift) =>
       points.map(({ x, y }) => ({ x: x - shift, y: y + fontSize(layout) * 0.3 })),
     )
-  return { texts: [arrow.name], ink, weight, places }
+  // A name that reaches over an earlier or a later message of another kind would be read as that one's.
+  const rivals = others.filter(
+    ({ kind, sentTick, endTick }) =>
+      kind !== arrow.kind && (endTick < arrow.sentTick || sentTick > arrow.endTick),
+  )
+  const isMisleading = ({ x }: Point, width: number): boolean =>
+    rivals.some(({ sentTick, endTick }) => xOf(endTick) > x && xOf(sentTick) < x + width)
+  return {
+    texts: [arrow.name],
+    ink,
+    weight,
+    places: (width) => sort(places(width), (at) => isMisleading(at, width)),
+  }
 }
 
 /** Labels the brackets above the lanes, in the longest wording with which all of them fit. */

@@ -61,5 +61,18 @@ function staticSources({
   const { fromTick, spanTicks, left, laneHeight, shown, keyLines } = layout
   // The times of a log depend on the chosen time zone.
   const texts = [...shown, ...keyLines, story ? '' : axis().labels.at(-1)?.text].join()
-  return [fromTick, spanTicks, left, laneHeight, texts, window, marked, cone, spotlight?.step]
+  const bracket = spotlight?.brackets.at(-1)
+  return [
+    bracket?.node,
+    bracket?.fromTick,
+    fromTick,
+    spanTicks,
+    left,
+    laneHeight,
+    texts,
+    window,
+    marked,
+    cone,
+    spotlight?.step,
+  ]
 }

@@ -10,7 +10,7 @@ import { textWidth } from '../../ui/draw/pen.ts'
 import { filledRect, type Label, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import { type ArrowStyle, arrowShapes } from './arrows.ts'
-import type { Diagram } from './diagram.ts'
+import { type Diagram, isOtherProbe } from './diagram.ts'
 import { KEY_LINE_PX, KEY_PX, NAME_GAP_PX, NAME_PX } from './layout.ts'
 import { laneShapes } from './spans.ts'
 
@@ -68,11 +68,12 @@ function logBackground({
   ]
 }
 
-function arrowStyle({ window, cone }: Diagram, arrow: Arrow, hasStory: boolean): ArrowStyle {
+function arrowStyle(diagram: Diagram, arrow: Arrow, hasStory: boolean): ArrowStyle {
+  const { window, cone } = diagram
   if (cone) return cone.sideOf(arrow) ?? 'faint'
   if (window.informs?.(arrow)) return 'follow'
   if (window.isUnmatched?.(arrow)) return 'lit'
-  if (window.informs || (hasStory && !arrow.topic)) return 'faint'
+  if (window.informs || (hasStory && !arrow.topic) || isOtherProbe(diagram, arrow)) return 'faint'
   if (arrow.topic === 'news') return 'news'
   return arrow.topic === 'loss' ? 'lost' : 'plain'
 }

@@ -48,8 +48,11 @@ export function useCommands(history: History, cluster: Cluster, viewport: Viewpo
   const scrollKeys: Keys = {
     ArrowUp: () => viewport.pan(0, -viewport.layout().laneHeight),
     ArrowDown: () => viewport.pan(0, viewport.layout().laneHeight),
-    PageUp: () => viewport.pan(0, -pageHeight()),
-    PageDown: () => viewport.pan(0, pageHeight()),
+    // In a simulated run, these are a clicker's keys.
+    ...(!history.story && {
+      PageUp: () => viewport.pan(0, -pageHeight()),
+      PageDown: () => viewport.pan(0, pageHeight()),
+    }),
   }
   const zoomKeys: Keys = { '+': zoomIn, '=': zoomIn, '-': zoomOut, '0': viewport.followCursor }
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { lastToHear } from '../../../src/model/traced/story/notes.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
@@ -62,6 +63,14 @@ describe.each([LAPTOP, PHONE])('at a width of $width', (size) => {
     )
     for (const word of [/^n43$/m, /killed/, /n43 stale/, /heard last/, /timeout/]) expect(text).toMatch(word)
   })
+})
+
+test('each of two failures has someone who heard last', async () => {
+  const actions = [KILL, { ...KILL, at: 160, kind: 'restart' }, { ...KILL, at: 249 }]
+  const run = openLocalRun(scenarioOf({ nodes: 5, params: QUICK, actions }))
+  await drawAt(run, 400)
+  const heard = lastToHear(run, 3, entryChangesOf(run.trace, 3, { from: 0, to: 40 }))
+  expect([...new Set(heard.map(({ stamp }) => stamp))]).toEqual([1000, 6000])
 })
 
 describe.each(DECLARATIONS.map(({ name }) => name))('under %s', (protocol) => {

@@ -1,4 +1,5 @@
 /** Words what each node holds and believes about a member, and what happens to the processes. */
+import { bisectRight, groups } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import { ABSENT, isSuspectedOrFailed, LIVE } from '../../../sim/core/belief.ts'
@@ -67,18 +68,23 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
 
 /** Returns the last arrivals of news of a member that is down. They are known to be the last only at the verdict. */
 export function lastToHear(
-  { protocol, trace }: Run,
+  { protocol, trace, events }: Run,
   member: number,
   changes: readonly EntryChange[],
 ): EntryChange[] {
-  const arrivals = changes.filter((change) => change.cause === 'deliver' && !changesBelief(change))
-  const lastTick = arrivals.at(-1)?.tick ?? Infinity
-  const verdict = changes.find(
-    (change) => isExpiry(change) && truthDuring(trace, member, change.tick) === 'down',
-  )
-  if (!hasMeaningfulAge(protocol) || !verdict || verdict.tick < lastTick) return []
-  const last = arrivals.filter(({ tick }) => tick === lastTick)
-  return last.length > MAX_TIED ? [] : last.map((arrival) => ({ ...arrival, position: verdict.position }))
+  if (!hasMeaningfulAge(protocol)) return []
+  // A restart of the member begins another story.
+  const starts = events.flatMap((event) => (event.kind === 'up' && event.node === member ? event.tick : []))
+  return groups(changes, ({ tick }) => bisectRight(starts, tick)).flatMap(([, story]) => {
+    const arrivals = story.filter((change) => change.cause === 'deliver' && !changesBelief(change))
+    const lastTick = arrivals.at(-1)?.tick ?? Infinity
+    const verdict = story.find(
+      (change) => isExpiry(change) && truthDuring(trace, member, change.tick) === 'down',
+    )
+    if (!verdict || verdict.tick < lastTick) return []
+    const last = arrivals.filter(({ tick }) => tick === lastTick)
+    return last.length > MAX_TIED ? [] : last.map((arrival) => ({ ...arrival, position: verdict.position }))
+  })
 }
 
 /** If more nodes hear at the same moment, none of them stands out. */

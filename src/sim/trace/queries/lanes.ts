@@ -1,6 +1,5 @@
 /**
- * A round as the lanes of a space-time diagram: each node's steps and the messages between them, with
- * functions to move from step to step.
+ * A round as the lanes of a space-time diagram: each node's steps and the messages between them.
  */
 import { createRoundIndex, perTrace } from '../derived.ts'
 import { readEvents } from '../reader.ts'
@@ -73,11 +72,6 @@ export interface StepId {
   readonly order: number
 }
 
-/** A step with its id. */
-export interface LocatedStep extends StepId {
-  readonly step: NodeStep
-}
-
 /** Returns a round's lanes; empty if it is unsettled or evicted. */
 export function lanesOf(trace: Trace, round: number): Lanes {
   return lanes(trace).of(round)
@@ -126,40 +120,4 @@ function readLanes(words: Uint32Array): Lanes {
       steps.at(-1)?.sent.push({ to, seq, dueTick, kind, bytes, isStream }),
   })
   return { steps, losses, diversions }
-}
-
-/** Returns the step with this id, or null. */
-export function stepOf(trace: Trace, { round, order }: StepId): NodeStep | null {
-  return lanesOf(trace, round).steps[order] ?? null
-}
-
-const MAX_SEARCH_ROUNDS = 300
-
-/** Returns the previous or next step on the same lane, or null. */
-export function adjacentStep(trace: Trace, { round, order }: StepId, direction: -1 | 1): LocatedStep | null {
-  const node = stepOf(trace, { round, order })?.node
-  for (let at = round; Math.abs(at - round) < MAX_SEARCH_ROUNDS; at += direction) {
-    const { steps } = lanesOf(trace, at)
-    const from = at === round ? order + direction : direction > 0 ? 0 : steps.length - 1
-    for (let i = from; i >= 0 && i < steps.length; i += direction) {
-      const step = steps[i] as NodeStep
-      if (step.node === node) return { round: at, order: i, step }
-    }
-  }
-  return null
-}
-
-/** Returns a node's step nearest to `tick` and before `beforeTick`, or null. */
-export function stepNear(trace: Trace, node: number, tick: number, beforeTick: number): LocatedStep | null {
-  const middle = Math.min(Math.floor(tick / trace.ticksPerRound), trace.rounds - 1)
-  let best: LocatedStep | null = null
-  // A step in an adjacent round may be nearer than one in the same round.
-  for (let distance = 0; distance < MAX_SEARCH_ROUNDS && (best === null || distance < 2); distance++)
-    for (const round of [middle - distance, middle + distance])
-      for (const step of lanesOf(trace, round).steps) {
-        if (step.node !== node || step.tick >= beforeTick) continue
-        if (best === null || Math.abs(step.tick - tick) < Math.abs(best.step.tick - tick))
-          best = { round, order: step.order, step }
-      }
-  return best
 }

@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
 import { LINK_COPY, MANUAL_COPY } from '../../../../src/sim/core/event.ts'
-import {
-  adjacentStep,
-  type LocatedStep,
-  lanesOf,
-  stepNear,
-  stepOf,
-} from '../../../../src/sim/trace/queries/lanes.ts'
+import { lanesOf } from '../../../../src/sim/trace/queries/lanes.ts'
 import { traceBy, WRITTEN_BYTES } from '../../../support/handwritten-trace.ts'
 
 const trace = traceBy(
@@ -24,8 +18,6 @@ const trace = traceBy(
   () => {},
   (pen) => pen.tick(34).deliver(0, LINK_COPY, 1).tick(36).wake(0),
 )
-
-const nameOf = (placed: LocatedStep | null) => placed && `${placed.round}.${placed.order} ${placed.step.kind}`
 
 describe('the lanes of a round', () => {
   test('list the nodes’ steps with their effects', () => {
@@ -57,37 +49,5 @@ describe('the lanes of a round', () => {
       { from: 0, seq: 0, to: 1, dueTick: 12 },
       { from: 0, seq: MANUAL_COPY, to: 1, dueTick: 14 },
     ])
-  })
-})
-
-describe('moving along a lane finds', () => {
-  test('the previous and the next step, also across empty rounds', () => {
-    const read = { round: 1, order: 0 }
-    expect(stepOf(trace, read)).toBe(lanesOf(trace, 1).steps[0])
-    expect([-1, 1].map((way) => nameOf(adjacentStep(trace, read, way as -1 | 1)))).toEqual([
-      '0.3 wake',
-      '3.0 deliver',
-    ])
-    expect(nameOf(adjacentStep(trace, { round: 0, order: 3 }, -1))).toBe('0.1 up')
-  })
-
-  test('no step before the first or after the last', () => {
-    expect(adjacentStep(trace, { round: 0, order: 0 }, -1)).toBeNull()
-    expect(adjacentStep(trace, { round: 3, order: 1 }, 1)).toBeNull()
-    expect(stepOf(trace, { round: 2, order: 0 })).toBeNull()
-  })
-
-  test('the step nearest to a tick, also in an adjacent round, but not beyond the shown position', () => {
-    const near = (node: number, tick: number, before = 100) => nameOf(stepNear(trace, node, tick, before))
-    expect([0, 7, 9, 25, 90].map((tick) => near(1, tick))).toEqual([
-      '0.1 up',
-      '0.3 wake',
-      '1.0 deliver',
-      '3.0 deliver',
-      '3.0 deliver',
-    ])
-    expect(near(1, 25, 34)).toBe('1.0 deliver')
-    expect(near(1, 0, 0)).toBeNull()
-    expect(near(0, 29)).toBe('3.1 wake')
   })
 })
