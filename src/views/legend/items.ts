@@ -17,8 +17,7 @@ import { legendOf, supportedViews } from '../registry.ts'
 import type { LegendItem, LegendItems } from './item.ts'
 import { arrowSymbol, beliefSymbol, drawn, LEGEND_SYMBOLS, STATE_SYMBOLS } from './symbols.ts'
 
-export function legendItems(run: Run, t: OpeningMessages): LegendItem[] {
-  const signs = legendOf(supportedViews(run))
+export function legendItems(run: Run, t: OpeningMessages, signs = legendOf(supportedViews(run))): LegendItem[] {
   if (signs === null) return []
   const killed: LegendItem = {
     name: MUTED_DOWN,
