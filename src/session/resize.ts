@@ -11,6 +11,7 @@ import { sameScenario } from './equality.ts'
 import { spreadsRumour } from './followed.ts'
 import type { Cursor } from './player/cursor.ts'
 import type { CommandContext } from './reconciler.ts'
+import { resizeOverlay } from './rerun/overlay-params.ts'
 import { scaleUp } from './samples/scale-up.ts'
 
 /** A partitioned cluster or a faulty script may never join. */
@@ -29,7 +30,8 @@ export function createResize(parts: CommandContext): (nodes: number) => Promise<
     scenario: Scenario,
     nodes: number,
   ): { resized: Scenario; notice: Result<null> | null } => {
-    const { params } = last && sameScenario(last.started, { ...scenario, actions: [] }) ? last : scenario
+    const earlier = last && sameScenario(last.started, { ...scenario, actions: [] }) ? last : scenario
+    const params = { ...earlier.params, ...resizeOverlay(scenario, nodes) }
     const size = checkSupported({ ...scenario, nodes, params, actions: [] }, registry)
     const notice =
       !size.ok && size.error.code === 'too-large-for-relay' ? err('relay-replaced', size.error.values) : null

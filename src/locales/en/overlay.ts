@@ -31,6 +31,8 @@ export const enOverlay = ({ number, plural, list }: Format) => {
     split: (parts: number, links: string | null): string =>
       `The overlay has split into ${number(parts)} parts.${links ? ` ${links}` : ''}`,
     fates: { heading: 'result', added: 'added', kept: 'kept', dropped: 'dropped' },
+    known: (from: number, to: number, kind: string): string =>
+      `${nodeName(to)} already knows everyone in ${nodeName(from)}’s ${kind}, and keeps the lower ages. Then every age goes up by one.`,
     merged: (
       from: number,
       to: number,

@@ -115,6 +115,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
       newer === 0
         ? `Nothing in it is new to ${nodeName(node)}.`
         : `${nodeName(node)} takes ${entries(newer)}.`,
+    agreed: (node: number): string => `The states that it carries match ${nodeName(node)}’s list.`,
     ignored: (node: number, newer: number, ignored: number): string =>
       `It has ${entries(newer)}, but ${nodeName(node)} ignores ${ignored === newer ? plural(newer, 'it', 'them') : number(ignored)}.`,
     updated: (node: number, member: number, column: string, old: string, now: string): string =>

@@ -11,6 +11,7 @@ export const enTables = ({ number, plural, list }: Format) => ({
     [`${nodeName(node)}, ${truth}`, ...rows.map(([name, text]) => `${name}: ${text}`)].join('; '),
   received: (from: number, to: number, kind: string, rows: readonly string[]): string =>
     `${nodeName(to)} receives ${nodeName(from)}’s ${kind}${rows.length > 0 ? ` and updates ${list(rows)}` : '. Its table does not change'}.`,
+  empty: (from: number, to: number): string => `${nodeName(from)} has no entries to give ${nodeName(to)}.`,
   row: 'Row',
   keys: {
     about:
@@ -46,6 +47,8 @@ export const enTables = ({ number, plural, list }: Format) => ({
     inFlight: 'In flight',
     total: 'Total',
     atStart: 'At the start',
+    added: (from: number, to: number, estimate: string, mean: string): string =>
+      `${nodeName(to)} adds half of ${nodeName(from)}’s sum and weight, and now estimates ${estimate}. The true mean is ${mean}.`,
     noEstimates: 'No node has an estimate.',
     status: (low: string, high: string, mean: string): string =>
       `${low === high ? `Every estimate is ${low}` : `Estimates range from ${low} to ${high}`}. The true mean is ${mean}.`,

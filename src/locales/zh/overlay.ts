@@ -27,6 +27,8 @@ export const zhOverlay = ({ number }: Format): ReturnType<typeof enOverlay> => {
     deadLinks: (dead, links) => `${number(links)} 条连线中，有 ${number(dead)} 条仍指向宕机节点。`,
     split: (parts, links) => `覆盖网已分裂成 ${number(parts)} 块。${links ?? ''}`,
     fates: { heading: '结果', added: '加入', kept: '保留', dropped: '丢弃' },
+    known: (from, to, kind) =>
+      `${nodeName(from)} 的${kind}中没有 ${nodeName(to)} 不认识的成员，只保留较小的年龄。随后所有年龄加一。`,
     merged: (from, to, kind, added, dropped) =>
       `${nodeName(to)} 合并 ${nodeName(from)} 的${kind}：${did('加入', added)}，${did('丢弃', dropped)}。然后所有年龄加一。`,
     heading: '覆盖网',

@@ -10,6 +10,7 @@ export const zhTables = ({ number }: Format): ReturnType<typeof enTables> => ({
     [`${nodeName(node)}，${truth}`, ...rows.map(([name, text]) => `${name}：${text}`)].join('；'),
   received: (from, to, kind, rows) =>
     `${nodeName(to)} 收到 ${nodeName(from)} 的${kind}，${rows.length > 0 ? `更新了：${rows.join('、')}` : '数据表没有变化'}。`,
+  empty: (from, to) => `${nodeName(from)} 没有条目可以发给 ${nodeName(to)}。`,
   row: '行',
   keys: {
     about: '每个键的最新版本已到达多少个节点。选中一个节点，即可在它上面写入或删除键。',
@@ -42,6 +43,8 @@ export const zhTables = ({ number }: Format): ReturnType<typeof enTables> => ({
     inFlight: '传输中',
     total: '总量',
     atStart: '初始总量',
+    added: (from, to, estimate, mean) =>
+      `${nodeName(to)} 加上 ${nodeName(from)} 一半的和与权重，估计值变为 ${estimate}。真实平均值是 ${mean}。`,
     noEstimates: '没有节点持有估计值。',
     status: (low, high, mean) =>
       `${low === high ? `所有估计值都是 ${low}` : `估计值介于 ${low} 与 ${high} 之间`}，真实平均值是 ${mean}。`,

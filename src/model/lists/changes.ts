@@ -24,10 +24,11 @@ export function changesBetween(before: MemberLists, now: MemberLists, ownRow = f
       return rowIn(before).value === rowIn(now).value && rowIn(before).detail === rowIn(now).detail
     const pair = observer * current.nodes + member
     if (observer === member && !ownRow) return true
-    if (old.stamps[pair] !== current.stamps[pair] || old.beliefs[pair] !== current.beliefs[pair]) return false
-    // Stamp and belief are equal, but the displayed value may be something else, such as Redis's count of
-    // failure reports. Partial views are exempt, because their values are ages, which all grow at once.
-    return now.drains || now.capacity !== null || rowIn(before).value === rowIn(now).value
+    if (old.beliefs[pair] !== current.beliefs[pair]) return false
+    // A partial view's values are ages, which all grow at once, so they do not count.
+    if (now.drains || now.capacity !== null) return old.stamps[pair] === current.stamps[pair]
+    // The displayed value may not be the stamp: Redis shows its count of failure reports.
+    return rowIn(before).value === rowIn(now).value
   }
   return (observer, member) => {
     const isRestarted = old.sinceTick[observer] !== current.sinceTick[observer]
@@ -69,7 +70,14 @@ export function messageRows(
       const text = `${state} ${stamp === ABSENT ? '' : lists.stampText(stamp)}`.trim()
       // A receiver that is down has no list to compare with, so nothing is flagged as new.
       const isNew = lists.frame.up[receiver] === 1 && lists.isNew(receiver, entry)
-      return { member, text, isNew, ...(lists.capacity !== null && { isLowerNewer: true as const }) }
+      const isAgreed = !isNew && belief !== UNKNOWN && belief === lists.belief(receiver, member)
+      return {
+        member,
+        text,
+        isNew,
+        ...(isAgreed && { isAgreed }),
+        ...(lists.capacity !== null && { isLowerNewer: true as const }),
+      }
     })
     .sort((a, b) => a.member - b.member)
 }

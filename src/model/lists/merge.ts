@@ -61,5 +61,5 @@ export function mergeOf(
     rows: entries && messageRows(old, to, entries),
     changed: merged.members.filter((member) => changes(to, member) !== null),
   }
-  return retell?.(merge, t) ?? merge
+  return retell?.(merge, { run, t, frame: merged.frame }) ?? merge
 }

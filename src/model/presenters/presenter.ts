@@ -55,8 +55,8 @@ export interface Presenter {
   explain(source: Source, happening: Happening, change: BeliefChange, after: Source['frame']): Reason | null
   /** Why a node that holds this belief about a member still offers it a list; null if that needs no explanation. */
   whyStillCalled(belief: number, params: ScenarioParams): keyof OpeningMessages['steps']['stillCalled'] | null
-  /** Adjusts how a merge is displayed, for example to give it a protocol-specific caption. */
-  retell?(merge: Merge, t: Source['t']): Merge
+  /** Adjusts how a merge is displayed, for example to give it a caption. `source.frame` is the frame after it. */
+  retell?(merge: Merge, source: Source): Merge
   /** Returns a status line for a running node, shown below its action buttons; null if there is none. */
   describeHealth?(source: Source, node: number): string | null
   /** Whether the Code view has notes on the original Go program on which the protocol is based. */

@@ -3,7 +3,7 @@
  * column shows the number of failure reports instead.
  */
 
-import { DEAD, SUSPECT } from '../../sim/core/belief.ts'
+import { DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { lazy } from '../../ui/lazy.tsx'
 import { NOT_LISTED } from '../lists/member-lists.ts'
@@ -31,9 +31,9 @@ export const redis: Partial<Presenter> = {
       headings: { value: t.lists.reports, detail: null, state: t.lists.state },
       stateText: (belief) => words[belief],
       inWords: ({ state }) => state,
-      cells(observer, member, { state, value }) {
+      cells(observer, member, { state, belief }) {
         const reports = noteOf({ run, frame }, 'confirmations', observer, member) ?? 0
-        const isListed = observer !== member && value !== NOT_LISTED
+        const isListed = observer !== member && belief !== UNKNOWN && belief !== REMOVED
         return { value: isListed ? String(reports) : NOT_LISTED, brief: state }
       },
     }

@@ -15,6 +15,7 @@ import { phi } from './phi.ts'
 import type { Presenter } from './presenter.ts'
 import { redis } from './redis.ts'
 import { rumour } from './rumour.ts'
+import { startedFrame } from './started-frame.ts'
 import { swim } from './swim.ts'
 import { presentKeys } from './tables/keys.ts'
 import { presentShares } from './tables/shares.ts'
@@ -27,15 +28,16 @@ function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
     Summary: ({ run }) => createElement(TableSummary, { run, present: table }),
     metric: (source) => progressMetric(source, table(source)),
     describeStatus: (source) => table(source).status(),
-    retell(merge, t) {
+    retell(merge, source) {
       const { flight, kind, before, changed } = merge
       const names = changed.flatMap((row) => before.table?.rowNames[row] ?? [])
-      return { ...merge, caption: t.tables.received(flight.from, flight.to, kind, names) }
+      const own = merge.isScripted ? null : table(source).describeMerge(merge)
+      return { ...merge, caption: own ?? source.t.tables.received(flight.from, flight.to, kind, names) }
     },
   }
 }
 
-const TABLES = { keys: ofTable(presentKeys), shares: ofTable(presentShares) }
+const TABLES = { keys: { ...ofTable(presentKeys), frameOf: startedFrame }, shares: ofTable(presentShares) }
 
 function ofHolding(holds: Holding): Partial<Presenter> {
   if (holds.kind === 'table') return TABLES[holds.name]

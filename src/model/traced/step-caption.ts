@@ -164,6 +164,9 @@ function describeMerge(context: Context): string[] {
   const hasVerdicts = detectsFailures(run.protocol) && step.happenings[0].changes.length > 0
   const [member] = changed
   const old = member === undefined ? null : changes(to, member)
+  const isPing = run.protocol.messageKinds[flight.kind]?.name === 'ping'
+  const isAllAgreed = rows.length > 0 && rows.every(({ isAgreed }) => isAgreed)
+  if (isPing && isAllAgreed && old === null) return [t.steps.agreed(to)]
   if (hasVerdicts || old === null) return []
   if (changed.length > 1) return [t.steps.took(to, changed.length)]
   const row = merged.row(to, old.member)

@@ -12,6 +12,7 @@ import {
 import { type Params, valueIn } from '../../sim/core/parameter.ts'
 import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
+import { overlayParamsFor } from './overlay-params.ts'
 
 /** The parameters that together set the latency. */
 export const LATENCY: readonly string[] = [
@@ -65,6 +66,7 @@ export function paramsForProtocol(base: Scenario, protocol: string, registry: Re
   const chosen = (withoutDefaults(base, registry) as Scenario).params
   const params = {
     ...demonstrated,
+    ...overlayParamsFor(protocol, base.nodes),
     ...(isScaled && { [main.name]: Math.round((valueIn(defaults, main) * roundMs) / defaults.roundMs) }),
     ...sharedParams(settingsOf(base, registry), protocol, registry),
     ...pickParams(chosen, Object.keys(pickParams(defaults, NETWORK))),

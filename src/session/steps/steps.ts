@@ -169,6 +169,8 @@ function readSteps(source: StepSource, round: number, member: number | null): St
   const byKey = new Map<string, Group>()
   let latest: Group | null = null
   for (const happening of happenings) {
+    // Only a failure detector's timers reach verdicts. The other protocols' stories are in their messages.
+    if (!isMessage(happening) && !detectsFailures(source.protocol)) continue
     const wasInTrouble = watch?.isInTrouble()
     watch?.apply(happening)
     const isFollowed = watch !== null && (wasInTrouble || watch.isInTrouble()) && !contacts?.has(happening)

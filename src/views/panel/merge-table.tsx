@@ -35,7 +35,8 @@ export function MergeTable({ run }: RunProps) {
         </thead>
         <tbody>
           {lines.map(({ member, row }) => {
-            const isRefused = row && !row.isNew && !row.isRequest && !changed.includes(member)
+            const isRefused =
+              row && !row.isNew && !row.isRequest && !row.isAgreed && !changed.includes(member)
             return (
               <tr key={member} className={changes(to, member) ? 'new' : undefined}>
                 <th scope="row" translate="no">

@@ -64,7 +64,7 @@ const STOPS = {
   healing: [['in touch again', null], [null]],
   accused: [['dead', null]],
   replicas: [['updates a', null], [null], ['n5’s entries and updates a', null]],
-  averaging: [['n1 receives n0’s share'], [null], ['is lost', null]],
+  averaging: [['n1 adds half of n0’s sum and weight'], [null], ['is lost', null]],
 }
 
 const saying = (stops) => stops.map((text) => text && expect.stringContaining(text))

@@ -77,10 +77,16 @@ function compareProtocols(raw: object, value: string) {
 test.each([
   [{ protocol: 'swim', params: { roundMs: 250 } }, 'timestamps'],
   [{ params: { latencyMinTicks: 1, latencyMaxTicks: 1 } }, 'swim'],
-  [{}, 'peer-sampling'],
   [{ protocol: 'peer-sampling' }, 'heartbeats'],
 ])('%j keeps its latency in a comparison with %s', (raw, protocol) => {
   expect(compareProtocols(raw, protocol)).toEqual({ named: ['protocol'], latency: null })
+})
+
+test('peer sampling keeps the latency, and names the views that it gets', () => {
+  expect(compareProtocols({}, 'peer-sampling')).toEqual({
+    named: ['protocol', 'viewSize', 'overlay'],
+    latency: null,
+  })
 })
 
 test('SWIM gets its own latency where its probes would always time out, and that is reported', () => {

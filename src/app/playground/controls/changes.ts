@@ -28,6 +28,12 @@ export function withSetting(base: Scenario, name: string, value: number, registr
   return isOvertaken ? withValue(changed, 'tCleanupMs', value) : changed
 }
 
+/** Replicas start empty but for n0's key a. With these, they differ and have something to tell each other. */
+const FIRST_WRITES = [
+  { at: 0, kind: 'write', node: 1, key: 'b', value: 5 },
+  { at: 0, kind: 'write', node: 2, key: 'c', value: 8 },
+]
+
 /** Switches the protocol. Each fault that still applies stays in its round. */
 export function withProtocol(base: Scenario, protocol: string, run: Run): unknown {
   const { nodes, seed, version } = base
@@ -37,7 +43,9 @@ export function withProtocol(base: Scenario, protocol: string, run: Run): unknow
   const read = readScenario(raw, loadRegistry)
   if (!read.ok) return raw
   const next = nodes > registry.maximumNodes ? scaleUp(read.value) : read.value
-  return { ...next, actions: carryOverActions(base, next, registry).retained }
+  // Like any action, the writes are dropped if the protocol takes none.
+  const actions = [...FIRST_WRITES, ...base.actions]
+  return { ...next, actions: carryOverActions({ ...base, actions }, next, registry).retained }
 }
 
 /**

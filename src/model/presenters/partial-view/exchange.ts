@@ -2,11 +2,11 @@
  * Adapts a merge for peer sampling. It labels each entry of the receiver's view as added, kept or dropped as
  * a result of the entries that the message offered.
  */
-import type { OpeningMessages } from '../../../locales/index.ts'
 import { LIVE } from '../../../sim/core/belief.ts'
 import type { MemberLists, Merge } from '../../lists/member-lists.ts'
+import type { Source } from '../presenter.ts'
 
-export function retellExchange(merge: Merge, { overlay }: OpeningMessages): Merge {
+export function retellExchange(merge: Merge, { t: { overlay } }: Source): Merge {
   const { flight, kind, before, merged, isLost } = merge
   const { from, to } = flight
   const holds = (lists: MemberLists, node: number, member: number): boolean =>
@@ -42,6 +42,7 @@ export function retellExchange(merge: Merge, { overlay }: OpeningMessages): Merg
     !isLost && (rows?.some((row) => row.member === member && row.isNew) ?? false)
   const taken = members.filter((member) => added.includes(member) || isRefreshed(member))
   const changed = [...taken, ...dropped]
+  const isAllKnown = rows !== null && !merge.isScripted && added.length + dropped.length === 0
   return {
     ...merge,
     rows,
@@ -50,6 +51,6 @@ export function retellExchange(merge: Merge, { overlay }: OpeningMessages): Merg
     changed: taken,
     changes: (node, member) =>
       node === to && changed.includes(member) ? { ...before.row(to, member), state: fateOf(member) } : null,
-    caption: overlay.merged(from, to, kind, added, dropped),
+    caption: isAllKnown ? overlay.known(from, to, kind) : overlay.merged(from, to, kind, added, dropped),
   }
 }

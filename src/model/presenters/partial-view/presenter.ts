@@ -11,8 +11,8 @@ import { lazy } from '../../../ui/lazy.tsx'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { noteOf } from '../notes.ts'
 import { LIMIT, type NodePair, OUTERMOST, type Presenter, type Source, type Topology } from '../presenter.ts'
+import { startedFrame } from '../started-frame.ts'
 import { retellExchange } from './exchange.ts'
-import { overlayFrame } from './frame.ts'
 
 function startingShapeOf({ run: { protocol, schedule } }: Source): Topology['shape'] {
   const shape = protocol.holds.kind === 'partial-view' && protocol.holds.startsAs?.(schedule.scenario.params)
@@ -31,7 +31,7 @@ function holds({ frame }: Source, node: number, member: number): boolean {
 export const partialView: Partial<Presenter> = {
   Summary: lazy(async () => (await import('./summary.tsx')).OverlaySummary),
   retell: retellExchange,
-  frameOf: overlayFrame,
+  frameOf: startedFrame,
 
   compared(frame) {
     const { deadLinks, inDegreeDeviation, clustering } = measureOverlay(frame)

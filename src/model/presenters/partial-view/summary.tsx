@@ -13,11 +13,11 @@ import { Explained } from '../../../ui/explained.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
-import { overlayFrame } from './frame.ts'
+import { startedFrame } from '../started-frame.ts'
 
 export function OverlaySummary({ run }: RunProps) {
   const { overlay: t, views, format } = useMessages()
-  const frame = overlayFrame(run)
+  const frame = startedFrame(run)
   // No node has a view before the first tick.
   if (frame.tick === 0) return null
   const members = [...frame.up.keys()].filter((node) => !hasNotJoined(frame, node))

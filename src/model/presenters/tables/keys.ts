@@ -9,7 +9,7 @@ import type { TablePresenter, TableSource } from './presenter.ts'
 const NO_ENTRY = '–'
 const TOMBSTONE_SIGN = '†'
 
-export function presentKeys({ frame, t }: TableSource): TablePresenter {
+export function presentKeys({ run, frame, t }: TableSource): TablePresenter {
   const { format } = t
   const { keys } = t.tables
   const entryAt = (node: number, key: number): Entry => entryIn(cellsOf(frame, node), key)
@@ -67,6 +67,10 @@ export function presentKeys({ frame, t }: TableSource): TablePresenter {
         const text = `${value === ABSENT ? '' : `${valueText(value)} `}@${versionText(version)}`
         return [{ member: key, name, text, isNew: version > entryAt(receiver, key).version }]
       }),
+    describeMerge({ flight: { from, to, kind }, rows }) {
+      const isRequest = run.protocol.messageKinds[kind]?.shape === 'ask'
+      return rows?.length === 0 && !isRequest ? t.tables.empty(from, to) : null
+    },
     status: () => keys.status(spreads()),
     figures: spreads,
     chart: {

@@ -6,7 +6,7 @@ import type { OpeningMessages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Frame } from '../../../sim/trace/frame.ts'
 import type { Series } from '../../../ui/chart/series.tsx'
-import type { MessageRow, TableText } from '../../lists/member-lists.ts'
+import type { Merge, MessageRow, TableText } from '../../lists/member-lists.ts'
 
 export interface TableSource {
   readonly run: Run
@@ -35,6 +35,8 @@ export interface TablePresenter extends TableText {
   readonly takesWrites?: true
   /** Converts the table cells that a message carries to display rows. */
   messageRows(receiver: number, cells: readonly number[]): MessageRow[]
+  /** The caption of a message that has arrived; null if naming the changed rows says enough. */
+  describeMerge(merge: Merge): string | null
   /** The cluster's state as labelled figures. */
   figures(): readonly (readonly [label: string, figure: string])[]
   readonly chart: TableChart

@@ -75,6 +75,8 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
           ? []
           : [{ member, name, text: text(cells[member] as number), isNew: true, isAdded: true }],
       ),
+    describeMerge: ({ flight: { from, to } }) =>
+      shares.added(from, to, text(estimateOf(frame, to)), text(trueMean(frame))),
     status() {
       const range = estimateRange(frame)
       if (range === null) return shares.noEstimates

@@ -118,7 +118,8 @@ test('a switch of protocol keeps the loss, and does not name it as a change', ()
   const run = openLocalRun(base)
   for (const { name } of WORKER_REGISTRY.protocols.filter(({ name }) => name !== base.protocol)) {
     const next = scenarioOf(withProtocol(base, name, run))
-    expect(next.actions).toMatchObject([{ kind: 'loss', percent: 40 }])
+    const writes = name === 'anti-entropy' ? [{ kind: 'write' }, { kind: 'write' }] : []
+    expect(next.actions).toMatchObject([...writes, { kind: 'loss', percent: 40 }])
     expect(describeBaseline(base, next, WORKER_REGISTRY, enLazy)).not.toMatch(/Loss|→ Latency/)
   }
 })
