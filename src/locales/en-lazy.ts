@@ -29,6 +29,7 @@ import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enSpaceTime } from './en/space-time.ts'
 import { enSpread } from './en/spread.ts'
+import { enSuggestions } from './en/suggestions.ts'
 import { enTimeout } from './en/timeout.ts'
 import { en } from './en.ts'
 import { faultNames } from './label.ts'
@@ -67,6 +68,7 @@ export const enLazy = {
   exerciseTitles: enExerciseTitles,
   help: enHelp,
   guide: enGuide,
+  suggestions: enSuggestions(format),
   intro: enIntro(format),
   controls: enControls,
   ages: enAges,

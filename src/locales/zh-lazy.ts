@@ -31,6 +31,7 @@ import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhSpaceTime } from './zh/space-time.ts'
 import { zhSpread } from './zh/spread.ts'
+import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTimeout } from './zh/timeout.ts'
 import { zh } from './zh.ts'
 
@@ -67,6 +68,7 @@ export const zhLazy: Messages = {
   exerciseTitles: zhExerciseTitles,
   help: zhHelp,
   guide: zhGuide,
+  suggestions: zhSuggestions(format),
   intro: zhIntro(format),
   controls: zhControls,
   ages: zhAges,

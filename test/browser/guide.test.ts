@@ -95,6 +95,8 @@ for (const [width, height] of [
             await expect(page.locator('.age-chart .chart')).toBeInViewport({ ratio: 0.99 })
           if (step === 'shorten' && width <= 390)
             await expect(page.locator('.follow-panel .counts')).toBeInViewport({ ratio: 0.99 })
+          if (['mistaken', 'accused', 'recovered', 'price'].includes(step))
+            await expect.soft(page.locator('.trade-off .reading .value')).toBeInViewport({ ratio: 0.99 })
           if (step === 'price') {
             await page.getByRole('button', { name: 'Measure it' }).click()
             await expect(page.locator('.guide')).toContainText('took 2.8 s')

@@ -81,7 +81,7 @@ for (const viewport of [
     await expect(guide).toContainText(`${observer} takes ${member} back`)
     await expect(caption).toContainText(`${observer} gets a new timestamp for ${member}`)
     await page.getByRole('slider', { name: 'Timeout' }).fill('2000')
-    await expect(guide).toContainText('The price: detecting the real failure took 1.8 s')
+    await expect(guide).toContainText('at a price: detecting the real failure took 1.8 s')
     await expect(page.locator('.position b')).toHaveText('round 16')
     await expect(page.locator('.first-lesson')).toBeVisible()
     if (viewport.width > 390) await expect(arrange).toBeVisible()

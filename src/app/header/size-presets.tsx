@@ -6,6 +6,7 @@ import { Icon } from '../../ui/icon.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { addNode } from '../playground/commands.ts'
+import { MANY_NODES, offerSuggestion } from '../playground/guide/guide-state.ts'
 
 /** One size for each level of detail: tables, strips, rings and dots. A phone has less memory. */
 const SIZES = [5, 12, 64, 4096]
@@ -30,6 +31,7 @@ export function SizePresets({ run, onChoose }: RunProps & { onChoose(): void }) 
           aria-pressed={size === nodes}
           onClick={() => {
             if (size !== nodes) void run.resize(size)
+            if (size >= MANY_NODES) offerSuggestion()
             onChoose()
           }}
         >

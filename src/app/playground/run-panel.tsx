@@ -25,6 +25,7 @@ import { falsePositiveShown } from './guide/false-positive.ts'
 import { Guide } from './guide/guide.tsx'
 import { guideState } from './guide/guide-state.ts'
 import { Intro, LessonOffer } from './guide/intro.tsx'
+import { Suggestion } from './guide/suggestion.tsx'
 import { FocusEvidence } from './node/focus-evidence.tsx'
 import { NodeList, NodePanel, PresenterActions } from './node/node-panel.tsx'
 import { ScriptPanel } from './script/script-panel.tsx'
@@ -36,6 +37,7 @@ const PlaylistEditor = lazy(
 
 export function RunPanel({ run }: RunProps) {
   const guided = useStore(guideState, ({ isOpen }) => isOpen)
+  const isSuggesting = useStore(guideState, (state) => state.isSuggesting)
   const selected = useViewState(run, (viewState) => viewState.selected)
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const hasScript = useRun(run, ({ scenario }) => scenario.code !== undefined)
@@ -44,20 +46,21 @@ export function RunPanel({ run }: RunProps) {
   const isPresenting = useViewState(run, ({ present }) => present)
   const isEditing = useStore(route, ({ at }) => at === PLAYLIST)
   const isNarrow = useMedia(NARROW)
-  const isGuided = guided && canGuide && !isEditing
+  const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
   const now = <Evidence run={run} />
+  const figures = <Figures run={run} />
   if (isPresenting)
     return (
       <>
         <PresenterActions run={run} />
-        <Figures run={run} />
+        {figures}
         <FocusEvidence run={run} />
       </>
     )
   return (
     <>
-      {isGuided && <Guide run={run} />}
-      <Figures run={run} />
+      {hasPrompt && !guided && <Suggestion run={run} />}
+      {hasPrompt && guided ? <Guide run={run}>{figures}</Guide> : figures}
       <div className="run-panel">
         {isEditing && <PlaylistEditor run={run} />}
         {hasScript && <ScriptPanel run={run} />}
@@ -70,7 +73,7 @@ export function RunPanel({ run }: RunProps) {
         )}
         <DefaultList run={run} />
         <Background run={run} />
-        {isNew && !guided && !isEditing && <LessonOffer />}
+        {isNew && !guided && !isSuggesting && !isEditing && <LessonOffer />}
         {isNarrow && <HistoryTools run={run} />}
       </div>
     </>

@@ -24,6 +24,7 @@ export const enControls = {
   baseline: {
     was: (what: string, others: readonly string[]): string =>
       `Before: ${what}.${others.length > 0 ? ` Also changed: ${others.join('; ')}.` : ''}`,
+    rerun: (setting: string): string => `The past was run again. Before: ${setting}.`,
     setting: (label: string, value: string): string => `${label} ${value}`,
     change: (from: string, to: string): string => `${from} → ${to}`,
     latency: 'Latency',

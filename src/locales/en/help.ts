@@ -59,7 +59,6 @@ export interface GuideFacts {
 }
 
 export const enGuide = {
-  detour: 'You have left the guide’s path. Explore as long as you like.',
   back: 'Back to the guide',
   /** Follows the first prompt where there is room. */
   lists: 'Each lists when every member was last known alive.',
@@ -91,7 +90,7 @@ export const enGuide = {
     shorten: (_facts: GuideFacts): string =>
       'A timestamp takes a few rounds to reach everyone. What if nodes wait less?',
     mistaken: (_facts: GuideFacts): string =>
-      'With this timeout, running nodes were presumed dead. Such mistakes are false positives.',
+      'The past was run again with this timeout. Running nodes were presumed dead: false positives.',
     accused: ({ node, observer, timeout }: GuideFacts): string =>
       `${nodeName(node)} is running, but ${nodeName(observer)}’s latest timestamp for it is over ${timeout} old. So ${nodeName(observer)} presumes it dead.`,
     recovered: ({ node, observer }: GuideFacts): string =>
@@ -100,7 +99,7 @@ export const enGuide = {
       `Even with ${timeout}, some timestamps arrive too late, so false positives remain.`,
     price: ({ timeout, detectionTime }: GuideFacts): string =>
       detectionTime
-        ? `A longer timeout means fewer false positives. The price: detecting the real failure took ${detectionTime}.`
+        ? `Fewer false positives come at a price: detecting the real failure took ${detectionTime}.`
         : `A longer timeout means fewer false positives. The price: a real failure now goes undetected for about ${timeout}.`,
   },
   /** What to click, by control. */

@@ -67,7 +67,7 @@ export const enSuggestions = ({ number, plural }: Format) => ({
   buttons: {
     kill: 'Kill a node',
     killMonitor: 'Kill the monitor',
-    write: 'Write a new value',
+    write: 'Change a value',
     replay: 'Watch from the start',
   },
   lesson: 'Take the lesson',

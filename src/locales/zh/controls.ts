@@ -20,6 +20,7 @@ export const zhControls: typeof enControls = {
   rerunning: '正在重新运行',
   baseline: {
     was: (what, others) => `调整前：${what}。${others.length > 0 ? `同时改变：${others.join('；')}。` : ''}`,
+    rerun: (setting) => `已从头重新运行。调整前：${setting}。`,
     setting: (label, value) => `${label} ${value}`,
     change: (from, to) => `${from} → ${to}`,
     latency: '延迟',

@@ -51,7 +51,6 @@ export const zhHelp: typeof enHelp = {
 }
 
 export const zhGuide: typeof enGuide = {
-  detour: '你已离开引导的路线，可以随意探索。',
   back: '回到引导',
   lists: '每个节点都记录着最后一次确知各成员存活的时间。',
   measure: '测一测',
@@ -73,7 +72,7 @@ export const zhGuide: typeof enGuide = {
     spread: ({ node }) =>
       `节点会告诉它联系的节点，以及联系它的节点。数一数 ${nodeName(node)} 的时间戳几轮能传遍。`,
     shorten: () => '一个时间戳要好几轮才能传遍所有节点。如果节点不等这么久呢？',
-    mistaken: () => '在这个超时下，有正常运行的节点被推定为宕机。这种错误叫作误报。',
+    mistaken: () => '已用这个超时从头重新运行。有正常的节点被推定为宕机，这叫作误报。',
     accused: ({ node, observer, timeout }) =>
       `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 持有的它的时间戳距今已超过 ${timeout}，于是推定它已宕机。`,
     recovered: ({ node, observer }) =>

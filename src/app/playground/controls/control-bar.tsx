@@ -15,6 +15,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { SizePresets } from '../../header/size-presets.tsx'
+import { offerSuggestion } from '../guide/guide-state.ts'
 import { rerunWithBaseline } from './baseline.ts'
 import { withProtocol, withSetting } from './changes.ts'
 import { lossAtCursor, lossEdits } from './loss.ts'
@@ -86,15 +87,19 @@ function ProtocolSelect({ run }: RunProps) {
     const name = protocolName(t.protocolNames, protocol)
     return protocol === scenario.protocol && system !== null && system !== name ? `${system}, ${name}` : name
   }
-  const choose = (protocol: string): Promise<unknown> =>
-    rerunWithBaseline(run, (base) => (base.protocol === protocol ? base : withProtocol(base, protocol, run)))
+  const choose = (protocol: string): void => {
+    offerSuggestion()
+    void rerunWithBaseline(run, (base) =>
+      base.protocol === protocol ? base : withProtocol(base, protocol, run),
+    )
+  }
   return (
     <Select
       aria-label={t.controls.protocol}
       options={[...new Set([...DECLARATIONS.map(({ name }) => name), scenario.protocol])]}
       value={scenario.protocol}
       labelOf={labelOf}
-      change={(protocol) => void choose(protocol)}
+      change={choose}
     />
   )
 }

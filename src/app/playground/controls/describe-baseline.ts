@@ -31,7 +31,7 @@ export function describeBaseline(
   if (before.protocol === now.protocol) {
     // Further changes only follow the slider, as T_cleanup follows T_fail.
     const [slider] = changed
-    return slider ? baseline.was(baseline.setting(slider.label, slider.value), []) : null
+    return slider ? baseline.rerun(baseline.setting(slider.label, slider.value)) : null
   }
   const others = changed.map(({ label, value, next }) =>
     baseline.change(baseline.setting(label, value), next),

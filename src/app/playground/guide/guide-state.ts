@@ -3,8 +3,13 @@ import { createStore } from '../../../session/store.ts'
 import type { ViewState } from '../../../session/view-state.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 
+/** From this size on, the size is the subject, and a suggestion about it replaces the guide. */
+export const MANY_NODES = 25
+
 export interface GuideState {
   readonly isOpen: boolean
+  /** Whether the user has picked a protocol or a large size, which gets a suggestion even after the guide. */
+  readonly isSuggesting: boolean
   /** The timeout under which the user has watched a false positive. */
   readonly tooShortMs: number | null
   /** The furthest position at which the false positives were counted. */
@@ -21,6 +26,7 @@ export interface GuideState {
 
 const FRESH: GuideState = {
   isOpen: true,
+  isSuggesting: false,
   tooShortMs: null,
   countedTick: 0,
   hasConcluded: false,
@@ -34,5 +40,9 @@ export function restartGuide(): void {
 }
 
 export function closeGuide(): void {
-  guideState.set({ isOpen: false })
+  guideState.set({ isOpen: false, isSuggesting: false })
+}
+
+export function offerSuggestion(): void {
+  guideState.set({ isSuggesting: true })
 }

@@ -1,6 +1,5 @@
 /** The first-visit guide, which says what the picture shows and what to click next. */
 import './guide.css'
-import './guide-action.css'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { tradeOffOf } from '../../../model/trade-off.ts'
@@ -11,15 +10,16 @@ import type { Verdict } from '../../../sim/trace/queries/verdicts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
-import { ignoreSecondClick } from '../../../ui/slips.ts'
 import { COMPACT, useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { OPENING } from '../../opening.ts'
-import { finishGuide, returnToGuide } from '../start-over.ts'
+import { finishGuide } from '../start-over.ts'
 import { pickFalsePositive } from './false-positive.ts'
+import { GuideButton } from './guide-button.tsx'
 import { closeGuide, guideState } from './guide-state.ts'
 import { LessonOffer } from './intro.tsx'
 import { type GuideStep, guideStepOf, pendingDetectionOf, timeoutTickOf } from './next-step.ts'
+import { Suggestion } from './suggestion.tsx'
 
 /** What each step asks for. `example` and `recovery` are the guide's own button. */
 const ASKS = {
@@ -43,8 +43,8 @@ const ASKS = {
   price: null,
 } as const satisfies Record<GuideStep, string | null>
 
-/** Shows a new user the next step, and sets data attributes so that CSS highlights its control. */
-export function Guide({ run }: RunProps) {
+/** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
+export function Guide({ run, children }: RunProps & { readonly children: ReactNode }) {
   useChanges(run)
   const { guide, dismiss, format } = useMessages()
   const isCompact = useMedia(COMPACT)
@@ -61,7 +61,7 @@ export function Guide({ run }: RunProps) {
     if (verdict) guideState.set({ tooShortMs: timeoutMs })
     if (now?.step === 'price') guideState.set({ hasConcluded: true })
     // After the last step there is nothing to go back to.
-    if (now === null && hasConcluded) closeGuide()
+    if (now === null && hasConcluded) guideState.set({ isOpen: false })
     rememberPlace(run)
   })
   const step = now && (hasConcluded ? 'price' : now.step)
@@ -107,8 +107,13 @@ export function Guide({ run }: RunProps) {
     if (isLengthened && isSteppingMessages(run))
       void run.player.seek(Math.ceil(Math.max(guideState.get().countedTick, run.shownTick)))
   }, [run, isLengthened])
-  // The host of an embedded page chooses its run, so the guide must not lead away from that.
-  if (step === null) return isEmbedded(viewState) ? null : <Detour run={run} />
+  if (step === null)
+    return (
+      <>
+        <Suggestion run={run} />
+        {children}
+      </>
+    )
   const detectionMs = step === 'price' ? tradeOffOf(run)?.detection?.ms : null
   const facts = {
     node,
@@ -133,24 +138,9 @@ export function Guide({ run }: RunProps) {
         </p>
         {step !== 'start' && <RoundButton icon="close" label={dismiss} onClick={closeGuide} />}
       </div>
+      {children}
       {isLast && !isEmbedded(viewState) && <LessonOffer />}
     </>
-  )
-}
-
-/** Stands in for the prompt while the run does not fit the guide. */
-function Detour({ run }: RunProps) {
-  const { guide, dismiss } = useMessages()
-  return (
-    <div className="guide detour">
-      <p role="status">
-        {guide.detour}{' '}
-        <strong>
-          <GuideButton press={() => returnToGuide(run)}>{guide.back}</GuideButton>
-        </strong>
-      </p>
-      <RoundButton icon="close" label={dismiss} onClick={closeGuide} />
-    </div>
   )
 }
 
@@ -164,14 +154,6 @@ function PriceButton({ run }: RunProps) {
     void run.player.seek(pending.tick)
   }
   return <GuideButton press={showDetection}>{guide.measure}</GuideButton>
-}
-
-function GuideButton({ press, children }: { press(): void; readonly children: ReactNode }) {
-  return (
-    <button type="button" className="prime guide-action" onClickCapture={ignoreSecondClick} onClick={press}>
-      {children}
-    </button>
-  )
 }
 
 function rememberPlace(run: Run): void {

@@ -12,6 +12,7 @@ import { spreadOf } from '../../../sim/trace/queries/infection.ts'
 import { falsePositivesAt, type Verdict } from '../../../sim/trace/queries/verdicts.ts'
 import { OPENING } from '../../opening.ts'
 import { falsePositiveShown } from './false-positive.ts'
+import { MANY_NODES } from './guide-state.ts'
 
 /** From the first message to a failure that every node has detected. */
 type DetectionStep = 'start' | 'merge' | 'join' | 'choose' | 'kill' | 'rewound' | 'wait' | 'due' | 'noticed'
@@ -41,6 +42,7 @@ export function guideStepOf(run: Run, tooShortMs: number | null = null): Suggest
   if (!capabilitiesOf(run).hasTrace) return null
   const { scenario, branches } = run.store.get()
   const { nodes, params, actions } = scenario
+  if (nodes >= MANY_NODES) return null
   if (actions.length > 1 || actions.some(({ kind }) => kind !== 'kill')) return null
   // The prompts are true of the opening's settings only. The guide itself asks for another timeout.
   const opening = defaultScenario(run.registry, nodes)

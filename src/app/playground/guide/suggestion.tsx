@@ -1,0 +1,141 @@
+/** Off the guide's path: one thing to try with the run's protocol or size, and the lesson about it. */
+import './suggestion.css'
+import { useEffect, useRef } from 'react'
+import { readFollowedUpdate } from '../../../model/followed-update.ts'
+import { isEpidemic } from '../../../model/presenters/registry.ts'
+import { stampName } from '../../../model/presenters/stamps.ts'
+import { nextUpdateOf } from '../../../model/simulated/followed.ts'
+import { roundsToReach } from '../../../model/simulated/spread-curve.ts'
+import { useChanges } from '../../../model/use-run.ts'
+import { isEmbedded } from '../../../session/page-parts.ts'
+import { timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
+import type { RunProps } from '../../../session/session.ts'
+import { safeTimeoutRounds } from '../../../sim/core/main-parameter.ts'
+import type { Scenario } from '../../../sim/core/scenario.ts'
+import { isRunning } from '../../../sim/trace/frame.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { Names } from '../../../ui/names.tsx'
+import { RoundButton } from '../../../ui/round-button.tsx'
+import { useStore } from '../../../ui/use-store.ts'
+import { RouteLink } from '../../route-link.tsx'
+import { baselineOf } from '../controls/baseline.ts'
+import { returnToGuide } from '../start-over.ts'
+import { GuideButton } from './guide-button.tsx'
+import { closeGuide, guideState, MANY_NODES } from './guide-state.ts'
+import { rememberSpreadTime, spreadTimeAtOtherSize } from './spread-times.ts'
+import { SUGGESTIONS, targetOf, trySuggestion } from './suggestions.ts'
+
+const SIZE_LESSON = 'growing'
+
+/** Whether the cluster is large, and gossips in the way that makes its size matter little. */
+function isAboutSize({ protocol, nodes, params: { topology, spread = 'gossip' } }: Scenario): boolean {
+  return nodes >= MANY_NODES && isEpidemic(protocol) && topology === 'full' && spread === 'gossip'
+}
+
+export function Suggestion({ run }: RunProps) {
+  useChanges(run)
+  const { guide, suggestions, lessonTitles, dismiss } = useMessages()
+  const canReturn = useStore(guideState, ({ isOpen }) => isOpen)
+  const { scenario } = run.store.get()
+  // The host of an embedded page chooses its run, so nothing may lead away from that.
+  if (isEmbedded(run.viewState.get())) return null
+  // A script may do anything, so nothing is claimed about it.
+  const protocol = scenario.code ? '' : scenario.protocol
+  const hasSizePrompt = !scenario.code && isAboutSize(scenario)
+  const lesson = hasSizePrompt ? SIZE_LESSON : SUGGESTIONS[protocol]?.lesson
+  // A selected node's actions, or the figures after a slider has moved, need the room.
+  const isBrief =
+    run.viewState.get().selected !== null || baselineOf(run)?.scenario.protocol === scenario.protocol
+  return (
+    <div className={isBrief ? 'guide suggestion brief' : 'guide suggestion'}>
+      <div>
+        {hasSizePrompt ? <SizePrompt run={run} /> : <ProtocolPrompt run={run} protocol={protocol} />}
+        <div className="suggestion-links">
+          {lesson && (
+            <RouteLink to={{ lesson }} title={lessonTitles[lesson]?.title}>
+              {suggestions.lesson}
+            </RouteLink>
+          )}
+          {canReturn && (
+            <button type="button" onClick={() => returnToGuide(run)}>
+              {guide.back}
+            </button>
+          )}
+        </div>
+      </div>
+      <RoundButton icon="close" label={dismiss} onClick={closeGuide} />
+    </div>
+  )
+}
+
+function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: string }) {
+  const { suggestions } = useMessages()
+  const { holds, question = suggestions.question } = suggestions.protocols[protocol] ?? {}
+  const { does = 'kill', node = targetOf(run) } = SUGGESTIONS[protocol] ?? {}
+  const isImpossible = does !== 'replay' && run.frame.tick > 0 && !isRunning(run.frame, node)
+  return (
+    <>
+      {holds && (
+        <p className="background">
+          <Names>{holds}</Names>
+        </p>
+      )}
+      <p role="status">
+        <Names>{question}</Names>
+      </p>
+      <div className="suggestion-actions">
+        <GuideButton disabled={isImpossible} press={() => void trySuggestion(run, does, node)}>
+          {suggestions.buttons[does]}
+        </GuideButton>
+      </div>
+    </>
+  )
+}
+
+function SizePrompt({ run }: RunProps) {
+  const t = useMessages()
+  const { size, buttons } = t.suggestions
+  const { scenario } = run.store.get()
+  const stamp = stampName(run.protocol, t)
+  const node = targetOf(run)
+  const curve = readFollowedUpdate(run, t)?.curve()
+  const rounds = curve ? roundsToReach(curve, curve.nodes) : null
+  // Only the playback that the button started stops by itself.
+  const stopsWhenSpread = useRef(false)
+  useEffect(() => {
+    if (rounds === null) return
+    rememberSpreadTime(scenario, rounds)
+    // Stops between two rounds, so that no messages hang over the result.
+    if (stopsWhenSpread.current) void run.player.step(0)
+    stopsWhenSpread.current = false
+  }, [run, scenario, rounds])
+  const follow = (): void => {
+    run.viewState.set({ focus: node, followed: nextUpdateOf(run, run.frame, node) })
+    stopsWhenSpread.current = true
+    run.player.play()
+  }
+  const isScaledUp = run.samples !== null && timeoutRoundsOf(scenario) === safeTimeoutRounds(scenario)
+  const isImpossible = !isRunning(run.frame, node)
+  return (
+    <>
+      {isScaledUp && (
+        <p className="background">
+          {size.timeout(t.format.exactSeconds(Number(scenario.params.tFailMs)), stamp)}
+        </p>
+      )}
+      <p role="status">
+        {curve && rounds !== null
+          ? size.answer(curve.nodes, rounds, spreadTimeAtOtherSize(scenario))
+          : size.question(scenario.nodes, stamp)}
+      </p>
+      <div className="suggestion-actions">
+        <GuideButton disabled={isImpossible} press={follow}>
+          {size.follow}
+        </GuideButton>
+        <GuideButton disabled={isImpossible} press={() => void trySuggestion(run, 'kill', node)}>
+          {buttons.kill}
+        </GuideButton>
+      </div>
+    </>
+  )
+}
