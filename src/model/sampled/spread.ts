@@ -77,6 +77,7 @@ export function spreadInSamples({ samples, protocol }: Run, followed: Followed):
     },
     rounds: start ? now.round - start.round : null,
     infectionEdges: null,
+    isByReply: () => false,
     wastedCalls: () => [],
   }
 }

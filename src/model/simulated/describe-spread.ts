@@ -58,7 +58,10 @@ export function describeSpread(run: Run, spread: Spread, t: OpeningMessages): st
   if (newHolders.length > MAX_NAMED) news = following.manyGot(newHolders.length, update)
   else if (newHolders.length > 0) news = following.got(newHolders, update)
   else if (!elapsed) return reach(update)
-  return [news, reach(following.it)].join(t.steps.space)
+  const replied = newHolders.filter(spread.isByReply)
+  const how =
+    replied.length === 1 ? following.byReply(replied[0] as number) : following.manyByReply(replied.length)
+  return [news, ...(replied.length > 0 ? [how] : []), reach(following.it)].join(t.steps.space)
 }
 
 /** Describes the message that brings the update to one more node. */

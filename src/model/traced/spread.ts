@@ -20,6 +20,8 @@ export function tracedSpread(run: Run, { member, stamp, next }: Followed): Sprea
   const { trace, frame } = run
   const { ticksPerRound } = trace
   const { infections, first, whole } = spreadOf(trace, member, stamp, frame.tick)
+  const history = inTimeOrder(infections)
+  const kinds = new Map(history.map(({ node, kind }) => [node, kind]))
   return {
     origin: member,
     stamp: next && whole ? (first?.stamp ?? null) : stamp,
@@ -30,7 +32,8 @@ export function tracedSpread(run: Run, { member, stamp, next }: Followed): Sprea
       return first && infection ? withinRounds(first, infection, ticksPerRound) : null
     },
     rounds: first && Math.ceil(frame.tick / ticksPerRound) - Math.floor(first.tick / ticksPerRound),
-    infectionEdges: edgesOf(infections),
+    infectionEdges: history.flatMap(({ parent, node }) => (parent ? [[parent.node, node] as const] : [])),
+    isByReply: (node) => run.protocol.messageKinds[kinds.get(node) ?? -1]?.shape === 'answer',
     wastedCalls: () => (isChoosing(run) ? [] : wastedCalls(run, infections)),
   }
 }
@@ -46,14 +49,12 @@ export function spreadCaption(run: Run, t: OpeningMessages, step: Step | undefin
   return delivery && describeDelivery(run, spread, delivery, t)
 }
 
-function edgesOf(infections: Infections): NodePair[] {
+function inTimeOrder(infections: Infections): Infection[] {
   // Walk up the parents too, to include nodes that passed the update on and have since lost it.
   const all = new Set<Infection>()
   for (const infection of infections)
     for (let one = infection; one && !all.has(one); one = one.parent) all.add(one)
-  return [...all]
-    .sort((a, b) => a.tick - b.tick || a.node - b.node)
-    .flatMap(({ parent, node }) => (parent ? [[parent.node, node] as const] : []))
+  return [...all].sort((a, b) => a.tick - b.tick || a.node - b.node)
 }
 
 /** A call is wasted if the caller had the update when it called, and the receiver before it read the call. */

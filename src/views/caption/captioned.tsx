@@ -6,7 +6,8 @@ import type { SessionProps } from '../../session/session.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { StopFollowing } from '../follow/stop-following.tsx'
-import { pictureKey } from '../graph/picture-key.ts'
+import { hasKeyRow, pictureKey } from '../graph/picture-key.ts'
+import { KeyLine, KeyRow } from './stage-key.tsx'
 import { ToolSlotContext } from './view-tools.tsx'
 
 interface Props extends SessionProps {
@@ -17,12 +18,15 @@ interface Props extends SessionProps {
 
 export function Captioned({ run, views, children }: Props) {
   const [slot, setSlot] = useState<HTMLElement | null>(null)
+  const hasGraph = views.includes('graph')
   return (
     <div className="captioned">
       <ToolSlotContext value={slot}>{children}</ToolSlotContext>
+      {hasGraph && <KeyRow run={run} />}
       {views.length > 0 && (
         <div className="caption-row">
-          <Caption run={run} hasGraph={views.includes('graph')} />
+          <Caption run={run} hasGraph={hasGraph} />
+          {hasGraph && <KeyLine run={run} />}
           <div className="caption-tools">
             <StopFollowing run={run} />
             <div className="view-tools" ref={setSlot} />
@@ -46,7 +50,7 @@ function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean 
         {phase && ' '}
         <Names>{cluster?.caption() ?? t.later.loading}</Names>
       </p>
-      {hasGraph && cluster && (
+      {hasGraph && cluster && !hasKeyRow(cluster) && (
         <p className="caption-hint">
           <Names>{pictureKey(cluster, run.viewState.get().arrange, t)[0]}</Names>
         </p>

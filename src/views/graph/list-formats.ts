@@ -10,7 +10,7 @@ import type { FitOptions, ListSizes } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import type { Viewport } from './layout/projection.ts'
-import { type RowFormat, STACKED_ROW, WIDE_ROW } from './tables/row.ts'
+import { type RowFormat, STACKED_ROW, TAG_SIZE, WIDE_ROW } from './tables/row.ts'
 import { LINE_HEIGHT, stripSize } from './tables/strip.ts'
 import { fittingLines, type TableFormat, tableFormat } from './tables/table.ts'
 
@@ -29,6 +29,7 @@ const LIMITS = {
   longStrip: { maxRadius: 22, minSpacing: 92, minScale: 1 },
   strip: { maxRadius: 22, minSpacing: 72, minScale: 0.8 },
   wideRow: { maxRadius: 20, minSpacing: 58, minScale: 0.9 },
+  tag: { maxRadius: 12.8, minSpacing: 50, minScale: 0.8 },
   label: { maxRadius: 22, minSpacing: 0, minScale: 0.8 },
 }
 
@@ -38,6 +39,8 @@ const RUMOUR_LABELS: ListSizes = {
   sizeOf: () => ({ width: 104, height: 2 * NUMBER_HEIGHT }),
   ...LIMITS.wideRow,
 }
+
+const TAGS: ListSizes = { level: 'number', isTag: true, sizeOf: () => TAG_SIZE, ...LIMITS.tag }
 
 function tableLevel(table: TableFormat): ListSizes {
   return {
@@ -73,7 +76,8 @@ export function listFormats(
     if (isWord && cluster.size <= MAX_FULLY_LINKED) return STACKED_ROW.size
     return { width: isWord ? 78 : 54, height: NUMBER_HEIGHT }
   }
-  const numbers: ListSizes = { level: 'number', sizeOf: numberSize, ...LIMITS.label }
+  const numbers: ListSizes =
+    layout.isHoneycomb && lists ? TAGS : { level: 'number', sizeOf: numberSize, ...LIMITS.label }
   const hasRows = lists !== null && cluster.detectsFailures && cluster.hasAllPairs
   const smallest = cluster.size <= MAX_FULLY_LINKED ? rowLevel(STACKED_ROW) : numbers
   const entries = hasRows ? [rowLevel(WIDE_ROW), smallest] : [numbers]

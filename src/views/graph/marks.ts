@@ -18,6 +18,8 @@ type Marks = Store<{
   readonly hasWholeLists: boolean
   /** Whether each node shows at least its entry for the focus member. */
   readonly hasRows: boolean
+  /** Set while the matrix shows numbers instead of a heat map. */
+  readonly hasMatrixNumbers?: boolean
 }>
 
 const stores = new WeakMap<Session, Marks>()
@@ -70,6 +72,7 @@ function marksIn(input: SceneInput): string[] {
   const hasLists = level === 'table' || (level === 'strip' && !spread)
   const { latest, earlier, wasted } = spreadLines(input)
   const rings = [...ringsShown(input).values()]
+  const hasTags = input.sizes?.isTag === true && cluster.detectsFailures && !spread && input.observer === null
   const isShown = {
     wrong: wronglyJudged(input).length > 0,
     call: calls.length > 0 && !spread,
@@ -80,11 +83,13 @@ function marksIn(input: SceneInput): string[] {
     snapped: linkStates.has('broken'),
     ring: rings.length > 0,
     body: true,
+    tag: hasTags,
     'told now': latest.length > 0,
     told: earlier.length > 0,
+    reply: [...latest, ...earlier].some(([, to]) => spread?.isByReply(to)),
     wasted: wasted.length > 0,
     rounds: spread !== null && order.some((node) => hasRoundMark(input, node)),
-    bar: hasLists || (input.sizes?.row !== undefined && !spread),
+    bar: hasLists || hasTags || (input.sizes?.row !== undefined && !spread),
     symbol: hasLists,
     changed: hasLists && (step ? !step.isDelivery : calls.length > 0 && !spread),
     struck: merge?.isLost === false && Boolean(merge.rows?.some((row) => !row.isNew && !row.isAgreed)),

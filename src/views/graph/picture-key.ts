@@ -1,8 +1,11 @@
 /** Builds the key: the sentence or two below the caption that explain how to read the graph. */
+
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
+import { isHoneycomb } from './layout/honeycomb.ts'
+import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { styleOf } from './styles.ts'
 
 /** Returns the key's main sentence, and an optional second one that a small screen hides. */
@@ -16,7 +19,8 @@ export function pictureKey(
   const hasTimeout = metric.circles.some(({ isTimeout, label }) => isTimeout && label)
   if (layoutFor(cluster, arrange) === 'age')
     return hasTimeout ? [metric.distanceKey, picture.beyond] : [metric.distanceKey]
-  if (spread) return [metric.shadeKey, t.picture.following.arrowKey]
+  const { arrowKey, replyKey } = picture.following
+  if (spread) return [metric.shadeKey, cluster.order.some(spread.isByReply) ? replyKey : arrowKey]
   const note = styleOf(cluster.topology).note?.(cluster, t)
   if (note) return [`${metric.shadeKey} ${note}`]
   const isPurple = (node: number): boolean =>
@@ -24,6 +28,26 @@ export function pictureKey(
   const { topology, position, hasRounds, detectsFailures } = cluster
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
-  if (!cluster.order.some(isPurple)) return [detectsFailures ? picture.links : '']
+  if (!cluster.order.some(isPurple))
+    return [detectsFailures && !(isHoneycomb(cluster) && cluster.lists) ? picture.links : '']
   return [metric.shadeKey]
+}
+
+/** Whether the key has a row of its own on the stage. Without tables, the picture cannot be read without it. */
+export function hasKeyRow({ size, hasRounds }: Cluster): boolean {
+  return hasRounds && size > MAX_FULLY_LINKED
+}
+
+/** Returns the sentences of that row. `hasTags` says whether the nodes have room for their entries. */
+export function keyRow(cluster: Cluster, arrange: Arrangement, hasTags: boolean, t: OpeningMessages): string {
+  const { picture } = t
+  const isDial = layoutFor(cluster, arrange) === 'age'
+  const hasOwnCalls = !isDial && isHoneycomb(cluster) && !cluster.spread && !cluster.step
+  const sentences = [
+    isDial && picture.dots,
+    hasTags && picture.tags(cluster.focus),
+    ...pictureKey(cluster, arrange, t),
+    hasOwnCalls && picture.ownCalls(cluster.focus),
+  ]
+  return sentences.filter(Boolean).join(t.steps.space)
 }

@@ -2,6 +2,7 @@
  * Calculates the curves between nodes on the screen. A curve bends around any third node that it would touch, because
  * it would otherwise seem to start or end there.
  */
+
 import { greatest, min } from 'd3'
 import { LOST_AT } from '../../model/cluster.ts'
 import { type Curve, curveThrough, headingOn, pointOn, sliceOf } from '../../ui/draw/curve.ts'
@@ -16,7 +17,8 @@ import {
   type Point,
 } from '../../ui/draw/geometry.ts'
 import type { Ink, Triangles } from '../../ui/draw/shape.ts'
-import { MAX_IN_RING } from './layout/links.ts'
+import { detourMiddle } from './detours.ts'
+import { MAX_ALL_PAIRS } from './layout/links.ts'
 import { RING_REACH } from './layout/list-placement.ts'
 import { positionOf, radiusOf, type SceneInput } from './scene-input.ts'
 import { depthBehind, type Wall } from './walls.ts'
@@ -43,16 +45,26 @@ export function wayBetween(input: SceneInput, from: number, to: number): Curve {
   const { positions, walls, layoutName } = input
   const [start, end] = [positionOf(input, from), positionOf(input, to)]
   // Use a straight line on the dial, and among so many nodes that no curve could avoid them all.
-  if (positions.length > MAX_IN_RING || layoutName === 'age') return curveThrough(start, end)
+  if (positions.length > MAX_ALL_PAIRS || layoutName === 'age') return curveThrough(start, end)
+  const { isHoneycomb } = input.layout
+  if (isHoneycomb && !leavesArrow(input, from, to)) return curveThrough(start, end)
   // Choose the cache key. Curves depend on both positions and walls, and `walls` is a new array whenever
   // either changes.
   const key = walls.length > 0 ? walls : positions
   const middles = known.get(key) ?? new Map<number, Point>()
   known.set(key, middles)
   const [a, b] = [Math.min(from, to), Math.max(from, to)]
-  const middle = middles.get(a * positions.length + b) ?? clearMiddle(input, a, b)
+  const middle =
+    middles.get(a * positions.length + b) ?? (isHoneycomb ? detourMiddle : clearMiddle)(input, a, b)
   middles.set(a * positions.length + b, middle)
   return curveThrough(start, end, middle)
+}
+
+/** In a honeycomb, only the messages that leave an arrow are worth a detour. */
+function leavesArrow({ cluster }: SceneInput, from: number, to: number): boolean {
+  const { focus, step, motion, spread, hasRounds } = cluster
+  if (spread || step || !hasRounds) return true
+  return motion !== 'playing' && (from === focus || to === focus)
 }
 
 function clearMiddle(input: SceneInput, a: number, b: number): Point {
@@ -96,6 +108,12 @@ export function routeBetween(input: SceneInput, from: number, to: number, gap = 
     return archBetween(input, way[0], way[2])
   const length = distance(way[0], way[2]) || 1
   const port = (node: number): number => clamp((RING_REACH * radiusOf(input, node) + gap) / length, 0, 0.5)
+  if (input.layout.isHoneycomb && leavesArrow(input, from, to)) {
+    // A detour is lopsided, so a share of it is not that share of its length.
+    const leaving = (curve: Curve): number =>
+      bisect(0, 0.5, 0.001, (share) => distance(pointOn(curve, share), curve[0]) < port(from) * length)[0]
+    return sliceOf(way, leaving(way), 1 - leaving(sliceOf(way, 1, 0)))
+  }
   return sliceOf(way, port(from), 1 - port(to))
 }
 

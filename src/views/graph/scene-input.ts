@@ -96,11 +96,14 @@ export function sceneInputOf(
   const isLateReply = ({ kind }: ShownMessage): boolean =>
     isRoundOver && arrows[kind ?? -1]?.isHollow === true
   const isCrowded = cluster.size > MAX_FULLY_LINKED && (motion === 'playing' || spread !== null)
+  // All the calls in a honeycomb would be a tangle.
+  const isOffTopic = ({ from, to }: Pick<Call, 'from' | 'to'>): boolean =>
+    staging.layout.isHoneycomb === true && from !== cluster.focus && to !== cluster.focus
   // A followed update has arrows of its own, which leave out only the calls that were lost.
   const isCallShown = ({ from, to, isLost }: Call): boolean =>
-    !spread || (isLost && cluster.observes(to) && spread.has(from) !== spread.has(to))
+    spread ? isLost && cluster.observes(to) && spread.has(from) !== spread.has(to) : !isOffTopic({ from, to })
   const isMessageShown = (message: ShownMessage): boolean => {
-    if (!spread) return !isLateReply(message)
+    if (!spread) return !isLateReply(message) && !(isRoundOver && isOffTopic(message))
     return message.isNews || (!isRoundOver && (spread.has(message.from) || spread.has(message.to)))
   }
   // An action also moves the cursor, by one tick, but what it did must stay in sight.

@@ -15,7 +15,15 @@ import { marksOf } from '../graph/marks.ts'
 import { styleOf } from '../graph/styles.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import type { LegendItem, LegendItems } from './item.ts'
-import { arrowSymbol, beliefSymbol, drawn, LEGEND_SYMBOLS, STATE_SYMBOLS } from './symbols.ts'
+import {
+  arrowSymbol,
+  cellSymbol,
+  drawn,
+  entrySymbol,
+  LEGEND_SYMBOLS,
+  ringSymbol,
+  STATE_SYMBOLS,
+} from './symbols.ts'
 
 export function legendItems(run: Run, t: OpeningMessages, signs = legendOf(supportedViews(run))): LegendItem[] {
   if (signs === null) return []
@@ -29,7 +37,7 @@ export function legendItems(run: Run, t: OpeningMessages, signs = legendOf(suppo
   const items = (all: LegendItems): LegendItem[] => all.filter((item) => item !== false && item !== undefined)
   if (signs !== 'all')
     return items([
-      ...beliefItems(run, t),
+      ...beliefItems(run, t, false),
       detectsFailures(run.protocol) && wrong,
       killed,
       ...stateItems(t, ['frozen', 'left', 'absent']),
@@ -37,6 +45,7 @@ export function legendItems(run: Run, t: OpeningMessages, signs = legendOf(suppo
   const all = items([
     { name: 'told now', sign: LEGEND_SYMBOLS.toldNow, text: t.picture.following.legend.toldNow },
     { name: 'told', sign: LEGEND_SYMBOLS.told, text: t.picture.following.legend.told },
+    { name: 'reply', sign: LEGEND_SYMBOLS.reply, text: t.picture.following.legend.reply },
     { name: 'wasted', sign: LEGEND_SYMBOLS.wasted, text: t.picture.following.legend.wasted },
     { name: 'rounds', sign: LEGEND_SYMBOLS.rounds, text: t.picture.following.legend.rounds },
     wrong,
@@ -47,7 +56,7 @@ export function legendItems(run: Run, t: OpeningMessages, signs = legendOf(suppo
     killed,
     ...stateItems(t, ['lost', 'frozen', 'cut', 'slow', 'clock', 'left', 'absent']),
     { name: 'wall', sign: LEGEND_SYMBOLS.wall, text: t.picture.legend.wall },
-    ...beliefItems(run, t),
+    ...beliefItems(run, t, true),
   ])
   const { names } = marksOf(run).get()
   const absent = all.filter(({ name, hides }) => hides && !names?.has(name))
@@ -63,10 +72,14 @@ function linkItems(run: Run, t: OpeningMessages): LegendItems {
   return styleOf(topology).legend({ topology, observer, detects: detectsFailures(run.protocol) }, t)
 }
 
-function beliefItems(run: Run, t: OpeningMessages): LegendItems {
-  const { stateText } = readMemberLists(run, t)
+function beliefItems(run: Run, t: OpeningMessages, isGraph: boolean): LegendItems {
+  const { stateText, drains } = readMemberLists(run, t)
+  const matrixSymbol = marksOf(run).get().hasMatrixNumbers ? entrySymbol : cellSymbol
   return beliefsShown(run.protocol).map((belief) => {
-    const item = { name: beliefName(belief), sign: beliefSymbol(belief), text: stateText(belief) }
+    const [name, text] = [beliefName(belief), stateText(belief)]
+    const item = isGraph
+      ? { name, sign: ringSymbol(belief), text: t.picture.legend.onRing(text) }
+      : { name, sign: matrixSymbol(belief, drains), text }
     return belief === UNKNOWN ? item : { ...item, hides: true }
   })
 }

@@ -1,7 +1,7 @@
 /** The legend of the views. */
 
 import { Names } from '../../ui/names.tsx'
-import { pictureKey } from '../graph/picture-key.ts'
+import { hasKeyRow, pictureKey } from '../graph/picture-key.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import './legend.css'
 import '../../ui/menu.css'
@@ -46,12 +46,12 @@ function fittingEntries(entries: readonly LegendItem[], width: number): LegendIt
   })
 }
 
-/** Says how to read the graph. It is empty while the graph is not shown. */
+/** Says how to read the graph. It is empty while the graph is not shown, or has its key on the stage. */
 function useGraphKey(run: Session): string {
   const t = useOpeningMessages()
   const cluster = useCluster(run)
   const viewState = supportedViews(run)
-  if (!cluster || legendOf(viewState) !== 'all') return ''
+  if (!cluster || hasKeyRow(cluster) || legendOf(viewState) !== 'all') return ''
   return pictureKey(cluster, viewState.arrange, t).join(' ')
 }
 

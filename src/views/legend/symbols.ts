@@ -1,5 +1,6 @@
 /** The legend's symbols, drawn with the graph's own shapes. */
-import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
@@ -12,6 +13,7 @@ import {
   addSlowSymbol,
   addWrongSymbol,
 } from '../graph/node-symbols.ts'
+import { cellStyle, ENTRY_TINTS, styleShapes } from '../matrix/cell-style.ts'
 
 /** Draws a sign around a point. At scale 1 it fits a square of SYMBOL_SIZE. */
 export type LegendSymbol = (centre: Point, scale: number) => Scene
@@ -84,6 +86,10 @@ export const LEGEND_SYMBOLS = {
   deadLink: link('alarm', [4, 3]),
   toldNow: told(3.5, 9),
   told: told(1, 5),
+  reply: drawn((pen) => {
+    pen.strokes([-8, 0, 1, 0], 'follow', 1.75, [3, 2])
+    pen.strokes([1, -3.5, 8, 0, 8, 0, 1, 3.5, 1, 3.5, 1, -3.5], 'follow', 1)
+  }),
   wasted: link('soft', [1.5, 3]),
   rounds: all(
     circle(7, 'paper', 'follow', 1.25),
@@ -118,13 +124,37 @@ export const STATE_SYMBOLS = {
   ),
 } satisfies Record<string, LegendSymbol>
 
-/** As in the rings: live is solid, stale and suspect are dashed, dead is crossed and removed is hollow. */
-export function beliefSymbol(belief: number): LegendSymbol {
-  if (belief === LIVE) return circle(5, 'live', 'live', 1)
-  if (belief === STALE) return circle(5, null, 'stale', 2.8, [3, 2])
-  if (belief === SUSPECT) return circle(5, null, 'suspect', 2.8, [1.4, 1.4])
-  if (belief === DEAD) return all(circle(5.5, null, 'dead', 1.8), cross(2.6, 'dead'))
-  return belief === UNKNOWN ? circle(5.5, null, 'removed', 1.5, [1.5, 2.5]) : circle(5, null, 'removed', 1.8)
+const RINGS: Readonly<Record<number, LegendSymbol>> = {
+  [LIVE]: circle(6.5, null, 'live', 2),
+  [STALE]: circle(6.5, null, 'stale', 2.6, [2.6, 1.5]),
+  [SUSPECT]: circle(6.5, null, 'suspect', 2.6, [1.2, 1.2]),
+  [DEAD]: circle(6.5, null, 'dead', 2, [4.6, 1.2]),
+  [REMOVED]: all(circle(7.4, null, 'removed', 0.9), circle(5.4, null, 'removed', 0.9)),
+  [UNKNOWN]: circle(6.5, null, 'bodyEdge', 1.5, [1.5, 2.5]),
+}
+
+/** A belief as the graph draws it: a ring around a node. */
+export function ringSymbol(belief: number): LegendSymbol {
+  return all(circle(3.2, 'body', 'bodyEdge', 1), RINGS[belief] as LegendSymbol)
+}
+
+/** A belief in a matrix of numbers: a tinted cell, a number with its bar if it counts down, or a dash. */
+export function entrySymbol(belief: number, drains: boolean): LegendSymbol {
+  const fill = ENTRY_TINTS[belief]
+  return drawn((pen) => {
+    const hasBar = belief === LIVE && drains
+    if (fill) pen.rect({ x: -8, y: -8, width: 16, height: 16 }, { fill, opacity: 0.2, radius: 3 })
+    if (hasBar) pen.rect({ x: -8, y: 3, width: 16, height: 4 }, { fill: 'live', radius: 2 })
+    pen.text(fill || belief === LIVE ? '1' : '–', 0, hasBar ? -3 : 0, { size: 11, anchor: 'middle' })
+  })
+}
+
+/** A belief in the matrix's heat map. */
+export function cellSymbol(belief: number): LegendSymbol {
+  return ({ x, y }, scale) => {
+    const size = SYMBOL_SIZE * scale
+    return styleShapes(cellStyle(belief, 0), x - size / 2, y - size / 2, size)
+  }
 }
 
 export function arrowSymbol(arrow: Arrow, ink: Ink): LegendSymbol {

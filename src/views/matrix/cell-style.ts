@@ -51,6 +51,13 @@ const INKS: Readonly<Record<number, Ink>> = {
   [UNKNOWN]: 'line',
 }
 
+/** The backgrounds of the cells that show numbers. */
+export const ENTRY_TINTS: Readonly<Record<number, Ink>> = {
+  [STALE]: 'stale',
+  [SUSPECT]: 'suspect',
+  [DEAD]: 'dead',
+}
+
 /** The one ink of a cell that is too small for shapes. */
 export function inkOfStyle(style: number): Ink {
   return isWrongStyle(style) ? 'alarm' : (INKS[beliefOfStyle(style) ?? UNKNOWN] as Ink)

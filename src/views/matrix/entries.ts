@@ -1,12 +1,14 @@
 /** Draws the member lists as rows of entries, in the marks of the graph's tables. Lengths are in pixels at scale 1. */
+
 import { type Cluster, isDown } from '../../model/cluster.ts'
 import type { MemberListRow, MemberLists } from '../../model/lists/member-lists.ts'
 import { WRONG_SIGN } from '../../model/verdicts.ts'
-import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
 import { type Size, scaled } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen, textWidth } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import { drawTimeLeft, stateInk } from '../graph/tables/table.ts'
+import { ENTRY_TINTS } from './cell-style.ts'
 import { boxOf, type Grid, grown, rowBox } from './geometry.ts'
 import { focusOf, type MatrixInput } from './input.ts'
 
@@ -17,7 +19,6 @@ const MAX_BAR_WIDTH = 56
 /** The width and the height from which a cell has room for more than its number and its bar or word. */
 const WIDE_CELL = 64
 const TALL_CELL = 40
-const TINTS: Readonly<Record<number, Ink>> = { [STALE]: 'stale', [SUSPECT]: 'suspect', [DEAD]: 'dead' }
 
 interface Entry {
   readonly row: MemberListRow
@@ -96,7 +97,7 @@ function drawNote(pen: Pen, { width, height }: Size, cluster: Cluster, node: num
 function backgroundOf({ row, old, isSelf, isWrong, hasFollowed }: Entry): Parameters<Pen['rect']>[1] | null {
   if (isWrong) return { fill: 'alarm', opacity: 0.12, ink: 'alarm' }
   if (hasFollowed) return { fill: 'follow', opacity: 0.2, ink: 'follow', line: 1.5 }
-  const tint = TINTS[row.belief]
+  const tint = ENTRY_TINTS[row.belief]
   if (tint) return { fill: tint, opacity: 0.2 }
   if (old) return { fill: 'changed' }
   return isSelf ? { fill: 'mute' } : null

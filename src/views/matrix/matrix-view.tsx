@@ -19,6 +19,7 @@ import { type TooltipAnchor, ViewTooltip } from '../canvas/tooltip.tsx'
 import { usePictureSource } from '../canvas/use-picture-source.ts'
 import { ViewTools } from '../caption/view-tools.tsx'
 import { useViewOptions } from '../compare/linked-views.ts'
+import { marksOf } from '../graph/marks.ts'
 import { pairAt, positionOf, SORTS, sortAxes } from './axes.ts'
 import { blockPicture } from './blocks.ts'
 import {
@@ -94,7 +95,9 @@ function Matrix({ run, other, cluster, pairs }: Props) {
     return { axes, cursor, active, described, layout, draw }
   }
   const { axes, cursor, active, described, layout } = arrange(cluster, pairs)
-  const lead = entries && layout?.grid.entryScale ? entries.numbersLead : pairs.lead
+  const hasMatrixNumbers = Boolean(layout?.grid.entryScale)
+  useEffect(() => marksOf(run).set({ hasMatrixNumbers }), [run, hasMatrixNumbers])
+  const lead = entries && hasMatrixNumbers ? entries.numbersLead : pairs.lead
   const cursorPair = pairAt(axes, cursor)
 
   // Renders are throttled and would skip rounds, so the canvas reads the cluster for itself.

@@ -91,6 +91,8 @@ describe.each([5, 12, 40])('among %i nodes', (nodes) => {
       },
     })
     expect(called).toHaveLength(nodes)
+    // A large mesh keeps to the focus member.
+    const drawn = called.filter((pair) => nodes <= 24 || pair.includes(0))
     const { input } = await drawGraph(run)
     const nearestNode = (x, y) => {
       const distances = input.positions.map((position) => distance(position, { x, y }))
@@ -102,9 +104,9 @@ describe.each([5, 12, 40])('among %i nodes', (nodes) => {
       'late replies are left out',
     ).toEqual(['curves', 'triangles'])
     const [shafts, heads] = shapes.map(({ points }) =>
-      range(nodes).map((at) => nearestNode(...points.slice(6 * at))),
+      range(points.length / 6).map((at) => nearestNode(...points.slice(6 * at))),
     )
-    expect(shafts.map((from, at) => [from, heads[at]])).toEqual(called)
+    expect(shafts.map((from, at) => [from, heads[at]])).toEqual(drawn)
   })
 
   test.each(Object.keys(SCREENS))(
@@ -153,8 +155,8 @@ const evens = (nodes) => range(0, nodes, 2).join()
 test.each([
   [
     'a node leaves the middle of the disc and returns',
-    { kind: 'kill', node: 1 },
-    { kind: 'restart', node: 1 },
+    { kind: 'kill', node: 47 },
+    { kind: 'restart', node: 47 },
   ],
   ['interleaved sides sort themselves and merge', { kind: 'partition', members: evens(100), forTicks: 150 }],
 ])('among 100 nodes, none overlap by more than a fifth while %s', async (_, ...faults) => {
@@ -396,7 +398,7 @@ test('the legend lists what is on the screen', async () => {
     return legendItems(run, en).flatMap(({ name, isAbsent }) => (isAbsent ? [] : name))
   }
   expect(await shown({ nodes: 12 }, 100)).toEqual(['call', 'link', 'bar', 'changed'])
-  expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link'])
+  expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link', 'bar'])
   const killed = { nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }
   expect(await shown(killed, 290)).toEqual(expect.arrayContaining(['snapped', 'ring', 'down', 'stale']))
   expect(await shown({ nodes: 12 }, 20)).toContain('unknown')

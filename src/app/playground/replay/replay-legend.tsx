@@ -13,8 +13,7 @@ import { accusationArrow } from '../../../views/graph/layers/accusations.ts'
 import { addIdleBody } from '../../../views/graph/layers/body.ts'
 import type { LegendItem } from '../../../views/legend/item.ts'
 import { LegendRow } from '../../../views/legend/legend.tsx'
-import { drawn, type LegendSymbol } from '../../../views/legend/symbols.ts'
-import { cellStyle, styleShapes } from '../../../views/matrix/cell-style.ts'
+import { cellSymbol, drawn, type LegendSymbol } from '../../../views/legend/symbols.ts'
 import { shownView, supportedViews } from '../../../views/registry.ts'
 import { spanShapes } from '../../../views/space-time/spans.ts'
 import type { ReplayProps } from './use-replay.ts'
@@ -60,10 +59,6 @@ function kindsIn(replay: Replay): ReadonlySet<string> {
     new Set(replay.incident.events.flatMap((event) => [event.kind, reportOf(event)?.kind ?? event.kind]))
   knownKinds.set(replay, kinds)
   return kinds
-}
-
-function cellSymbol(belief: number): LegendSymbol {
-  return ({ x, y }) => styleShapes(cellStyle(belief, 0), x - 8, y - 8, 16)
 }
 
 function strokeSymbol(belief: number): LegendSymbol {

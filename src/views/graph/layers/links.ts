@@ -7,7 +7,14 @@ import { secondSubnet } from '../../../sim/core/topology.ts'
 import { type Curve, coordinatesOf, curveThrough, sliceOf } from '../../../ui/draw/curve.ts'
 import { between, centroid, clamp, distance } from '../../../ui/draw/geometry.ts'
 import type { Curves, Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
-import { isGivenUp, type Link, type LinkState, linkBetween, MAX_FULLY_LINKED } from '../layout/links.ts'
+import {
+  BOTH_ALIVE,
+  isGivenUp,
+  type Link,
+  type LinkState,
+  linkBetween,
+  MAX_FULLY_LINKED,
+} from '../layout/links.ts'
 import { wayBetween } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { endKey } from '../transitions.ts'
@@ -18,6 +25,7 @@ import { accusationsIn } from './accusations.ts'
  * addition, provided that there are no more of them than this.
  */
 const MAX_SAMPLED = 70
+const MAX_SNAPPING = 8
 
 function isHealthy({ states }: Link): boolean {
   return states?.every((state) => state === 'alive') ?? true
@@ -39,6 +47,15 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
   const every = Math.ceil(listed.length / MAX_SAMPLED)
   // Sample by a hash of the pair, so that a link does not flicker when others appear or disappear.
   const isSampled = ({ a, b }: Link): boolean => ((0.7549 * a + 0.5698 * b) % 1) * every < 1
+  if (layout.isHoneycomb && cluster.lists) {
+    // The nodes show their verdicts themselves, and amber links would cover them. Only a step shows a link snap.
+    const timeouts = cluster.step?.timeouts ?? []
+    const ends =
+      timeouts.length <= MAX_SNAPPING ? timeouts.map(({ observer, member }) => endKey(observer, member)) : []
+    const isTimedOut = ({ a, b }: Link): boolean => ends.includes(endKey(a, b)) || ends.includes(endKey(b, a))
+    const holding = listed.filter((link) => isSampled(link) && !link.states?.some(isGivenUp))
+    return [...holding.map((link) => ({ ...link, states: BOTH_ALIVE })), ...listed.filter(isTimedOut)]
+  }
   return listed.filter((link) => isSampled(link) || (isFew && !isHealthy(link)) || givesShape(input, link))
 }
 
@@ -90,8 +107,8 @@ function curved(
 }
 
 /** Returns the opacity of healthy links. Larger clusters get fainter ones, because more of them cross. */
-function healthyOpacity({ cluster }: SceneInput): number {
-  return clamp(0.5 / Math.sqrt(cluster.size), 0.1, 0.22)
+function healthyOpacity({ cluster, sizes }: SceneInput): number {
+  return sizes?.isTag ? 0.07 : clamp(0.5 / Math.sqrt(cluster.size), 0.1, 0.22)
 }
 
 function outlineWidth({ radius, viewport }: SceneInput): number {

@@ -1,6 +1,7 @@
 /** Draws a node's member list at the current level of detail, and its badges. */
 
 import { type Badge, wrongVerdict } from '../../../model/cluster.ts'
+import type { MemberListRow } from '../../../model/lists/member-lists.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
 import { WRONG_SIGN } from '../../../model/verdicts.ts'
 import { LIVE } from '../../../sim/core/belief.ts'
@@ -16,11 +17,11 @@ import {
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
-import { distanceToBox, listBox } from '../layout/list-placement.ts'
+import { distanceToBox, listBox, tagBox } from '../layout/list-placement.ts'
 import { NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
 import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
-import { drawRowCard, drawSingleRow, type RowFormat, WIDE_ROW } from '../tables/row.ts'
+import { drawRowCard, drawSingleRow, drawTag, WIDE_ROW } from '../tables/row.ts'
 import { drawBars, drawLines, LINE_HEIGHT, STRIP_PADDING } from '../tables/strip.ts'
 import { drawCard, drawTable, stateInk, type TableInput } from '../tables/table.ts'
 
@@ -40,6 +41,8 @@ export function listBoxOf(input: SceneInput, node: number): Box | null {
   if (layoutName === 'age' && node === cluster.metric.centre && cluster.state(node) === 'running') return null
   const isNote = level === 'number' ? input.formats.gone.includes(node) : !showsOwnList(input, node)
   const size = isNote ? noteSize(sizes, node) : sizes.sizeOf(node)
+  const isOutlined = node === cluster.metric.centre || node === cluster.selected
+  if (sizes.isTag && !isOutlined) return tagBox(positionOf(input, node), scaled(size, scale), input.radius)
   return listBox(positionOf(input, node), labelSide, scaled(size, scale), radiusOf(input, node))
 }
 
@@ -51,9 +54,12 @@ export function listShapes(input: SceneInput, tables: TableInput | null, node: n
   if (box && (isUp || !muted.down)) {
     const pen = createPen(shapes, box, scale)
     const size = scaled(box, 1 / scale)
-    if (sizes?.row && tables && cluster.state(node) === 'running' && showsOwnList(input, node)) {
+    const hasEntry = tables && cluster.state(node) === 'running' && showsOwnList(input, node)
+    if (hasEntry && sizes?.isTag && cluster.detectsFailures)
+      drawTag(pen, tables, node, focusRow(input, tables, node))
+    else if (hasEntry && sizes?.row) {
       drawRowCard(pen, size)
-      drawFocusRow(pen, input, tables, node, sizes.row)
+      drawSingleRow(pen, tables, sizes.row, node, focusRow(input, tables, node))
     } else if (level === 'number' || tables === null) shapes.push(...labelShapes(input, node))
     else if (!showsOwnList(input, node)) drawNote(pen, input, tables, node, size)
     else if (sizes?.table) {
@@ -121,24 +127,12 @@ function entryLines({ cluster, layoutName, t }: SceneInput, node: number): reado
   return isState ? [] : [text]
 }
 
-function drawFocusRow(
-  pen: Pen,
-  { cluster }: SceneInput,
-  tables: TableInput,
-  node: number,
-  format: RowFormat,
-): void {
+function focusRow({ cluster }: SceneInput, tables: TableInput, node: number): MemberListRow {
   const row = tables.lists.row(node, cluster.focus)
   // The metric may add to the state, as in "alive #2". It is not used for a list of an earlier moment that differs.
   const text = tables.lists.drains ? '' : cluster.metric.text(node)
   const isCurrent = tables.lists.stamp(node, row.member) === cluster.lists?.stamp(node, row.member)
-  drawSingleRow(
-    pen,
-    tables,
-    format,
-    node,
-    isCurrent && text.startsWith(row.state) ? { ...row, state: text } : row,
-  )
+  return isCurrent && text.startsWith(row.state) ? { ...row, state: text } : row
 }
 
 function stripShapes(input: SceneInput, tables: TableInput, node: number, box: Box): Shape[] {
@@ -152,7 +146,7 @@ function stripShapes(input: SceneInput, tables: TableInput, node: number, box: B
     drawBars(pen, tables, node, { x: STRIP_PADDING, y: STRIP_PADDING, width: size.width - 2 * STRIP_PADDING })
     const row = scaled(WIDE_ROW.size, scale)
     const corner = { x: box.x + (box.width - row.width) / 2, y: box.y + box.height - row.height }
-    drawFocusRow(createPen(shapes, corner, scale), input, tables, node, WIDE_ROW)
+    drawSingleRow(createPen(shapes, corner, scale), tables, WIDE_ROW, node, focusRow(input, tables, node))
   }
   return shapes
 }
@@ -170,7 +164,7 @@ function labelShapes(input: SceneInput, node: number): Shape[] {
     return drawLabel(input, node, [name], node === cluster.focus ? { ink: 'follow', bold: true } : {})
   const format = input.sizes?.row
   const hasRoom = format && !(format.isStacked && input.formats.gone.includes(node))
-  const lines = hasRoom ? [name, stateWord(input, node)] : [name]
+  const lines = hasRoom || input.sizes?.isTag ? [name, stateWord(input, node)] : [name]
   return drawLabel(input, node, lines, { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
 }
 

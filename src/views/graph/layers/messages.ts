@@ -62,7 +62,7 @@ export function callShapes(
   if (shafts.length === 0) return []
   return [
     { shape: 'curves', points: coordinatesOf(shafts), ink: 'ink', width, opacity, dash: [] },
-    arrowheads(arrived, 1.15 * size + width, 'ink', Math.sqrt(opacity)),
+    arrowheads(arrived, (input.sizes?.isTag ? 1.9 : 1.15) * size + width, 'ink', Math.sqrt(opacity)),
     ...losses,
   ]
 }
@@ -110,10 +110,11 @@ export function messageShapes(input: SceneInput): Shape[] {
   const lines = [...trails].map(
     ([ink, points]): Shape => ({ shape: 'strokes', points, ink, width, opacity: 0.45, dash: [] }),
   )
+  const callWidth = input.layout.isHoneycomb ? 1.75 : 1.25
   // While an update is followed, the lost calls are faint, so that its tree stands out.
   const opacity = cluster.spread ? 0.25 : clamp(2.6 / Math.sqrt(calls.length), 0.2, 0.72)
   return [
-    ...callShapes(input, calls, calls.length > 8 ? 1 : 1.25 * viewport.textScale, opacity),
+    ...callShapes(input, calls, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity),
     ...lines,
     ...heads,
   ]

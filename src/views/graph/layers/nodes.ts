@@ -3,6 +3,7 @@
  * about it. When the cluster is viewed as one observer, both show that observer's belief.
  */
 
+import { greatest, min, range } from 'd3'
 import {
   type Cluster,
   isNewHolder,
@@ -21,18 +22,21 @@ import {
   offsetFrom,
   overlaps,
   type Point,
+  type Size,
 } from '../../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Dots, Ink, Shape } from '../../../ui/draw/shape.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
+import { polar } from '../layout/homes.ts'
 import { MAX_LINKED } from '../layout/links.ts'
-import { OUTLINE_REACH, RING_REACH } from '../layout/list-placement.ts'
+import { distanceToBox, listBox, OUTLINE_REACH, RING_REACH } from '../layout/list-placement.ts'
 import { addWrongSymbol } from '../node-symbols.ts'
+import { eased } from '../routes.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { sidesShown } from '../walls.ts'
 import { addBelievedBody, addIdleBody, bodyLabel, disc } from './body.ts'
 import { addLetter, isLetteredByNode } from './faults.ts'
-import { addRing, type RingPart, ringsShown } from './ring.ts'
+import { addRing, type RingPart, ringsShown, withoutCrowding } from './ring.ts'
 import { hasRoundMark } from './spread.ts'
 
 /**
@@ -122,6 +126,11 @@ function shadeOf({ metric, spread }: Cluster, node: number): number {
   return node === metric.centre && !spread ? 1 : metric.shade(node)
 }
 
+/** Spreads out the middle shades, in which most entries of a large mesh lie. */
+function withContrast(shade: number): number {
+  return 0.2 * shade + 0.8 * eased(shade, 0.3, 0.85)
+}
+
 /** Returns a dot's colour. A dot has no outline, so its palest tint is darker than a body's. */
 function dotShading(cluster: Cluster, node: number): Pick<Dots, 'fill' | 'tint'> {
   if (wrongVerdict(cluster, node, cluster.focus)) return { fill: 'alarm', tint: 0.8 }
@@ -153,7 +162,8 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
     // Protocols that detect no failures have no rings, so their bodies can be larger.
     const r = cluster.detectsFailures || input.layoutName === 'age' ? radius : 1.2 * radius
     if (state === 'running') {
-      const tint = shadeOf(cluster, node)
+      const shade = shadeOf(cluster, node)
+      const tint = input.layout.isHoneycomb && cluster.lists?.drains ? withContrast(shade) : shade
       if (cluster.spread && !ring && radius >= OUTLINED_RADIUS && isNewHolder(cluster.spread, node))
         shapes.push(disc(position, r + 0.2 * radius, null, 'follow', radius / 11))
       shapes.push({ ...disc(position, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint })
@@ -166,11 +176,12 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
  * Returns the members to mark with ≠ as false positives. On the dial, only the member at the centre can be
  * marked.
  */
-export function wronglyJudged({ cluster, observer, layoutName }: SceneInput): readonly number[] {
+export function wronglyJudged({ cluster, observer, layoutName, sizes }: SceneInput): readonly number[] {
   if (observer !== null) return cluster.order.filter((node) => wrongVerdict(cluster, observer, node))
-  return wronglyJudgedMembers(cluster).filter(
+  const members = wronglyJudgedMembers(cluster).filter(
     (node) => layoutName !== 'age' || node === cluster.metric.centre,
   )
+  return sizes?.isTag ? withoutCrowding(cluster, members, (member) => member) : members
 }
 
 /** Draws the ≠ sign on a node's ring, clear of its list and its corner marks. */
@@ -255,14 +266,14 @@ export function markShapes(input: SceneInput): Shape[] {
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
   const size = TAG_SIZE * viewport.textScale
   for (const node of new Set([centre, cluster.selected])) {
-    // Do not tag the root of the infection tree unless it is selected. It is obvious, and a tag would cover
-    // the branches.
-    if (node === null || isNamed(input, node) || (layoutName === 'tree' && node !== cluster.selected))
-      continue
-    const [name, { x, y }] = [cluster.name(node), positionOf(input, node)]
+    const isSource = layoutName === 'tree' && node === cluster.spread?.origin
+    if (node === null || (isNamed(input, node) && !isSource)) continue
+    const name = isSource ? input.t.picture.following.labels.source(node) : cluster.name(node)
+    const { x, y } = positionOf(input, node)
     const tag = { width: textWidth(name, size, true) + 4, height: 1.4 * size }
     const below = OUTLINE_REACH * radiusOf(input, node) + 5 + tag.height / 2
     let box = clampBox(boxAround({ x, y: y + below }, tag), viewport.size)
+    if (isSource) box = clearestBox(input, node, tag)
     if (tags.some((other) => overlaps(other, box))) box = boxAround({ x, y: y - below }, tag)
     if (!contains({ x: 0, y: 0, ...viewport.size }, { x, y })) continue
     tags.push(box)
@@ -271,6 +282,15 @@ export function markShapes(input: SceneInput): Shape[] {
     pen.text(name, box.x + box.width / 2, box.y + box.height / 2, { size, ink, bold: true, anchor: 'middle' })
   }
   return shapes
+}
+
+/** Returns the box beside a node that is furthest from the other nodes. */
+function clearestBox(input: SceneInput, node: number, size: Size): Box {
+  const others = input.positions.filter((_, other) => other !== node)
+  const boxes = range(0, 2 * Math.PI, Math.PI / 12).map((angle) =>
+    clampBox(listBox(positionOf(input, node), polar(1, angle), size, input.radius), input.viewport.size),
+  )
+  return greatest(boxes, (box) => min(others, (other) => distanceToBox(other, box)) ?? 0) as Box
 }
 
 const MIN_NAME_SIZE = 8

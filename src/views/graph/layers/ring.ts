@@ -29,14 +29,29 @@ const MAX_SEGMENTS = 16
  * Returns the rings to draw, keyed by member. The dial is about one member, so only that member has a ring
  * there.
  */
-export function ringsShown({ cluster, layoutName }: SceneInput): ReadonlyMap<number, readonly RingPart[]> {
+export function ringsShown({
+  cluster,
+  layoutName,
+  sizes,
+}: SceneInput): ReadonlyMap<number, readonly RingPart[]> {
   if (!cluster.hasAllPairs || !cluster.detectsFailures) return new Map()
   const rings = [...ringsOf(cluster).entries()].filter(
     ([member, parts]) =>
       (layoutName !== 'age' || member === cluster.metric.centre) &&
       parts.some(({ belief }) => belief !== LIVE),
   )
-  return new Map(rings)
+  return new Map(sizes?.isTag ? withoutCrowding(cluster, rings, ([member]) => member) : rings)
+}
+
+const MAX_MARKED_AMONG_TAGS = 12
+
+/** In a partition every node would be marked, which buries the tags. Then only the focus member keeps its mark. */
+export function withoutCrowding<Mark>(
+  { focus }: Cluster,
+  marks: Mark[],
+  memberOf: (mark: Mark) => number,
+): Mark[] {
+  return marks.length > MAX_MARKED_AMONG_TAGS ? marks.filter((mark) => memberOf(mark) === focus) : marks
 }
 
 const ringsOf = perMoment((cluster): readonly (readonly RingPart[])[] => {

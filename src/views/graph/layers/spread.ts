@@ -4,7 +4,15 @@ import { isDown, isNewHolder, type Spread } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { REMOVED } from '../../../sim/core/belief.ts'
 import { type Curve, coordinatesOf, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
-import { type Box, boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
+import {
+  type Box,
+  boxAround,
+  clamp,
+  distance,
+  moved,
+  overlaps,
+  type Point,
+} from '../../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
@@ -54,16 +62,22 @@ export function spreadShapes(input: SceneInput): Shape[] {
   const highlighted = cluster.step
     ? delivery
     : routes([...earlier, ...latest].filter((edge) => path.includes(edge)))
+  const { isByReply } = cluster.spread
+  const told = (pairs: readonly NodePair[], style: ArrowStyle): Shape[] => [
+    ...arrows(routes(pairs.filter(([, to]) => !isByReply(to))), style, false),
+    ...arrows(routes(pairs.filter(([, to]) => isByReply(to))), style, true),
+  ]
+  const bold = { width: 2.4 * width, head: 1.5 * head, opacity: 1 }
+  const isReplying = input.kinds[cluster.step?.calls[0]?.kind ?? -1]?.arrow.isHollow === true
   const growing = flown > 0 && flown < 1 ? delivery.map((route) => sliceOf(route, 0, flown)) : []
   return [
     lines(highlighted, 'follow', 9 * width, 0.18),
     // Wasted calls have no heads, so that the only arrow at a node is the one that told it.
     lines(routes(wasted), 'soft', width, 0.55, [1.5 * width, 3.5 * width]),
-    ...(input.isRoundOver && wasted.length > 0
-      ? wastedLabel(input, routes(wasted), routes([...earlier, ...latest]))
-      : []),
-    ...arrows(routes(earlier), width, head, input.layoutName === 'tree' ? 0.85 : 0.6),
-    ...arrows([...routes(latest), ...growing], 2.4 * width, 1.5 * head, 1),
+    ...told(earlier, { width, head, opacity: input.layoutName === 'tree' ? 0.85 : 0.6 }),
+    ...told(latest, bold),
+    ...arrows(growing, bold, isReplying),
+    ...(input.isRoundOver && cluster.size <= MAX_FULLY_LINKED ? lineLabels(input, routes) : []),
   ]
 }
 
@@ -87,27 +101,44 @@ function arrowRoute(input: SceneInput, from: number, to: number, toldBy: number 
   return [moved(centre, { x: Math.cos(angle), y: Math.sin(angle) }, input.radius), control, end]
 }
 
-const WASTED_TEXT = 11
-/** Where along a wasted call its label may go, in order of preference. */
+const LINE_TEXT = 11
+/** Where along a line its label may go, in order of preference. */
 const LABEL_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
 
-/** Labels one wasted call, where that covers nothing. A small window has no legend to explain them. */
-function wastedLabel(input: SceneInput, wasted: readonly Curve[], told: readonly Curve[]): Shape[] {
-  const { positions, radius, viewport, t } = input
-  const text = t.picture.following.labels.wasted
-  const size = WASTED_TEXT * viewport.textScale
-  const onArrows = told.flatMap((route) => range(0, 1, 0.025).map((share) => pointOn(route, share)))
-  const isFree = (box: Box): boolean =>
-    onArrows.every((point) => distanceToBox(point, box) > size / 3) &&
-    positions.every((position) => distanceToBox(position, box) > RING_REACH * radius)
-  const box = cross(LABEL_SHARES, wasted, (share, route) =>
-    boxAround(pointOn(route, share), { width: textWidth(text, size), height: 1.3 * size }),
-  ).find(isFree)
-  if (!box) return []
+/** Labels one wasted call and one reply, where that covers nothing. A small window has no legend to explain them. */
+function lineLabels(input: SceneInput, routes: (pairs: readonly NodePair[]) => Curve[]): Shape[] {
+  const { cluster, positions, radius, viewport, t } = input
+  const { latest, earlier, wasted } = spreadLines(input)
+  const size = LINE_TEXT * viewport.textScale
+  const told = [...latest, ...earlier]
+  const onArrows = routes(told).map((route) => range(0, 1, 0.025).map((share) => pointOn(route, share)))
+  const taken: Box[] = []
+  const isFree = (box: Box, own: NodePair): boolean =>
+    onArrows.every(
+      (points, index) => told[index] === own || points.every((point) => distanceToBox(point, box) > size / 3),
+    ) &&
+    positions.every((position) => distanceToBox(position, box) > RING_REACH * radius + size) &&
+    !taken.some((other) => overlaps(other, box))
   const shapes: Shape[] = []
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
-  pen.rect(box, { fill: 'paper' })
-  pen.text(text, box.x + box.width / 2, box.y + box.height / 2, { size, ink: 'soft', anchor: 'middle' })
+  const labelOne = (pairs: readonly NodePair[], text: string, ink: Ink): void => {
+    for (const [share, pair] of cross(LABEL_SHARES, pairs)) {
+      const at = pointOn(routes([pair])[0] as Curve, share)
+      const box = boxAround(at, { width: textWidth(text, size), height: 1.3 * size })
+      if (!isFree(box, pair)) continue
+      taken.push(box)
+      pen.rect(box, { fill: 'paper' })
+      pen.text(text, at.x, at.y, { size, ink, anchor: 'middle' })
+      return
+    }
+  }
+  const { labels } = t.picture.following
+  labelOne(wasted, labels.wasted, 'soft')
+  labelOne(
+    told.filter(([, to]) => cluster.spread?.isByReply(to)),
+    labels.reply,
+    'follow',
+  )
   return shapes
 }
 
@@ -115,12 +146,22 @@ function lines(routes: Curve[], ink: Ink, width: number, opacity: number, dash: 
   return { shape: 'curves', points: coordinatesOf(routes), ink, width, opacity, dash }
 }
 
-function arrows(routes: Curve[], width: number, head: number, opacity: number): Shape[] {
+interface ArrowStyle {
+  readonly width: number
+  readonly head: number
+  readonly opacity: number
+}
+
+/** A reply is dashed, and its head is hollow like that of a reply in flight. */
+function arrows(routes: Curve[], { width, head, opacity }: ArrowStyle, isReply: boolean): Shape[] {
   // End each shaft at its head, so that it does not blunt the tip.
   const shafts = routes.map((route) =>
     sliceOf(route, 0, Math.max(0, 1 - (0.8 * head) / (2 * distance(route[1], route[2])))),
   )
-  return [lines(shafts, 'follow', width, opacity), arrowheads(routes, head, 'follow', opacity)]
+  return [
+    lines(shafts, 'follow', width, opacity, isReply ? [5 + width, 2 + width] : []),
+    { ...arrowheads(routes, head, 'follow', opacity), hollow: isReply },
+  ]
 }
 
 /** Returns the chain of messages through which the update reached a node. */

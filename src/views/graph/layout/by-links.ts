@@ -6,11 +6,13 @@
  * home positions, so it always finds the same resting positions; the picture is fitted to those. The second
  * run is animated, and moves the visible nodes there.
  */
+
 import { forceCollide, forceLink, forceSimulation, forceX, forceY, type Simulation } from 'd3'
 import type { Cluster } from '../../../model/cluster.ts'
 import { areSame } from '../../../session/equality.ts'
 import { centroid, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
-import { exitsOf, homesOf, innerHomesOf, isDisc, isTurned, radiusAround } from './homes.ts'
+import { exitsOf, homesOf, isTurned, radiusAround } from './homes.ts'
+import { isHoneycomb } from './honeycomb.ts'
 import { type Body, type Layout, moveBody, toBodies } from './layout.ts'
 import { type Link, linksOf, MAX_LINKED } from './links.ts'
 import { type Anchor, type SpringSystem, springsOf } from './springs.ts'
@@ -46,9 +48,8 @@ const ANCHOR_SHARE_IN_DRAG = 0.2
 export function createLinkLayout(first: Cluster): Layout {
   const homes: readonly Point[] = homesOf(first)
   const isRound = first.topology.shape === 'mesh' || first.topology.shape === 'ring'
-  const isRing = isRound && !isDisc(first)
+  const isRing = isRound && !isHoneycomb(first)
   const mayLeave = first.detectsFailures && first.size <= MAX_LINKED
-  const innerHomes = innerHomesOf(first, homes)
   const minSpeed = MIN_SPEED * Math.max(1, radiusAround(homes))
   const bodies = toBodies(homes)
   let system = anchoredAt(homes)
@@ -77,14 +78,12 @@ export function createLinkLayout(first: Cluster): Layout {
     links: [],
     spacing: 1,
     // Turning a ring gains no room, except a small even one, whose tables then fit above and below it.
-    transposes: !isRing || isTurned(first.size),
+    transposes: !isRound || isTurned(first.size),
+    isHoneycomb: isHoneycomb(first),
     isRing,
     exits: mayLeave ? exitsOf(first, homes) : [],
-    outward(node) {
-      const home = system.homes[node] as Point
-      if (!isRound) return awayFromNeighbours(node, layout.links, homes)
-      return innerHomes.has(home) && !system.outliers.has(node) ? { x: -home.x, y: -home.y } : home
-    },
+    outward: (node) =>
+      isRound ? (system.homes[node] as Point) : awayFromNeighbours(node, layout.links, homes),
     isCrossing: (node) => isSorting && distance(bodies[node] as Point, layout.positions[node] as Point) > 0.5,
     update(cluster) {
       // Real logs can name thousands of members. That is too many to simulate links for, so the nodes stay at

@@ -8,7 +8,7 @@ import type { Cluster } from '../../../model/cluster.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import { polar, ringAngle } from './homes.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
-import { BOTH_ALIVE, type Link } from './links.ts'
+import { BOTH_ALIVE, type Link, MAX_FULLY_LINKED } from './links.ts'
 
 const BRANCH = 1.15
 /**
@@ -62,7 +62,8 @@ export function createTreeLayout(first: Cluster): Layout {
 
   return {
     positions: bodies,
-    spacing: 1,
+    // A large tree gives some of its arrows' length to the nodes, so that their names fit.
+    spacing: size > MAX_FULLY_LINKED ? 1.25 : 1,
     transposes: false,
     get links() {
       return links

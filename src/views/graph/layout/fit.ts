@@ -6,9 +6,9 @@
 import { type Box, boxAround, distance, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import type { RowFormat } from '../tables/row.ts'
 import type { TableFormat } from '../tables/table.ts'
+import { ROW_PITCH } from './honeycomb.ts'
 import type { Layout } from './layout.ts'
-import { MAX_IN_RING } from './links.ts'
-import { listBox, OUTLINE_REACH, placeLists, RING_REACH } from './list-placement.ts'
+import { listBox, OUTLINE_REACH, placeLists, RING_REACH, tagBox } from './list-placement.ts'
 import { NO_ZOOM, type Projection, project, projectionFor, type Viewport, zoomed } from './projection.ts'
 
 type DetailLevel = 'table' | 'strip' | 'number' | 'dot'
@@ -20,6 +20,8 @@ export interface ListSizes {
   readonly table?: TableFormat
   /** The row's format, if the level is `number` and the entry is drawn as a row. */
   readonly row?: RowFormat
+  /** Set if the level is `number` and every entry hangs below its node, as in a honeycomb. */
+  readonly isTag?: true
   sizeOf(node: number): Size
   /** The largest radius of a node, in pixels. */
   readonly maxRadius: number
@@ -50,17 +52,22 @@ const MAX_DOT_RADIUS = 14
 /** The smallest node radius, in pixels, at which a name inside the node is legible. */
 export const NAMED_RADIUS = 10
 const RADIUS_PER_SPACING = 0.3
+/** A honeycomb has few arrows between neighbours, so the names get that room. */
+const HONEYCOMB_RADIUS_PER_SPACING = 0.33
 /** Above this many nodes, the bodies are drawn smaller, so that the links between them stay visible. */
 const MAX_FULL_SIZE_NODES = 128
 const SMALL_RADIUS_PER_SPACING = 0.22
 /** The scales to try for the lists, largest first. */
 const SCALES = [1, 0.9, 0.8]
+/** Tags are small, so they also grow where there is room. */
+const TAG_SCALES = [2, 1.6, 1.3, 1.15, ...SCALES]
+const MAX_TAG_GROWTH = 1.3
 /**
  * Up to this many nodes, each list gets its own direction from its node. With more, lists would keep changing
- * sides as the nodes move, so they all prefer to go below. A ring is more stable and uses the higher limit
- * MAX_IN_RING.
+ * sides as the nodes move, so they all prefer to go below. A ring is more stable and has a higher limit.
  */
 const MAX_PLACED = 32
+const MAX_PLACED_ON_RING = 64
 /** The size of the note, such as "killed 2 s ago", that replaces the list of a node that is down. */
 const NOTE_SIZE: Size = { width: 110, height: 34 }
 const NAME_SIZE: Size = { width: 30, height: 15 }
@@ -108,8 +115,8 @@ export function centreRadius(radius: number, { room, textScale }: Viewport): num
   return Math.max(radius, Math.min(CENTRE_RADIUS * textScale, 0.035 * Math.min(room.width, room.height)))
 }
 
-function placesOneByOne({ positions, isRing }: Layout): boolean {
-  return positions.length <= (isRing ? MAX_IN_RING : MAX_PLACED)
+function placesOneByOne({ positions, isRing, isHoneycomb }: Layout): boolean {
+  return !isHoneycomb && positions.length <= (isRing ? MAX_PLACED_ON_RING : MAX_PLACED)
 }
 
 /**
@@ -160,6 +167,10 @@ function mostDetailed(fitting: Fitting): Geometry {
   const scales = [...new Set([textScale, Math.sqrt(textScale)])].flatMap((size) =>
     SCALES.map((scale) => scale * size),
   )
+  const scalesOf = ({ isTag }: ListSizes): number[] => {
+    if (isTag) return TAG_SCALES.filter((scale) => scale <= MAX_TAG_GROWTH * textScale)
+    return placesOneByOne(layout) ? scales : [smallText]
+  }
   // Never use more detail than the healthy cluster would get. Otherwise detecting a failure could enlarge the
   // lists, which would move every node.
   const limit = isAtHome(layout)
@@ -168,16 +179,18 @@ function mostDetailed(fitting: Fitting): Geometry {
   const levels = options.lists.slice(limit?.sizes ? options.lists.indexOf(limit.sizes) : 0)
   const dots = geometryOf(layout, plain, null, textScale)
   for (const sizes of limit?.sizes === null ? [] : levels)
-    for (const scale of placesOneByOne(layout) ? scales : [smallText]) {
+    for (const scale of scalesOf(sizes)) {
       if (sizes === limit?.sizes && scale > limit.scale) continue
       if (scale < sizes.minScale && placesOneByOne(layout)) continue
       if (options.isLarge && sizes.table && scale < 0.9 * textScale) continue
       // Lists only take room from the nodes, so skip the work if the nodes are too close even without them.
       if (dots.spacing < DISPLACED_GIVE * scale * sizes.minSpacing) continue
-      const geometry = withLists(fitting, plain, sizes, scale, false)
+      const geometry = sizes.isTag
+        ? withTags(fitting, sizes, scale)
+        : withLists(fitting, plain, sizes, scale, false)
       if (geometry) return geometry
     }
-  const mayOmit = options.omits || (fixed !== null && dots.radius >= NAMED_RADIUS)
+  const mayOmit = options.omits || (fixed !== null && !numbers?.isTag && dots.radius >= NAMED_RADIUS)
   return (mayOmit && withLists(fitting, plain, numbers, smallText, true)) || dots
 }
 
@@ -213,7 +226,8 @@ function geometryOf(
   const level = sizes?.level ?? 'dot'
   const spacing = layout.spacing * Math.min(projection.scale.x, projection.scale.y)
   const isSmall = layout.positions.length > MAX_FULL_SIZE_NODES && layout.dialRadius === undefined
-  const share = isSmall ? SMALL_RADIUS_PER_SPACING : RADIUS_PER_SPACING
+  const fullShare = layout.isHoneycomb ? HONEYCOMB_RADIUS_PER_SPACING : RADIUS_PER_SPACING
+  const share = isSmall ? SMALL_RADIUS_PER_SPACING : fullShare
   const largest = sizes?.maxRadius ?? MAX_DOT_RADIUS
   const radius = Math.min(largest * scale, share * spacing)
   const positions = layout.positions.map((point) => project(projection, point))
@@ -295,6 +309,18 @@ function withLists(
       reversed,
     )
   )
+}
+
+/** Hangs a tag below each node of a honeycomb. Returns null if the rows or the columns are too close for that. */
+function withTags({ layout, viewport, fixed }: Fitting, sizes: ListSizes, scale: number): Geometry | null {
+  const radius = scale * sizes.maxRadius
+  const tag = tagBox(ORIGIN, scaled(sizes.sizeOf(0), scale), radius)
+  const extent = union(squareAround(OUTLINE_REACH * radius), tag)
+  // The fit has room for every node, so none has to be stopped at the edge.
+  const { confine: _, ...projection } = fixed ?? projectionFor(layout, viewport, extent)
+  const { x, y } = projection.scale
+  if (x < tag.width || ROW_PITCH * y < tag.y + tag.height + radius) return null
+  return { ...geometryOf(layout, projection, sizes, scale), labelSides: layout.positions.map(() => DOWN) }
 }
 
 const ORIGIN: Point = { x: 0, y: 0 }

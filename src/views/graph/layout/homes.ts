@@ -3,12 +3,14 @@
  * takes it outside the cluster once the others consider it failed). One layout unit is the distance between
  * two neighbours.
  */
+
 import { max } from 'd3'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Topology } from '../../../model/presenters/presenter.ts'
 import { gridColumns, secondSubnet } from '../../../sim/core/topology.ts'
 import { centroid, moved, type Point } from '../../../ui/draw/geometry.ts'
-import { MAX_FULLY_LINKED, MAX_IN_RING } from './links.ts'
+import { honeycomb, isHoneycomb, sideExit } from './honeycomb.ts'
+import { MAX_FULLY_LINKED } from './links.ts'
 
 const TURN = 2 * Math.PI
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5))
@@ -37,24 +39,6 @@ function ringRadius(count: number): number {
 
 function ring(count: number, radius = ringRadius(count), phase = 0): Point[] {
   return Array.from({ length: count }, (_, rank) => polar(radius, ringAngle(rank, count) + phase))
-}
-
-/**
- * For the zigzag shape, in layout units: LANE is the distance between consecutive nodes along the ring, and
- * ZIGZAG_DEPTH is the distance between the outer and the inner ring.
- */
-const LANE = 0.74
-const ZIGZAG_DEPTH = 0.78
-
-/**
- * Places the nodes alternately on two concentric rings, which allows larger nodes than a single ring. Each
- * inner node still has a straight way out between two outer ones.
- */
-function zigzag(count: number): Point[] {
-  const radius = LANE * ringRadius(count)
-  return Array.from({ length: count }, (_, rank) =>
-    polar(radius - (rank % 2) * ZIGZAG_DEPTH, ringAngle(rank, count)),
-  )
 }
 
 /** Fills a disc evenly with a phyllotaxis spiral, starting at the centre. */
@@ -105,7 +89,7 @@ function star(count: number): Point[] {
 }
 
 const SHAPES: Readonly<Record<Topology['shape'], (count: number) => Point[]>> = {
-  mesh: (count) => (count <= MAX_FULLY_LINKED ? ring(count) : zigzag(count)),
+  mesh: (count) => (count <= MAX_FULLY_LINKED ? ring(count) : honeycomb(count)),
   ring,
   star,
   line,
@@ -124,19 +108,12 @@ export function homesOf(cluster: Cluster, isOnDisc = isDisc(cluster)): Point[] {
   return byNode
 }
 
-export function isDisc({ topology, size }: Cluster): boolean {
-  if (topology.shape === 'mesh') return size > MAX_IN_RING
+function isDisc({ topology, size }: Cluster): boolean {
   return topology.shape === 'star' && size > MAX_FULLY_LINKED
 }
 
 export function radiusAround(homes: readonly Point[]): number {
   return max(homes, ({ x, y }) => Math.hypot(x, y)) ?? 0
-}
-
-/** Returns the homes that are on the inner ring of a zigzag. */
-export function innerHomesOf(cluster: Cluster, homes: readonly Point[]): ReadonlySet<Point> {
-  const limit = isDisc(cluster) ? 0 : radiusAround(homes) - ZIGZAG_DEPTH / 2
-  return new Set(homes.filter(({ x, y }) => Math.hypot(x, y) < limit))
 }
 
 /** The exit directions to try, in order, as fractions of a full turn from straight outwards. */
@@ -159,8 +136,19 @@ export function marginAround(homes: readonly Point[]): number {
  * Returns the displacement that takes a node out of the cluster, near its home and without passing over
  * another node.
  */
-export function exitOf(cluster: Cluster, node: number, homes: readonly Point[]): Point {
+export function exitOf(
+  cluster: Cluster,
+  node: number,
+  homes: readonly Point[],
+  outliers: readonly number[] = [],
+): Point {
   const home = homes[node] as Point
+  if (isHoneycomb(cluster))
+    return sideExit(
+      home,
+      homes,
+      outliers.map((other) => homes[other] as Point),
+    )
   const outwards = Math.atan2(home.x, -home.y)
   const margin = marginAround(homes)
   if (isDisc(cluster)) return polar(radiusAround(homes) - Math.hypot(home.x, home.y) + 1.4 * margin, outwards)

@@ -19,11 +19,8 @@ export const BOTH_ALIVE: Link['states'] = ['alive', 'alive']
 /** Up to this many nodes, all healthy links are drawn. */
 export const MAX_FULLY_LINKED = 24
 
-/**
- * Up to this many nodes, a mesh is laid out as a ring and every pair has a link. Larger ones use a disc and a
- * sample.
- */
-export const MAX_IN_RING = 64
+/** Up to this many nodes, every pair in a mesh has a link. Larger ones use a sample. */
+export const MAX_ALL_PAIRS = 64
 
 /** Above this many nodes there are no links at all. */
 export const MAX_LINKED = 256
@@ -94,7 +91,7 @@ function sampledPairs(
   { size, topology, order, focus }: Cluster,
   pairs: readonly NodePair[] | null,
 ): readonly NodePair[] {
-  if (size <= MAX_IN_RING) return pairs ?? cross(order, order)
+  if (size <= MAX_ALL_PAIRS) return pairs ?? cross(order, order)
   // Alternate odd and even offsets, so that a partition into odd and even nodes has links both within and
   // across sides.
   const steps = SAMPLED_SHARES.map((share, index) => 2 * Math.floor((share * size) / 2) + 1 + (index % 2))

@@ -37,6 +37,11 @@ export function listBox(position: Point, labelSide: Point, size: Size, radius: n
   return boxAround(moved(position, labelSide, far), size)
 }
 
+/** Returns the box of a tag, which hangs below a node's ring. */
+export function tagBox({ x, y }: Point, { width, height }: Size, radius: number): Box {
+  return { x: x - width / 2, y: y + RING_REACH * radius, width, height }
+}
+
 /**
  * The rotations to try, in order, if a list has no room in its preferred direction. They are fractions of a
  * full turn.

@@ -59,6 +59,8 @@ const MAX_SPACING = 380
  * screen, the picture shrinks when a node moves out.
  */
 const MIN_HEIGHT_WITH_EXITS = 220
+/** The same for a honeycomb, whose nodes leave sideways. */
+const MIN_WIDTH_WITH_EXITS = 500
 const EDGE = 6
 
 /** Returns the room that a node needs, in pixels, as a box relative to its centre. */
@@ -94,7 +96,10 @@ export function projectionFor(
   const itemsAt = (points: readonly Point[], extent: Extent): Item[] =>
     points.map((at, node) => ({ at: isTransposed ? { x: at.y, y: at.x } : at, extent: extent(node) }))
   const fitted = dialRadius === undefined ? homes : DIAL_ANGLES.map((angle) => polar(dialRadius, angle))
-  const reserved = room.height < MIN_HEIGHT_WITH_EXITS * textScale ? [] : exits
+  const isCramped = layout.isHoneycomb
+    ? room.width < MIN_WIDTH_WITH_EXITS * textScale
+    : room.height < MIN_HEIGHT_WITH_EXITS * textScale
+  const reserved = isCramped ? [] : exits
   const homeItems = [...itemsAt(fitted, extentOf), ...itemsAt(reserved, () => body)]
   const atHome = clearOfTools(homeItems, viewport, (items) => {
     const { scale, offset } = largestMapping(items, layout, viewport)
@@ -115,9 +120,14 @@ export function projectionFor(
  * Returns the positions that the picture has to make room for. While some nodes stay at home, one that leaves
  * goes beyond its exit only as far as there is room, so that the others need not move.
  */
-function neededPositions({ positions, homes = positions, exits = [] }: Layout): readonly Point[] {
+function neededPositions({
+  positions,
+  homes = positions,
+  exits = [],
+  isHoneycomb,
+}: Layout): readonly Point[] {
   const moves = homes.map((home, node) => distance(home, positions[node] as Point))
-  if (exits.length === 0 || !moves.includes(0)) return positions
+  if (isHoneycomb || exits.length === 0 || !moves.includes(0)) return positions
   return homes.map((home, node) => {
     const share = distance(home, exits[node] as Point) / (moves[node] || 1)
     return between(home, positions[node] as Point, Math.min(1, share))
@@ -192,13 +202,13 @@ function padded({ at, extent }: Item, axis: AxisName, tools: readonly Box[], roo
 
 function largestMapping(
   items: readonly Item[],
-  { positions, dialRadius }: Layout,
+  { positions, dialRadius, isHoneycomb }: Layout,
   { room, textScale }: Viewport,
 ): Mapping {
   const [across, down] = [axisOf('x', items, room), axisOf('y', items, room)]
   const limit = dialRadius === undefined ? MAX_SPACING * textScale : Number.POSITIVE_INFINITY
   const [maxX, maxY] = [largestScale(across, limit), largestScale(down, limit)]
-  const stretch = positions.length <= MAX_SQUEEZED ? SQUEEZED_STRETCH : MAX_STRETCH
+  const stretch = positions.length <= MAX_SQUEEZED || isHoneycomb ? SQUEEZED_STRETCH : MAX_STRETCH
   // Allow more stretch on a very wide screen, such as a phone in landscape, which would otherwise be mostly
   // empty.
   const widest = { ...stretch, along: Math.max(stretch.along, room.width / room.height - 1) }

@@ -3,11 +3,13 @@
  * node. While all entries are alive, the forces are zero at the nodes' homes. Entry ages and injected faults
  * are ignored, so a node moves only when a belief changes.
  */
-import { mean, pairs, sort } from 'd3'
+
+import { mean, pairs } from 'd3'
 import type { Cluster } from '../../../model/cluster.ts'
 import { connectedComponents } from '../../../sim/trace/queries/overlay.ts'
 import { distance, moved, type Point } from '../../../ui/draw/geometry.ts'
-import { exitOf, isDisc, marginAround, radiusAround } from './homes.ts'
+import { exitOf, marginAround, radiusAround } from './homes.ts'
+import { isHoneycomb } from './honeycomb.ts'
 import { isGivenUp, type Link, type LinkState, linksOf, verdictOf } from './links.ts'
 
 interface Spring extends Pick<Link, 'a' | 'b'> {
@@ -49,6 +51,8 @@ const SLACK: Readonly<Record<LinkState, number>> = {
 }
 /** The slack of a spring between two sides of a partition, as a fraction of the cluster's radius. */
 const SLACK_BETWEEN_SIDES = 0.48
+/** The gap between the two sides of a honeycomb, in layout units. More sides get narrower gaps. */
+const SLICE_GAP = 2
 const MIN_ANCHOR_STRENGTH = 0.015
 /**
  * The strength of an outlier's anchor outside the cluster. It moves the node out about as fast as springs
@@ -67,18 +71,21 @@ export function springsOf(
   const outliers = new Set(verdicts.flatMap((all, node) => (isOutlier(all, node) ? node : [])))
   const sides = sidesOf(cluster, links, outliers)
   const sideOf = new Map(sides.flatMap((members, side) => members.map((node) => [node, side] as const)))
-  const isSplit = sides.length > 1
-  const homes = isSplit ? sortedBySide(cluster, original, sides, sideOf) : original
-  const exits = new Map([...outliers].map((node) => [node, exitOf(cluster, node, homes)]))
+  // Springs would bend a honeycomb's rows, so its sides get separate homes instead of being pushed apart.
+  const isRigid = isHoneycomb(cluster)
+  const isSplit = sides.length > 1 && !isRigid
+  const homes = sides.length > 1 ? sortedBySide(cluster, original, sides, sideOf) : original
+  const exits = new Map([...outliers].map((node) => [node, exitOf(cluster, node, homes, [...outliers])]))
 
   // On a ring, the springs push an outlier straight outwards. In other shapes they push from opposite sides
   // and cancel out, and a node that has not started has no springs. In those cases, move the node's anchor
   // outside instead.
-  const isMeshRing = cluster.topology.shape === 'mesh' && !isDisc(cluster)
+  const isMeshRing = cluster.topology.shape === 'mesh' && !isRigid
   const isAnchoredOutside = (node: number): boolean =>
     outliers.has(node) && (!isMeshRing || cluster.state(node) === 'absent')
   const anchors = homes.map((home, node): Anchor => {
     if (isAnchoredOutside(node)) return { ...moved(home, exits.get(node) as Point), strength: EXIT_STRENGTH }
+    if (isRigid) return { ...home, strength: 1 }
     // An anchor weakens as fewer observers believe the node alive. The fourth power makes it weaken quickly,
     // so that even the first few detections move the node visibly.
     const aliveShare = mean(verdicts[node] ?? [], (state) => Number(state === 'alive')) ?? 1
@@ -87,6 +94,7 @@ export function springsOf(
 
   const [radius, margin] = [radiusAround(homes), marginAround(homes)]
   const slackOf = ({ a, b, states }: Link): number => {
+    if (isRigid) return 0
     const parting = isSplit ? SLACK_BETWEEN_SIDES * radius : 0
     const exit = exits.get(a) ?? exits.get(b)
     if (isAnchoredOutside(a) || isAnchoredOutside(b)) return parting / 2
@@ -155,13 +163,14 @@ function sortedBySide(
   if (cluster.topology.shape !== 'mesh') return homes
   const around = cluster.order.filter((node) => sideOf.has(node))
   const borders = pairs([...around, around[0] as number]).filter(([a, b]) => sideOf.get(a) !== sideOf.get(b))
-  if (borders.length === sides.length && !isDisc(cluster)) return homes
+  if (borders.length === sides.length && !isHoneycomb(cluster)) return homes
   const homeOf = (node: number): Point => homes[node] as Point
-  // In a disc each side gets a slice, from left to right.
-  const inOrder = (nodes: readonly number[]) =>
-    isDisc(cluster) ? sort(nodes, (node) => homeOf(node).x) : nodes
-  const free = inOrder(around).map(homeOf)
+  const free = around.map(homeOf)
+  const gap = isHoneycomb(cluster) ? SLICE_GAP / Math.sqrt(sides.length - 1) : 0
   const sorted = [...homes]
-  for (const [rank, node] of sides.flatMap(inOrder).entries()) sorted[node] = free[rank] as Point
+  for (const [rank, node] of sides.flat().entries()) {
+    const fromMiddle = (sideOf.get(node) as number) - (sides.length - 1) / 2
+    sorted[node] = moved(free[rank] as Point, { x: gap, y: 0 }, fromMiddle)
+  }
   return sorted
 }

@@ -2,9 +2,9 @@
 import { nodeName } from '../../../locales/node-name.ts'
 import type { MemberListRow, MemberLists } from '../../../model/lists/member-lists.ts'
 import { WRONG_SIGN } from '../../../model/verdicts.ts'
-import { LIVE, UNKNOWN } from '../../../sim/core/belief.ts'
+import { LIVE, REMOVED, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Box, Size } from '../../../ui/draw/geometry.ts'
-import type { Pen } from '../../../ui/draw/pen.ts'
+import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { drawTimeLeft, stateInk, type TableInput } from './table.ts'
 
 export interface RowFormat {
@@ -84,4 +84,30 @@ export function drawSingleRow(
     style,
   )
   if (row.left !== null) drawTimeLeft(pen, barFrom(left, size.height - 4, 3), row, true)
+}
+
+export const TAG_SIZE: Size = { width: 78, height: 17 }
+const TAG_TEXT = 11.5
+const TAG_BAR: Box = { x: (TAG_SIZE.width - BAR.width) / 2, y: 13, width: BAR.width, height: 3 }
+
+/** Draws an entry as one line without a card. It names the member, or a verdict would seem to be about the observer. */
+export function drawTag(pen: Pen, { lists, muted }: TableInput, observer: number, row: MemberListRow): void {
+  const { member, belief, state } = row
+  if (muted.beliefs.has(belief)) return
+  const middle = TAG_SIZE.width / 2
+  const style = { size: TAG_TEXT, anchor: 'middle', maxWidth: TAG_SIZE.width - GAP } as const
+  if (belief === LIVE || belief === UNKNOWN) {
+    pen.text(`${nodeName(member)}: ${valueText(lists, row) || state}`, middle, 6, style)
+    if (lists.drains && row.left !== null) drawTimeLeft(pen, TAG_BAR, row, true)
+    return
+  }
+  const isWrong = lists.checkVerdict(observer, member, belief) !== null
+  const text = `${nodeName(member)} ${state}${isWrong ? ` ${WRONG_SIGN}` : ''}`
+  const width = Math.min(style.maxWidth, textWidth(text, TAG_TEXT)) + GAP
+  const fill = belief === REMOVED ? 'removed' : 'stale'
+  pen.rect(
+    { x: middle - width / 2, y: 0, width, height: 15 },
+    { fill: isWrong ? 'alarm' : fill, opacity: 0.3, radius: 4 },
+  )
+  pen.text(text, middle, 7.5, style)
 }

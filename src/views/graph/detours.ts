@@ -1,0 +1,58 @@
+/** Finds a curve through the narrow gaps of a honeycomb. Lengths are in node radii. */
+import { cross, range } from 'd3'
+import { contains, directionOf, distance, moved, offsetFrom, type Point } from '../../ui/draw/geometry.ts'
+import { positionOf, type SceneInput } from './scene-input.ts'
+import { depthBehind } from './walls.ts'
+
+/** What a curve should avoid around a node. Touching the body is worst, because the curve would seem to end there. */
+const BODY = { x: 0, y: 0, reach: 1.8, weight: 8 }
+const TAG = [-1, 1].map((x) => ({ x, y: 2, reach: 1, weight: 1 }))
+/** The curves to try: how far along the way the control point lies, and how far the middle swerves. */
+const BENDS = cross([0.5, 0.3, 0.7, 0.1, 0.9], range(-12, 12.25, 0.25), (lean, swerve) => ({ lean, swerve }))
+const TOUCHING = 1.05
+const COST_OF_TOUCHING = 20
+const COST_PER_SWERVE = 0.04
+const MAX_SWERVE_PER_LENGTH = 0.35
+
+/** Returns the midpoint of the curve between two nodes that best avoids the others. */
+export function detourMiddle(input: SceneInput, a: number, b: number): Point {
+  const { positions, radius, walls, viewport, sizes } = input
+  const [start, end] = [positionOf(input, a), positionOf(input, b)]
+  const length = distance(start, end) || 1
+  const way = directionOf(start, end)
+  const obstacles = positions
+    .flatMap((position, node) => {
+      const parts = [...(node === a || node === b ? [] : [BODY]), ...(sizes?.isTag ? TAG : [])]
+      return parts.map((part) => {
+        const { x, y } = moved(moved(position, part, radius), start, -1)
+        return { part, share: (x * way.x + y * way.y) / length, aside: (y * way.x - x * way.y) / radius }
+      })
+    })
+    .filter(({ share }) => share > 0 && share < 1)
+
+  const ownWalls = walls.filter((wall) => depthBehind(wall, start) > 0 && depthBehind(wall, end) > 0)
+  const middleOf = (lean: number, swerve: number): Point =>
+    offsetFrom(start, way, (0.25 + lean / 2) * length, swerve * radius)
+  const allowed = BENDS.filter(
+    ({ lean, swerve }) =>
+      Math.abs(swerve) * radius < MAX_SWERVE_PER_LENGTH * length &&
+      contains(viewport.room, middleOf(lean, 1.3 * swerve)) &&
+      ownWalls.every((wall) => depthBehind(wall, middleOf(lean, 2 * swerve)) > 0),
+  )
+  let best = { lean: 0.5, swerve: 0, cost: Number.POSITIVE_INFINITY }
+  for (const { lean, swerve } of allowed) {
+    let cost = COST_PER_SWERVE * Math.abs(swerve)
+    for (const { part, share, aside } of obstacles) {
+      if (cost >= best.cost) break
+      // The curve's parameter where it passes the obstacle, and its slope there.
+      const speed = Math.sqrt(lean * lean + (1 - 2 * lean) * share)
+      const t = share / (lean + speed)
+      const slope = (2 * (1 - 2 * t) * swerve * radius) / (speed * length)
+      const gap = Math.abs(aside - 4 * t * (1 - t) * swerve) / Math.sqrt(1 + slope * slope)
+      if (gap < part.reach) cost += part.weight * (part.reach - gap) ** 2
+      if (part === BODY && gap < TOUCHING) cost += COST_OF_TOUCHING
+    }
+    if (cost < best.cost) best = { lean, swerve, cost }
+  }
+  return middleOf(best.lean, best.swerve)
+}

@@ -1,0 +1,74 @@
+/** A mesh of 64 nodes on a small laptop: names, tags, calls and the key. */
+import { min, range } from 'd3'
+import { expect, test } from 'vitest'
+import { en } from '../../../src/locales/en.ts'
+import { spreadOf } from '../../../src/sim/trace/queries/infection.ts'
+import { pointOn } from '../../../src/ui/draw/curve.ts'
+import { distance } from '../../../src/ui/draw/geometry.ts'
+import { spreadShapes } from '../../../src/views/graph/layers/spread.ts'
+import { keyRow } from '../../../src/views/graph/picture-key.ts'
+import { wayBetween } from '../../../src/views/graph/routes.ts'
+import { flattenScene } from '../../../src/views/graph/scene.ts'
+import { drawnLinks } from '../../../src/views/graph/styles.ts'
+import { drawGraph, labelsAt, SCREENS, textsOf } from '../../support/graph.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const NODES = range(64)
+const params = { exchange: 'push-pull', tFailMs: 3000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+
+async function draw(tick, actions = [], followed = null) {
+  const run = openLocalRun(scenarioOf({ nodes: 64, params, actions }))
+  await drawAt(run, tick)
+  run.viewState.set({ followed })
+  return { run, ...(await drawGraph(run, SCREENS['small laptop'])) }
+}
+
+test('each node has its name and its timestamp for the focus member, and the key says which calls are drawn', async () => {
+  const picture = await draw(90)
+  for (const node of NODES) {
+    const seconds = picture.run.frame.stamps[node * 64] / 1000
+    expect(textsOf(labelsAt(picture, node))).toEqual([`n0: ${seconds.toFixed(2)}`, `n${node}`])
+  }
+  expect(keyRow(picture.input.cluster, 'links', true, en)).toContain('only the calls to and from n0')
+  expect(keyRow(picture.input.cluster, 'age', false, en)).toMatch(/^Each dot is a node. The further out/)
+})
+
+test('a call from n0 to any node crosses no other node', async () => {
+  const { input } = await draw(90)
+  for (const to of NODES.slice(1)) {
+    const points = range(0, 1, 0.005).map((share) => pointOn(wayBetween(input, 0, to), share))
+    const others = input.positions.filter((_, node) => node !== 0 && node !== to)
+    expect(
+      min(others, (other) => min(points, (point) => distance(point, other))),
+      `n${to}`,
+    ).toBeGreaterThan(input.radius)
+  }
+})
+
+test('a verdict names its subject, and leaves no stubs', async () => {
+  const picture = await draw(230, [{ at: 80, kind: 'kill', node: 20 }])
+  for (const node of NODES)
+    expect(textsOf(labelsAt(picture, node))[0]).toBe(node === 20 ? 'n20 killed' : 'n20 stale')
+  expect(new Set(drawnLinks(picture.input).flatMap(({ states }) => states))).toEqual(new Set(['alive']))
+})
+
+test('the sides of a partition keep their tags', async () => {
+  const picture = await draw(240, [{ at: 80, kind: 'partition', members: '0-31' }])
+  expect(picture.input.walls).toHaveLength(2)
+  for (const node of NODES)
+    expect(textsOf(labelsAt(picture, node))[0]).toMatch(node < 32 ? /^n0: \d/ : 'n0 stale ≠')
+})
+
+test('the infection tree names its source, and tells replies from calls', async () => {
+  const { run, input, scene } = await draw(110, [], { member: 0, stamp: 2000 })
+  expect(textsOf(flattenScene(scene))).toContain('source n0')
+  const replies = spreadOf(run.trace, 0, 2000, 110).infections.filter(
+    (one) => run.protocol.messageKinds[one?.kind]?.shape === 'answer',
+  )
+  const hollowHeads = spreadShapes(input).flatMap(({ hollow, points }) => (hollow ? points : []))
+  expect(hollowHeads).toHaveLength(6 * replies.length)
+  expect(input.cluster.caption()).toContain(
+    `Replies told ${replies.filter(({ tick }) => tick >= 100).length} of them.`,
+  )
+})
