@@ -29,10 +29,15 @@ async function levelsOf(run, node: number) {
   return texts
 }
 
-const cardsOf = async (run) =>
-  (await drawGraph(run)).scene.groups
-    .filter(({ kind }) => kind === 'message')
-    .map(({ shapes }) => textsOf(shapes).join('|'))
+/** Points at each message in turn, and returns its card. */
+async function cardsOf(run) {
+  const cards = []
+  for (const { from, seq } of (await drawGraph(run)).input.messages) {
+    const { scene } = await drawGraph(run, {}, undefined, { pointed: { kind: 'message', from, seq } })
+    cards.push(...scene.groups.filter(({ kind }) => kind === 'message'))
+  }
+  return cards.map(({ shapes }) => textsOf(shapes).join('|'))
+}
 
 test('a push-sum node shows its sum, weight and estimate, and a message the half that it carries', async () => {
   const run = await open('push-sum', 1)
