@@ -1,6 +1,7 @@
 /** Finds a curve through the narrow gaps of a honeycomb. Lengths are in node radii. */
 import { cross, range } from 'd3'
 import { contains, directionOf, distance, moved, offsetFrom, type Point } from '../../ui/draw/geometry.ts'
+import { project } from './layout/projection.ts'
 import { positionOf, type SceneInput } from './scene-input.ts'
 import { depthBehind } from './walls.ts'
 
@@ -8,14 +9,40 @@ import { depthBehind } from './walls.ts'
 const BODY = { x: 0, y: 0, reach: 1.8, weight: 8 }
 const TAG = [-1, 1].map((x) => ({ x, y: 2, reach: 1, weight: 1 }))
 /** The curves to try: how far along the way the control point lies, and how far the middle swerves. */
-const BENDS = cross([0.5, 0.3, 0.7, 0.1, 0.9], range(-12, 12.25, 0.25), (lean, swerve) => ({ lean, swerve }))
+const BENDS = cross(
+  [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9],
+  range(-12, 12.25, 0.25),
+  (lean, swerve) => ({ lean, swerve }),
+)
 const TOUCHING = 1.05
 const COST_OF_TOUCHING = 20
 const COST_PER_SWERVE = 0.04
 const MAX_SWERVE_PER_LENGTH = 0.35
 
+/** A curve's midpoint, in shares of the distance between its ends. */
+interface Bend {
+  readonly along: number
+  readonly across: number
+}
+
+/** The search is too slow for every frame, so a bend is found for the resting positions and kept while nodes move. */
+const known = new WeakMap<readonly Point[], Map<string, Bend>>()
+
 /** Returns the midpoint of the curve between two nodes that best avoids the others. */
 export function detourMiddle(input: SceneInput, a: number, b: number): Point {
+  const { layout, projection, walls, viewport } = input
+  const bends = known.get(layout.positions) ?? new Map<string, Bend>()
+  known.set(layout.positions, bends)
+  const key = [a, b, walls.length, viewport.room.width, viewport.room.height, viewport.zoom.k > 1].join()
+  const bend =
+    bends.get(key) ??
+    bestBend({ ...input, positions: layout.positions.map((at) => project(projection, at)) }, a, b)
+  bends.set(key, bend)
+  const start = positionOf(input, a)
+  return offsetFrom(start, moved(positionOf(input, b), start, -1), bend.along, bend.across)
+}
+
+function bestBend(input: SceneInput, a: number, b: number): Bend {
   const { positions, radius, walls, viewport, sizes } = input
   const [start, end] = [positionOf(input, a), positionOf(input, b)]
   const length = distance(start, end) || 1
@@ -36,7 +63,7 @@ export function detourMiddle(input: SceneInput, a: number, b: number): Point {
   const allowed = BENDS.filter(
     ({ lean, swerve }) =>
       Math.abs(swerve) * radius < MAX_SWERVE_PER_LENGTH * length &&
-      contains(viewport.room, middleOf(lean, 1.3 * swerve)) &&
+      contains(viewport.room, middleOf(lean, 1.1 * swerve)) &&
       ownWalls.every((wall) => depthBehind(wall, middleOf(lean, 2 * swerve)) > 0),
   )
   let best = { lean: 0.5, swerve: 0, cost: Number.POSITIVE_INFINITY }
@@ -54,5 +81,5 @@ export function detourMiddle(input: SceneInput, a: number, b: number): Point {
     }
     if (cost < best.cost) best = { lean, swerve, cost }
   }
-  return middleOf(best.lean, best.swerve)
+  return { along: 0.25 + best.lean / 2, across: (best.swerve * radius) / length }
 }
