@@ -13,8 +13,17 @@ export interface Observation {
   readonly durationMs?: number
 }
 
+/** The indexes of a node's "fail" and of its "ok". */
+interface Period {
+  readonly down: number
+  up?: number
+}
+
 /** Returns one observation for each kind of warning, then each failover, then each downtime of the cluster, longest first. */
-export function observationsOf({ events }: Incident, alreadyShown: ReadonlySet<number>): Observation[] {
+export function observationsOf(
+  { events, members }: Incident,
+  alreadyShown: ReadonlySet<number>,
+): Observation[] {
   const at = (index: number): LoggedEvent => events[index] as LoggedEvent
   const indexesOf = (...kinds: LoggedEvent['kind'][]): number[] =>
     [...events.keys()].filter((index) => kinds.includes(at(index).kind))
@@ -28,13 +37,23 @@ export function observationsOf({ events }: Incident, alreadyShown: ReadonlySet<n
 
   // Pairs each node's "fail" with its next "ok". If the node restarted in between, the end is not known.
   const states = indexesOf('cluster-down', 'cluster-up', 'started')
-  const periods = [...groupBy(states, (index) => at(index).observer).values()].flatMap((own) =>
-    own.flatMap((down, position) => {
-      const next = own[position + 1]
-      const up = next !== undefined && at(next).kind === 'cluster-up' ? next : undefined
-      return at(down).kind === 'cluster-down' ? { down, up } : []
-    }),
-  )
+  const periods: Period[] = []
+  for (const [observer, own] of groupBy(states, (index) => at(index).observer)) {
+    let open: Period[] = []
+    for (const index of own) {
+      const { kind } = at(index)
+      if (kind === 'cluster-down') {
+        const period = { down: index }
+        periods.push(period)
+        // Only an observer that stands for several hosts can have several periods open.
+        if (members[observer]?.merged) open.push(period)
+        else open = [period]
+      } else if (kind === 'cluster-up') {
+        const period = open.pop()
+        if (period) period.up = index
+      } else open = []
+    }
+  }
   // Every node logs the same downtime, so periods that overlap are merged into one.
   const downtimes: { evidence: number[]; untilMs: number; durationMs?: number }[] = []
   for (const { down, up } of periods.sort((a, b) => a.down - b.down)) {

@@ -72,10 +72,12 @@ interface Rules {
    * alive.
    */
   impliesReturn(step: Indexed): boolean
+  /** Whether a line repeats its observer's earlier one too late to be about the same failure. */
+  isRepeat(observer: number, afterMs: number): boolean
   startsOf(member: number): readonly Indexed[]
 }
 
-function rulesOf({ system }: Incident, events: readonly Indexed[]): Rules {
+function rulesOf({ system, members }: Incident, events: readonly Indexed[]): Rules {
   const { family } = LOG_SYSTEMS[system]
   const starts = groupBy(events.filter(isStart), memberOf)
   const isLoggedOnce = ({ kind, detail }: Indexed): boolean =>
@@ -95,6 +97,8 @@ function rulesOf({ system }: Incident, events: readonly Indexed[]): Rules {
     isLeaveLoggedOnce: ({ kind, detail }) =>
       family === 'memberlist' && kind === 'left' && detail !== 'restated',
     impliesReturn: (step) => family === 'memberlist' && (step.kind === 'suspect' || isLoggedOnce(step)),
+    // An observer that stands for several hosts logs one failure once for each of them.
+    isRepeat: (observer, afterMs) => afterMs > (members[observer]?.merged ? TOGETHER_MS : MIN_REPEAT_MS),
     startsOf: (member) => starts.get(member) ?? [],
   }
 }
@@ -203,7 +207,7 @@ function retractionsIn(timeline: readonly Indexed[], rules: Rules): Map<Indexed,
     if (isRecovery(step)) next.set(observer, { recovery: step })
     const later = next.get(observer)
     if (later === undefined || !rules.isVerdict(step)) continue
-    const failsAgain = (later.verdictMs ?? timeMs) - timeMs > MIN_REPEAT_MS
+    const failsAgain = rules.isRepeat(observer, (later.verdictMs ?? timeMs) - timeMs)
     if (failsAgain || firstBetween(rules.startsOf(observer), timeMs + 1, later.recovery.timeMs)) continue
     if (rules.isLoggedOnce(step)) later.verdictMs = timeMs
     retractions.set(step, later.recovery)
@@ -240,13 +244,16 @@ function close(draft: Draft, end: Indexed): Draft[] {
 function continues(draft: Draft, step: Indexed, rules: Rules): boolean {
   const isRecent = quietMs(draft, step) <= EPISODE_GAP_MS
   const sinceLeaveMs = step.timeMs - (draft.leaves.get(step.observer) ?? Infinity)
-  if (rules.isLeaveLoggedOnce(step) && sinceLeaveMs > MIN_REPEAT_MS) return false
+  if (rules.isLeaveLoggedOnce(step) && rules.isRepeat(step.observer, sinceLeaveMs)) return false
   if (rules.isDeparture(step)) return isRecent || draft.isPlanned || draft.verdicts.size > 0
   if (draft.retractions.size > 0) return true
   if (draft.verdicts.size === 0) return isRecent
   // The line about a recovery may be missing, because Loki logs none and people filter logs. A second verdict from the
   // same observer means that the member recovered in between.
-  const isRepeat = step.timeMs - (draft.verdicts.get(step.observer) ?? Infinity) > MIN_REPEAT_MS
+  const isRepeat = rules.isRepeat(
+    step.observer,
+    step.timeMs - (draft.verdicts.get(step.observer) ?? Infinity),
+  )
   if (rules.impliesReturn(step)) return isRecent && !isRepeat
   return !(isRepeat && rules.isLoggedOnce(step))
 }
@@ -309,7 +316,11 @@ function finish(
   isLast: boolean,
   isReplaced: boolean,
 ): Outage {
-  const { steps, isPlanned, verdicts } = draft
+  const { isPlanned, verdicts } = draft
+  // A leave is a dead message from the member itself, so refuting that shows no accusation.
+  const refutesLeave = (step: Indexed): boolean =>
+    isPlanned && rules.isRefutation(step) && step.detail === 'declared-dead' && step.accuser === null
+  const steps = draft.steps.filter((step, index) => index === 0 || !refutesLeave(step))
   const first = steps[0] as Indexed
   const member = memberOf(first)
   const accusations = steps.filter(accuses)

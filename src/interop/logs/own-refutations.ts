@@ -1,6 +1,7 @@
 /**
  * "Refuting a suspect message (from: cedar)" usually names the accuser. But if a member learns of the accusation in a
- * push/pull, as it does when it joins, memberlist puts the member's own name there.
+ * push/pull, as it does when it joins, memberlist puts the member's own name there. So it does after a leave, which
+ * is a dead message from the member itself.
  */
 import { EPISODE_GAP_MS, PROBE_LAG_MS } from './accusations.ts'
 import { memberNamed, namesInFileName } from './identify.ts'
@@ -19,9 +20,18 @@ function isNear({ time }: LogRecord, others: readonly LogRecord[], withinMs: num
   return others.some((other) => time && other.time && Math.abs(other.time.ms - time.ms) <= withinMs)
 }
 
+/** Whether a refuted dead message can be the leave of a member that returns just then. */
+function followsLeave(refutation: LogRecord, aboutMember: readonly LogRecord[]): boolean {
+  const { detail, time } = refutation
+  if (detail !== 'declared-dead' || time === null) return false
+  const leaves = aboutMember.filter((one) => one.kind === 'left' && one.time && one.time.ms <= time.ms)
+  const returns = aboutMember.filter(({ kind }) => kind === 'live')
+  return leaves.length > 0 && isNear(refutation, returns, PROBE_LAG_MS)
+}
+
 /**
  * Names an otherwise unknown writer after the member in its refutation. That requires a sign of a join at that time, and
- * that other hosts accuse that member while the writer never does.
+ * that other hosts accuse that member or log its leave, while the writer never accuses it.
  */
 export function withOwnRefutations(files: Files): Files {
   if (!files.some((records) => records.some(isRefutation))) return files
@@ -47,7 +57,8 @@ export function withOwnRefutations(files: Files): Files {
     const isUnnamed = label === undefined || ROLE.test(label)
     const seesJoin = isUnnamed && isNear(refutation, joins, PROBE_LAG_MS)
     const isJoining = seesJoin || isNear(refutation, newAddresses, EPISODE_GAP_MS)
-    return isJoining && isNear(refutation, about.filter(isAgainst), EPISODE_GAP_MS) ? refutation : undefined
+    const isAccused = isNear(refutation, about.filter(isAgainst), EPISODE_GAP_MS)
+    return isJoining && (isAccused || followsLeave(refutation, about)) ? refutation : undefined
   }
 
   return files.map((records) => {
