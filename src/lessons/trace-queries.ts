@@ -5,11 +5,13 @@
 import { isSuspectedOrFailed } from '../sim/core/belief.ts'
 import { clockAt } from '../sim/core/clock.ts'
 import { frameAt } from '../sim/trace/derived.ts'
-import { isRunning } from '../sim/trace/frame.ts'
 import { type Act, actsOf } from '../sim/trace/queries/acts.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
+import { detectionCountsOf } from '../sim/trace/queries/detection.ts'
 import { clusterEventsOf } from '../sim/trace/queries/event-log.ts'
 import { infectionIntervalsOf } from '../sim/trace/queries/infection.ts'
+import { outagesAt } from '../sim/trace/queries/outages.ts'
+import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
 import type { Figure, KeyStep, ScenarioTrace } from './lesson.ts'
 
 /** Creates a `Question.end` that returns a fixed tick once the trace has reached it. */
@@ -73,9 +75,22 @@ export function tickAfterConvergence({ trace }: ScenarioTrace, from: number): nu
 
 /** Counts the false positives in the tick range [from, to). */
 export function countFalsePositivesBetween({ trace }: ScenarioTrace, from: number, to: number): number {
-  return clusterEventsOf(trace).filter(
-    ({ kind, tick }) => kind === 'false-alarm' && tick >= from && tick < to,
-  ).length
+  const { rounds, ticksPerRound } = trace
+  const countBefore = (tick: number): number => {
+    const end = Math.min(tick, rounds * ticksPerRound)
+    // Of a round that has been evicted, only the total at its start is left.
+    const totals = falsePositivesAt(trace, end) ?? falsePositivesAt(trace, end - (end % ticksPerRound))
+    return totals?.givenUp ?? 0
+  }
+  return Math.max(0, countBefore(to) - countBefore(from))
+}
+
+/** Returns the tick just after all had detected a crash of `node`, or null if they have not yet. */
+export function tickAfterDetection({ trace }: ScenarioTrace, node: number): number | null {
+  for (const outage of outagesAt(trace, trace.rounds * trace.ticksPerRound))
+    if (outage.node === node && outage.kind === 'crash' && outage.detectedTick !== null)
+      return outage.detectedTick + 1
+  return null
 }
 
 /** Returns the virtual time between two ticks, in milliseconds. */
@@ -85,13 +100,7 @@ export function durationBetween({ scenario }: ScenarioTrace, from: number, to: n
 
 /** Counts the running nodes that suspect `subject` at `tick`, in the sense of `isSuspectedOrFailed`. */
 export function countSuspecting({ trace }: ScenarioTrace, subject: number, tick: number): number {
-  const frame = frameAt(trace, tick)
-  return frame.up.reduce(
-    (count, _, observer) =>
-      count +
-      Number(observer !== subject && isRunning(frame, observer) && suspects(frame, observer, subject)),
-    0,
-  )
+  return detectionCountsOf(frameAt(trace, tick), subject).detected
 }
 
 /** Counts the members that `observer` suspects at `tick`. */

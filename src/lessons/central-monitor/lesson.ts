@@ -11,7 +11,7 @@ import {
   endAtTick,
   firstEvent,
   hasGoneThrough,
-  tickAfterEvent,
+  tickAfterDetection,
 } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
@@ -35,7 +35,7 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + 1,
       lastRound: 60,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 10_000, step: 100 },
-      end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
+      end: (played) => tickAfterDetection(played, DEAD),
       finalStep: (played) => firstEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),

@@ -2,12 +2,12 @@
 
 import { clockAt } from '../../sim/core/clock.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
 import { infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
+import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
 import { type Challenge, countFigure, failed, goalReachedAt, nodeFigure, unmet } from '../challenge.ts'
 import type { ScenarioTrace } from '../lesson.ts'
-import { countFalsePositivesBetween, tickAfterEvent } from '../trace-queries.ts'
+import { countFalsePositivesBetween, tickAfterDetection } from '../trace-queries.ts'
 
 const LAST = 7
 const RUMOUR = { member: 0, stamp: 1 }
@@ -95,17 +95,17 @@ export const thrifty: Challenge = {
       killedTick + Math.ceil((ms * params.ticksPerRound) / params.roundMs)
     const [deadline, tick] = [tickAfter(MAX_DETECTION_MS), tickAfter(OBSERVE_MS)]
     const now = trace.rounds * trace.ticksPerRound
-    const detected = tickAfterEvent(played, 'all-noticed', DEAD)
+    const detected = tickAfterDetection(played, DEAD)
     const isLate =
       detected === null
         ? now > deadline
         : clockAt(detected, params) > clockAt(killedTick, params) + MAX_DETECTION_MS
-    const alarm = clusterEventsOf(trace).find((item) => item.kind === 'false-alarm')
+    const alarm = falsePositivesAt(trace, now)?.first
     // Of two failed conditions, the earlier is reported.
-    if (alarm?.kind === 'false-alarm' && alarm.tick < tick && !(isLate && deadline < alarm.tick))
+    if (alarm && alarm.tick < tick && !(isLate && deadline < alarm.tick))
       return failed('alarm', alarm.tick + 1, {
         observer: nodeFigure(alarm.observer),
-        node: nodeFigure(alarm.node),
+        node: nodeFigure(alarm.member),
       })
     if (isLate) return failed('slow', deadline)
     if (detected === null) return null

@@ -11,7 +11,7 @@ import {
   countSuspecting,
   durationBetween,
   firstEvent,
-  tickAfterEvent,
+  tickAfterDetection,
 } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: 320,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 120_000, step: 1000 },
-      end: (played) => tickAfterEvent(played, 'all-noticed', WRONG),
+      end: (played) => tickAfterDetection(played, WRONG),
       finalStep: (played) => firstEvent(played, 'all-noticed', WRONG),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),

@@ -13,6 +13,7 @@ import {
   endAtTick,
   firstEvent,
   hasGoneThrough,
+  tickAfterDetection,
   tickAfterEvent,
 } from '../trace-queries.ts'
 import { en } from './en.ts'
@@ -60,7 +61,7 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: 60,
       form: { kind: 'choice', choices: 3 },
-      end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
+      end: (played) => tickAfterDetection(played, DEAD),
       finalStep: (played) => firstEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [
         detectionSpread(played, tick).value <= 1500 ? EACH_BY_ITSELF : ONE_INFORMS_ALL,
@@ -78,7 +79,7 @@ export const lesson: Lesson = {
       lastRound: 60,
       form: { kind: 'nodes', except: [DEAD] },
       pauses: (played) => [firstEvent(played, 'first-noticed', DEAD)],
-      end: (played) => tickAfterEvent(played, 'all-noticed', DEAD),
+      end: (played) => tickAfterDetection(played, DEAD),
       answer: (played) => [firstDetector(played)],
       markedNode: (played) => firstDetector(played),
       figures: (played, tick) => ({
