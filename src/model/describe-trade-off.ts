@@ -18,19 +18,34 @@ export function noteOn({
 }: Detection): keyof Messages['controls']['figures']['notes'] | null {
   if (ms === 0) return 'already'
   if (ms !== null) return wasPaused ? 'fromCrash' : null
+  if (counts === null) return null
   if (hasRestarted) return countGivenUp(counts) === 0 ? 'restarted' : 'restartedMidway'
   if (counts.observers === 0) return 'nobody'
   return countAware(counts) === 0 ? 'unknown' : null
 }
 
-export function describeCount(count: number | null, { format }: Messages): string {
+/** Words that note. Samples cannot tell whether all detected a crash in the moments before a restart. */
+export function describeNote(detection: Detection, { controls, largeCluster }: Messages): string | null {
+  const { ms, counts, isSampled, hasRestarted } = detection
+  if (isSampled && hasRestarted && ms === null)
+    return largeCluster.figures[counts ? 'lastSample' : 'noSample']
+  const note = noteOn(detection)
+  return note && controls.figures.notes[note]
+}
+
+export function describeCount(count: number | null, { format }: Messages, isLowerBound = false): string {
   if (count === null) return NO_VALUE
-  return count > MAX_EXACT_COUNT ? format.brief(count) : format.number(count)
+  // The short form may round up.
+  return count > MAX_EXACT_COUNT && !isLowerBound ? format.brief(count) : format.number(count)
 }
 
 export function describeDetection(detection: Detection | null, { views, format }: Messages): string {
   if (detection === null) return NO_VALUE
-  const { ms, counts } = detection
+  const { ms, counts, isSampled } = detection
+  // An upper bound must not be rounded down.
+  if (ms && isSampled) return format.roughly(Math.ceil(ms / 100) * 100)
   if (ms) return ms < MIN_ROUNDED_MS ? format.duration(ms) : format.roughly(ms)
-  return countAware(counts) === 0 ? NO_VALUE : views.truth.upOf(countGivenUp(counts), countAware(counts))
+  return counts === null || countAware(counts) === 0
+    ? NO_VALUE
+    : views.truth.upOf(countGivenUp(counts), countAware(counts))
 }

@@ -2,15 +2,13 @@
 import type { RoundSamples } from '../session/samples/round-samples.ts'
 import type { Run } from '../session/session.ts'
 import { clockAt } from '../sim/core/clock.ts'
-import { LEFT } from '../sim/core/event.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
-import type { RoundSample } from '../sim/core/round-sample.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { countGivenUp, type DetectionCounts, isDetectedByAll } from '../sim/trace/queries/detection.ts'
+import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
 import type { FalsePositives } from '../sim/trace/queries/failure-record.ts'
 import { latestCrashAt, truthDuring } from '../sim/trace/queries/outages.ts'
 import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
-import { sampleCounts } from './sampled/counts.ts'
+import { type Coverage, falsePositivesIn, latestCrashIn } from './sampled/failures.ts'
 import { runTimeBase } from './simulated/actual-state.ts'
 
 /**
@@ -23,7 +21,10 @@ export interface Detection {
   readonly ms: number | null
   /** The last of the detections; null while `ms` is. A large cluster does not record the observer. */
   readonly last: { readonly tick: number; readonly observer?: number } | null
-  readonly counts: DetectionCounts
+  /** Null if no sample shows the outage. */
+  readonly counts: DetectionCounts | null
+  /** Whether it comes from round samples, so that `ms` is an upper bound. */
+  readonly isSampled: boolean
   readonly wasPaused: boolean
   readonly hasRestarted: boolean
 }
@@ -36,11 +37,8 @@ export interface TradeOff {
   readonly detection: Detection | null
   /** The false positives so far; null if they are not known. */
   readonly falsePositives: FalsePositives | null
-  /**
-   * For a large cluster, the focus member: only the current beliefs about it are counted. Null for a full
-   * trace.
-   */
-  readonly member: number | null
+  /** For a large cluster, whose counts are lower bounds. Null for a full trace. */
+  readonly coverage: Coverage | null
 }
 
 /** Returns null for a protocol that detects no failures. */
@@ -55,7 +53,7 @@ export function tradeOffOf(run: Run): TradeOff | null {
     atMs,
     detection: tracedDetection(run),
     falsePositives: falsePositivesAt(trace, frame.tick),
-    member: null,
+    coverage: null,
   }
 }
 
@@ -63,13 +61,13 @@ function tracedDetection(run: Run): Detection | null {
   const crash = latestCrashAt(run.trace, run.frame.tick)
   if (crash === null) return null
   const { node, tick, endTick, detectedTick, givenUp, notice } = crash
-  const timeBase = runTimeBase(run)
   return {
     node,
-    ms: detectedTick === null ? null : clockAt(detectedTick, timeBase) - clockAt(tick, timeBase),
+    ms: msBetween(run, tick, detectedTick),
     last:
       detectedTick === null ? null : { tick: detectedTick, observer: [...givenUp.keys()].at(-1) as number },
     counts: notice,
+    isSampled: false,
     wasPaused: tick > 0 && truthDuring(run.trace, node, tick - 1) === 'frozen',
     hasRestarted: endTick !== null,
   }
@@ -77,39 +75,25 @@ function tracedDetection(run: Run): Detection | null {
 
 function sampledTradeOff(run: Run, samples: RoundSamples): Omit<TradeOff, 'scenario' | 'atMs'> {
   const now = samples.current
-  if (now === null) return { detection: null, falsePositives: null, member: samples.member }
-  const { member } = now
-  const isDown = (sample: RoundSample | null): boolean => sample?.member === member && sample.up[member] === 0
-  // Verdicts that have been held ever since the member was down are out of date, and no false positives.
-  let sample: RoundSample | null = now
-  while (sample && !isDown(sample) && countGivenUp(sampleCounts(sample)) > 0)
-    sample = samples.at(sample.round - 1)
-  if (!isDown(sample)) sample = now
-  // Walk back to the last sample in which the member was up. False positives are counted in that sample,
-  // because once the member is down, believing it failed is correct.
-  let detected: RoundSample | null = null
-  for (; sample && isDown(sample); sample = samples.at(sample.round - 1))
-    if (isDetectedByAll(sampleCounts(sample))) detected = sample
-  if (sample?.member !== member) return { detection: null, falsePositives: null, member }
-  const counts = sampleCounts(sample)
-  if (detected && isDetectedByAll(counts)) detected = sample
-  const { roundMs, ticksPerRound } = runTimeBase(run)
+  if (now === null) return { detection: null, falsePositives: null, coverage: null }
+  const sampled = { samples, schedule: run.schedule, events: run.events }
+  const mistakes = falsePositivesIn(sampled, now)
+  const crash = latestCrashIn(sampled, now)
+  if (crash === null) return { detection: null, ...mistakes }
+  const { tick, endTick, detectedTick, counts, wasPaused } = crash
   const detection = {
-    node: member,
-    ms: detected && (detected.round - sample.round) * roundMs,
-    last: detected && { tick: (detected.round + 1) * ticksPerRound - 1 },
-    counts: sampleCounts(detected ?? now),
-    wasPaused: false,
-    hasRestarted: false,
+    node: now.member,
+    ms: msBetween(run, tick, detectedTick),
+    last: detectedTick === null ? null : { tick: detectedTick - 1 },
+    counts,
+    isSampled: true,
+    wasPaused,
+    hasRestarted: endTick !== null,
   }
-  return {
-    detection: isDown(now) && run.frame.reason[member] !== LEFT ? detection : null,
-    falsePositives: {
-      givenUp: countGivenUp(counts),
-      suspected: counts.suspicious,
-      first: null,
-      latest: null,
-    },
-    member,
-  }
+  return { detection, ...mistakes }
+}
+
+function msBetween(run: Run, fromTick: number, toTick: number | null): number | null {
+  const timeBase = runTimeBase(run)
+  return toTick === null ? null : clockAt(toTick, timeBase) - clockAt(fromTick, timeBase)
 }

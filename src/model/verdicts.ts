@@ -9,6 +9,7 @@ import { detectsFailures } from '../sim/core/protocol.ts'
 import { classifyBelief } from '../sim/core/truth.ts'
 import { type Frame, truthOf } from '../sim/trace/frame.ts'
 import { outOfDateAt } from '../sim/trace/queries/verdicts.ts'
+import { unawareOfReturn } from './sampled/failures.ts'
 import { actualSides } from './simulated/sides.ts'
 
 /**
@@ -28,16 +29,29 @@ export type VerdictCheck = (observer: number, member: number, belief: number) =>
  */
 export const NO_VERDICTS: VerdictCheck = () => null
 
-export function createVerdictCheck({ protocol, schedule, trace, samples }: Run, frame: Frame): VerdictCheck {
+type PairCheck = (observer: number, member: number) => boolean
+
+function createOutOfDateCheck({ trace, samples, schedule, events }: Run, frame: Frame): PairCheck {
+  if (samples) {
+    const now = samples.current
+    const unaware = now && unawareOfReturn({ samples, schedule, events }, now)
+    return (observer, member) => member === now?.member && unaware?.[observer] === 1
+  }
+  const pairs = outOfDateAt(trace, frame.tick)
+  return (observer, member) => pairs.has(observer * frame.nodes + member)
+}
+
+export function createVerdictCheck(run: Run, frame: Frame): VerdictCheck {
+  const { protocol, schedule } = run
   if (!detectsFailures(protocol)) return NO_VERDICTS
   let sides: Int32Array | undefined
-  let outOfDate: ReadonlySet<number> | undefined
+  let isOutOfDate: PairCheck | undefined
   return (observer, member, belief) => {
     if (!isSuspectedOrFailed(belief) || observer === member || frame.up[observer] !== 1) return null
     const truth = truthOf(frame, member)
     if (classifyBelief(truth, belief) !== 'false-alarm') return null
-    outOfDate ??= samples ? new Set() : outOfDateAt(trace, frame.tick)
-    if (outOfDate.has(observer * frame.nodes + member)) return 'back'
+    isOutOfDate ??= createOutOfDateCheck(run, frame)
+    if (isOutOfDate(observer, member)) return 'back'
     sides ??= actualSides({ schedule, frame })
     if (sides[observer] !== sides[member]) return 'cutOff'
     return truth === 'frozen' ? 'paused' : 'running'

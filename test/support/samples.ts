@@ -1,5 +1,6 @@
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import { describeStatus } from '../../src/model/sampled/status.ts'
+import { processEventsOf } from '../../src/session/samples/process-events.ts'
 import { ABSENT, LIVE } from '../../src/sim/core/belief.ts'
 import { scenarioDeclaration } from '../../src/sim/core/custom-protocol.ts'
 import type { RoundSample } from '../../src/sim/core/round-sample.ts'
@@ -43,7 +44,13 @@ export function sampleRounds(raw: object, member: number, rounds: number) {
     const current = all[round] as RoundSample
     const at = (each: number) => all[each] ?? null
     const samples = { current, at, history: (from: number) => all.slice(from, round + 1) }
-    const source = { samples, schedule, protocol, frame: emptyFrame(scenario.nodes) }
+    const source = {
+      samples,
+      schedule,
+      events: processEventsOf(schedule),
+      protocol,
+      frame: emptyFrame(scenario.nodes),
+    }
     return { ...source, now: current, status: () => describeStatus(source, current, enLazy).join(' ') }
   }
 }

@@ -52,6 +52,7 @@ export const enEvents = ({ number, plural }: Format) => ({
     restarted: (node: number): string => `${nodeName(node)} restarted`,
     agreed: 'converged: all beliefs are correct',
     recovery: 'no wrong belief is left',
+    stillDown: (what: string): string => `${what}, although it is down`,
     onlyPaused: (what: string): string => `${what}, although it is only paused`,
     takenForDead: (node: number): string => `${nodeName(node)} taken for dead`,
     joined: (sentences: readonly string[]): string => `${sentences.join('; ')}.`,

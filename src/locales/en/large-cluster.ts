@@ -2,9 +2,18 @@
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
-export const enLargeCluster = ({ number, duration }: Format) => ({
+export const enLargeCluster = ({ number, duration, list }: Format) => ({
   suspecting: (node: number): string => `Suspect ${nodeName(node)}`,
   givenUp: (node: number): string => `Declared ${nodeName(node)} dead or removed it`,
+  figures: {
+    detected: (node: number): string => `${nodeName(node)} detected by all within`,
+    lastSample: 'when last sampled before its restart',
+    noSample: 'not sampled while it was down',
+    atLeast: 'at least',
+    noneSeen: 'none seen',
+    coverage: (members: readonly number[], fromRound: number): string =>
+      `Counted once a round${fromRound > 0 ? ` since round ${number(fromRound)}` : ''}, and only about ${members.length === 1 ? list(members.map(nodeName)) : 'one member at a time'}. The whole cluster may have far more false positives.`,
+  },
   node: 'Node number',
   select: 'Select',
   joining:
@@ -13,7 +22,12 @@ export const enLargeCluster = ({ number, duration }: Format) => ({
     `A large cluster records one member at a time. Select ${nodeName(node)} to see who has it.`,
   neverKnown: (node: number): string =>
     `${nodeName(node)} went down before any node had heard of it, so none will detect it.`,
-  suspectedBefore: (nodes: number): string => `${number(nodes)} already had a false positive.`,
+  givenUpBefore: (nodes: number): string => `${number(nodes)} had given it up before it failed.`,
+  back: (node: number, round: number): string => `${nodeName(node)} came back in round ${number(round)}.`,
+  suspectedFirst: (names: string, round: number): string =>
+    `${names} suspected it first, in round ${number(round)}.`,
+  suspectedFirstMany: (nodes: number, round: number): string =>
+    `The first ${number(nodes)} nodes suspected it in round ${number(round)}.`,
   /** `rounds` is T_fail. */
   willDetect: (rounds: number, round: number): string =>
     `The others will detect the failure after ${number(rounds)} rounds of silence, in about round ${number(round)}.`,
@@ -24,7 +38,7 @@ export const enLargeCluster = ({ number, duration }: Format) => ({
   allAtOnce: (round: number): string => `All nodes detected the failure in round ${number(round)}.`,
   allByTimestamp: (round: number): string =>
     `All nodes detected the failure in round ${number(round)}: each counts from the time in the last timestamp, not from when that arrived.`,
-  onlySuspected: 'So far it is only suspected, and could still refute that.',
+  onlySuspected: 'So far it is only suspected: no node has declared it dead.',
   allDeclaredDead: 'All have declared it dead.',
   partitioned: 'The network is partitioned: no message gets from one side to the other.',
   /** By `round` the sides have removed each other. */

@@ -191,6 +191,10 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   answerIs: (answer: string): string => `The answer is ${answer}.`,
   noRecord: 'No answer is recorded.',
   noGuess: 'You made no prediction.',
+  healthy: {
+    falsePositives: 'False positives about healthy nodes',
+    ofAll: (count: number): string => `false positives in all: ${number(count)}`,
+  },
   tryAnything: 'Change anything you like, and see what happens.',
   goal: (round: number): string => `Goal: ${number(round)}`,
   goalAt: (round: number): string => `Goal: round ${number(round)}`,

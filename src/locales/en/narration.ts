@@ -40,7 +40,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       wrongly: (belief: string): string => `${belief}, wrongly`,
       summary: (observers: readonly number[], members: readonly number[]): string =>
         `${named(observers, 'nodes')} ${are(observers.length)} wrong about ${named(members, 'members')}, which ${plural(members.length, 'has', 'have')} not failed.`,
-      legend: 'wrong: the member has not failed',
+      legend: 'wrong: the member is not down',
     },
     narration: {
       phases: { pick: 'Choosing:', send: 'Sending:', merge: 'Merging:', reply: 'Replying:' },

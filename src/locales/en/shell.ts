@@ -120,6 +120,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       signs: {
         ahead: (ms: number): string => (ms < 0 ? `−${roughly(-ms)}` : `+${roughly(ms)}`),
         every: (ticks: number): string => `${number(ticks)}×`,
+        late: (ms: number): string => `${roughly(ms)} late`,
         clock: (ahead: string): string => `clock off by ${ahead}`,
         slow: (every: string): string => `slow, ${every}`,
         cutOff: (count: number): string => `cut off from ${nodes(count)}`,

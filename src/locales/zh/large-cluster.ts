@@ -3,16 +3,28 @@ import type { enLargeCluster } from '../en/large-cluster.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
-export const zhLargeCluster = ({ number, duration }: Format): ReturnType<typeof enLargeCluster> => ({
+export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<typeof enLargeCluster> => ({
   suspecting: (node) => `怀疑 ${nodeName(node)}`,
   givenUp: (node) => `判定 ${nodeName(node)} 失效或已移除`,
+  figures: {
+    detected: (node) => `全部检测到 ${nodeName(node)} 用时不超过`,
+    lastSample: '重启前最后一次采样的结果',
+    noSample: '停止期间没有采样',
+    atLeast: '至少',
+    noneSeen: '未发现',
+    coverage: (members, fromRound) =>
+      `${fromRound > 0 ? `从第 ${number(fromRound)} 轮起，` : ''}每轮统计一次，且${members.length === 1 ? `只针对 ${list(members.map(nodeName))}` : '每次只针对一个成员'}。整个集群的误报可能多得多。`,
+  },
   node: '节点编号',
   select: '选中',
   joining:
     '节点仍在加入集群。所有节点都联系同几个种子节点，因此一条更新一轮就可能传到数百个节点。节点互相认识之后，更新才会逐轮扩散。',
   outOfFocus: (node) => `大规模集群每次只记录一个成员。选中 ${nodeName(node)} 即可查看哪些节点已收到。`,
   neverKnown: (node) => `${nodeName(node)} 在被其他节点发现之前就已停止，因此不会被检测到。`,
-  suspectedBefore: (nodes) => `此前已有 ${number(nodes)} 个节点出现误报。`,
+  givenUpBefore: (nodes) => `故障之前已有 ${number(nodes)} 个节点认为它失效。`,
+  back: (node, round) => `${nodeName(node)} 已在第 ${number(round)} 轮恢复运行。`,
+  suspectedFirst: (names, round) => `${names} 在第 ${number(round)} 轮最先怀疑它。`,
+  suspectedFirstMany: (nodes, round) => `第 ${number(round)} 轮，最先有 ${number(nodes)} 个节点怀疑它。`,
   willDetect: (rounds, round) =>
     `其他节点连续 ${number(rounds)} 轮没有收到更新才能检测到故障，大约在第 ${number(round)} 轮。`,
   first: (names, round) => `${names} 在第 ${number(round)} 轮最先检测到故障。`,
@@ -20,7 +32,7 @@ export const zhLargeCluster = ({ number, duration }: Format): ReturnType<typeof 
   allAtOnce: (round) => `第 ${number(round)} 轮，所有节点同时检测到故障。`,
   allByTimestamp: (round) =>
     `所有节点都在第 ${number(round)} 轮检测到故障：超时从最后一个时间戳算起，与收到的时刻无关。`,
-  onlySuspected: '目前只是怀疑，它仍可以反驳。',
+  onlySuspected: '目前只是怀疑，还没有节点判定它失效。',
   allDeclaredDead: '所有节点都判定它已失效。',
   partitioned: '发生网络分区：两侧无法通信。',
   apart: (round) =>

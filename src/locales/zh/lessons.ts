@@ -183,6 +183,10 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   answerIs: (answer) => `答案是 ${answer}。`,
   noRecord: '没有作答记录。',
   noGuess: '你没有预测。',
+  healthy: {
+    falsePositives: '对正常节点的误报',
+    ofAll: (count) => `误报总数：${number(count)}`,
+  },
   tryAnything: '随意改动，看看会怎样。',
   goal: (round) => `目标：${number(round)}`,
   goalAt: (round) => `目标：第 ${number(round)} 轮`,

@@ -22,7 +22,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       wrongly: (belief) => `${belief}，属于误判`,
       summary: (observers, members) =>
         `${named(observers, '个节点')}误判了并未失效的 ${named(members, '个成员').trim()}。`,
-      legend: '误判：该成员并未失效',
+      legend: '误判：该成员此刻未停止',
     },
     narration: {
       phases: { pick: '选择：', send: '发送：', merge: '合并：', reply: '应答：' },

@@ -111,6 +111,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     signs: {
       ahead: (ms) => (ms < 0 ? `−${roughly(-ms)}` : `+${roughly(ms)}`),
       every: (ticks) => `${number(ticks)}×`,
+      late: (ms) => `晚 ${roughly(ms)}`,
       clock: (ahead) => `时钟偏差 ${ahead}`,
       slow: (every) => `变慢 ${every}`,
       cutOff: (count) => `与 ${number(count)} 个节点隔断`,

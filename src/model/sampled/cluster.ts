@@ -8,7 +8,8 @@ import { timeoutRoundsOf } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { RoundSample } from '../../sim/core/round-sample.ts'
-import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { countAware, type DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import { SAMPLED } from '../capabilities.ts'
 import { type Cluster, type FocusHistory, LOST_AT, type Overview, type ShownMessage } from '../cluster.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
@@ -20,7 +21,8 @@ import { describeNodeState } from '../simulated/actual-state.ts'
 import { describeVerdict } from '../simulated/beliefs.ts'
 import { describeTrouble, followingMetric, simulatedParts } from '../simulated/cluster.ts'
 import { describeSpread } from '../simulated/describe-spread.ts'
-import { newestStamp, sampleCounts, stampIndexIn } from './counts.ts'
+import { newestStamp, stampIndexIn } from './counts.ts'
+import { observerCounts, type SampledRun } from './failures.ts'
 import { spreadInSamples } from './spread.ts'
 import { describeStatus, detectionIn, partitionStatus } from './status.ts'
 
@@ -29,6 +31,8 @@ export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null
   const sample = samples?.current
   if (!samples || !sample || sample.up.length !== frame.nodes) return null
   const focus = sample.member
+  const sampled = { samples, schedule: run.schedule, events: run.events }
+  const counts = countsIn(sampled, sample)
   const lists = memberListsOf(run, t)
   const followed = followedIn(run)
   const spread = followed && spreadInSamples(run, followed)
@@ -69,13 +73,13 @@ export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null
     step: null,
     merge: null,
     overview: {
-      counts: countsIn(sample),
-      history: (rounds) => focusHistory(run.schedule, samples, sample, rounds),
-      status: () => describeStatus({ samples, schedule: run.schedule, protocol, frame }, sample, t),
+      counts,
+      history: (rounds) => focusHistory(sampled, sample, rounds),
+      status: () => describeStatus({ ...sampled, protocol, frame }, sample, t),
     },
     describe: (node) => describeNode(run, sample, lists, node, t),
     describePair: (pair) => describeVerdict(lists, pair, t),
-    caption: () => (spread ? describeSpread(run, spread, t) : describeFocus(run, sample, t)),
+    caption: () => (spread ? describeSpread(run, spread, t) : describeFocus(run, sample, counts, lists, t)),
   }
 }
 
@@ -83,24 +87,35 @@ export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null
  * Returns the caption about the focus member. Between two rounds it still describes the earlier round's
  * sample.
  */
-function describeFocus({ frame }: Run, sample: RoundSample, t: OpeningMessages): string {
-  const counts = sampleCounts(sample)
-  const { node, believers, observers } = counts
+function describeFocus(
+  { frame }: Run,
+  sample: RoundSample,
+  counts: DetectionCounts,
+  { checkVerdict }: MemberLists,
+  t: OpeningMessages,
+): string {
+  const { node, believers, observers, detected } = counts
+  if (detected > 0 && isRunning(frame, node)) {
+    const behind = sample.beliefs.filter(
+      (belief, observer) => isRunning(frame, observer) && checkVerdict(observer, node, belief) === 'back',
+    )
+    if (behind.length === detected) return t.narration.back(node, detected, countAware(counts))
+  }
   return describeTrouble(counts, frame, null, t) ?? t.narration.listed(node, believers, observers)
 }
 
-function countsIn(sample: RoundSample): Overview['counts'] {
-  return { round: sample.round, ...sampleCounts(sample) }
+function countsIn(run: SampledRun, sample: RoundSample): Overview['counts'] {
+  return { round: sample.round, ...observerCounts(run, sample) }
 }
 
 function focusHistory(
-  schedule: FaultSchedule,
-  samples: RoundSamples,
+  run: SampledRun & { readonly samples: RoundSamples },
   now: RoundSample,
   span: number,
 ): FocusHistory {
+  const { schedule, samples } = run
   const first = Math.max(0, now.round - span)
-  const rounds = samples.history(first).map(countsIn)
+  const rounds = samples.history(first).map((sample) => countsIn(run, sample))
   const marks: FocusHistory['marks'][number][] = []
   const failure = detectionIn(samples, now)
   const timeout = timeoutRoundsOf(schedule.scenario)

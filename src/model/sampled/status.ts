@@ -7,15 +7,17 @@ import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/rou
 import { timeoutRoundsOf } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
-import { isSuspectedOrFailed, SUSPECT } from '../../sim/core/belief.ts'
-import { LEFT } from '../../sim/core/event.ts'
+import { isFailed, SUSPECT } from '../../sim/core/belief.ts'
+import { roundOf } from '../../sim/core/clock.ts'
 import { affectsTransport } from '../../sim/core/fault.ts'
 import { inMemberSet } from '../../sim/core/member-set.ts'
 import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { countAware, countGivenUp, isDetectedByAll } from '../../sim/trace/queries/detection.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { isTimestamp } from '../presenters/stamps.ts'
 import { countHolders, newestStamp, sampleCounts } from './counts.ts'
+import { observerCounts, outagesIn, type SampledRun } from './failures.ts'
 import { countUpIn, hasDiedOut } from './spread.ts'
 
 /** Longer lists of nodes are shown as a count. */
@@ -25,43 +27,51 @@ const MAX_NAMED = 3
 interface FailureDetection {
   /** The last round at whose end the member was up. */
   readonly round: number
-  /** The number of nodes that already suspected the member in that round, while it was still up. */
+  /** The number of nodes that had already given the member up in that round, while it was still up. */
   readonly falsePositives: number
   /** The first nodes to detect the failure, and the round; null until one does. */
   readonly first: { readonly round: number; readonly nodes: readonly number[] } | null
 }
 
 /**
- * Finds when the focus member failed and who detected it first. Null if it is up, or that round is not
- * stored.
+ * Finds when the focus member failed and who detected it first, or else who first held a belief that `matches`.
+ * Null if it is up, or that round is not stored.
  */
-export function detectionIn(samples: Pick<RoundSamples, 'at'>, now: RoundSample): FailureDetection | null {
+export function detectionIn(
+  samples: Pick<RoundSamples, 'at'>,
+  now: RoundSample,
+  matches = isFailed,
+): FailureDetection | null {
   const since: RoundSample[] = []
   let last: RoundSample | null = now
   for (; last?.member === now.member && last.up[now.member] === 0; last = samples.at(last.round - 1))
     since.push(last)
   if (last === null || last === now || last.member !== now.member) return null
-  const failure = { round: last.round, falsePositives: sampleCounts(last).detected }
-  // Look for nodes that start to suspect the member. One that already suspected it before the failure has not
-  // detected anything, unless a last update from the member clears the suspicion and it later returns.
+  const failure = { round: last.round, falsePositives: countGivenUp(sampleCounts(last)) }
+  // A node that had given the member up before the failure has not detected anything, unless a last update from the
+  // member makes it take that back first.
   for (const sample of since.reverse()) {
-    const nodes = newSuspecters(last, sample)
+    const nodes = changesBetween(last, sample)
+      .filter(({ from, to }) => matches(to) && !matches(from))
+      .map(({ node }) => node)
     if (nodes.length > 0) return { ...failure, first: { round: sample.round, nodes } }
     last = sample
   }
   return { ...failure, first: null }
 }
 
-const suspecters = new WeakMap<RoundSample, readonly number[]>()
+type Changes = readonly { readonly node: number; readonly from: number; readonly to: number }[]
 
-function newSuspecters(before: RoundSample, sample: RoundSample): readonly number[] {
-  const suspects = ({ up, beliefs }: RoundSample, node: number): boolean =>
-    up[node] === 1 && isSuspectedOrFailed(beliefs[node] as number)
-  const nodes =
-    suspecters.get(sample) ??
-    [...sample.up.keys()].filter((node) => suspects(sample, node) && !suspects(before, node))
-  suspecters.set(sample, nodes)
-  return nodes
+const knownChanges = new WeakMap<RoundSample, Changes>()
+
+function changesBetween(before: RoundSample, sample: RoundSample): Changes {
+  const changes =
+    knownChanges.get(sample) ??
+    [...sample.beliefs.keys()]
+      .filter((node) => sample.beliefs[node] !== before.beliefs[node])
+      .map((node) => ({ node, from: before.beliefs[node] as number, to: sample.beliefs[node] as number }))
+  knownChanges.set(sample, changes)
+  return changes
 }
 
 interface PartitionStatus {
@@ -111,7 +121,7 @@ function isApart({ action }: ActiveFault, { up, member, beliefs }: RoundSample):
     if (up[node] === 0) return
     const side = isInside(node) === isInside(member) ? own : other
     side.nodes++
-    if (isSuspectedOrFailed(belief) && belief !== SUSPECT) side.silent++
+    if (isFailed(belief)) side.silent++
   })
   return other.silent / Math.max(other.nodes, 1) - own.silent / own.nodes > APART_THRESHOLD
 }
@@ -124,7 +134,7 @@ function isJoining({ activeFaults, timeBase }: FaultSchedule, sample: RoundSampl
   return isUndisturbed && sample.live < CONVERGED_FRACTION && sampleCounts(sample).detected === 0
 }
 
-type Source = Pick<Run, 'schedule' | 'protocol' | 'frame'> & { readonly samples: Pick<RoundSamples, 'at'> }
+type Source = SampledRun & Pick<Run, 'protocol' | 'frame'>
 
 /**
  * Returns sentences that explain what the graph cannot show. They change seldom, so a screen reader can
@@ -141,30 +151,49 @@ export function describeStatus(source: Source, now: RoundSample, t: OpeningMessa
   return [...describeDetection(source, now, t), ...describePartition(source, now, t)]
 }
 
-function describeDetection(
-  source: Source,
-  now: RoundSample,
-  { largeCluster, format }: OpeningMessages,
-): string[] {
-  const { schedule, protocol, frame, samples } = source
-  const { observers, unaware, declaredDead } = sampleCounts(now)
-  if (now.up[now.member] === 0 && unaware === observers) return [largeCluster.neverKnown(now.member)]
+function describeDetection(source: Source, now: RoundSample, t: OpeningMessages): string[] {
+  const { schedule, protocol, samples } = source
+  const { largeCluster, format } = t
+  const outage = outagesIn(source, now).at(-1)
+  if (outage === undefined) return []
+  if (outage.endTick !== null)
+    return [largeCluster.back(now.member, roundOf(outage.endTick, schedule.timeBase))]
+  // A leave is no failure. The caption says who has heard of it.
+  if (outage.kind === 'leave') return []
+  const counts = observerCounts(source, now)
+  if (countAware(sampleCounts(now)) === 0) return [largeCluster.neverKnown(now.member)]
   const detection = detectionIn(samples, now)
   if (detection === null) return []
   const { round, falsePositives, first } = detection
-  const lines = falsePositives > 0 ? [largeCluster.suspectedBefore(falsePositives)] : []
-  const timeout = timeoutRoundsOf(schedule.scenario)
-  if (first === null)
-    return timeout === null ? lines : [...lines, largeCluster.willDetect(timeout, Math.ceil(round + timeout))]
+  const lines = falsePositives > 0 ? [largeCluster.givenUpBefore(falsePositives)] : []
+  if (first === null) {
+    const timeout = timeoutRoundsOf(schedule.scenario)
+    if (timeout !== null && counts.believers > 0)
+      lines.push(largeCluster.willDetect(timeout, Math.ceil(round + timeout)))
+    return [...lines, ...describeSuspicion(source, now, t)]
+  }
   const { nodes } = first
-  if (nodes.length === observers)
+  if (nodes.length === counts.observers)
     lines.push(largeCluster[isTimestamp(protocol) ? 'allByTimestamp' : 'allAtOnce'](first.round))
   else if (nodes.length > MAX_NAMED) lines.push(largeCluster.firstMany(nodes.length, first.round))
   else lines.push(largeCluster.first(format.list(nodes.map(nodeName)), first.round))
-  if (!protocol.beliefs.includes(SUSPECT) || frame.reason[now.member] === LEFT) return lines
-  if (declaredDead === 0) lines.push(largeCluster.onlySuspected)
-  if (declaredDead === observers) lines.push(largeCluster.allDeclaredDead)
+  if (protocol.beliefs.includes(SUSPECT) && isDetectedByAll(counts)) lines.push(largeCluster.allDeclaredDead)
   return lines
+}
+
+function describeSuspicion(
+  { samples }: Source,
+  now: RoundSample,
+  { largeCluster, format }: OpeningMessages,
+): string[] {
+  const first = detectionIn(samples, now, (belief) => belief === SUSPECT)?.first
+  if (!first) return []
+  const { nodes, round } = first
+  const who =
+    nodes.length > MAX_NAMED
+      ? largeCluster.suspectedFirstMany(nodes.length, round)
+      : largeCluster.suspectedFirst(format.list(nodes.map(nodeName)), round)
+  return countGivenUp(sampleCounts(now)) === 0 ? [who, largeCluster.onlySuspected] : [who]
 }
 
 function describePartition(

@@ -2,8 +2,10 @@
 
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
+import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import { clockAt, type TimeBase } from '../../sim/core/clock.ts'
 import { CRASHED, LEFT, NOT_YET, QUIT } from '../../sim/core/event.ts'
+import { inMemberSet } from '../../sim/core/member-set.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
 import { actualSides } from './sides.ts'
@@ -72,10 +74,26 @@ export function nodeBadges(run: Run, node: number, { graph }: OpeningMessages): 
   if (run.frame.up[node] !== 1) return { clock: null, slow: null }
   const aheadMs = clockSkewMs(run, node)
   const every = slowdownOf(run, node)
+  const lateMs = inboundDelayMs(run, node)
+  const late = lateMs === 0 ? null : graph.signs.late(lateMs)
   return {
     clock: aheadMs === 0 ? null : graph.signs.ahead(aheadMs),
-    slow: every === 1 ? null : graph.signs.every(every),
+    slow: every === 1 ? late : graph.signs.every(every),
   }
+}
+
+/** Whether a fault singles a node out and delays every message to it, which makes it a slow node. */
+export function delaysAllTo({ action: { kind, from, to } }: ActiveFault, node: number): boolean {
+  return kind === 'latency' && !from && Boolean(to) && inMemberSet(String(to), node)
+}
+
+/** Returns the least time that such a fault makes a message take; 0 if there is none, or it is no longer than usual. */
+export function inboundDelayMs({ schedule, frame: { tick } }: Run, node: number): number {
+  const delay = schedule.activeFaults.find(
+    (one) => one.from <= tick && tick < one.until && delaysAllTo(one, node),
+  )
+  const ticks = Number(delay?.action.minTicks ?? 0)
+  return ticks > schedule.scenario.params.latencyMaxTicks ? clockAt(ticks, schedule.timeBase) : 0
 }
 
 /** Returns a node's slowdown factor: n if it runs on only one tick in n, and 1 at normal speed. */

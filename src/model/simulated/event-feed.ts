@@ -59,6 +59,7 @@ export function useEventFeed(run: Run | null): EventFeed | null {
         const passing = line.filter(isMinorEvent)
         if (isSome(passing)) return describeTransientEvents(passing, passing.every(isCutOff), t)
         if ('isOnlyPaused' in item) return t.happened.onlyPaused(describeEvent(item, t))
+        if ('isDown' in item) return t.happened.stillDown(describeEvent(item, t))
         if (!('activeFault' in item)) return describeEvent(item, t)
         const what = actionLabel(t.faultMessages, item.activeFault.action, runTimeBase(run))
         return item.kind === 'fault-begun' ? what : t.happened.over(what)

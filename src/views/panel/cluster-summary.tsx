@@ -5,7 +5,7 @@ import { useCapabilities } from '../../model/capabilities.ts'
 import { Figure, OldestFigure } from '../../model/presenters/figure.tsx'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { hasMeaningfulAge, isTimestamp, stampAges } from '../../model/presenters/stamps.ts'
-import { clockSkewMs, slowdownOf } from '../../model/simulated/actual-state.ts'
+import { clockSkewMs, inboundDelayMs, slowdownOf } from '../../model/simulated/actual-state.ts'
 import { actualSides } from '../../model/simulated/sides.ts'
 import { useChanges, useViewState } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
@@ -14,7 +14,12 @@ import { selectPair } from '../../session/view-state.ts'
 import { LEFT } from '../../sim/core/event.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
-import { countGivenUp, type DetectionCounts, isDetectedByAll } from '../../sim/trace/queries/detection.ts'
+import {
+  countGivenUp,
+  countJoined,
+  type DetectionCounts,
+  isDetectedByAll,
+} from '../../sim/trace/queries/detection.ts'
 import {
   type Condition,
   informedIn,
@@ -65,7 +70,7 @@ function TraceSummary({ run }: RunProps) {
   const hasCounts = useViewState(run, isEmbedded) && detects
   const condition = detects ? metrics.condition : null
   const nodes = [...frame.up.keys()].filter((node) => frame.up[node] === 1)
-  const slow = nodes.filter((node) => slowdownOf(run, node) > 1).length
+  const slow = nodes.filter((node) => slowdownOf(run, node) > 1 || inboundDelayMs(run, node) > 0).length
   const wrongClocks = nodes.filter((node) => clockSkewMs(run, node) !== 0).length
   const count = (label: string, amount: number, tone: 'alarm' | 'warn') => (
     <Figure label={label} tone={amount > 0 ? tone : 'calm'} value={format.number(amount)} />
@@ -87,7 +92,7 @@ function TraceSummary({ run }: RunProps) {
       <dl>
         <Figure
           label={truth.up(metrics.frozen, slow, wrongClocks)}
-          value={truth.upOf(metrics.up, frame.nodes)}
+          value={truth.upOf(metrics.up, countJoined(frame))}
         />
         {detects && <Figure label={truth.right} value={truth.rightOf(metrics.right, metrics.pairs)} />}
         {hasCounts && count(truth.unnoticed, metrics.unnoticed, 'alarm')}

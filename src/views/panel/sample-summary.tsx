@@ -6,6 +6,8 @@ import { hasMeaningfulAge, stampName } from '../../model/presenters/stamps.ts'
 import { useCluster } from '../../model/read.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run } from '../../session/session.ts'
+import { countUp } from '../../sim/trace/frame.ts'
+import { countJoined } from '../../sim/trace/queries/detection.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { NumberField } from '../fields/number-field.tsx'
 
@@ -17,8 +19,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
   const id = useId()
   const [typed, setTyped] = useState(Number.NaN)
   if (!counts) return null
-  const { node, truth, observers, declaredDead, suspicious } = counts
-  const up = truth === 'down' ? observers : observers + 1
+  const { node, declaredDead, suspicious } = counts
   const paused = frame.frozen.reduce((sum, isPaused) => sum + isPaused, 0)
   const next =
     viewState.get().followed === null && hasMeaningfulAge(protocol) && nextUpdateOf(run, frame, node)
@@ -46,7 +47,10 @@ export function SampleSummary({ run }: { readonly run: Run }) {
         )}
       </div>
       <dl>
-        <Figure label={views.truth.up(paused, 0, 0)} value={views.truth.upOf(up, frame.nodes)} />
+        <Figure
+          label={views.truth.up(paused, 0, 0)}
+          value={views.truth.upOf(countUp(frame), countJoined(frame))}
+        />
         {suspicious > 0 && <Figure label={largeCluster.suspecting(node)} value={format.number(suspicious)} />}
         {declaredDead > 0 && (
           <Figure label={largeCluster.givenUp(node)} value={format.number(declaredDead)} />

@@ -1,6 +1,6 @@
 /** The spread view's per-round charts: members believed live, and traffic per node. */
 
-import type { RoundStats } from '../../sim/trace/queries/round-stats.ts'
+import type { Believed, RoundStats } from '../../sim/trace/queries/round-stats.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { Axis } from '../../ui/chart/layout.ts'
 import { DataTable } from '../../ui/data-table.tsx'
@@ -79,18 +79,23 @@ function useHistoryAxis(rounds: readonly RoundStats[], roundMs: number): Axis {
   return useRoundAxis([from, from + length], roundMs, 'roundAxis')
 }
 
+interface BelievedProps extends Props {
+  readonly nodes: number
+  /** At the cursor, which may be past the last whole round. */
+  readonly now: Believed
+}
+
 /** Charts how many members are believed live against how many are up. */
-export function BelievedSection({ rounds, nodes, roundMs, width }: Props & { readonly nodes: number }) {
+export function BelievedSection({ rounds, now, nodes, roundMs, width }: BelievedProps) {
   const { spread } = useMessages()
   const x = useHistoryAxis(rounds, roundMs)
   const most = useSharedExtent('nodes', nodes)
-  const last = rounds.at(-1)
-  if (last === undefined) return null
+  if (rounds.length === 0) return null
   // A round's values are sampled at its end.
   const believed = rounds.map(({ round, believed }) => ({ x: round + 1, y: believed }))
   const range = rounds.map(({ round, least, most }) => ({ x: round + 1, y: least, high: most }))
   const up = rounds.map(({ round, up }) => ({ x: round + 1, y: up }))
-  const sentence = spread.believed(oneDecimal(last.believed), last.least, last.most, last.up)
+  const sentence = spread.believed(oneDecimal(now.believed), now.least, now.most, now.up)
   return (
     <section className="spread-part">
       <h2>{spread.believedHeading}</h2>

@@ -7,7 +7,7 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import type { RunProps } from '../../session/session.ts'
 import { SUSPECT } from '../../sim/core/belief.ts'
 import { outagesAt } from '../../sim/trace/queries/outages.ts'
-import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
+import { believedIn, roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { TableSection } from '../node-tables/table-section.tsx'
 import { CurveSection } from './curve-section.tsx'
@@ -60,7 +60,13 @@ function TraceSections({ run, cluster, width }: TraceProps) {
         />
       )}
       {cluster.hasMemberLists ? (
-        <BelievedSection rounds={recent} roundMs={timeBase.roundMs} nodes={cluster.size} width={width} />
+        <BelievedSection
+          rounds={recent}
+          now={believedIn(frame)}
+          roundMs={timeBase.roundMs}
+          nodes={cluster.size}
+          width={width}
+        />
       ) : (
         <TableSection run={run} rounds={shown} width={width} />
       )}

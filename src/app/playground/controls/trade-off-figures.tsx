@@ -1,5 +1,6 @@
 /** The detection time and the false positives, each with its value before the last change of a setting. */
-import { describeCount, describeDetection, noteOn } from '../../../model/describe-trade-off.ts'
+import { describeCount, describeDetection, describeNote } from '../../../model/describe-trade-off.ts'
+import { falsePositivesAboutHealthy } from '../../../model/healthy-nodes.ts'
 import { type Detection, tradeOffOf } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
@@ -8,7 +9,12 @@ import { baselineOf } from './baseline.ts'
 import { describeBaseline } from './describe-baseline.ts'
 import './trade-off-figures.css'
 
-export function TradeOffFigures({ run }: RunProps) {
+interface Props extends RunProps {
+  /** If some nodes are slow, leads with the false positives about the others, which a lesson asks about. */
+  readonly singlesOutHealthy?: boolean
+}
+
+export function TradeOffFigures({ run, singlesOutHealthy }: Props) {
   useChanges(run)
   const t = useMessages()
   const { figures } = t.controls
@@ -17,8 +23,14 @@ export function TradeOffFigures({ run }: RunProps) {
   const baseline = baselineOf(run)
   const change = baseline && describeBaseline(baseline.scenario, now.scenario, run.registry, t)
   const before = change ? baseline : null
-  const { detection, falsePositives, member } = now
-  const { givenUp = 0, suspected = 0, latest } = falsePositives ?? {}
+  const { detection, falsePositives, coverage } = now
+  const bounds = t.largeCluster.figures
+  // The value from before a change counts all nodes, and must be compared with its like.
+  const healthy = singlesOutHealthy && before === null ? falsePositivesAboutHealthy(run) : null
+  const { givenUp = 0, suspected = 0, latest } = healthy ?? falsePositives ?? {}
+  const describeBound = (count: number): string =>
+    count === 0 ? bounds.noneSeen : `${bounds.atLeast} ${t.format.number(count)}`
+  const describeTotal = coverage ? describeBound : t.format.number
   /** A value that may still have changed says when it was taken, once the run has moved on. */
   const describeBefore = (value: string, isFinal: boolean): string =>
     figures.before(
@@ -39,10 +51,13 @@ export function TradeOffFigures({ run }: RunProps) {
         )}
       </dl>
       <dl title={figures.falsePositivesTitle}>
-        <dt>{member === null ? figures.falsePositives : figures.falsePositivesAbout(member)}</dt>
+        <dt>{healthy ? t.lessons.healthy.falsePositives : figures.falsePositives}</dt>
         <dd className="reading">
+          {coverage && givenUp > 0 && <span>{bounds.atLeast} </span>}
           <span className={givenUp > 0 ? 'value wrong' : 'value'}>
-            {describeCount(falsePositives && givenUp, t)}
+            {coverage && givenUp === 0
+              ? bounds.noneSeen
+              : describeCount(falsePositives && givenUp, t, coverage !== null)}
           </span>
           {latest && (
             <button
@@ -59,10 +74,12 @@ export function TradeOffFigures({ run }: RunProps) {
           )}
         </dd>
         {before?.falsePositives && (
-          <dd>{describeBefore(t.format.number(before.falsePositives.givenUp), false)}</dd>
+          <dd>{describeBefore(describeTotal(before.falsePositives.givenUp), false)}</dd>
         )}
-        {suspected > 0 && <dd>{figures.suspicions(t.format.number(suspected))}</dd>}
+        {suspected > 0 && <dd>{figures.suspicions(describeTotal(suspected))}</dd>}
+        {healthy && falsePositives && <dd>{t.lessons.healthy.ofAll(falsePositives.givenUp)}</dd>}
       </dl>
+      {coverage && <p>{bounds.coverage(coverage.members, coverage.fromRound)}</p>}
       {change && <p>{change}</p>}
     </div>
   )
@@ -78,12 +95,13 @@ function DetectionFigure({ run, detection }: RunProps & { readonly detection: De
         <dd className="value">{describeDetection(null, t)}</dd>
       </>
     )
-  const { node, ms, last } = detection
+  const { node, ms, last, isSampled } = detection
+  const { detected } = isSampled ? t.largeCluster.figures : figures
   const value = describeDetection(detection, t)
-  const note = noteOn(detection)
+  const note = describeNote(detection, t)
   return (
     <>
-      <dt>{ms ? figures.detected(node) : figures.detecting(node)}</dt>
+      <dt>{ms ? detected(node) : figures.detecting(node)}</dt>
       <dd className="value">
         {ms && last ? (
           <button
@@ -97,7 +115,7 @@ function DetectionFigure({ run, detection }: RunProps & { readonly detection: De
           value
         )}
       </dd>
-      {note && <dd>{figures.notes[note]}</dd>}
+      {note && <dd>{note}</dd>}
     </>
   )
 }

@@ -22,8 +22,8 @@ export type ClusterEvent =
   | (ByAll & { readonly kind: 'all-noticed' | 'all-declared'; readonly wrongly: boolean })
   /** A false positive: a running node is no longer believed live. */
   | (Judged & { readonly kind: 'false-alarm' })
-  /** The node is believed live again. */
-  | (Judged & { readonly kind: 'recovered' })
+  /** The node is believed live again. Only the page's own log has this for a node that `isDown`. */
+  | (Judged & { readonly kind: 'recovered'; readonly isDown?: true })
   | ConvergedEvent
 
 /** The cluster has converged: every running node is correct about every other node. */
@@ -73,7 +73,6 @@ interface ByAll extends Staged {
  * Whether an event is always retained. False positives and recoveries are dropped when there are too many.
  */
 export function isMajorEvent(item: ClusterEvent): boolean {
-  return (
-    item.kind !== 'false-alarm' && item.kind !== 'recovered' && !(item.kind === 'declared' && item.wrongly)
-  )
+  if (item.kind === 'recovered') return item.isDown === true
+  return item.kind !== 'false-alarm' && !(item.kind === 'declared' && item.wrongly)
 }

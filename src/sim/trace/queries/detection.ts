@@ -99,6 +99,11 @@ export function isConverged(frame: BeliefState): boolean {
   )
 }
 
+/** Counts the nodes that have joined, whether or not they are still up. */
+export function countJoined(frame: Pick<Frame, 'up' | 'reason'>): number {
+  return frame.up.filter((_, node) => !hasNotJoined(frame, node)).length
+}
+
 /** Whether a node is down only because it has not joined yet. */
 export function hasNotJoined({ up, reason }: Pick<Frame, 'up' | 'reason'>, node: number): boolean {
   return up[node] !== 1 && reason[node] === NOT_YET

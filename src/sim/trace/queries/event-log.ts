@@ -167,6 +167,11 @@ export function withTies(trace: Trace, events: readonly ClusterEvent[]): readonl
   })
 }
 
+/** Returns the events in which a convergence ends because a node that is down is believed alive again. */
+export function revivalsOf(trace: Trace): readonly ClusterEvent[] {
+  return eventFolds(trace).upTo(trace.rounds)?.revivals ?? []
+}
+
 /** Beyond this many events, the oldest false positives are dropped, except the very first. */
 const MAX_EVENTS = 20_000
 
@@ -179,6 +184,8 @@ export interface EventLogState {
    * skip this.
    */
   readonly ties?: WeakMap<ClusterEvent, number[]>
+  /** Kept apart from `items`, which scripts and embedding pages receive. Omit to skip them. */
+  revivals?: ClusterEvent[]
 }
 
 const eventFolds = perTrace((trace) =>
@@ -188,7 +195,7 @@ const eventFolds = perTrace((trace) =>
         ? {
             round: 0,
             late: false,
-            state: { items: [], tally: tallyOf(trace.firstFrame(), []), ties: new WeakMap() },
+            state: { items: [], tally: tallyOf(trace.firstFrame(), []), ties: new WeakMap(), revivals: [] },
           }
         : null,
     round(state, words) {
@@ -206,19 +213,21 @@ const eventFolds = perTrace((trace) =>
         .map((item) =>
           item.kind === 'agreed' && item.untilTick >= tick ? { ...item, untilTick: NEVER } : item,
         )
+      state.revivals = state.revivals?.filter((item) => item.tick < tick)
       state.tally = tallyOf(frameAt(trace, tick), state.items)
     },
   }),
 )
 
 /** Folds the next round into the events and the tally. */
-export function readClusterEvents({ items, tally, ties }: EventLogState, words: Uint32Array): void {
+export function readClusterEvents({ items, tally, ties, revivals }: EventLogState, words: Uint32Array): void {
   /** The step whose belief changes are being read. */
   let step: { readonly tick: number; readonly observer: number } | null = null
   /** By node: the events of this round that name a first observer of its failure. */
   const firsts = new Map<number, (ClusterEvent & Judged)[]>()
   const noteFailureSeen = (judged: Judged): void => {
     const { tick, node, observer, to } = judged
+    if (tally.agreed && to === LIVE) revivals?.push({ kind: 'recovered', isDown: true, ...judged })
     const known = firsts.get(node) ?? []
     for (const first of known) {
       const tied = first.tick === tick && first.to === to ? ties?.get(first) : undefined

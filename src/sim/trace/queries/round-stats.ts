@@ -92,7 +92,14 @@ function readRound({ rounds, census }: HistoryState, words: Uint32Array, round: 
   rounds.push({ round, ...believedBy(census), messages, bytes })
 }
 
-function believedBy(census: Census): Pick<RoundStats, 'up' | 'believed' | 'least' | 'most'> {
+export type Believed = Pick<RoundStats, 'up' | 'believed' | 'least' | 'most'>
+
+/** Returns the same figures for a frame, which may lie within a round. */
+export function believedIn(frame: BeliefState): Believed {
+  return believedBy(censusOf(frame))
+}
+
+function believedBy(census: Census): Believed {
   const up = census.up.reduce((sum, one) => sum + one, 0)
   const counts = census.live.filter((_, node) => isRunning(census, node))
   if (counts.length === 0) return { up, believed: 0, least: 0, most: 0 }

@@ -7,7 +7,7 @@ import type { FaultSchedule } from '../../core/schedule.ts'
 import type { Trace } from '../trace.ts'
 import type { ClusterEvent } from './cluster-event.ts'
 import { isDetectedByAll } from './detection.ts'
-import { clusterEventsOf, stagesReached } from './event-log.ts'
+import { clusterEventsOf, revivalsOf, stagesReached } from './event-log.ts'
 import { failureRecordOf } from './failure-record.ts'
 import { cutSidesIn } from './past-partitions.ts'
 import { sideSizes } from './sides.ts'
@@ -96,7 +96,9 @@ export function createRunEventReader(
   trace.listen({ append: forget, cut: forget })
   return (schedule) => {
     if (known?.schedule !== schedule) {
-      const events = publicEventsOf(trace, schedule, protocol)
+      let events = publicEventsOf(trace, schedule, protocol)
+      const revivals = detectsFailures(protocol) ? revivalsOf(trace) : []
+      if (revivals.length > 0) events = [...events, ...revivals].sort((a, b) => a.tick - b.tick)
       known = { schedule, events: withRecordedDetections(trace, protocol, events) }
     }
     return known.events

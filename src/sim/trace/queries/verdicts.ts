@@ -3,7 +3,7 @@
  * stale, declares it dead or removes it. That is a detection if the member is down, and otherwise a false positive. A
  * verdict that is still held after the member has come back is out of date.
  */
-import { isFailed, UNKNOWN } from '../../core/belief.ts'
+import { isFailed, isSuspectedOrFailed, UNKNOWN } from '../../core/belief.ts'
 import { createRoundIndex, perKey } from '../derived.ts'
 import { eventOffsetAt, isOffsetBefore } from '../event-offset.ts'
 import { readEvents } from '../reader.ts'
@@ -81,6 +81,41 @@ export function falsePositivesAt(trace: Trace, position: number): Readonly<False
   })
   return totals
 }
+
+/** Like `falsePositivesAt`, about some members. It needs every round in memory. */
+export function falsePositivesAbout(
+  trace: Trace,
+  members: readonly number[],
+  position: number,
+): FalsePositives | null {
+  const rounds = Math.ceil(position / trace.ticksPerRound)
+  if (!trace.holds(0) || trace.missing({ from: 0, to: rounds })) return null
+  const record = failureRecordOf(trace, position)
+  if (record === null) return null
+  const end = eventOffsetAt(trace, position)
+  const totals = { givenUp: 0, suspected: 0, first: null, latest: null }
+  for (const [round, events] of accusationIndex(trace, ...members)
+    .between(0, rounds - 1)
+    .entries())
+    for (const event of events) {
+      const change = { ...event, round }
+      if (isOffsetBefore(change, end)) addToTotals(record, totals, change)
+    }
+  return totals
+}
+
+const accusationIndex = perKey(1, (trace, ...members) =>
+  createRoundIndex(trace, (words) => {
+    const events: Omit<BeliefChange, 'round'>[] = []
+    readEvents(words, {
+      judge(tick, observer, member, from, to, at) {
+        if (isSuspectedOrFailed(to) && members.includes(member))
+          events.push({ at, tick, observer, member, from, to })
+      },
+    })
+    return events
+  }),
+)
 
 /** Whether an observer's verdict on a member was out of date at any point of a tick. */
 export function wasOutOfDate(trace: Trace, observer: number, member: number, tick: number): boolean {

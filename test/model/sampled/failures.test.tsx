@@ -1,0 +1,171 @@
+/** A large cluster's figures are those of the traced run, or true bounds that say so. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { enLazy as t } from '../../../src/locales/en-lazy.ts'
+import { readSampledCluster } from '../../../src/model/sampled/cluster.ts'
+import { tradeOffOf } from '../../../src/model/trade-off.ts'
+import { detectsFailures } from '../../../src/sim/core/protocol.ts'
+import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { runLargeCluster } from '../../../src/sim/engine/workers/large-cluster/cluster-thread.ts'
+import { detectionCountsOf, isDetectedByAll } from '../../../src/sim/trace/queries/detection.ts'
+import { outagesAt } from '../../../src/sim/trace/queries/outages.ts'
+import { falsePositivesAbout } from '../../../src/sim/trace/queries/verdicts.ts'
+import { measured, share, TIMEOUT_MS } from '../../support/cases.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { FIGURES } from '../../support/page-text/failures.tsx'
+import { plain } from '../../support/page-text/render.tsx'
+import { scenarioOf } from '../../support/play.ts'
+
+const MEMBER = 3
+const act = (kind, at, node = MEMBER) => ({ at, kind, node })
+
+/** Runs the large cluster's worker on this thread. */
+function startWorkers() {
+  const thread = {}
+  runLargeCluster(thread)
+  const run = (data) =>
+    new Promise((resolve) => {
+      thread.postMessage = resolve
+      thread.onmessage({ data })
+    })
+  return { run, dispose() {} }
+}
+
+const openSampled = (raw) =>
+  openLocalRun(scenarioOf({ seed: 7, ...raw }), {
+    registry: { ...WORKER_REGISTRY, maximumNodes: 4 },
+    startWorkers,
+    device: { cores: 1, isPhone: false, workers: 1 },
+    viewState: { view: 'graph', focus: MEMBER },
+  })
+
+async function pageAt(run, tick) {
+  await drawAt(run, tick)
+  const cluster = readSampledCluster(run, t)
+  return {
+    figures: FIGURES.says(run, t).join(' | '),
+    caption: plain(cluster.caption()),
+    status: cluster.overview.status().join(' '),
+  }
+}
+
+test('at 257 nodes, false positives still add up, also across a change of the focus', async () => {
+  const run = openSampled({ nodes: 257, params: { exchange: 'push-pull', tFailMs: 1750 } })
+  const { figures } = await pageAt(run, 190)
+  const { givenUp } = tradeOffOf(run).falsePositives
+  // The traced run has 230 about n3.
+  expect(givenUp).toBeGreaterThan(20)
+  expect(givenUp).toBeLessThanOrEqual(230)
+  expect(figures).toContain(
+    `False positives so far | at least | ${givenUp} | Counted once a round, and only about n3.`,
+  )
+  run.viewState.set({ focus: 9 })
+  expect((await pageAt(run, 220)).figures).toContain('only about one member at a time')
+  expect(tradeOffOf(run).falsePositives.givenUp).toBeGreaterThanOrEqual(givenUp)
+})
+
+async function expectOnlySuspected(nodes) {
+  const run = openSampled({
+    protocol: 'swim',
+    nodes,
+    params: { acquainted: true },
+    actions: [act('kill', 100)],
+  })
+  const { figures, status } = await pageAt(run, 200)
+  expect(figures).toContain('Have detected n3 | 0 of')
+  expect(status).toContain('suspected it')
+  expect(status).not.toContain('detected')
+}
+
+test('a suspicion is no detection', () => expectOnlySuspected(257))
+measured('nor is it among 4,096 nodes', () => expectOnlySuspected(4096), TIMEOUT_MS)
+
+const CALM = { nodes: 300, params: { exchange: 'push-pull', tFailMs: 4000 } }
+
+test('the detection time is a bound, and stays after a restart', async () => {
+  const run = openSampled({ ...CALM, actions: [act('kill', 200), act('restart', 400)] })
+  const { figures } = await pageAt(run, 360)
+  expect(figures).toContain('n3 detected by all within | 4.0 s | False positives so far | none seen')
+  expect(await pageAt(run, 410)).toEqual({
+    figures,
+    caption: expect.stringMatching(/^n3 is back, but \d+ of 299 nodes have not heard yet/),
+    status: 'n3 came back in round 40.',
+  })
+})
+
+test('a leave is no failure', async () => {
+  const run = openSampled({ ...CALM, actions: [act('leave', 200)] })
+  for (const tick of [220, 380]) {
+    expect(await pageAt(run, tick)).toMatchObject({ caption: expect.stringContaining('left'), status: '' })
+    expect(tradeOffOf(run).detection).toBeNull()
+  }
+})
+
+const ROUNDS = 40
+const DETECTORS = WORKER_REGISTRY.protocols.filter((one) => one.atScale && detectsFailures(one))
+
+function scenariosOf(protocol) {
+  const { ticksPerRound } = scenarioOf({ protocol }).params
+  const at = fc.oneof(
+    fc.nat(30 * ticksPerRound),
+    fc.nat(30).map((round) => round * ticksPerRound),
+  )
+  const kind = fc.constantFrom('kill', 'restart', 'freeze', 'thaw', 'leave')
+  const fault = fc.record({ at, kind, node: fc.constantFrom(MEMBER, MEMBER, 1, 2) })
+  const loss = fc.record({ at, kind: fc.constant('loss'), percent: fc.nat(70) })
+  return fc.record({
+    protocol: fc.constant(protocol),
+    nodes: fc.integer({ min: 5, max: 12 }),
+    seed: fc.nat(9999),
+    params:
+      protocol === 'swim'
+        ? fc.record({ dialect: fc.constantFrom('paper', 'memberlist'), acquainted: fc.boolean() })
+        : fc.record({ tFailMs: fc.integer({ min: 500, max: 3000 }), stagger: fc.boolean() }),
+    actions: fc
+      .tuple(at, loss, fc.array(fault, { maxLength: 5 }))
+      .map(([tick, lost, faults]) => [act('kill', tick), lost, ...faults].sort((a, b) => a.at - b.at)),
+  })
+}
+
+test.each(DETECTORS.map(({ name }) => name))(
+  'the samples of a random run of %s give the traced figures or true bounds',
+  async (protocol) => {
+    const seen = { falsePositives: 0, detections: 0 }
+    const agrees = async (raw) => {
+      const [sampled, traced] = [openSampled(raw), openLocalRun(scenarioOf(raw))]
+      const { ticksPerRound, roundMs } = traced.schedule.timeBase
+      let soFar = 0
+      for (let round = 1; round <= ROUNDS; round++) {
+        const tick = round * ticksPerRound
+        await Promise.all([drawAt(sampled, tick), drawAt(traced, tick)])
+        const { detection, falsePositives } = tradeOffOf(sampled)
+        const exact = falsePositivesAbout(traced.trace, [MEMBER], tick)
+        expect(falsePositives.givenUp).toBeGreaterThanOrEqual(soFar)
+        expect(falsePositives.givenUp).toBeLessThanOrEqual(exact.givenUp)
+        expect(falsePositives.suspected).toBeLessThanOrEqual(exact.suspected)
+        soFar = falsePositives.givenUp
+
+        const crash = outagesAt(traced.trace, tick).findLast(
+          ({ node, kind }) => node === MEMBER && kind === 'crash',
+        )
+        expect(detection?.hasRestarted).toBe(crash && crash.endTick !== null)
+        if (!crash) continue
+        if (detection.ms !== null) {
+          expect(crash.detectedTick).not.toBeNull()
+          expect(detection.ms).toBeGreaterThanOrEqual(
+            ((crash.detectedTick - crash.tick) * roundMs) / ticksPerRound,
+          )
+          seen.detections++
+        } else if (crash.endTick === null) {
+          const counts = detectionCountsOf(traced.frame, MEMBER)
+          expect(detection.counts).toEqual(counts)
+          expect(isDetectedByAll(counts)).toBe(false)
+        }
+      }
+      seen.falsePositives += soFar
+    }
+    await fc.assert(fc.asyncProperty(scenariosOf(protocol), agrees), { numRuns: share(300, 25) })
+    expect(Math.min(seen.falsePositives, seen.detections)).toBeGreaterThan(0)
+  },
+  TIMEOUT_MS,
+)

@@ -1,0 +1,74 @@
+/** The event log, the panel, Spread and a lesson's figure agree with the picture. */
+import { expect, test, vi } from 'vitest'
+import { TradeOffFigures } from '../../src/app/playground/controls/trade-off-figures.tsx'
+import { lesson } from '../../src/lessons/lifeguard/lesson.ts'
+import { countFalsePositivesBetween } from '../../src/lessons/trace-queries.ts'
+import { enLazy as t } from '../../src/locales/en-lazy.ts'
+import { falsePositivesAboutHealthy } from '../../src/model/healthy-nodes.ts'
+import { nodeBadges } from '../../src/model/simulated/actual-state.ts'
+import { createVerdictCheck } from '../../src/model/verdicts.ts'
+import { publicEventsOf } from '../../src/sim/trace/queries/run-events.ts'
+import { EventLog } from '../../src/views/events/event-log.tsx'
+import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
+import { SpreadView } from '../../src/views/spread/spread-view.tsx'
+import { drawAt, openLocalRun } from '../support/open-run.ts'
+import { plain, textsOf } from '../support/page-text/render.tsx'
+import { scenarioOf } from '../support/play.ts'
+
+vi.mock('../../src/ui/use-width.ts', () => ({ useWidth: () => [null, 600] }))
+
+const KILL = { at: 100, kind: 'kill', node: 3 }
+const ZOMBIE = {
+  protocol: 'heartbeats',
+  nodes: 7,
+  seed: 17,
+  params: { tFailMs: 2000 },
+  actions: [KILL, { at: 400, kind: 'join', node: 6, through: 0 }],
+}
+const KILLED = { nodes: 5, seed: 7, params: { exchange: 'push-pull', tFailMs: 2000 }, actions: [KILL] }
+
+async function runTo(tick, raw) {
+  const run = openLocalRun(scenarioOf(raw))
+  await drawAt(run, tick)
+  return run
+}
+
+const textOf = (part) => textsOf(part, t, />([^<]+)</g).join(' | ')
+
+test('the log says when a dead member is listed as alive again', async () => {
+  const run = await runTo(310, ZOMBIE)
+  const [newest] = textsOf(<EventLog run={run} />, t, /<li[ >](.*?)<\/li>/g)
+  expect(newest).toContain('believes n3 is alive again, although it is down')
+  expect(publicEventsOf(run.trace, run.schedule, run.protocol).some(({ isDown }) => isDown)).toBe(false)
+})
+
+test('a node counts only once it has joined', async () => {
+  expect(textOf(<ClusterSummary run={await runTo(390, ZOMBIE)} />)).toContain('Up | 5 of 6')
+  expect(textOf(<ClusterSummary run={await runTo(410, ZOMBIE)} />)).toContain('Up | 6 of 7')
+})
+
+test('the legend for a wrong verdict also fits a member that failed and is back', async () => {
+  const run = await runTo(201, { ...KILLED, actions: [KILL, { at: 200, kind: 'restart', node: 3 }] })
+  expect(createVerdictCheck(run, run.frame)(0, 3, run.frame.beliefs[3])).toBe('back')
+  expect(t.verdicts.legend).toBe('wrong: the member is not down')
+})
+
+test('within a round, Spread speaks of the cursor', async () => {
+  expect(textOf(<SpreadView run={await runTo(105, KILLED)} />)).toContain('4 are up. A node believes 5 are')
+  const detected = textOf(<SpreadView run={await runTo(175, KILLED)} />)
+  expect(detected).toContain('4 of 4 stopped believing it alive')
+  expect(detected).toContain('4 are up. A node believes 4 are')
+})
+
+test('the Lifeguard task counts and shows the verdicts on healthy nodes, and marks the slow ones', async () => {
+  const run = await runTo(1200, lesson.practice.scenario)
+  const figures = textOf(<TradeOffFigures run={run} singlesOutHealthy />)
+  expect(figures).toContain('False positives about healthy nodes | 6 | Show one')
+  expect(figures).toContain('false positives in all: 67')
+  expect(countFalsePositivesBetween(run, 0, 1200), 'a lesson counts no suspicions').toBe(67)
+  const { member, tick } = falsePositivesAboutHealthy(run).latest
+  expect(member).toBeGreaterThan(2)
+  await drawAt(run, tick)
+  const badges = [0, 1, 2, 3].map((node) => plain(nodeBadges(run, node, t).slow ?? ''))
+  expect(badges).toEqual(['6.0 s late', '6.0 s late', '6.0 s late', ''])
+})
