@@ -166,7 +166,13 @@ function spreadOf(sight: Sight): string {
       />,
     ),
     inEnglish(
-      <BelievedSection rounds={rounds} roundMs={timeBase.roundMs} nodes={scenario.nodes} width={600} />,
+      <BelievedSection
+        rounds={rounds}
+        now={rounds.at(-1)}
+        roundMs={timeBase.roundMs}
+        nodes={scenario.nodes}
+        width={600}
+      />,
     ),
     inEnglish(<TrafficSection rounds={rounds} roundMs={timeBase.roundMs} width={600} />),
   )

@@ -93,6 +93,8 @@ export class Witness {
   /** For each message in flight, its sender's table just after sending it. */
   readonly carried = new Map<string, readonly number[]>()
   readonly facts: Fact[] = []
+  /** A convergence ends because a node that is down is believed alive. Only the page reports these. */
+  readonly revivals: Fact[] = []
   readonly silences: Silence[] = []
   /** Every belief change of a running observer about a node that does not answer, with the number of facts before it. */
   private readonly detections: (Omit<Fact, 'what'> & { readonly after: number })[] = []
@@ -337,6 +339,7 @@ export class Witness {
     if (observer === subject || this.truth[observer] !== 'up') return
     const judged = { tick: this.tick, node: subject, observer, to }
     if (this.truth[subject] !== 'up') {
+      if (this.converged && to === LIVE) this.revivals.push({ ...judged, what: 'revived' })
       this.detections.push({ ...judged, after: this.facts.length })
       this.tellAll(judged)
       return

@@ -60,6 +60,12 @@ test('within a round, Spread speaks of the cursor', async () => {
   expect(detected).toContain('4 are up. A node believes 4 are')
 })
 
+test('Spread promises no theory curve before it knows that it has one', async () => {
+  const offer = textOf(<SpreadView run={await runTo(50, KILLED)} />)
+  expect(offer).toContain('Follow one timestamp')
+  expect(offer).not.toContain('theory')
+})
+
 test('the Lifeguard task counts and shows the verdicts on healthy nodes, and marks the slow ones', async () => {
   const run = await runTo(1200, lesson.practice.scenario)
   const figures = textOf(<TradeOffFigures run={run} singlesOutHealthy />)

@@ -48,7 +48,7 @@ export const enSpread = ({ number, plural }: Format) => {
     spread: {
       heading: 'Spread',
       nothing: (stamp: string): string =>
-        `Follow one ${stamp} to see how many nodes have it after each round, against theory.`,
+        `Follow one ${stamp} to see how many nodes have it after each round.`,
       follow: (name: string, stamp: string): string => `Follow ${name}’s next ${stamp}`,
       rounds: 'rounds since it was sent',
       roundsShort: 'rounds',

@@ -41,7 +41,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
     },
     spread: {
       heading: '传播',
-      nothing: (stamp) => `跟踪一个${stamp}，查看每轮后有多少节点收到，并与理论值对比。`,
+      nothing: (stamp) => `跟踪一个${stamp}，查看每轮后有多少节点收到。`,
       follow: (name, stamp) => `跟踪 ${name} 的下一个${stamp}`,
       rounds: '产生后的轮数',
       roundsShort: '轮数',

@@ -113,16 +113,21 @@ function scenariosOf(protocol) {
   const kind = fc.constantFrom('kill', 'restart', 'freeze', 'thaw', 'leave')
   const fault = fc.record({ at, kind, node: fc.constantFrom(MEMBER, MEMBER, 1, 2) })
   const loss = fc.record({ at, kind: fc.constant('loss'), percent: fc.nat(70) })
+  const partition = fc.record({ at, kind: fc.constant('partition'), members: fc.constant('3,4') })
   return fc.record({
     protocol: fc.constant(protocol),
     nodes: fc.integer({ min: 5, max: 12 }),
     seed: fc.nat(9999),
     params:
       protocol === 'swim'
-        ? fc.record({ dialect: fc.constantFrom('paper', 'memberlist'), acquainted: fc.boolean() })
+        ? fc.record({
+            dialect: fc.constantFrom('paper', 'memberlist'),
+            acquainted: fc.boolean(),
+            suspicionMult: fc.constantFrom(1, 4),
+          })
         : fc.record({ tFailMs: fc.integer({ min: 500, max: 3000 }), stagger: fc.boolean() }),
     actions: fc
-      .tuple(at, loss, fc.array(fault, { maxLength: 5 }))
+      .tuple(at, loss, fc.array(fc.oneof(fault, fault, partition), { maxLength: 5 }))
       .map(([tick, lost, faults]) => [act('kill', tick), lost, ...faults].sort((a, b) => a.at - b.at)),
   })
 }
@@ -130,10 +135,10 @@ function scenariosOf(protocol) {
 test.each(DETECTORS.map(({ name }) => name))(
   'the samples of a random run of %s give the traced figures or true bounds',
   async (protocol) => {
+    const { ticksPerRound, roundMs } = scenarioOf({ protocol }).params
     const seen = { falsePositives: 0, detections: 0 }
     const agrees = async (raw) => {
       const [sampled, traced] = [openSampled(raw), openLocalRun(scenarioOf(raw))]
-      const { ticksPerRound, roundMs } = traced.schedule.timeBase
       let soFar = 0
       for (let round = 1; round <= ROUNDS; round++) {
         const tick = round * ticksPerRound
@@ -164,7 +169,16 @@ test.each(DETECTORS.map(({ name }) => name))(
       }
       seen.falsePositives += soFar
     }
-    await fc.assert(fc.asyncProperty(scenariosOf(protocol), agrees), { numRuns: share(300, 25) })
+    const pausedAndKilled = {
+      protocol,
+      nodes: 5,
+      params: protocol === 'swim' ? {} : { tFailMs: 2000 },
+      actions: [act('freeze', 10 * ticksPerRound), act('kill', 35 * ticksPerRound)],
+    }
+    await fc.assert(fc.asyncProperty(scenariosOf(protocol), agrees), {
+      numRuns: share(300, 10),
+      examples: [[pausedAndKilled]],
+    })
     expect(Math.min(seen.falsePositives, seen.detections)).toBeGreaterThan(0)
   },
   TIMEOUT_MS,

@@ -1,7 +1,7 @@
 /** Extracts the text of single beliefs from the member list, the matrix and the legend. */
 
 import type { Messages } from '../../../src/locales/index.ts'
-import { runTimeBase } from '../../../src/model/simulated/actual-state.ts'
+import { inboundDelayMs, runTimeBase } from '../../../src/model/simulated/actual-state.ts'
 import { describeCell } from '../../../src/model/simulated/beliefs.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import type { Run } from '../../../src/session/session.ts'
@@ -151,10 +151,11 @@ const legend: TextCheck = {
       witness.nodes.some((node) => !isUp(node) && witness.reason[node] === reason)
     const can: Readonly<Record<keyof typeof states, boolean>> = {
       frozen: witness.truth.includes('frozen'),
-      slow: inForce.some(
-        ({ fault, action }) =>
-          fault.category === 'slowdown' && isUp(fault.node(action)) && fault.every(action) > 1,
-      ),
+      slow:
+        inForce.some(
+          ({ fault, action }) =>
+            fault.category === 'slowdown' && isUp(fault.node(action)) && fault.every(action) > 1,
+        ) || witness.nodes.some((node) => isUp(node) && inboundDelayMs(run, node) > 0),
       clock: witness.nodes.some(
         (node) =>
           isUp(node) && schedule.clockOf(node).at(frame.tick) !== clockAt(frame.tick, runTimeBase(run)),

@@ -4,7 +4,12 @@ import type { Messages } from '../../../src/locales/index.ts'
 import { LastAcked } from '../../../src/model/presenters/last-acked.tsx'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
 import { hasMeaningfulAge } from '../../../src/model/presenters/stamps.ts'
-import { clockSkewMs, runTimeBase, slowdownOf } from '../../../src/model/simulated/actual-state.ts'
+import {
+  clockSkewMs,
+  inboundDelayMs,
+  runTimeBase,
+  slowdownOf,
+} from '../../../src/model/simulated/actual-state.ts'
 import { beliefsShown } from '../../../src/model/simulated/beliefs.ts'
 import { describeSpread } from '../../../src/model/simulated/describe-spread.ts'
 import { describedEvents } from '../../../src/model/simulated/seen-events.ts'
@@ -15,7 +20,7 @@ import { beliefName } from '../../../src/sim/core/belief.ts'
 import { clockAt } from '../../../src/sim/core/clock.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { outagesAt } from '../../../src/sim/trace/queries/outages.ts'
-import { roundStatsBefore } from '../../../src/sim/trace/queries/round-stats.ts'
+import { believedIn, roundStatsBefore } from '../../../src/sim/trace/queries/round-stats.ts'
 import { EventLog } from '../../../src/views/events/event-log.tsx'
 import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
 import { ObserverBanner } from '../../../src/views/panel/observer-banner.tsx'
@@ -53,7 +58,8 @@ function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
   const { truth } = t.views
   const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
   const frozen = witness.truth.filter((one) => one === 'frozen').length
-  const slow = up.filter((node) => slowdownOf(run, node) > 1).length
+  const slow = up.filter((node) => slowdownOf(run, node) > 1 || inboundDelayMs(run, node) > 0).length
+  const joined = witness.nodes.filter((node) => up.includes(node) || witness.reason[node] !== 4)
   const wrong = up.filter((node) => clockSkewMs(run, node) !== 0).length
   const pairs = witness.pairs().filter(({ subject, belief }) => witness.isRight(subject, belief) !== null)
   const right = pairs.filter(({ subject, belief }) => witness.isRight(subject, belief)).length
@@ -74,7 +80,7 @@ function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
     })
   const oldest = trusted.length === 0 ? truth.noneTrusted : t.format.seconds(Math.max(...trusted))
   return [
-    `${truth.up(frozen, slow, wrong)} = ${truth.upOf(up.length, witness.nodes.length)}`,
+    `${truth.up(frozen, slow, wrong)} = ${truth.upOf(up.length, joined.length)}`,
     ...(detectsFailures(run.protocol)
       ? [
           `${truth.right} = ${truth.rightOf(right, pairs.length)}`,
@@ -303,6 +309,7 @@ const believed: TextCheck = {
     const parts = (
       <>
         <BelievedSection
+          now={believedIn(run.frame)}
           rounds={rounds}
           roundMs={runTimeBase(run).roundMs}
           nodes={run.trace.nodes}

@@ -31,6 +31,8 @@ export function linesByWitness(witness: Witness, run: Run, t: Messages): readonl
   const describe = (group: readonly Fact[]): string => {
     const [first] = group as [Fact]
     if (isRecovery(witness, facts, first, isCutOff)) return t.happened.recovery
+    if (first.what === 'revived')
+      return t.happened.stillDown(t.happened.again.one(first.observer, first.node))
     const text = inWords(group, witness, isCutOff, t)
     return !PASSING.includes(first.what) && isOnlyPaused(witness, first) ? t.happened.onlyPaused(text) : text
   }
@@ -108,6 +110,8 @@ export function factsOf(
 /** On the page, a detection by all does not wait for a node that never knew the member. */
 function pageFactsOf(witness: Witness, run: Run): readonly Fact[] {
   let facts = factsOf(witness, run).filter(({ isOutOfDate }) => !isOutOfDate)
+  if (run.protocol.beliefs.some((belief) => belief > 1))
+    facts = [...facts, ...witness.revivals].sort((a, b) => a.tick - b.tick)
   for (const silence of witness.silences.toSorted((a, b) => a.node - b.node)) {
     const { node, opinions, awaitedTick: tick } = silence
     if (!silence.isFinished || tick === undefined || opinions[UNKNOWN] === 0) continue
